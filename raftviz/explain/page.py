@@ -6,7 +6,7 @@ from raftviz.explain.event_text import capitalized, event_sentence
 from raftviz.explain.outcomes import outcome
 from raftviz.raft.addresses import Address
 from raftviz.raft.reasons import Explanation
-from raftviz.reference.rulebook import RULE_OF, RULES
+from raftviz.reference.rulebook import RULES
 from raftviz.session.selection import Picked, PickedClient, PickedEvent, PickedServer, Subject
 from raftviz.sim.events import Acted
 from raftviz.sim.history import Branch, Record
@@ -52,9 +52,8 @@ class ReasonText:
     def of(cls, because: Explanation) -> "ReasonText":
         """Return the sentence for an explanation, with its sections of the paper and its rule."""
         reason = because.reason
-        rule = RULE_OF.get(reason)
         sections = tuple(reason.section.split(", "))
-        return cls(because.sentence, rule.id if rule is not None else "", sections)
+        return cls(because.sentence, reason.rule, sections)
 
 
 @attrs.frozen

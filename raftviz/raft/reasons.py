@@ -23,6 +23,7 @@ class Reason:
       are enough, why. Fields such as ``{me}`` are values of the ``Explanation`` or phrases from
       ``raftviz.raft.phrases``.
     - ``notable`` is true for important events, such as an election. Playback slows down for them.
+    - ``rule`` is the id of the rule in ``raftviz.reference.rulebook`` that the server followed.
 
     The other texts replace ``sentence`` in some events:
 
@@ -40,6 +41,7 @@ class Reason:
     exception: str = ""
     alone: str = ""
     fact: str = ""
+    rule: str = ""
 
 
 EXCEPTION = {"exception": 1}
@@ -161,6 +163,7 @@ WIN_ELECTION = Reason(
     "§5.2",
     "{me} won the election of term {term} with the votes of {granted}. These servers are a majority, so "
     "{me} is now the leader. It sends heartbeats at once, so that no other server starts an election.",
+    rule="win",
     notable=True,
     exception="{me} became the leader of term {term} without the votes of a majority. Raft does not allow "
     "this.",
@@ -173,6 +176,7 @@ START_ELECTION = Reason(
     "§5.2",
     "{me} started an election in term {term}, because it received no heartbeat in time. When its election "
     "timeout expired, it became a candidate and voted for itself.",
+    rule="start-election",
     notable=True,
     exception="{me} started an election in term {term}, because you or a scenario made its election timer "
     "expire early. So it became a candidate and voted for itself.",
@@ -184,6 +188,7 @@ GRANT_VOTE = Reason(
     "§5.2, §5.4.1",
     "{me} voted for {other}, because the log of {other} was at least as up-to-date as its own. {me} had "
     "not voted for another server in term {term}.",
+    rule="grant-vote",
     exception="{me} voted for {other}, although the log of {other} was less up-to-date than its own. "
     "Raft does not allow this.",
     fact="{me} voted for {other} in term {term}.",
@@ -193,12 +198,14 @@ REFUSE_VOTE_STALE_TERM = Reason(
     "§5.1",
     "{me} rejected the vote request of {other}, because the request was from the old term {their_term}. "
     "{me} was already in term {term}.",
+    rule="refuse-old-candidate",
 )
 REFUSE_VOTE_ALREADY_VOTED = Reason(
     "already_voted",
     "§5.2",
     "{me} rejected a vote request, because it had already voted for {candidate} in term {term}. A server "
     "has only one vote per term.",
+    rule="vote-once",
     fact="{me} rejected a vote request, because it still had its vote for {candidate}.",
 )
 REFUSE_VOTE_LOG_BEHIND = Reason(
@@ -206,11 +213,13 @@ REFUSE_VOTE_LOG_BEHIND = Reason(
     "§5.4.1",
     "{me} rejected the vote request of {other}, because the log of {other} was less up-to-date than "
     "its own. The log of {other} {their_log}, and the log of {me} {my_log}.",
+    rule="up-to-date",
 )
 COUNT_VOTE = Reason(
     "vote_counted",
     "§5.2",
     "{me} has the votes of {granted}, and needs {needed_votes} to win the election of term {term}.",
+    rule="count-votes",
     exception="{me} counted the vote of {other} {wrongly}. Raft does not allow this. {me} needs "
     "{needed_votes} to win.",
     fact="{me} counted a vote of {other} in term {term}. {me} needs {needed_votes} to win.",
@@ -220,6 +229,7 @@ NOTE_REFUSAL = Reason(
     "§5.2",
     "{other} did not vote for {me} in term {term}. If no candidate gets a majority, a new election starts "
     "after an election timeout.",
+    rule="count-votes",
 )
 
 # Replication
@@ -229,6 +239,7 @@ LEADER_COMMITS = Reason(
     "§5.3, §5.4.2",
     "{me} committed {up_to}, because a majority ({holders}) stores entry {index}. This is enough, because "
     "entry {index} is from the current term {term}.",
+    rule="commit",
     notable=True,
     exception="{me} committed entry {index}, although Raft does not allow this. The entry must be from the "
     "current term {term}, and a majority must store it. But it is from term {entry_term}, and {stored_by}.",
@@ -241,6 +252,7 @@ HOLD_COMMIT = Reason(
     "{me} did not commit entry {index} yet, because this entry is from the earlier term {entry_term}. A "
     "majority stores it, but {me} can commit it only together with a later entry from the current term "
     "{term}.",
+    rule="own-term-only",
     notable=True,
 )
 REPLACE_ENTRIES = Reason(
@@ -249,6 +261,7 @@ REPLACE_ENTRIES = Reason(
     "{me} replaced entry {conflict} and all later entries with the entries of {leader}. Entry {conflict} "
     "had different terms in their logs. {deleted_change}The log of {me} now ends with the new entry "
     "{index}.",
+    rule="replace-entries",
     notable=True,
 )
 DELETE_ENTRIES = Reason(
@@ -256,6 +269,7 @@ DELETE_ENTRIES = Reason(
     "§5.3",
     "{me} deleted entry {index} and all later entries, although the message from {leader} contained no "
     "conflicting entry. Raft does not allow this.",
+    rule="store-entries",
     notable=True,
     fact="{me} deleted entry {index} and all later entries after a message from {leader}.",
 )
@@ -264,6 +278,7 @@ INSTALL = Reason(
     "§7",
     "{me} installed the snapshot of {leader}, which replaces {up_to}. The log of {leader} no longer "
     "contained the entries that {me} needed.",
+    rule="install",
     notable=True,
 )
 REJECT_STALE_LEADER = Reason(
@@ -271,35 +286,41 @@ REJECT_STALE_LEADER = Reason(
     "§5.1",
     "{me} rejected a message from {other}, the leader of the old term {their_term}. {me} was already in "
     "term {term}.",
+    rule="refuse-old-leader",
 )
 REJECT_SECOND_LEADER = Reason(
     "second_leader",
     "§5.2",
     "{me} rejected a message from another leader, because it was the leader of term {term} itself. In Raft, "
     "a term has at most one leader.",
+    rule="one-leader",
 )
 REJECT_MISSING = Reason(
     "prev_entry_missing",
     "§5.3",
     "{me} rejected a request from {leader}, because entry {index} was missing from the log of {me}. The log "
     "{my_log}. {me} needs {up_to} before it can store later entries.",
+    rule="entries-match",
 )
 REJECT_MISMATCH = Reason(
     "prev_entry_mismatch",
     "§5.3",
     "{me} rejected a request from {leader}, because entry {index} was different in their logs. It was from "
     "term {my_term} in the log of {me}, but from term {their_term} in the log of {leader}.",
+    rule="entries-match",
 )
 REJECT_COMMITTED = Reason(
     "committed_entry_conflict",
     "§5.4",
     "{me} rejected a request that would have replaced the committed entry {index}.",
+    rule="keep-committed",
 )
 FOLLOW_LEADER = Reason(
     "leader_recognized",
     "§5.2",
     "{me} recognized {leader} as the leader. It received a message from {leader}, the leader of term {term}. "
     "So it is a follower of {leader} now, and reset its election timer.",
+    rule="follow-leader",
     notable=True,
 )
 LEADER_APPENDS = Reason(
@@ -307,6 +328,7 @@ LEADER_APPENDS = Reason(
     "§5.3",
     "{me} appended the command as entry {index} and sends this entry to its followers. As the leader of term "
     "{term}, it adds this term to the entry.",
+    rule="take-command",
     exception="{me} appended the command as entry {index} and will send it when its followers have "
     "responded. They have not responded to earlier requests yet. The entry is from the current term {term}.",
     alone="{me} appended the command as entry {index}. As the leader of term {term}, it adds this term to "
@@ -317,12 +339,14 @@ GATHER = Reason(
     "dissertation §10.2.2",
     "{me} appended the command as entry {index} and will send it together with the next commands. To send "
     "fewer messages, it waits until it has {batch} new entries, but only for a short time.",
+    rule="batch",
     alone="{me} appended the command as entry {index}. It is the leader of term {term}.",
 )
 STORE_ENTRIES = Reason(
     "entries_appended",
     "§5.3",
     "{me} appended {new_entries} from {leader}. {matching_logs}.",
+    rule="store-entries",
     exception="{me} appended {new_entries} from {leader}, although earlier entries in their logs did not "
     "match. Raft does not allow this.",
     fact="{me} appended {new_entries} from {leader}.",
@@ -332,11 +356,13 @@ FOLLOWER_COMMITS = Reason(
     "§5.3",
     "{me} learned that entry {index} is committed. {leader} has committed {up_to}, so {me} can apply "
     "{these}, too.",
+    rule="follower-commits",
 )
 STEP_DOWN = Reason(
     "higher_term",
     "§5.1",
     "{me} moved to term {term} as a follower. It received a message with this higher term from {other}.",
+    rule="step-down",
     notable=True,
 )
 BACK_OFF = Reason(
@@ -344,11 +370,13 @@ BACK_OFF = Reason(
     "§5.3",
     "{me} went back to entry {index}, because the logs of {me} and {other} did not match. {other} had "
     "rejected a request, so {me} tries earlier entries until both logs match.",
+    rule="back-off",
 )
 COUNT_COPY = Reason(
     "match_index_advanced",
     "§5.3",
     "{other} confirmed that it stores {up_to}.",
+    rule="count-copies",
     fact="{other} has the match index {index} now.",
 )
 IGNORE_REJECTION = Reason(
@@ -356,11 +384,13 @@ IGNORE_REJECTION = Reason(
     "§5.3",
     "{me} ignored a rejection from {other}, because the match index of {other} was already {index}. This "
     "means that {other} stores {up_to}, so the rejection can be an old message.",
+    rule="back-off",
 )
 NOTHING_NEW = Reason(
     "nothing_learned",
     "§5.3",
     "{me} learned nothing new from a response of {other}.",
+    rule="count-copies",
 )
 
 # Heartbeats, clients and disks
@@ -370,51 +400,63 @@ SEND_HEARTBEAT = Reason(
     "§5.2",
     "{me} sent heartbeats, so that no other server starts an election. The leader of term {term} does this "
     "at regular intervals.",
+    rule="heartbeat",
     alone="{me} sent no heartbeats, because it is the only server.",
 )
 HEAR_HEARTBEAT = Reason(
     "heartbeat_received",
     "§5.2",
     "{me} reset its election timer, because it received a message from {leader}, the leader of term {term}.",
+    rule="hear-leader",
 )
 IGNORE_STALE_RESPONSE = Reason(
     "response_term_stale",
     "§5.1",
     "{me} ignored a response from the old term {their_term}, because it was already in term {term}.",
+    rule="ignore-stale",
 )
 IGNORE_LATE_VOTE = Reason(
     "no_longer_candidate",
     "§5.2",
     "{me} ignored a response to its vote request, because it was no longer a candidate.",
+    rule="late-vote",
 )
 IGNORE_LATE_ANSWER = Reason(
-    "no_longer_leader", "§5.1", "{me} ignored a response, because it was no longer the leader."
+    "no_longer_leader",
+    "§5.1",
+    "{me} ignored a response, because it was no longer the leader.",
+    rule="late-answer",
 )
 SEND_TO_LEADER = Reason(
     "not_leader",
     "§8",
     "{me} rejected the request of a client, because it was not the leader. {known_leader}.",
+    rule="name-leader",
 )
 ALREADY_DURABLE = Reason(
     "write_completed",
     "dissertation §3.8",
     "{me} finished a write to its disk. After a crash, it will still have its term, its vote and its log.",
+    rule="persist-first",
 )
 FIRED_TOO_LATE = Reason(
     "leader_has_no_timeout",
     "§5.2",
     "{me} ignored the election timeout, because it was the leader.",
+    rule="heartbeat",
 )
 SEND_BATCH = Reason(
     "batch_sent",
     "dissertation §10.2.2",
     "{me} sent {new_entries_count} to its followers. It had waited a short time for more commands.",
+    rule="batch",
     alone="{me} sent no new entries, because it is the only server.",
 )
 NOTHING_GATHERED = Reason(
     "batch_empty",
     "dissertation §10.2.2",
     "{me} sent nothing, because it had no new entries for its followers.",
+    rule="batch",
     alone="{me} sent nothing, because it is the only server.",
 )
 
@@ -425,6 +467,7 @@ COMPACT = Reason(
     "§7",
     "{me} replaced {up_to} with a snapshot. This makes its log shorter. {me} had applied {these}, so the "
     "snapshot of its state machine contains the results.",
+    rule="compact",
     notable=True,
     exception="{me} replaced {up_to} with a snapshot, although it had not applied entry {index} yet. Raft "
     "does not allow this.",
@@ -433,30 +476,36 @@ NOTHING_TO_COMPACT = Reason(
     "nothing_to_compact",
     "§7",
     "{me} created no snapshot, because it has applied no entries since its last snapshot.",
+    rule="compact",
 )
 STORE_CHUNK = Reason(
     "chunk_stored",
     "§7",
     "{me} has stored {received_part} of the snapshot from {leader}, and waits for the rest.",
+    rule="store-chunk",
 )
 OLDER_CHUNK = Reason(
     "chunk_outdated",
     "§7",
     "{me} ignored a part of an old snapshot, because it was already receiving a newer one from {leader}.",
+    rule="later-snapshot",
 )
 NEXT_CHUNK = Reason(
     "chunk_sent",
     "§7",
     "{me} sent the next part of its snapshot to {other}. {other} has stored {received_part} so far.",
+    rule="send-chunks",
 )
 CHUNK_MISSING = Reason(
     "chunk_missing",
     "§7",
     "{other} has stored {received_part} of the snapshot. {me} has already sent the part that {other} needs "
     "now. If {other} does not confirm it before the next heartbeat, {me} sends it again.",
+    rule="repeat-chunk",
 )
 SNAPSHOT_KNOWN = Reason(
     "snapshot_not_needed",
     "§7",
     "{me} did not install a snapshot, because it already has all entries that the snapshot replaces.",
+    rule="snapshot-known",
 )

@@ -67,6 +67,7 @@ SESSION_LOST = Reason(
     "dissertation §6.3",
     "{me} lost its session, so it cannot find out whether its last command was executed. The servers store "
     "only a limited number of sessions.",
+    rule="expire-sessions",
     notable=True,
 )
 REGISTERED_CLIENT = Reason(
@@ -74,47 +75,59 @@ REGISTERED_CLIENT = Reason(
     "dissertation §6.3",
     "{me} has a session now, so it sent the request “{request}”. The servers create a session for each "
     "client before it can send commands.",
+    rule="expire-sessions",
 )
 DONE = Reason(
     "request_completed",
     "§8",
     "{me} learned that the command “{request}” is committed and executed.",
+    rule="be-answered",
     fact="{me} received a response to its request “{request}”.",
 )
-ASK = Reason("request_sent", "§8", "{me} sent the request “{request}” to {other}.")
+ASK = Reason(
+    "request_sent", "§8", "{me} sent the request “{request}” to {other}.", rule="ask-leader"
+)
 FOLLOW_HINT = Reason(
     "request_redirected",
     "§8",
     "{me} learned that {other} is the leader, so it sent the request “{request}” to {other}.",
+    rule="follow-hint",
 )
 WAIT_FOR_LEADER = Reason(
     "leader_unknown",
     "§8",
     "{me} does not know yet which server is the leader. It waits for a short time and then sends its request "
     "to another server.",
+    rule="follow-hint",
 )
-LEADER_LEARNED = Reason("leader_learned", "§8", "{me} learned that {leader} is the leader.")
+LEADER_LEARNED = Reason(
+    "leader_learned", "§8", "{me} learned that {leader} is the leader.", rule="follow-hint"
+)
 COPY_ARRIVED = Reason(
     "request_copy_arrived",
     "§8",
     "{other} received another copy of the request “{request}” from {me}. All copies have the same serial "
     "number, so the servers execute the command only once.",
+    rule="ask-again",
 )
 RETRY = Reason(
     "request_retried",
     "§8",
     "{me} received no response in time, so it sent the request “{request}” again, this time to {other}. "
     "{effect_of_repetition}.",
+    rule="ask-again",
 )
 OLD_ANSWER = Reason(
     "duplicate_response",
     "§8",
     "{me} ignored a response, because it had already received another response to the same request.",
+    rule="be-answered",
 )
 SKIP = Reason(
     "request_pending",
     "§8",
     "{me} sent no new request, because it is still waiting for the response to its last request.",
+    rule="ask-leader",
 )
 
 _RETRY_DELAY_US = ms(50)

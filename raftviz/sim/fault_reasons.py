@@ -64,12 +64,14 @@ RESTART = Reason(
     "§5.5",
     "{me} restarted with the term, the vote and the log from its disk. It is a follower, and does not know "
     "yet which log entries are committed, because the disk does not store the commit index.",
+    rule="restart",
     notable=True,
 )
 START_EMPTY = Reason(
     "server_started_empty",
     "Figure 2",
     "{me} started in term 0 with an empty log, although {why}. Raft does not allow this.",
+    rule="restart",
     notable=True,
 )
 REFUSE_START = Reason(
@@ -77,6 +79,7 @@ REFUSE_START = Reason(
     "Figure 2",
     "{me} did not start, because {why}. If {me} started without the data on its disk, it could vote twice "
     "in a term or lose committed entries.",
+    rule="restart",
     notable=True,
 )
 TORN = Reason(
@@ -84,18 +87,21 @@ TORN = Reason(
     "Figure 2",
     "The disk of {me} contained incomplete data, because {me} had crashed during a write. {me} deleted this "
     "data. This is safe, because {me} had not confirmed the data to any other server.",
+    rule="restart",
     notable=True,
 )
 WRITE_COMPLETE = Reason(
     "interrupted_write_complete",
     "Figure 2",
     "The disk of {me} contains all new data, although {me} had crashed during this write.",
+    rule="restart",
 )
 WRITE_MISSING = Reason(
     "interrupted_write_missing",
     "Figure 2",
     "The disk of {me} does not contain the new data, because {me} had crashed during this write. This is "
     "safe, because {me} had not confirmed the data to any other server.",
+    rule="restart",
 )
 PAUSE = Reason(
     "server_paused",
@@ -122,27 +128,32 @@ FULL = Reason(
     "Figure 2",
     "The disk of {me} is full, so {me} does not confirm any new data. It cannot write this data, and would "
     "lose it in a crash. A leader with a full disk still sends heartbeats.",
+    rule="persist-first",
 )
 FREED = Reason(
     "disk_space_freed",
     "Figure 2",
     "The disk of {me} has free space again, so {me} can write new data and confirm it to other servers.",
+    rule="persist-first",
 )
 FAIL_WRITE = Reason(
     "next_write_fails",
     "Figure 2",
     "The next write to the disk of {me} will fail. {me} will then try again.",
+    rule="persist-first",
 )
 WRITE_FAILED = Reason(
     "write_failed",
     "Figure 2",
     "{me} failed to write to its disk, and will try again. Until the write succeeds, {me} does not confirm "
     "the new data.",
+    rule="persist-first",
 )
 FAIL_APPLY = Reason(
     "next_command_fails",
     "§5.3",
     "When {me} executes its next command, the first attempt will fail. {me} will then try again.",
+    rule="retry-apply",
 )
 
 # Messages, the network and options

@@ -32,6 +32,8 @@ class PartField:
     - ``unknown``: the name in ``Host.unknown`` if a recording does not contain the value.
     - ``shown``: whether the inspector shows the value in a row of its own if it is neither 0 nor empty.
       The inspector always shows the most important fields.
+    - ``about``: what the field means, for the guide to recordings. The guide describes the fields that
+      other Raft implementations record with examples, so their rows need no such text.
     """
 
     path: str
@@ -41,6 +43,7 @@ class PartField:
     fact: str = ""
     unknown: str = attrs.Factory(lambda self: self.name, takes_self=True)
     shown: bool = False
+    about: str = ""
     read: Callable[[Any], Any] = attrs.Factory(lambda self: attrgetter(self.path), takes_self=True)
 
     def value_in(self, part: Part | None) -> Any:
@@ -92,14 +95,28 @@ SERVER_FIELDS = _by_name(
     PartField("server.role.match_index", fact="match"),
     PartField("server.role.next_index"),
     PartField(
-        "server.role.flow", "AppendEntries requests without a response", unknown="next_index"
+        "server.role.flow",
+        "AppendEntries requests without a response",
+        unknown="next_index",
+        about="for each follower, the requests to which the leader has not received a response yet",
     ),
     PartField("server.commit_index", fact="commit"),
     PartField("server.last_applied", fact="applied"),
     PartField("server.replica", "state machine", name="machine", fact="applied"),
-    PartField("server.snapshot", fact="snapshot", shown=True),
-    PartField("server.role.incoming", "incoming snapshot"),
-    PartField("server.role.batched", "last entry before the batch", unknown="next_index"),
+    PartField(
+        "server.snapshot", fact="snapshot", shown=True, about="the last snapshot of the server"
+    ),
+    PartField(
+        "server.role.incoming",
+        "incoming snapshot",
+        about="the parts of a snapshot that a follower has received",
+    ),
+    PartField(
+        "server.role.batched",
+        "last entry before the batch",
+        unknown="next_index",
+        about="the index of the last entry that the leader can send now. The leader collects the later entries, and then sends them together",
+    ),
     PartField("server.role.tasks.heard", "responding servers"),
     PartField("server.role.tasks.beats", "heartbeats"),
     PartField("server.role.tasks.lease_until", "lease"),
@@ -107,23 +124,63 @@ SERVER_FIELDS = _by_name(
     PartField("server.role.tasks.rounds", "open rounds"),
     PartField("server.role.tasks.change", "change of the members"),
     PartField("server.role.tasks.transfer.target", "next leader", name),
-    PartField("server.role.reads", "pending reads", _reads_text, shown=True),
+    PartField(
+        "server.role.reads",
+        "pending reads",
+        _reads_text,
+        shown=True,
+        about="the read requests that a follower has not answered yet",
+    ),
     PartField("server.role.tasks.reads", "pending reads", _reads_text, "leader_reads", shown=True),
-    PartField("server.role.tasks", "tasks of the leader"),
+    PartField(
+        "server.role.tasks",
+        "tasks of the leader",
+        about="additional data of a leader that uses extensions of Raft, such as CheckQuorum or membership changes",
+    ),
     PartField("timer_us", "end of the timer", _time_text, "timer", fact="timer"),
     PartField("disk.durable.current_term", "term on disk", name="term_on_disk"),
     PartField("disk.durable.voted_for", "vote on disk", name, "vote_on_disk"),
     PartField("disk.durable.log", "log on disk", name="log_on_disk"),
     PartField("disk.durable.snapshot", "snapshot on disk", name="snapshot_on_disk"),
     PartField("disk.durable", "data on disk", fact="durable"),
-    PartField("disk.writes", "pending writes", unknown="durable"),
-    PartField("disk.full", "disk full", name="disk_full"),
-    PartField("disk.fails", "next write fails", name="disk_fails"),
-    PartField("disk.torn", "incomplete record on disk", name="torn_record"),
-    PartField("disk.bad_bits", "damaged bits on disk"),
-    PartField("backlog", "waiting messages"),
-    PartField("batch_us", "end of the batch timer", _time_text),
-    PartField("refuses", "refuses to start"),
+    PartField(
+        "disk.writes",
+        "pending writes",
+        unknown="durable",
+        about="the disk writes that the server has started but not finished",
+    ),
+    PartField("disk.full", "disk full", name="disk_full", about="“true” if the disk is full"),
+    PartField(
+        "disk.fails",
+        "next write fails",
+        name="disk_fails",
+        about="“true” if an error will occur the next time the server writes to its disk",
+    ),
+    PartField(
+        "disk.torn",
+        "incomplete record on disk",
+        name="torn_record",
+        about="the incomplete data on the disk of a server that crashed during a write",
+    ),
+    PartField(
+        "disk.bad_bits", "damaged bits on disk", about="the positions of damaged bits on the disk"
+    ),
+    PartField(
+        "backlog",
+        "waiting messages",
+        about="the ids of the messages that arrived while the server was paused, and that the server will process later",
+    ),
+    PartField(
+        "batch_us",
+        "end of the batch timer",
+        _time_text,
+        about="the time in µs at which the leader will send the entries that it has collected",
+    ),
+    PartField(
+        "refuses",
+        "refuses to start",
+        about="the reason why the server could not restart after a crash, such as damaged data on its disk",
+    ),
 )
 """The fields of a server, by name. Fields that influence other fields come first."""
 

@@ -16,6 +16,7 @@ from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.imports.log_pattern import FACTS
 from raftviz.reference.panel_titles import PANEL_TITLES, panel_title
 from raftviz.reference.rulebook import RULES
+from raftviz.sim.server_fields import SERVER_FIELDS
 from tests.guides.limits import LIMITS, limit_value
 
 GUIDES = Path(__file__).parents[2] / "assets" / "guides"
@@ -93,6 +94,10 @@ def table(name: str) -> str:
             "Groups in patterns": (
                 "group, meaning",
                 [(code(one), text) for one, text in FACTS.items()],
+            ),
+            "Further fields of a server": (
+                "field, meaning",
+                [(code(key), prose(one.about)) for key, one in SERVER_FIELDS.items() if one.about],
             ),
             "Panels": ("id, title", [(code(one), panel_title(one)) for one in PANEL_TITLES]),
             "Rules": (

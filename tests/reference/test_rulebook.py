@@ -8,7 +8,7 @@ from raftviz.raft import rules
 from raftviz.raft.cluster import Options
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Reason
-from raftviz.reference.rulebook import CHAPTERS, RULE_OF, RULES, fired
+from raftviz.reference.rulebook import CHAPTERS, RULES, fired
 from raftviz.reference.source_code import SourceMissingError, source_of
 from raftviz.session.branch_index import EventIndex
 from raftviz.sim import client
@@ -97,7 +97,7 @@ class TestRulesOfEvents:
         told = [b.reason for b in ONE_OF_EACH[key].because]
 
         assert reason in told
-        assert RULE_OF[reason].id in RULES
+        assert reason.rule in RULES
 
     def test_a_lost_message_follows_no_rule(self) -> None:
         seen = led_by(1)

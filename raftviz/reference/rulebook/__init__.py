@@ -5,7 +5,6 @@ follow snapshots, log compaction, clients and the extensions in the dissertation
 which rules an event followed.
 """
 
-from raftviz.raft.reasons import Reason
 from raftviz.reference.rulebook import (
     compaction_and_clients,
     extensions,
@@ -29,9 +28,6 @@ CHAPTERS: tuple[Chapter, ...] = (
 RULES: dict[str, Rule] = {rule.id: rule for chapter in CHAPTERS for rule in chapter.rules}
 """All rules of the rule book, by id."""
 
-RULE_OF: dict[Reason, Rule] = {reason: rule for rule in RULES.values() for reason in rule.reasons}
-"""The rule of the rule book that belongs to each reason with which raftviz explains events."""
-
 _SEEN = tuple((rule.id, rule.seen_in) for rule in RULES.values() if rule.seen_in is not None)
 
 
@@ -40,9 +36,9 @@ def fired(record: Record) -> tuple[str, ...]:
 
     Rules that belong to the explanation of the event come first.
     """
-    told = [RULE_OF[b.reason].id for b in record.because if b.reason in RULE_OF]
+    told = [because.reason.rule for because in record.because if because.reason.rule]
     told += [rule for rule, seen_in in _SEEN if seen_in(record)]
     return tuple(dict.fromkeys(told))
 
 
-__all__ = ["CHAPTERS", "RULES", "RULE_OF", "Chapter", "Rule", "fired"]
+__all__ = ["CHAPTERS", "RULES", "Chapter", "Rule", "fired"]

@@ -1,6 +1,5 @@
 """The rules for log compaction (§7) and for clients (§8)."""
 
-from raftviz.raft import reasons as why
 from raftviz.raft import rules
 from raftviz.raft.apply import apply_committed, compact
 from raftviz.raft.leader import accept_command
@@ -42,7 +41,6 @@ COMPACTION = Chapter(
             "Each server may create a snapshot of its state machine and then delete the log entries that it "
             "has applied. It must keep all other entries.",
             (compact, rules.compaction_index),
-            (why.COMPACT, why.NOTHING_TO_COMPACT),
         ),
     ),
 )
@@ -55,28 +53,24 @@ CLIENTS = Chapter(
             "A client sends its requests to the leader. If the client does not know the leader, it sends "
             "the request to any server.",
             (client.send_request, client.send_next_request),
-            (client.ASK, client.SKIP),
         ),
         Rule(
             "name-leader",
             "A server that is not the leader rejects commands. If it knows the leader, it names "
             "the leader in its response.",
             (accept_command,),
-            (why.SEND_TO_LEADER,),
         ),
         Rule(
             "follow-hint",
             "A client whose request is rejected sends the request to the leader that the response "
             "names. If the response names no leader, the client waits and then tries another server.",
             (client.receive_response,),
-            (client.FOLLOW_HINT, client.LEADER_LEARNED, client.WAIT_FOR_LEADER),
         ),
         Rule(
             "ask-again",
             "If a client receives no response in time, it sends the command again, with the same "
             "serial number.",
             (client.time_out,),
-            (client.RETRY, client.COPY_ARRIVED),
         ),
         Rule(
             "execute-once",
@@ -97,7 +91,6 @@ CLIENTS = Chapter(
             "be-answered",
             "The client accepts the first response to a request and ignores further responses.",
             (client.receive_response,),
-            (client.DONE, client.OLD_ANSWER),
         ),
     ),
 )

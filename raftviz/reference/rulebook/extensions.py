@@ -11,7 +11,6 @@ from raftviz.raft.extensions import (
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.state_machine import Replica
 from raftviz.reference.rulebook.rule import Chapter, Rule
-from raftviz.sim import client
 from raftviz.sim.history import Record
 
 
@@ -33,20 +32,12 @@ ELECTIONS = Chapter(
             "Before a server starts an election, it asks the other servers whether they would vote for "
             "it. It starts the election only if a majority answers yes.",
             (pre_vote.ask_pre_votes, pre_vote.count_pre_vote),
-            (
-                why.ASK_PRE_VOTES,
-                why.COUNT_PRE_VOTE,
-                why.START_AFTER_PRE_VOTES,
-                why.NOTE_PRE_REFUSAL,
-                why.IGNORE_LATE_PRE_VOTE,
-            ),
         ),
         Rule(
             "answer-pre-votes",
             "If a server is asked whether it would vote for another server, it only answers yes or no. It "
             "does not change its own term or vote.",
             (pre_vote.handle_pre_vote_request,),
-            (why.GRANT_PRE_VOTE, why.REFUSE_PRE_VOTE_TERM, why.REFUSE_PRE_VOTE_LOG),
         ),
         Rule(
             "protect-leader",
@@ -55,7 +46,6 @@ ELECTIONS = Chapter(
             "for pre-votes, this rule applies only with CheckQuorum or leases, or after the members have "
             "changed.",
             (rules.hears_from_leader,),
-            (why.REFUSE_PRE_VOTE_LEADER, why.IGNORE_VOTE_REQUEST),
             section="§6, dissertation §4.2.3",
         ),
         Rule(
@@ -63,7 +53,6 @@ ELECTIONS = Chapter(
             "If a leader does not receive responses from a majority during an election timeout, it "
             "becomes a follower.",
             (rules.keeps_leading, check_quorum.send_heartbeats_with_tasks),
-            (why.LOSE_QUORUM,),
         ),
     ),
 )
@@ -76,27 +65,18 @@ TRANSFER = Chapter(
             "To hand the leadership to another server, the leader first sends this server all missing "
             "entries. Until the transfer ends, the leader does not process new commands.",
             (leadership_transfer.transfer_leadership, leadership_transfer.hold_command),
-            (
-                why.START_TRANSFER,
-                why.HOLD_COMMAND,
-                why.TRANSFER_PENDING,
-                why.TRANSFER_REFUSED,
-                why.TRANSFER_WITHOUT_LEADER,
-            ),
         ),
         Rule(
             "timeout-now",
             "When a leader hands over the leadership, it tells the chosen server to start an election at "
             "once. The leader does this only after this server has received all entries.",
             (rules.may_take_over, leadership_transfer.handle_timeout_now),
-            (why.ASK_SUCCESSOR, why.TAKE_OVER, why.IGNORE_TIMEOUT_NOW),
         ),
         Rule(
             "end-transfer",
             "If a transfer of the leadership takes longer than an election timeout, the leader keeps its "
             "role and accepts commands again.",
             (check_quorum.send_heartbeats_with_tasks,),
-            (why.TRANSFER_FAILED,),
         ),
     ),
 )
@@ -109,13 +89,11 @@ MEMBERS = Chapter(
             "The leader stores the new list of members in an entry of the log. Each server uses the new list as "
             "soon as this entry is in its log, even before the entry is committed.",
             (membership.change_members, rules.next_configuration),
-            (why.APPEND_CONFIGURATION, why.CHANGE_WITHOUT_LEADER, why.NOTHING_TO_CHANGE),
         ),
         Rule(
             "one-change",
             "A leader can change the members only after the previous change is committed.",
             (rules.may_change_members,),
-            (why.CHANGE_TOO_EARLY, why.CHANGE_DURING_TRANSFER),
             section="dissertation §4.1",
         ),
         Rule(
@@ -131,19 +109,12 @@ MEMBERS = Chapter(
             "member when its log is almost the same as the leader's log. If the leader changes before this, "
             "the new leader continues the change.",
             (rules.has_caught_up, membership.continue_change),
-            (
-                why.LEARNER_CAUGHT_UP,
-                why.NEXT_ROUND,
-                why.LEARNER_TOO_SLOW,
-                why.CONTINUE_CHANGE,
-            ),
         ),
         Rule(
             "leave-cluster",
             "If a change removes the leader from the cluster, the leader keeps its role until this change "
             "is committed. A server whose removal is committed starts no elections.",
             (rules.may_start_election,),
-            (why.LEAVE_CLUSTER, why.HAS_NO_VOTE, why.IGNORE_REMOVED),
         ),
     ),
 )
@@ -156,7 +127,6 @@ READS = Chapter(
             "Before a leader answers a read request, it applies all entries that were committed when the "
             "request arrived. A new leader must first commit an entry of its own term.",
             (rules.read_index, reads.accept_read),
-            (why.ANSWER_READS,),
         ),
         Rule(
             "confirm-leader",
@@ -164,7 +134,6 @@ READS = Chapter(
             "confirm that it is still the leader. Several read requests can share one round of "
             "heartbeats.",
             (rules.confirmed_round, reads.answer_reads),
-            (why.CONFIRM_LEADER, why.QUEUE_READ),
         ),
         Rule(
             "follower-read",
@@ -172,7 +141,6 @@ READS = Chapter(
             "committed entry (the read index). The follower answers after it has applied all entries up "
             "to this index.",
             (reads.forward_read, reads.note_read_index, reads.answer_own_reads),
-            (why.ASK_READ_INDEX, why.NOTE_READ_INDEX, why.NO_READ_INDEX, why.READ_FORGOTTEN),
         ),
         Rule(
             "lease-read",
@@ -180,14 +148,12 @@ READS = Chapter(
             "short time. During this time (the lease), the leader answers read requests at once. This is "
             "safe only if the clocks are accurate enough.",
             (rules.lease_is_valid,),
-            (why.READ_WITH_LEASE,),
         ),
         Rule(
             "local-read",
             "If a server answers a read request from its own state without asking other servers, the "
             "answer can be outdated.",
             (reads.is_read,),
-            (why.READ_LOCALLY,),
         ),
     ),
 )
@@ -201,7 +167,6 @@ SESSIONS = Chapter(
             "session before it sends commands. If there are too many sessions, the servers delete the session that has "
             "not been used for the longest time, and reject later commands of this session.",
             (rules.session_id, Replica),
-            (client.REGISTERED_CLIENT, client.SESSION_LOST),
         ),
     ),
 )

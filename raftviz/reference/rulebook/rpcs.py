@@ -1,6 +1,5 @@
 """The rules for servers that receive a request from another server (Figures 2 and 13 of the paper)."""
 
-from raftviz.raft import reasons as why
 from raftviz.raft import rules
 from raftviz.raft.election import handle_request_vote
 from raftviz.raft.follower import handle_append_entries
@@ -17,7 +16,6 @@ APPEND_ENTRIES = Chapter(
             "1. If the term of the request is lower than current_term, reject the request. The response contains the "
             "current term.",
             (rules.accepts_leader, handle_append_entries),
-            (why.REJECT_STALE_LEADER,),
         ),
         Rule(
             "one-leader",
@@ -25,7 +23,6 @@ APPEND_ENTRIES = Chapter(
             "the leader rejects the request. This happens only if a server breaks the rules of Raft, "
             "because a term has at most one leader.",
             (handle_append_entries,),
-            (why.REJECT_SECOND_LEADER,),
         ),
         Rule(
             "entries-match",
@@ -33,35 +30,30 @@ APPEND_ENTRIES = Chapter(
             "receiver's log does not contain this entry, reject the request. The response contains the index of the "
             "entry with which the leader should try again.",
             (rules.entries_match, rules.conflict_at, handle_append_entries),
-            (why.REJECT_MISSING, why.REJECT_MISMATCH),
         ),
         Rule(
             "replace-entries",
             "3. If an existing entry conflicts with a new entry (same index, different term), delete "
             "the existing entry and all entries after it.",
             (rules.first_conflict, rules.merge_entries),
-            (why.REPLACE_ENTRIES,),
         ),
         Rule(
             "keep-committed",
             "Never delete a committed entry. If all servers follow the other rules, no request conflicts "
             "with a committed entry. The code checks this anyway.",
             (rules.keeps_committed,),
-            (why.REJECT_COMMITTED,),
         ),
         Rule(
             "store-entries",
             "4. Append the new entries that are not in the log yet. If the log already contains all "
             "entries of the request, do not delete the entries after them.",
             (rules.merge_entries,),
-            (why.STORE_ENTRIES, why.DELETE_ENTRIES),
         ),
         Rule(
             "follower-commits",
             "5. Commit the entries that the leader has committed, but only as far as this request shows that "
             "the logs match. Later entries may differ from the leader's log.",
             (rules.commit_index_from, handle_append_entries),
-            (why.FOLLOWER_COMMITS,),
         ),
     ),
 )
@@ -73,14 +65,12 @@ REQUEST_VOTE = Chapter(
             "refuse-old-candidate",
             "1. If the candidate's term is lower than current_term, reject the request.",
             (rules.accepts_term, handle_request_vote),
-            (why.REFUSE_VOTE_STALE_TERM,),
         ),
         Rule(
             "vote-once",
             "2. If this server has already voted for another candidate in this term, reject the "
             "request. If it has already voted for this candidate, grant the vote again.",
             (rules.may_vote, handle_request_vote),
-            (why.REFUSE_VOTE_ALREADY_VOTED,),
         ),
         Rule(
             "up-to-date",
@@ -88,14 +78,12 @@ REQUEST_VOTE = Chapter(
             "The log whose last entry has the higher term is more up-to-date. If the terms are equal, "
             "the longer log is more up-to-date.",
             (rules.log_is_up_to_date, rules.last_log, handle_request_vote),
-            (why.REFUSE_VOTE_LOG_BEHIND,),
         ),
         Rule(
             "grant-vote",
             "4. If no other rule rejects the request, write the vote to disk, grant the vote and reset the "
             "election timer.",
             (handle_request_vote, rules.timer_after_vote_request),
-            (why.GRANT_VOTE,),
         ),
     ),
 )
@@ -108,21 +96,18 @@ INSTALL_SNAPSHOT = Chapter(
             "If a follower needs entries that the leader has already replaced with a snapshot, the leader "
             "sends the snapshot in parts. After each response, it sends the next part.",
             (handle_install_snapshot_response, send_to),
-            (why.NEXT_CHUNK,),
         ),
         Rule(
             "repeat-chunk",
             "If a part of the snapshot is lost, the leader sends this part again when it sends its next "
             "heartbeats.",
             (handle_install_snapshot_response, send_to),
-            (why.CHUNK_MISSING,),
             section="§5.5, §7",
         ),
         Rule(
             "store-chunk",
             "The follower stores the parts of the snapshot in order and waits for the last part.",
             (handle_install_snapshot,),
-            (why.STORE_CHUNK,),
             section="Figure 13",
         ),
         Rule(
@@ -130,7 +115,6 @@ INSTALL_SNAPSHOT = Chapter(
             "A leader sends a snapshot in parts. If a follower is already receiving a newer snapshot, it "
             "ignores the parts of an older one.",
             (handle_install_snapshot,),
-            (why.OLDER_CHUNK,),
             section="Figure 13",
         ),
         Rule(
@@ -139,7 +123,6 @@ INSTALL_SNAPSHOT = Chapter(
             "its log entries up to the index last_included_index. The follower keeps later entries only if "
             "its own entry with this index has the same term as in the snapshot.",
             (handle_install_snapshot, rules.retains_suffix),
-            (why.INSTALL,),
             section="Figure 13",
         ),
         Rule(
@@ -148,7 +131,6 @@ INSTALL_SNAPSHOT = Chapter(
             "snapshot. It only confirms that it has these entries. In the paper, it also deletes them from its "
             "log.",
             (handle_install_snapshot,),
-            (why.SNAPSHOT_KNOWN,),
         ),
     ),
 )

@@ -8,6 +8,7 @@ import attrs
 from raftviz.raft.immutable import value
 from raftviz.raft.reasons import Reason
 from raftviz.raft.server import Server
+from raftviz.recordings.reasons import ALL_REASONS
 from raftviz.sim.history import Record
 from raftviz.sim.host import Host
 
@@ -24,9 +25,13 @@ class Rule:
     id: str
     text: str
     code: tuple[Callable[..., Any], ...]
-    reasons: tuple[Reason, ...] = ()
     seen_in: Callable[[Record], bool] | None = None
     section: str = attrs.field()
+
+    @property
+    def reasons(self) -> tuple[Reason, ...]:
+        """The reasons that name this rule, the most important one first."""
+        return tuple(reason for reason in ALL_REASONS if reason.rule == self.id)
 
     @section.default
     def _section(self) -> str:

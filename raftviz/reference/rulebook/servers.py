@@ -1,7 +1,6 @@
 """The rules for servers in each role (Figure 2, Rules for Servers)."""
 
 from raftviz.raft import leader, rules
-from raftviz.raft import reasons as why
 from raftviz.raft.algorithm import receive
 from raftviz.raft.apply import apply_committed
 from raftviz.raft.election import count_vote, start_election
@@ -9,7 +8,6 @@ from raftviz.raft.follower import handle_append_entries, step_down
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.replication_requests import send_to
 from raftviz.reference.rulebook.rule import Chapter, Rule, changes
-from raftviz.sim import fault_reasons as faults
 
 ALL_SERVERS = Chapter(
     "Rules for Servers · all servers",
@@ -26,20 +24,17 @@ ALL_SERVERS = Chapter(
             "If a server cannot apply an entry because of a temporary error, the server tries again before "
             "it applies the next entry.",
             (rules.applied_after_failure, apply_committed),
-            (faults.FAIL_APPLY,),
         ),
         Rule(
             "step-down",
             "If a message contains a higher term than current_term, set current_term to the higher term "
             "and become a follower.",
             (step_down, rules.vote_in_term, receive),
-            (why.STEP_DOWN,),
         ),
         Rule(
             "ignore-stale",
             "Ignore responses whose term is lower than current_term.",
             (rules.accepts_term, receive),
-            (why.IGNORE_STALE_RESPONSE,),
         ),
     ),
 )
@@ -52,14 +47,12 @@ FOLLOWERS = Chapter(
             "Reset the election timer after each message from the current leader. As long as these "
             "messages arrive in time, no follower starts an election.",
             (handle_append_entries,),
-            (why.HEAR_HEARTBEAT,),
         ),
         Rule(
             "follow-leader",
             "The sender of an AppendEntries request with the current term is the leader of this term. A "
             "candidate that receives such a request becomes a follower.",
             (handle_append_entries,),
-            (why.FOLLOW_LEADER,),
         ),
     ),
 )
@@ -78,26 +71,22 @@ CANDIDATES = Chapter(
                 rules.timer_for_election,
                 rules.last_log,
             ),
-            (why.START_ELECTION,),
         ),
         Rule(
             "count-votes",
             "Count the received votes, but at most one vote from each server.",
             (count_vote, rules.add_vote),
-            (why.COUNT_VOTE, why.NOTE_REFUSAL),
         ),
         Rule(
             "win",
             "If a majority of the servers has voted for this candidate, become the leader and send "
             "heartbeats to all other servers at once.",
             (rules.quorum, rules.wins_at_once, leader.become_leader, rules.begins_with_no_op),
-            (why.WIN_ELECTION,),
         ),
         Rule(
             "late-vote",
             "Ignore votes that arrive after the end of the election.",
             (count_vote,),
-            (why.IGNORE_LATE_VOTE,),
         ),
     ),
 )
@@ -110,14 +99,12 @@ LEADERS = Chapter(
             "Send heartbeats to all followers at regular intervals, so that no follower starts an "
             "election. A leader has no election timeout.",
             (leader.send_heartbeats, rules.heartbeat_to, start_election),
-            (why.SEND_HEARTBEAT, why.FIRED_TOO_LATE),
         ),
         Rule(
             "take-command",
             "Append each command from a client to the log as an entry of the current term, and send "
             "the entry to the followers.",
             (leader.accept_command, rules.entry_term),
-            (why.LEADER_APPENDS,),
         ),
         Rule(
             "send-entries",
@@ -138,7 +125,6 @@ LEADERS = Chapter(
                 rules.match_index_after_success,
                 rules.next_index_after_success,
             ),
-            (why.COUNT_COPY, why.NOTHING_NEW),
         ),
         Rule(
             "back-off",
@@ -146,33 +132,28 @@ LEADERS = Chapter(
             "this follower and try again. To save time, skip all entries of a term at once instead of one "
             "entry at a time.",
             (rules.back_off, leader.handle_append_entries_response),
-            (why.BACK_OFF, why.IGNORE_REJECTION),
         ),
         Rule(
             "commit",
             "If a majority of the servers stores an entry of the leader's current term on disk, commit "
             "this entry and all entries before it.",
             (rules.leader_commit_index, rules.replicated_index, leader.note_durable),
-            (why.LEADER_COMMITS,),
         ),
         Rule(
             "own-term-only",
             "If a majority stores an entry of an earlier term, this is not enough to commit the entry. A "
             "later leader could still replace the entry.",
             (rules.leader_commit_index,),
-            (why.HOLD_COMMIT,),
         ),
         Rule(
             "late-answer",
             "A server that is no longer the leader ignores responses to its AppendEntries requests.",
             (leader.handle_append_entries_response,),
-            (why.IGNORE_LATE_ANSWER,),
         ),
         Rule(
             "batch",
             "A leader may collect several commands for a short time and send them together.",
             (leader.accept_command, leader.send_batch),
-            (why.GATHER, why.SEND_BATCH, why.NOTHING_GATHERED),
         ),
     ),
 )

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Mapping
 
-from raftviz.raft import reasons as why
 from raftviz.raft import rules
 from raftviz.raft.algorithm import step
 from raftviz.raft.leader import become_leader, note_durable
@@ -10,7 +9,6 @@ from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Leader, Persistent, Server, Snapshot, server_after_restart
 from raftviz.raft.transition import must_wait
 from raftviz.reference.rulebook.rule import Chapter, Rule, changes
-from raftviz.sim import fault_reasons as faults
 
 
 def _of_leader(field: Callable[[Leader], Mapping[int, int]]) -> Callable[[Server, Server], bool]:
@@ -68,13 +66,6 @@ PERSISTENT = Chapter(
             "depends on the change. Until this write has finished, a candidate does not count its own "
             "vote, and a leader does not count its own copy of an entry.",
             (rules.must_persist, must_wait, note_durable, step),
-            (
-                why.ALREADY_DURABLE,
-                faults.FULL,
-                faults.FREED,
-                faults.FAIL_WRITE,
-                faults.WRITE_FAILED,
-            ),
             section="Figure 2",
         ),
         Rule(
@@ -82,14 +73,6 @@ PERSISTENT = Chapter(
             "After a crash, a server restarts as a follower with the term, the vote and the log from its "
             "disk. If this data is damaged, the server does not start.",
             (server_after_restart, rules.recovered),
-            (
-                faults.RESTART,
-                faults.REFUSE_START,
-                faults.START_EMPTY,
-                faults.TORN,
-                faults.WRITE_COMPLETE,
-                faults.WRITE_MISSING,
-            ),
             section="§5.5, Figure 2",
         ),
     ),

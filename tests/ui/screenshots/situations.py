@@ -142,9 +142,7 @@ def long_logs() -> Session:
     """Logs with 100,000 entries. Some servers lack the last entries."""
     # Use a snapshot for most of the entries, because reading and checking all of them would take seconds.
     first = 100_000 - 1_000
-    entries = (
-        Entry(i, 1 + i // 30_000, Command(f"x={i % 97}")) for i in range(first + 1, 100_001)
-    )
+    entries = (Entry(i, 1 + i // 30_000, Command(f"x={i % 97}")) for i in range(first + 1, 100_001))
     log = Log(entries, first, 1 + first // 30_000)
     start = {server: Persistent(4, 0, log) for server in range(1, 6)}
     session = Session.of_settings(Settings(seed=3, requests_us=ms(25), start=start))
