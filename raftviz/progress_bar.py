@@ -1,8 +1,8 @@
 """A progress bar for the terminal."""
 
-from collections.abc import Iterable
+from collections.abc import Generator, Iterable
 from threading import RLock
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Protocol
 
 if TYPE_CHECKING:
     from tqdm import tqdm
@@ -19,3 +19,24 @@ def progress_bar(work: Iterable[Any] | None = None, **options: Any) -> "tqdm[Any
     # imports modules from the current folder, and that prints a warning if raftviz is killed.
     tqdm.set_lock(RLock())
     return tqdm(work, **options)
+
+
+class Work(Protocol):
+    """A task that runs in small steps."""
+
+    @property
+    def progress(self) -> float:
+        """The finished part of the task, from 0 to 1."""
+
+    def working(self) -> Generator[None, None, None]:
+        """Do the task. Yield after each step."""
+
+
+def run_with_progress(words: str, work: Work) -> None:
+    """Do a task. If it takes long, show a progress bar in the terminal."""
+    form = "{desc} {percentage:3.0f} % {bar}"
+    with progress_bar(
+        desc=words, total=100, delay=1.0, leave=False, disable=None, bar_format=form
+    ) as bar:
+        for _ in work.working():
+            bar.update(int(work.progress * 100) - bar.n)

@@ -18,7 +18,7 @@ from raftviz.cli.experiment import experiment
 from raftviz.cli.lab import lab
 from raftviz.cli.lessons import lessons
 from raftviz.cli.open_window import need_libraries, open_run, open_window
-from raftviz.cli.pictures import export_animation, screenshot
+from raftviz.cli.pictures import export, screenshot
 from raftviz.cli.report import open_logs, pattern_option, report
 from raftviz.cli.scenario_language import actions
 from raftviz.cli.search import search_command
@@ -227,11 +227,11 @@ def trace(
         outcome = _logged(scenario, pattern)
     else:
         outcome, _ = outcome_of(scenario[0], seed)
-    export = Export(outcome.history, outcome.title, out, form)
+    writer = Export(outcome.history, outcome.title, out, form)
     with output.writing(out):
-        for _ in progress_bar(export.working(), unit="", disable=None, leave=False):
+        for _ in progress_bar(writer.working(), unit="", disable=None, leave=False):
             pass
-    click.echo(f"Wrote {counted(export.event_count, 'event')} to {out}.")
+    click.echo(f"Wrote {counted(writer.event_count, 'event')} to {out}.")
 
 
 @output.exit_on(UnreadableError)
@@ -419,7 +419,7 @@ def _add_alias(name: str, command: click.Command) -> None:
     main.add_command(alias)
 
 
-_OTHERS = lessons, variants, search_command, experiment, lab, screenshot, export_animation, desktop
+_OTHERS = lessons, variants, search_command, experiment, lab, screenshot, export, desktop
 for other_command in (actions, report, *_OTHERS):
     main.add_command(other_command)
 _add_alias("acts", actions)

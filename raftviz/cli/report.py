@@ -10,12 +10,9 @@ from raftviz.cli.output import exit_on, print_json
 from raftviz.files.log_files import LogOpening
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.imports.log_pattern import pattern_in
-from raftviz.progress_bar import progress_bar
+from raftviz.progress_bar import run_with_progress
 from raftviz.scenario.errors import ScriptError
 from raftviz.text_rules import without_control_characters
-
-_BAR = "{desc} {percentage:3.0f} % {bar}"
-
 
 pattern_option = click.option(
     "--pattern",
@@ -55,9 +52,5 @@ def open_logs(
         opening = LogOpening(files, pattern_in(pattern) if pattern else None, has_events=has_events)
     except (ScriptError, OSError) as error:
         raise UnreadableError(f"{pattern}: {error}") from error
-    with progress_bar(
-        desc="Reading", total=100, delay=1.0, leave=False, disable=None, bar_format=_BAR
-    ) as bar:
-        for _ in opening.working():
-            bar.update(int(opening.progress * 100) - bar.n)
+    run_with_progress("Reading", opening)
     return opening

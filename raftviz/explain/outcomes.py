@@ -4,8 +4,10 @@ Both consist of the first sentences of the reasons for the event (``Reason.sente
 """
 
 import re
+from collections.abc import Iterable
 from functools import partial
 
+from raftviz.checks.properties import Violation
 from raftviz.explain.event_text import event_sentence
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import name
@@ -45,6 +47,7 @@ class Headline:
 
     sentence: str
     section: str
+    is_violation: bool = False
 
 
 def outcome(record: Record) -> str:
@@ -92,6 +95,20 @@ def headline(record: Record) -> Headline:
     if isinstance(record.event, Lost):
         return Headline(event_sentence(record), section)
     return Headline(f"{_with_content(because.summary, record)}.", section)
+
+
+def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline:
+    """Return the sentence about the last event before a moment, or about a property that it violated."""
+    for violation in violations:
+        if violation.event == moment.count - 1:
+            sentence = f"{violation.property.title} is violated: {violation.explanation}"
+            return Headline(sentence, "", is_violation=True)
+    if moment.last is not None:
+        return headline(moment.last)
+    recording = moment.history.recording
+    if recording is not None and not recording.complete:
+        return Headline("The history begins here. Earlier events are unknown.", "")
+    return Headline("Every server waits for a heartbeat from a leader.", "§5.2")
 
 
 def _with_content(sentence: str, record: Record) -> str:

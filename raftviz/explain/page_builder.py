@@ -52,7 +52,7 @@ def build_page(
         case selection.PickedMessage():
             return message_page(causality, moment, subject)
         case selection.PickedViolation(place=place) if 0 <= place < len(violations):
-            return _violation_page(moment, subject, violations[place])
+            return violation_page(moment, subject, violations[place])
     return None
 
 
@@ -150,7 +150,7 @@ def _is_on(moment: Moment, violation: Violation) -> bool:
     return violation.event < moment.branch.shared_with(where)
 
 
-def _violation_page(
+def violation_page(
     moment: Moment, picked: selection.PickedViolation, violation: Violation
 ) -> page.ExplanationPage:
     """Build the explanation page of a violated property."""

@@ -17,6 +17,8 @@ _JSON = re.compile(r"\{|\[\s*(?:[\[\]{\"]|$)")
 
 _JSON_LOG = re.compile(r'\{.*"(?:@?level|@?timestamp|ts|time)"\s*:')
 
+_PAGE = re.compile(r"<!doctype html|<html|<!-- saved from", re.IGNORECASE)
+
 _COMPRESSED = (b"\x1f\x8b", b"BZh", b"\xfd7zXZ")
 """The beginnings of compressed files. Only logs can be compressed."""
 
@@ -30,6 +32,7 @@ class DocumentKind(Enum):
     LESSON = "a lesson", ".md", "lessons", "play"
     PROGRESS = "the progress of students", ".sqlite", "lessons", "report"
     RULES = "Python code", ".py", "lab", "check"
+    PAGE = "a shared page", ".html", "open"
     LOG = "a log", ".log", "open"
 
     def __init__(self, about: str, ending: str, *command: str) -> None:
@@ -81,8 +84,8 @@ def _kind_of(head: bytes) -> DocumentKind | None:
     text = head.decode(encoding_of(head), "replace").strip()
     if _JSON.match(text) and not head.startswith(RTF):
         return DocumentKind.LOG if _JSON_LOG.match(text) else DocumentKind.RECORDING
-    if _SCENARIO.match(text):
-        return DocumentKind.SCENARIO
+    if _PAGE.match(text) or _SCENARIO.match(text):
+        return DocumentKind.PAGE if _PAGE.match(text) else DocumentKind.SCENARIO
     lines = (plain(line).strip() for line in text.splitlines() if line.strip())
     if not text or next(lines).strip("-"):
         return None

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import UnreadableError, read_text
-from raftviz.progress_bar import progress_bar
+from raftviz.progress_bar import run_with_progress
 from raftviz.scenario.errors import ScriptError
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
@@ -19,8 +19,6 @@ if TYPE_CHECKING:
 FIRST_CLUSTER = Settings(seed=4, requests_us=ms(100))
 """The cluster that a new window shows: five servers, and a client that sends requests."""
 
-_BAR = "{desc} {percentage:3.0f} % {bar}"
-
 
 def open_session(scenario: str | None) -> Session:
     """Open a scenario, a session or a recording, or create a cluster. Raises UnreadableError."""
@@ -30,8 +28,8 @@ def open_session(scenario: str | None) -> Session:
 def open_document(name: str | None) -> "tuple[Session, SessionLoader | None]":
     """Open a file or a scenario, or create a new cluster. Return the session.
 
-    Also return the ``SessionLoader`` that opened the session. For recordings and new clusters, it
-    is None.
+    Also return the ``SessionLoader`` that opened the session. For recordings, pages and new
+    clusters, it is None.
     """
     if name is None:
         return Session.of_settings(FIRST_CLUSTER), None
@@ -39,6 +37,12 @@ def open_document(name: str | None) -> "tuple[Session, SessionLoader | None]":
         from raftviz.files.trace_files import open_recording
 
         return open_recording(name), None
+    if kind_of_file(name) is DocumentKind.PAGE:
+        from raftviz.files.page_file import PageOpening
+
+        page = PageOpening(name)
+        run_with_progress("Opening", page)
+        return page.session, None
     opening = open_file(name)
     return opening.session, opening
 
@@ -51,13 +55,8 @@ def open_file(name: str) -> "SessionLoader":
     from raftviz.files.session_file import SessionLoader
 
     opening = SessionLoader(read_text(name))
-    bar = progress_bar(
-        desc="Opening", total=100, delay=1.0, leave=False, disable=None, bar_format=_BAR
-    )
     try:
-        with bar:
-            for _ in opening.working():
-                bar.update(int(opening.progress * 100) - bar.n)
+        run_with_progress("Opening", opening)
     except ScriptError as error:
         raise UnreadableError(f"{name}: {error}") from error
     return opening

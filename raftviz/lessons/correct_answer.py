@@ -9,7 +9,6 @@ from raftviz.scenario.runner import ScenarioRunner
 from raftviz.scenario.syntax_tree import ActionStatement, NumberedStatement, Scenario
 from raftviz.session.undo import Cursor
 from raftviz.sim.history import Branch, History
-from raftviz.sim.host import Host
 from raftviz.sim.world import World
 
 MAX_EVENTS = 50_000
@@ -49,14 +48,14 @@ def find_correct_answer(
     # Simulate on a temporary branch that is not part of the history.
     aside = Branch(len(history.branches), "ahead", branch, count, time_us)
     world = World.on_detached_branch(history, aside, state)
-    shown, was_due = _answer(question, world), _is_due(question, world)
+    shown, was_due = question.answer_in(world), _is_due(question, world)
     if question.about_bug:
         return CorrectAnswer(shown, time_us, 0)
     ScenarioRunner(
         Scenario(history.settings, first), world, dict(names or {}), most=MAX_EVENTS
     ).play()
     is_due = _run_until_due(question, world, MAX_EVENTS - len(aside) + count)
-    value = _answer(question, world)
+    value = question.answer_in(world)
     # Some questions ask for a prediction, such as “Who is the leader after S3 crashes?”. The window
     # does not show the answer yet, even if the leader will stay the same.
     acts = any(isinstance(placed.statement, ActionStatement) for placed in first)
@@ -83,14 +82,3 @@ def _run_until_due(question: Question, world: World, most: int) -> bool:
 
 def _is_due(question: Question, world: World) -> bool:
     return question.until is not None and question.until.holds(world)
-
-
-def _answer(question: Question, world: World) -> float | None:
-    if question.options:
-        right = [at for at, one in enumerate(question.options) if one.condition.holds(world)]
-        return right[0] if len(right) == 1 else None
-    assert question.answer is not None
-    value = question.answer.evaluate(world)
-    if isinstance(value, Host):
-        return value.id
-    return float(value) if isinstance(value, bool | int | float) else None

@@ -9,9 +9,12 @@ from typing import Literal, TypeVar
 import attrs
 
 from raftviz.lessons.outline import LessonIds
+from raftviz.raft.addresses import name
 from raftviz.scenario.condition_parser import Condition
 from raftviz.scenario.syntax_tree import NumberedStatement
+from raftviz.sim.host import Host
 from raftviz.sim.settings import Settings
+from raftviz.sim.state_view import StateView
 
 AnyBlock = TypeVar("AnyBlock", bound="Block")
 
@@ -103,6 +106,25 @@ class Question(Block):
             return "choose"
         is_server = re.fullmatch(r"leader|S\d+|server\(.*\)", self.answer.text.strip())
         return "point" if is_server else "number"
+
+    def answer_in(self, scene: StateView) -> float | None:
+        """Return the answer that is correct in this state of the cluster, or None if there is no single one."""
+        if self.answer is None:
+            right = [at for at, one in enumerate(self.options) if one.condition.holds(scene)]
+            return right[0] if len(right) == 1 else None
+        value = self.answer.evaluate(scene)
+        if isinstance(value, Host):
+            return value.id
+        return float(value) if isinstance(value, bool | int | float) else None
+
+    def choices(self, servers: int, student: str = "") -> dict[float, str]:
+        """Return the values and texts of the answers, in the order in which ``student`` sees them.
+
+        If the student must enter a number, the result is empty.
+        """
+        if self.kind == "point":
+            return {float(server): name(server) for server in range(1, servers + 1)}
+        return {float(at): self.options[at].text for at in self.order(student)}
 
     def order(self, student: str = "") -> list[int]:
         """Return the indexes of the options in the order in which ``student`` sees the options.

@@ -205,7 +205,7 @@ class _QuestionParser:
         if "if" in settings:
             condition = self._condition(settings["if"], at)
         elif check is not None:
-            condition = check if match["mark"] else _not(check)
+            condition = check if match["mark"] else check.negated
         else:
             message = (
                 "this answer needs a condition, such as “- Yes `if leader == S3`”; or add a line "
@@ -229,7 +229,3 @@ class _QuestionParser:
             raise directive.error(message, at)
         because = settings.get("because:", "").strip()
         return Option(match["text"], condition, directive.line_at(at), belief, because)
-
-
-def _not(check: Condition) -> Condition:
-    return Condition(f"not ({check.text})", lambda scene: not check.holds(scene))

@@ -159,6 +159,11 @@ NAMES: dict[str, Name] = {
         "for how many ms the cluster has had no leader; in a lesson, since the step began",
         needs_cache=True,
     ),
+    "any_violation": Name(
+        lambda scene: any(_violated(scene, one.name) for one in PROPERTIES),
+        "whether any property was violated; in a lesson, since the step began",
+        SWITCH,
+    ),
     "lost_answers": Name(
         lambda cache, scene: len(cache.statistics(scene).lost_commands),
         "the number of commands that were confirmed to a client but are no longer on any disk",

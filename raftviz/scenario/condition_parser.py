@@ -48,6 +48,11 @@ class Condition:
         """
         return bool(self.evaluate(scene))
 
+    @property
+    def negated(self) -> "Condition":
+        """The condition that is true if this condition is false."""
+        return Condition(f"not ({self.text})", lambda scene: not self.holds(scene))
+
 
 _COMPARE: dict[type, Callable[[Any, Any], Any]] = {
     ast.Eq: operator.eq,

@@ -7,7 +7,7 @@ event happens.
 The speed never changes what happens in the cluster. Speeds are in simulated µs per real second.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from math import ceil
 from typing import TYPE_CHECKING
 
@@ -23,6 +23,7 @@ from raftviz.sim.world import World
 
 if TYPE_CHECKING:
     from raftviz.session.history_cursor import HistoryCursor
+    from raftviz.session.stretch import Stretch
 
 ELECTION_S = 3.25
 """The number of real seconds in which playback shows an election."""
@@ -54,6 +55,9 @@ SLOWEST = 100.0
 
 _STEP_S = 0.02
 """The average speed in a period is computed from its speed at intervals of this many real seconds."""
+
+_TABLE_S = 0.2
+"""``speed_changes`` returns a speed at most at intervals of this many real seconds."""
 
 _EVENTS_A_FRAME = 250
 """The maximum number of future events to read in each frame. Reading them takes about 10 ms."""
@@ -158,7 +162,7 @@ class SpeedLimits:
         settings: Settings = cursor.history.settings
         self._cursor = cursor
         self._heartbeat_speed = settings.heartbeat_us / HEARTBEAT_S
-        self._ahead_us = settings.heartbeat_us + settings.election_timeout_us[0]
+        self.ahead_us = settings.heartbeat_us + settings.election_timeout_us[0]
         """How far to read ahead to find notable events, in simulated µs.
 
         In this time, an election usually ends, or a new election starts.
@@ -189,12 +193,12 @@ class SpeedLimits:
         if events is None or not (
             events.are_current() and self._time_us <= time_us <= self._known_us
         ):
-            count = self._cursor.branch.count_at(time_us - self._ahead_us)
+            count = self._cursor.branch.count_at(time_us - self.ahead_us)
             events = self._events = EventLookahead(self._cursor, count)
             self._limits, self._elections, self._pre_votes = [], {}, {}
         self._time_us = time_us
-        self._limits = [limit for limit in self._limits if limit.end_us > time_us - self._ahead_us]
-        until_us = time_us + self._ahead_us
+        self._limits = [limit for limit in self._limits if limit.end_us > time_us - self.ahead_us]
+        until_us = time_us + self.ahead_us
         left = _EVENTS_A_FRAME
         while left:
             record = events.read(until_us)
@@ -264,3 +268,22 @@ def frame_times(
         yield time_us
         time_us += average_speed(limits, time_us, frame_s) * frame_s * US_PER_S
     yield end_us
+
+
+def speed_changes(stretches: "Sequence[Stretch]") -> Iterator[tuple[float, float]]:
+    """Yield each time at which *Auto* speed changes while stretches play together, and the new speed.
+
+    The speeds are in simulated seconds per real second.
+    """
+    limits = [SpeedLimits(stretch.cursor) for stretch in stretches]
+    time_us, speed = stretches[0].start.time_us, 0.0
+    while time_us <= stretches[0].end.time_us:
+        new = average_speed(limits, time_us, _TABLE_S)
+        if abs(new - speed) > 0.03 * new:
+            speed = new
+            yield time_us, speed
+        else:
+            # The logs of real clusters can be quiet for days. Skip to the second before the next event.
+            quiet_us = min(one.branch.latest_us(one.branch.count_at(time_us)) for one in stretches)
+            time_us = max(time_us, quiet_us - US_PER_S - limits[0].ahead_us)
+        time_us += new * _TABLE_S * US_PER_S

@@ -13,7 +13,7 @@ import attrs
 from raftviz.raft.addresses import Address
 from raftviz.sim.client import Client, Operation
 from raftviz.sim.events import Delivered, Event, Lost
-from raftviz.sim.history import FLIGHTS_PER_EVENT, NETWORK, History, Part, Record, State
+from raftviz.sim.history import FLIGHTS_PER_EVENT, NETWORK, Branch, History, Part, Record, State
 from raftviz.sim.host import Disk, Host
 from raftviz.sim.network import Flight
 from raftviz.sim.partial_state import PartlyKnownFlight
@@ -23,22 +23,25 @@ Copied = TypeVar("Copied")
 
 
 class HistoryTail:
-    """Copies the events of the main branch from number ``first`` on into ``history``, in small steps."""
+    """Copies the events of a branch from number ``first`` on into ``history``, in small steps.
 
-    def __init__(self, old: History, first: int) -> None:
+    By default, this is the main branch.
+    """
+
+    def __init__(self, old: History, first: int, branch: Branch | None = None) -> None:
         self.first = first
-        self._old = old.root
+        self._old = branch or old.root
         self._read = first
-        state = old.state_at(old.root, first)
+        state = old.state_at(self._old, first)
         self._begins_us = state.time_us
         self._copies: dict[Address, tuple[Any, Any]] = {}
         hosts = {server: self.host(host) for server, host in state.hosts.items()}
         clients = {address: self.client(client) for address, client in state.clients.items()}
         start = State(state.time_us, hosts, clients, state.network, {})
         recording = old.recording
-        if recording is not None:
+        if recording is not None and first:
             recording = attrs.evolve(recording, complete=False)
-        commits = old.root.committed(first).before_start()
+        commits = self._old.committed(first).before_start()
         self.history = History(old.settings, start, recording, commits)
         self._parts: dict[Address, Part] = {**hosts, **clients, NETWORK: state.network}
         self._flights: dict[int, Flight] = {}

@@ -11,6 +11,7 @@ UNITS = {
     "hours": 3600 * 10**6,
     "s": 10**6,
     "ms": 1_000,
+    "seconds": 1_000,  # for constants in ms
 }
 """What the value in the code is divided by. Times in the code are in µs."""
 
@@ -75,6 +76,19 @@ LIMITS = {
             "",
         ),
     },
+    "Limits of shared pages": {
+        "maximum number of events in each branch": ("lessons.shared_run.MAX_SHARED_EVENTS", ""),
+        "maximum number of different symbols; each command needs about eight": (
+            "ui.share.page.MAX_SYMBOLS",
+            "",
+        ),
+        "maximum number of log entries from the time before the start": (
+            "ui.share.chart_tracks.EARLIER_ENTRIES",
+            "",
+        ),
+        "maximum size of the session or recording in a page": ("files.page_file.MAX_RUNS", "MiB"),
+        "longest animation": ("ui.share.model.LONGEST_MS", "seconds"),
+    },
     "Limits of lessons": {
         "maximum size of a lesson file": ("lessons.parser.MAX_SIZE", "bytes"),
         "maximum length of a title": ("lessons.outline._LONGEST_TITLE", "characters"),
@@ -113,6 +127,7 @@ NOT_FOR_USERS = {
     "scenario.cluster_grammar._LONGEST_LOG",
     "scenario.tokens.MOST_CLIENTS",
     "lessons.checker.MAX_DELAY_US",
+    "lessons.shared_run._MOST_ENTRIES",
     "lessons.answers.MOST_MISTAKES",
     "lessons.final_test.numbers.MAX_NUMBER",
     "lessons.pictures._MAX_SCANS",

@@ -5,22 +5,18 @@ clients, labels and servers. The servers are on top, so that no message hides th
 """
 
 from array import array
-from collections.abc import Callable, Hashable
-from math import ceil, hypot
-from typing import TypeVar
+from math import ceil
 
-from PySide6.QtCore import QLineF, QPointF, QRect, QRectF, Qt
-from PySide6.QtGui import QColor, QFontMetricsF, QPainter, QPixmap, QPolygonF
+from PySide6.QtCore import QLineF, QPointF, QRect, Qt
+from PySide6.QtGui import QColor, QPainter, QPixmap, QPolygonF
 
 from raftviz.session.selection import PickedLink
 from raftviz.ui.cluster import glyphs as signs
-from raftviz.ui.cluster import symbol_data
+from raftviz.ui.cluster import shapes, symbol_data
 from raftviz.ui.cluster.sprites import Arcs, Atlas, MessageLayer, draw_fragments, fragment
-from raftviz.ui.common.chart_style import colored, paint_selection
-from raftviz.ui.common.geometry import Box
-from raftviz.ui.common.theme import Theme, blend
-
-Symbol = TypeVar("Symbol")
+from raftviz.ui.cluster.symbol_data import marker_opacity
+from raftviz.ui.common.chart_style import colored
+from raftviz.ui.common.theme import Theme
 
 _MOST_KEPT = 400
 """The maximum number of stored images of servers. If there are more, all images are deleted."""
@@ -59,7 +55,9 @@ class Painter:
             if sign is not None and not isinstance(sign, symbol_data.Pip):
                 p.drawEllipse(QPointF(sign.x, sign.y), sign.reach + 10, sign.reach + 10)
         for jump in picture.jumps:
-            self._jump(p, jump)
+            p.setOpacity(marker_opacity(jump.left))
+            shapes.paint_jump(p, jump, self.theme)
+            p.setOpacity(1.0)
         self.atlas.make_room()
         messages = self.swarm.lay_out(picture.messages, tags=picture.tags)
         for fragments in (messages, array("d", self._others(picture))):
@@ -76,7 +74,8 @@ class Painter:
             if server.timer is not None:
                 others += self.arcs.lay_out(server, server.timer)
         for sign in picture.selected_signs:
-            others += self._selection(sign)
+            ring = self.atlas.sprite(shapes.selection(sign.reach))
+            others += fragment(sign.x, sign.y, ring, self.ratio)
         # The other symbols stay the same between two events.
         marks = (picture.rules, picture.voters)
         of = (picture.clients, picture.pips, picture.labels, *marks, self.atlas.generation)
@@ -85,94 +84,25 @@ class Painter:
         return others + self._resting
 
     def _rest(self, picture: symbol_data.ClusterPicture) -> list[float]:
-        """Return the sprites of clients, votes, labels and badges."""
-        rest: list[float] = []
-        for client in picture.clients:
-            rest += self._sprite(client.box.grown(2, 2), client, client, signs.client)
-        for pip in picture.pips:
-            alike = pip.state, pip.reach, pip.picked.term, pip.picked.is_pre_vote
-            rest += self._sprite(pip.box.grown(1.5, 1.5), alike, pip, signs.vote_pip)
-        for label in picture.labels:
-            rest += self._label(label)
-        if picture.rules is not None:
-            box = picture.rules.box.grown(2, 2)
-            rest += self._sprite(box, picture.rules, picture.rules, signs.rules_mark)
-        if picture.voters is not None:
-            box = picture.voters.box.grown(2, 2)
-            rest += self._sprite(box, picture.voters, picture.voters, signs.voters_key)
+        """Return the sprites of clients, votes, labels and badges.
+
+        Their positions are in whole device pixels, so that their texts are sharp.
+        """
+        ratio, rest = self.ratio, list[float]()
+        for shape, x, y in shapes.resting(picture, self.family):
+            x_px, y_px = round(x * ratio), round(y * ratio)
+            rest += fragment(x_px / ratio, y_px / ratio, self.atlas.sprite(shape), ratio)
         return rest
-
-    def _sprite(
-        self,
-        box: Box,
-        key: Hashable,
-        symbol: Symbol,
-        draw: Callable[[QPainter, Symbol, Theme, str], None],
-    ) -> tuple[float, ...]:
-        """Return a sprite whose position is in whole device pixels, so that its text is sharp."""
-        ratio, theme, family = self.ratio, self.theme, self.family
-        cell = self.atlas.sprite(key, box.w, box.h, lambda p: draw(p, symbol, theme, family))
-        x, y = box.x + box.w / 2, box.y + box.h / 2
-        return fragment(round(x * ratio) / ratio, round(y * ratio) / ratio, cell, ratio)
-
-    def _label(self, label: symbol_data.Label) -> tuple[float, ...]:
-        font = signs.font_of(self.family, label.size, bold=label.bold)
-        metrics = QFontMetricsF(font)
-        wide, high = metrics.horizontalAdvance(label.text), metrics.height()
-
-        def draw(p: QPainter, label: symbol_data.Label, theme: Theme, _: str) -> None:
-            p.setFont(font)
-            p.setPen(QColor(getattr(theme, label.tone)))
-            p.drawText(QPointF(-round(wide / 2), metrics.ascent() - round(high / 2)), label.text)
-
-        left = label.box.x + (label.box.w - wide) * (label.align + 1) / 2
-        box = Box(left, label.box.y + (label.box.h - high) / 2, wide, high).grown(1, 1)
-        return self._sprite(
-            box, (label.text, font.pixelSize(), label.bold, label.tone), label, draw
-        )
 
     def _lost(self, lost: symbol_data.LostSign) -> tuple[float, ...]:
         """Return the sprites of a lost message and of the cross where it was lost."""
-        size, cell = lost.way.face.size, self.atlas.sign(lost.way.face, tag=True)
-        falls = fragment(lost.x, lost.y, cell, self.ratio, 0.75 * lost.left)
-
-        def paint(p: QPainter) -> None:
-            for color, width in ((self.theme.surface, 0.42), (self.theme.text, 0.2)):
-                p.strokePath(signs.cross(0.5 * size), signs.pen(color, width * size))
-
-        cross = self.atlas.sprite(("cross", size), 1.5 * size, 1.5 * size, paint)
-        opacity = min(1.0, 2.2 * lost.left)
-        return *falls, *fragment(lost.cross_x, lost.cross_y, cross, self.ratio, opacity)
-
-    def _selection(self, sign: symbol_data.Sign) -> tuple[float, ...]:
-        """Return the sprite of the ring around a selected object."""
-        radius = sign.reach
-
-        def paint(p: QPainter) -> None:
-            box = QRectF(-radius, -radius, 2 * radius, 2 * radius)
-            paint_selection(p, box, self.theme, round_ends=True)
-
-        side = 2 * radius + 12
-        return fragment(
-            sign.x, sign.y, self.atlas.sprite(("ring", radius), side, side, paint), self.ratio
+        face, atlas = lost.way.face, self.atlas
+        falls = atlas.sprite(shapes.message(face, tag=True))
+        cross = atlas.sprite(shapes.lost_cross(face.size))
+        return (
+            *fragment(lost.x, lost.y, falls, self.ratio, lost.opacity),
+            *fragment(lost.cross_x, lost.cross_y, cross, self.ratio, marker_opacity(lost.left)),
         )
-
-    def _jump(self, p: QPainter, jump: symbol_data.JumpSign) -> None:
-        """Paint a dashed arrow for a message that the user delivered early.
-
-        The arrow covers the part of the link that the message skipped.
-        """
-        size, color = jump.way.face.size, self.theme.term(jump.way.face.term).line
-        begin, end = QPointF(jump.x, jump.y), QPointF(jump.end_x, jump.end_y)
-        along = QPointF(*jump.way.line.direction) * size
-        p.setOpacity(min(1.0, 2.2 * jump.left))
-        colored(p, signs.pen(color, 0.16 * size)).drawEllipse(begin, 0.5 * size, 0.5 * size)
-        if hypot(jump.end_x - jump.x, jump.end_y - jump.y) > 1.6 * size:
-            p.setPen(signs.pen(color, 0.16 * size, 2.6, 2.2))
-            p.drawLine(begin + along * 0.5, end - along * 0.8)
-            back, side = end - along * 0.8, QPointF(-along.y(), along.x()) * 0.45
-            colored(p, None, color).drawConvexPolygon([end, back + side, back - side])
-        p.setOpacity(1.0)
 
     def _server(self, p: QPainter, server: symbol_data.ServerSign) -> None:
         of = (server.face, server.x, server.y)
@@ -187,15 +117,15 @@ class Painter:
         if len(self._faces) >= _MOST_KEPT:
             self._faces.clear()
         # Use an even number of device pixels. The center of the server is then between two pixels.
-        reach = (1.32 if face.is_small else 1.09) * face.radius + 3
-        side = 2 * ceil(reach * self.ratio)
+        shape = shapes.server(face)
+        side = 2 * ceil(shape.wide / 2 * self.ratio)
         pixmap = self._faces[face] = QPixmap(side, side)
         pixmap.setDevicePixelRatio(self.ratio)
         pixmap.fill(Qt.GlobalColor.transparent)
         with QPainter(pixmap) as p:
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
             p.translate(side / 2 / self.ratio, side / 2 / self.ratio)
-            signs.server(p, face, self.theme, self.family)
+            shape.paint(p, self.theme, self.family)
         return pixmap
 
 
@@ -241,8 +171,8 @@ class BackgroundLayer:
             self._below = self._blank()
             self._below.fill(self._surface)
             with self._painter(self._below) as p:
-                self._paint(p, picture, between)
-        mine = [QLineF(*link.line) for link in picture.links if link.source < 0]
+                shapes.paint_links(p, picture, self.theme)
+        mine = [link.line for link in picture.links if link.source < 0]
         if not mine and chosen is None:
             self._above = self._below
             return
@@ -250,8 +180,7 @@ class BackgroundLayer:
             self._above = self._blank()
         with self._painter(self._above) as p:
             p.drawPixmap(self._box.topLeft(), self._below)
-            p.setPen(signs.pen(self.theme.link, 1.4, 4, 2))
-            p.drawLines(mine)
+            shapes.paint_client_links(p, mine, self.theme)
             p.setPen(signs.pen(self.theme.text, 2.5))
             for link in picture.links:
                 if chosen == PickedLink(link.source, link.target):
@@ -267,29 +196,6 @@ class BackgroundLayer:
         p.setRenderHint(QPainter.RenderHint.Antialiasing)
         p.translate(-self._box.topLeft())
         return p
-
-    def _paint(
-        self,
-        p: QPainter,
-        picture: symbol_data.ClusterPicture,
-        between: tuple[symbol_data.LinkLine, ...],
-    ) -> None:
-        theme, radius = self.theme, picture.servers[0].radius
-        walls = [QLineF(*wall) for wall in picture.walls]
-        p.setPen(signs.pen(theme.surface, 13))
-        p.drawLines(walls)
-        many = len(between) > 70
-        # If there are many links, use a lighter color. Otherwise, they would look like a gray area.
-        color = blend(theme.link, theme.surface, 0.72) if many else theme.link
-        for is_dead, dashes in ((False, ()), (True, (0.1, 5.0))):
-            p.setPen(signs.pen(color, 0.7 if many else 1.4 * theme.stroke, *dashes))
-            p.drawLines([QLineF(*link.line) for link in between if link.is_dead is is_dead])
-        width = max(1.4, min(3.0, 0.06 * radius))
-        p.setPen(signs.pen(theme.broken, width * theme.stroke, 3, 2.4))
-        p.drawLines(walls)
-        for link in between:
-            if link.cut is not None and not (link.cut.both and link.cut.by_partition):
-                signs.cut(p, link.cut, max(6.0, min(20.0, 0.26 * radius)), theme)
 
 
 def _box_of(picture: symbol_data.ClusterPicture) -> QRect:

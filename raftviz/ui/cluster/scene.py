@@ -113,6 +113,16 @@ def cluster_picture(
     )
 
 
+def trajectories(
+    moment: Moment, size: tuple[float, float], text_scale: float
+) -> message_layout.Trajectories:
+    """Return the trajectories of the messages in the diagram, including lost messages."""
+    state = moment.state
+    plan = layout(size, tuple(state.hosts), tuple(state.clients), text_scale)
+    laid = _latest_ways["latest"] = message_layout.ways(plan, moment, _latest_ways.get("latest"))
+    return laid
+
+
 _latest_ways: dict[str, message_layout.Trajectories] = {}
 """The trajectories of the messages in the last diagram.
 
@@ -136,10 +146,8 @@ def _static_parts(
     """
     state = moment.state
     network = state.network if planned is None else planned.preview(state.network)
-    plan = layout(size, tuple(state.hosts), tuple(state.clients), text_scale)
-    broken = dict(violations)
-    laid = message_layout.ways(plan, moment, _latest_ways.get("latest"))
-    _latest_ways["latest"] = laid
+    laid = trajectories(moment, size, text_scale)
+    plan, broken = laid.plan, dict(violations)
     cluster = cluster_at(moment)
     members = side_members(state.hosts, network, cluster.configuration)
     sides = partition_sides(state.hosts, network, cluster)

@@ -5,7 +5,7 @@ if the theme, the font or the device pixel ratio changes.
 """
 
 from array import array
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Hashable, Sequence
 from itertools import accumulate
 from math import ceil, cos, pi, sin
 from operator import sub
@@ -13,13 +13,12 @@ from typing import Any, NamedTuple
 
 import shiboken6
 from PySide6.QtCore import QPointF, QRectF, Qt
-from PySide6.QtGui import QBrush, QColor, QLinearGradient, QPainter, QPen, QPixmap
+from PySide6.QtGui import QPainter, QPixmap
 
 from raftviz.raft.immutable import value
-from raftviz.ui.cluster.glyphs import CENTER, pen
-from raftviz.ui.cluster.message_glyphs import message
-from raftviz.ui.cluster.symbol_data import MessageFace, Messages, ServerSign, Way
-from raftviz.ui.common.chart_style import colored
+from raftviz.ui.cluster import shapes
+from raftviz.ui.cluster.shapes import Shape
+from raftviz.ui.cluster.symbol_data import Messages, ServerSign, Way
 from raftviz.ui.common.theme import Theme
 
 _Fragment = QPainter.PixmapFragment
@@ -67,48 +66,15 @@ class Atlas:
             self.pixmap = self._blank(256)
             self.generation += 1
 
-    def sprite(
-        self, key: Hashable, wide: float, high: float, paint: Callable[[QPainter], None]
-    ) -> Cell:
-        """Return the position of the symbol with this key.
-
-        If the atlas does not contain the symbol yet, ``paint`` draws the symbol around (0, 0).
-        """
-        cell = self._cells.get(key)
+    def sprite(self, shape: Shape) -> Cell:
+        """Return the position of a symbol. If the atlas does not contain the symbol yet, paint it."""
+        cell = self._cells.get(shape.key)
         if cell is None:
-            cell = self._place(2 * ceil(wide * self.ratio / 2), 2 * ceil(high * self.ratio / 2))
+            wide, high = (2 * ceil(side * self.ratio / 2) for side in (shape.wide, shape.high))
+            cell = self._cells[shape.key] = self._place(wide, high)
             with self._painter(cell) as p:
-                paint(p)
-            self._cells[key] = cell
+                shape.paint(p, self.theme, self.family)
         return cell
-
-    def sign(self, face: MessageFace, *, tag: bool) -> Cell:
-        """Return the position of a message's symbol in the pixmap."""
-
-        def paint(p: QPainter) -> None:
-            message(p, face, self.theme, self.family, tag=tag)
-
-        return self.sprite((face, tag), 2 * face.half_w + 3, 2 * face.half_h + 3, paint)
-
-    def tail(self, term: int, ux: float, uy: float, length: float, width: float) -> Cell:
-        """Return the position of the fading line behind a message with the direction (ux, uy).
-
-        The atlas has an image for each direction, because rotating an image takes 30 times as long.
-        """
-        line = self.theme.term(term).line
-
-        def paint(p: QPainter) -> None:
-            head = QPointF(ux * length / 2, uy * length / 2)
-            color, fading = QColor(line), QLinearGradient(-head, head)
-            for part, alpha in ((0.0, 0), (0.55, 150), (1.0, 230)):
-                color.setAlpha(alpha)
-                fading.setColorAt(part, color)
-            p.setPen(QPen(QBrush(fading), width))
-            p.drawLine(-head, head)
-
-        key = ("tail", line, round(40 * ux), round(40 * uy), length)
-        wide, high = abs(ux) * length + width + 2, abs(uy) * length + width + 2
-        return self.sprite(key, wide, high, paint)
 
     def _place(self, w: int, h: int) -> Cell:
         """Reserve room for a new symbol. If necessary, make the pixmap higher."""
@@ -234,10 +200,9 @@ class MessageLayer:
     def _looked_up(self, way: Way, *, tags: bool) -> _Looks:
         atlas, length, (ux, uy) = self.atlas, self._tail, way.line.direction
         shown = 0.0 if way.face.held else 1.0  # A held message does not move, so it has no tail.
-        head = tail = atlas.sign(way.face, tag=tags)
+        head = tail = atlas.sprite(shapes.message(way.face, tag=tags))
         if length:
-            width = 0.36 * way.face.size
-            tail = atlas.tail(way.face.term, ux, uy, length, width)
+            tail = atlas.sprite(shapes.tail(way, length))
         return _Looks(
             way,
             array("d", fragment(0.0, 0.0, head, atlas.ratio)).tobytes(),
@@ -289,12 +254,8 @@ class _Dial:
     def __init__(self, sign: ServerSign, atlas: Atlas) -> None:
         self.of = (sign.face, sign.x, sign.y, atlas.generation)
         self.x, self.y, self.ratio = sign.x, sign.y, atlas.ratio
-        radius = self.radius = sign.radius + max(2.5, 0.115 * sign.radius)
-        thick = max(1.4, 0.062 * sign.radius)
-        leads = sign.face.role == "leader"
-        color = atlas.theme.term(sign.face.term).line if leads else atlas.theme.timer
-        self.ring = _circle(atlas, radius, thick + 2, color, pen(color, thick), None)
-        self.knob = _circle(atlas, 1.45 * thick, 2, color, None, color)
+        self.radius, ring, knob = shapes.timer(sign.face)
+        self.ring, self.knob = atlas.sprite(ring), atlas.sprite(knob)
         quarters = (list(self.placed(self.quarter(number))) for number in range(4))
         self.wholes = list(accumulate(quarters, initial=list[float]()))
         """``wholes[n]`` contains the numbers that Qt needs to draw the first ``n`` quarters."""
@@ -333,15 +294,3 @@ class _Dial:
         x = round(self.x * ratio) + cell.x - ring.x + (cell.w - ring.w) / 2
         y = round(self.y * ratio) + cell.y - ring.y + (cell.h - ring.h) / 2
         return fragment(x / ratio, y / ratio, cell, ratio)
-
-
-def _circle(
-    atlas: Atlas, radius: float, edge: float, color: str, line: QPen | None, fill: str | None
-) -> Cell:
-    """Return the sprite of a circle, which needs ``edge`` more pixels than its diameter."""
-
-    def paint(p: QPainter) -> None:
-        colored(p, line, fill).drawEllipse(CENTER, radius, radius)
-
-    side = 2 * radius + edge
-    return atlas.sprite(("circle", color, radius, fill), side, side, paint)

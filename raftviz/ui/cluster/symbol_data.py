@@ -122,6 +122,12 @@ class ServerFace:
     voters: VoterSets = ""
     lease: bool = False
 
+    @property
+    def words(self) -> str:
+        """The role or the status, and the term, such as “leader, term 2”."""
+        state = self.role if self.status is Status.UP else self.status.value
+        return f"{state}, term {self.term_words.removeprefix('term ')}"
+
 
 @value
 class ServerSign(Sign):
@@ -284,11 +290,21 @@ class LostSign(_MessageSymbol):
     left: float
 
     @property
+    def opacity(self) -> float:
+        """The opacity of the message. It is paler than a message in flight."""
+        return 0.75 * self.left
+
+    @property
     def box(self) -> Box:
         """The rectangle that contains the message, and the cross where the message was lost."""
         (half_w, half_h), dx, dy = self.half, self.x - self.cross_x, self.y - self.cross_y
         x, y = self.x - dx / 2, self.y - dy / 2
         return Box.around(x, y, abs(dx) / 2 + half_w, abs(dy) / 2 + half_h)
+
+
+def marker_opacity(left: float) -> float:
+    """Return the opacity of the cross of a lost message or of a ``JumpSign``. These symbols fade late."""
+    return min(1.0, 2.2 * left)
 
 
 class JumpSign(NamedTuple):

@@ -172,21 +172,22 @@ class ClusterCanvas(QWidget):
     @guarded
     def paintEvent(self, event: QtGui.QPaintEvent) -> None:  # noqa: ARG002
         """Paint the diagram, the line that the user is drawing, and the focus frame."""
-        picture, painter = self.picture, self._painter_now()
+        picture = self.picture
         with QtGui.QPainter(self) as p:
             if picture is None or self.planner.bar_height:
                 p.fillRect(self.rect(), self._theme.surface)
             if picture is None:
                 return
-            painter.paint(p, picture)
+            # If the widget is painted into an image, this is not the pixel ratio of the screen.
+            self._painter_for(p.deviceTransform().m11()).paint(p, picture)
             if self.planner.stroke is not None:
                 paint_stroke(p, self.planner.stroke, self._theme)
             if self._by_keys and self.hasFocus():
                 paint_focus(p, self.size(), self._theme)
 
-    def _painter_now(self) -> Painter:
-        """Return a painter for the current theme, font and device pixel ratio."""
-        family, ratio = self.font().family(), self.devicePixelRatioF()
+    def _painter_for(self, ratio: float) -> Painter:
+        """Return a painter for the current theme and font, and for a device pixel ratio."""
+        family = self.font().family()
         kept = self._painter
         if kept is None or kept.family != family or kept.ratio != ratio:
             kept = self._painter = Painter(self._theme, family, ratio)

@@ -88,6 +88,12 @@ class Line(NamedTuple):
         length = hypot(dx, dy) or 1.0
         return dx / length, dy / length
 
+    @property
+    def box(self) -> Box:
+        """The smallest rectangle that contains the line."""
+        x, y = self.at(0.5)
+        return Box.around(x, y, abs(self.x2 - x), abs(self.y2 - y))
+
     def distance(self, x: float, y: float) -> float:
         """Return the distance between a point and the nearest point of the line."""
         dx, dy = self.x2 - self.x1, self.y2 - self.y1

@@ -122,6 +122,7 @@ class CompareView(QWidget):
         back.setVisible(leave.isEnabled())
         leave.enabledChanged.connect(back.setVisible)
         row.addWidget(back)
+        row.addWidget(self._button(actions["share"]))
         row.addWidget(self._button(actions["compare"]))
         return band
 

@@ -8,7 +8,7 @@ from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEv
 from PySide6.QtWidgets import QFrame, QLabel
 
 from raftviz.checks.properties import Violation
-from raftviz.explain.outcomes import Headline, headline, silence
+from raftviz.explain.outcomes import moment_headline, silence
 from raftviz.raft.reasons import Explanation
 from raftviz.sim.history import Moment
 from raftviz.ui.common.fonts import changed_font
@@ -17,9 +17,6 @@ from raftviz.ui.common.stylesheet import set_style_property
 from raftviz.ui.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import row_layout
-
-_AT_FIRST = Headline("Every server waits for a heartbeat from a leader.", "§5.2")
-_AT_LATER_START = Headline("The history begins here. Earlier events are unknown.", "")
 
 _SCALE = 1.2
 """The text size of the sentence, as a factor of the normal text size in the window."""
@@ -145,20 +142,10 @@ class ReasonBand(QFrame):
 
     def show_moment(self, moment: Moment, violations: list[Violation]) -> None:
         """Explain the last event before this moment."""
-        last = moment.last
-        violated = [v for v in violations if v.event == moment.count - 1]
-        recording = moment.history.recording
-        is_part = recording is not None and not recording.complete
-        at_start = _AT_LATER_START if is_part else _AT_FIRST
-        told = at_start if last is None else headline(last)
-        self._mark(is_violation=bool(violated))
-        if violated:
-            violation = violated[0]
-            self._name_section("")
-            self._say(f"{violation.property.title} is violated: {violation.explanation}")
-        else:
-            self._name_section(told.section)
-            self._say(told.sentence)
+        told = moment_headline(moment, violations)
+        self._mark(is_violation=told.is_violation)
+        self._name_section(told.section)
+        self._say(told.sentence)
 
     def _name_section(self, section: str) -> None:
         """Name the section of the paper, unless it needs more than a third of the width."""

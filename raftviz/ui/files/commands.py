@@ -46,7 +46,7 @@ COMMANDS: tuple[Command, ...] = (
     ),
     Command(
         "open", "Open…", "File", ("Ctrl+O",),
-        "Open a session, a scenario, a recording, a lesson, or the logs of a Raft cluster.",
+        "Open a session, a scenario, a recording, a shared page, a lesson, or the logs of a Raft cluster.",
         lambda c: c.get(SessionOpener).open(),
     ),
     Command(

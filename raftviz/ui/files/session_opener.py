@@ -20,6 +20,7 @@ from raftviz.ui.widgets.plain_text import with_full_stop
 if TYPE_CHECKING:
     from raftviz.experiments.failover_trial import Trial
     from raftviz.files.log_files import LogOpening
+    from raftviz.files.page_file import PageOpening
     from raftviz.files.session_file import SessionFile, SessionLoader
     from raftviz.files.trace_files import RecordingOpening
     from raftviz.search.results import Finding
@@ -29,7 +30,7 @@ if TYPE_CHECKING:
 # ruff: noqa: PLC0415
 
 _FILE_TYPES = (
-    f"Sessions, scenarios, recordings, lessons and logs (*{files.SUFFIX} *.jsonl *{files.LESSON_SUFFIX} *.log *.gz);;"
+    f"Sessions, scenarios, recordings, pages, lessons and logs (*{files.SUFFIX} *.jsonl *.html *{files.LESSON_SUFFIX} *.log *.gz);;"
     "All files (*)"
 )
 
@@ -106,8 +107,8 @@ class SessionOpener(QObject):
             self._show_error(f"{name} is not a regular file")
             return
         kind = kind_of_file(path)
-        if kind is DocumentKind.RECORDING:
-            self._open_recording(name)
+        if kind in (DocumentKind.RECORDING, DocumentKind.PAGE):
+            self._open_run(name, kind)
             return
         if kind in LESSONS:
             self.lesson_wanted.emit(name)
@@ -125,11 +126,13 @@ class SessionOpener(QObject):
             return
         self._open_text(text, path.name, None if files.is_bundled(path) else path.absolute())
 
-    def _open_recording(self, name: str) -> None:
+    def _open_run(self, name: str, kind: DocumentKind) -> None:
+        """Open a recording or a shared page. Saving the session never writes to this file."""
+        from raftviz.files.page_file import PageOpening
         from raftviz.files.session_file import SessionFile
         from raftviz.files.trace_files import RecordingOpening
 
-        opening = RecordingOpening(name)
+        opening = PageOpening(name) if kind is DocumentKind.PAGE else RecordingOpening(name)
         self.read(opening, name, lambda: self._filing.take(SessionFile(opening.session)))
 
     def paste(self) -> None:
@@ -185,7 +188,7 @@ class SessionOpener(QObject):
 
     def read(
         self,
-        opening: "SessionLoader | RecordingOpening | LogOpening",
+        opening: "SessionLoader | RecordingOpening | LogOpening | PageOpening",
         name: str,
         done: Then,
         otherwise: Then = nothing,

@@ -182,10 +182,13 @@ def _row(text: str) -> str | Row:
 LEGEND = tuple(map(_row, re.findall(r"^\S.*(?:\n .*)*", _TEXT, re.MULTILINE)))
 """The titles and the rows of the legend, from top to bottom."""
 
+TITLES = {kind: row.title for row in LEGEND if isinstance(row, Row) for kind in row.kinds}
+"""The name of each symbol, by its id."""
+
 
 def rows_for(picture: ClusterPicture) -> tuple[str | Row, ...]:
     """Return the rows of the legend, beginning with the symbols that the cluster diagram shows now."""
-    kinds = set(_kinds_in(picture))
+    kinds = set(kinds_in(picture))
     shown = [row for row in LEGEND if isinstance(row, Row) and kinds.intersection(row.kinds)]
     others = [row for row in LEGEND if row not in shown]
     # Omit the titles of groups without other rows.
@@ -194,7 +197,7 @@ def rows_for(picture: ClusterPicture) -> tuple[str | Row, ...]:
     return "In the diagram now", *shown, *rest
 
 
-def _kinds_in(picture: ClusterPicture) -> Iterator[str]:
+def kinds_in(picture: ClusterPicture) -> Iterator[str]:
     """Yield the ids of the symbols in a cluster diagram. Some of these ids have no row in the legend."""
     yield "term"
     for server in picture.servers:

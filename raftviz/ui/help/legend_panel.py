@@ -21,9 +21,10 @@ from raftviz.ui.help.legend_model import Row, rows_for
 from raftviz.ui.help.legend_samples import CRASHES, HEIGHT, WIDTH, Sample
 from raftviz.ui.logs.layout import LogGrid
 from raftviz.ui.logs.model import LogsTable
-from raftviz.ui.logs.painter import paint_logs
+from raftviz.ui.logs.painter import LogParts
 from raftviz.ui.timeline.lane_painter import paint_chart
 from raftviz.ui.timeline.marker_painter import paint_signs, paint_strips
+from raftviz.ui.timeline.scene import TimelinePicture
 from raftviz.ui.widgets.layouts import column_layout
 from raftviz.ui.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
@@ -57,29 +58,33 @@ class SamplePainter:
             kept.fill(QColor(self._theme.surface))
             with QPainter(kept) as painter:
                 painter.setClipRect(QRectF(0, 0, WIDTH, HEIGHT))
-                self._paint(painter, sample)
+                if isinstance(sample, ClusterPicture):
+                    self._cluster.paint(painter, sample)
+                else:
+                    painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+                    paint_chart_sample(painter, sample, self._style, self._kept)
             self._pixmaps[id(sample)] = kept
         return kept
 
-    def _paint(self, painter: QPainter, sample: Sample) -> None:
-        if isinstance(sample, ClusterPicture):
-            self._cluster.paint(painter, sample)
-        elif isinstance(sample, LogsTable):
-            self._paint_log(painter, sample)
-        else:
-            paint_chart(painter, sample, self._style)
-            paint_strips(painter, sample, self._style)
-            paint_signs(painter, sample, self._style, CRASHES, ())
 
-    def _paint_log(self, painter: QPainter, table: LogsTable) -> None:
-        """Paint one row of the log diagram, without the server's name and the indexes."""
-        unit, columns = self._style.unit, max(table.last_index, 1)
-        column = WIDTH / columns if columns > 1 else 70 * unit
-        aside = 200.0
-        grid = LogGrid(aside, 4.0, column, 38.0, 9.5 * unit, aside + WIDTH, HEIGHT)
-        painter.setClipRect(QRectF(0, 4, WIDTH, HEIGHT - 4))
-        painter.translate((WIDTH - column * columns) / 2 - aside, 0)
-        paint_logs(painter, table, grid, self._style, 0, self._kept)
+def paint_chart_sample(
+    painter: QPainter, sample: LogsTable | TimelinePicture, style: Style, kept: PixmapCache
+) -> None:
+    """Paint a part of the timeline, or one row of the logs without the server's name and the indexes."""
+    if isinstance(sample, TimelinePicture):
+        paint_chart(painter, sample, style)
+        paint_strips(painter, sample, style)
+        paint_signs(painter, sample, style, CRASHES, ())
+        return
+    unit, columns = style.unit, max(sample.last_index, 1)
+    column = WIDTH / columns if columns > 1 else 70 * unit
+    aside = 200.0
+    grid = LogGrid(aside, 4.0, column, 38.0, 9.5 * unit, aside + WIDTH, HEIGHT)
+    painter.translate((WIDTH - column * columns) / 2 - aside, 0)
+    parts = LogParts(painter, sample, grid, style, kept)
+    parts.row(sample.rows[0], grid.top)
+    if sample.last_committed:
+        parts.commit_line(1, sample.last_committed)
 
 
 class _Model(RowModel):

@@ -61,8 +61,8 @@ class PredictCard(StepCard):
         self.poll: PollForm | None = None
         self.result: PollResult | None = None
         of_class = lessons.polling if answer is None else answer.poll is not None
-        order = question.order("" if of_class else lessons.progress.store.student)
-        answers = _answers(question, answer, run.lesson.settings.servers, order)
+        student = "" if of_class else lessons.progress.store.student
+        answers = question.choices(run.lesson.settings.servers, student) or _numbers(answer)
         if answer is not None and answer.poll is not None:
             truth = answer.correct.value if answer.is_revealed else None
             self.result = PollResult(answers, answer.poll, theme, truth)
@@ -168,18 +168,8 @@ class PredictCard(StepCard):
         return "\n\n".join(filter(None, (wrong, f"{correct} {question.because}")))
 
 
-def _answers(
-    question: Question, answer: Answer | None, servers: int, order: list[int]
-) -> dict[float, str]:
-    """Return the text of each possible answer.
-
-    If the student must enter a number, the result is empty. After that, it contains the student's number
-    and, when the correct number is visible, this number.
-    """
-    if question.kind == "choose":
-        return {float(at): question.options[at].text for at in order}
-    if question.kind == "point":
-        return {float(server): name(server) for server in range(1, servers + 1)}
+def _numbers(answer: Answer | None) -> dict[float, str]:
+    """Return the number that the student has entered and, when the correct number is visible, this number."""
     if answer is None:
         return {}
     numbers = [] if answer.by_lesson else [answer.value]

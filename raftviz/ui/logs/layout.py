@@ -10,7 +10,7 @@ from raftviz.raft.state_machine import command_words
 from raftviz.session.selection import PickedEntry, PickedServer
 from raftviz.sim.host import Status
 from raftviz.ui.common.geometry import Box
-from raftviz.ui.logs.model import LogRow, LogsTable, cells
+from raftviz.ui.logs.model import Cell, LogRow, LogsTable, cells
 
 _MOST_COLUMNS = 5_000_000
 """The grid shows at least this many of the last indexes. Qt cannot scroll through many more columns."""
@@ -164,6 +164,14 @@ def cell_words(table: LogsTable, row: LogRow, index: int) -> str:
             lines.append(f"Just deleted from the log of {name(row.server)}: {_title(cell.gone)}.")
         return "\n".join(lines)
     return ""
+
+
+def entry_words(cell: Cell) -> str:
+    """Describe a log entry in a few words, without its index."""
+    if cell.entry is None:
+        return "just deleted"
+    state = "committed" if cell.committed else "not committed"
+    return f"{_title(cell.entry).partition(', ')[2]}, {state}"
 
 
 def _conflict(table: LogsTable, row: LogRow, entry: Entry) -> str:

@@ -3,7 +3,8 @@
 Log entries that look the same are painted once and then copied.
 """
 
-import attrs
+from collections.abc import Hashable
+
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QFontMetricsF, QPainter
 
@@ -46,6 +47,9 @@ _PALE = 0.38
 yet.
 """
 
+_MARK = 2.9
+"""Half the height of the symbols for next_index and match_index."""
+
 _STRIPES = Qt.BrushStyle.BDiagPattern
 
 
@@ -66,7 +70,7 @@ def paint_logs(
     There is a frame around the column ``framed``. ``kept`` stores images of log entries, so that they
     are painted faster the next time.
     """
-    logs = _Logs(painter, table, grid, style, kept)
+    logs = LogParts(painter, table, grid, style, kept)
     theme, rows = style.theme, [(table.rows[at], grid.y(at)) for at in grid.rows(len(table.rows))]
     painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
     with clipped(painter, QRectF(0, grid.top - 1, grid.width, grid.height)):
@@ -78,10 +82,9 @@ def paint_logs(
         for row, y in rows:
             logs.row(row, y)
         if table.last_committed:
-            x = grid.x(table.last_committed + 1)
-            painter.setPen(pen(theme.good, 2.0 * style.unit))
-            painter.drawLine(QLineF(x, grid.top - 1, x, grid.y(len(table.rows)) - 2))
+            logs.commit_line(len(table.rows), table.last_committed)
     logs.indexes()
+    logs.committed()
     with clipped(painter, QRectF(0, grid.top - 3, grid.left, grid.height)):
         for row, y in rows:
             logs.name(row, y)
@@ -100,7 +103,7 @@ def paint_logs(
 
 
 @value(eq=False)
-class _Logs:
+class LogParts:
     """Paints the parts of the logs panel."""
 
     painter: QPainter
@@ -110,8 +113,8 @@ class _Logs:
     kept: PixmapCache
 
     def indexes(self) -> None:
-        """Write the index of each column, and the index of the last committed entry."""
-        painter, grid, style, last = self.painter, self.grid, self.style, self.table.last_committed
+        """Write the index of each column."""
+        painter, grid, style = self.painter, self.grid, self.style
 
         def paint(painter: QPainter, box: QRectF) -> None:
             write(painter, box, str(index), style.small, style.theme.muted)
@@ -121,7 +124,17 @@ class _Logs:
             for index in range(grid.columns[0], grid.columns[1] + 1):
                 box = QRectF(grid.x(index), grid.top - height - 1, grid.column, height)
                 self.kept.paint(painter, box, index, paint)
-        if last:
+
+    def commit_line(self, rows: int, last: int = 0) -> None:
+        """Paint a line through this number of rows, after the entry with the index ``last``."""
+        grid, x = self.grid, self.grid.x(last + 1)
+        self.painter.setPen(pen(self.style.theme.good, 2.0 * self.style.unit))
+        self.painter.drawLine(QLineF(x, grid.top - 1, x, grid.y(rows) - 2))
+
+    def committed(self) -> None:
+        """Write the index of the last committed entry."""
+        painter, grid, style = self.painter, self.grid, self.style
+        if last := self.table.last_committed:
             room = QRectF(6 * style.unit, 0, grid.left - 8 * style.unit, grid.top)
             width = QFontMetricsF(style.small).horizontalAdvance
             texts = (f"committed up to {last}", f"committed {last}", str(last))
@@ -154,57 +167,89 @@ class _Logs:
             paint_cell(self.painter, row, cell, box, self.style, self.kept)
         if not self.table.leader or row.server == self.table.leader:
             return
-        grid, radius, wide = self.grid, 2.9 * self.style.unit, 4.2 * self.style.unit
-        y += grid.pitch - grid.marks / 2
         if row.match_index is not None:
-            # If match_index is 0, no entry of the follower is known to match. So paint the circle at
-            # the left edge of the first column.
-            middle = grid.x(row.match_index) + grid.column / 2
-            x = middle if row.match_index else grid.x(1) + radius + 1
-            colored(self.painter, None, self.style.theme.text)
-            self.painter.drawEllipse(QPointF(x, y), radius, radius)
+            self.match_index(row.match_index, y)
         if row.next_index is not None:
-            x = grid.x(row.next_index) + grid.column / 2
-            corners = ((0, -radius), (wide, radius), (-wide, radius))
-            colored(self.painter, None, self.style.theme.accent)
-            self.painter.drawPolygon([QPointF(x + dx, y + dy) for dx, dy in corners])
+            self.next_index(row.next_index, y)
+
+    def match_index(self, index: int, y: float) -> None:
+        """Paint the circle for a match_index below the row at ``y``."""
+        grid, radius = self.grid, _MARK * self.style.unit
+        # If match_index is 0, no entry of the follower is known to match. So paint the circle at the left
+        # edge of the first column.
+        x = grid.x(index) + grid.column / 2 if index else grid.x(1) + radius + 1
+        colored(self.painter, None, self.style.theme.text)
+        self.painter.drawEllipse(QPointF(x, y + grid.pitch - grid.marks / 2), radius, radius)
+
+    def next_index(self, index: int, y: float) -> None:
+        """Paint the triangle for a next_index below the row at ``y``."""
+        grid, radius, wide = self.grid, _MARK * self.style.unit, 4.2 * self.style.unit
+        at = QPointF(grid.x(index) + grid.column / 2, y + grid.pitch - grid.marks / 2)
+        corners = ((0, -radius), (wide, radius), (-wide, radius))
+        colored(self.painter, None, self.style.theme.accent)
+        self.painter.drawPolygon([at + QPointF(*corner) for corner in corners])
 
     def snapshot(self, row: LogRow, y: float) -> None:
         """Paint the area of the entries that a snapshot has replaced, or that are unknown."""
-        painter, grid, style, theme = self.painter, self.grid, self.style, self.style.theme
-        text = f"snapshot up to entry {row.log.snapshot_index}"
+        grid, text = self.grid, self.snapshot_text(row)
         # Qt cannot paint a rectangle that begins billions of pixels outside of the panel.
         left = max(grid.x(1), grid.left - grid.column) + 1.5
         right = grid.x(row.log.snapshot_index + 1) - 1.5
-        if "entries" in row.unknown:
-            text = f"unknown up to entry {row.log.snapshot_index}"
         if "log" in row.unknown:
             # The text “log unknown” needs the width of three columns.
-            text = "log unknown"
             left, right = grid.left + 1.5, grid.left + 3 * grid.column - 1.5
         if right < grid.left:
             return
         box = QRectF(left, y + 1, right - left, grid.entry_height - 1)
-        for fill in (QBrush(QColor(theme.raised)), QBrush(QColor(theme.link), _STRIPES)):
-            colored(painter, pen(theme.muted, 1.2), fill).drawRoundedRect(box, 4, 4)
+        self.snapshot_area(box)
         seen = box.intersected(QRectF(grid.left, y, grid.width - grid.left, grid.pitch))
-        width = QFontMetricsF(style.small).horizontalAdvance(text) + 10
-        if width <= seen.width():
-            label = QRectF(0, 0, width, box.height() - 4)
-            label.moveCenter(seen.center())
-            painter.fillRect(label, QColor(theme.raised))
-            write(painter, label, text, style.small, theme.text)
+        if QFontMetricsF(self.style.small).horizontalAdvance(text) + 10 <= seen.width():
+            self.snapshot_label(text, seen)
+
+    @staticmethod
+    def snapshot_text(row: LogRow) -> str:
+        """Return the label of a snapshot or of unknown entries."""
+        word = "unknown" if "entries" in row.unknown else "snapshot"
+        return (
+            "log unknown"
+            if "log" in row.unknown
+            else f"{word} up to entry {row.log.snapshot_index}"
+        )
+
+    def snapshot_area(self, box: QRectF) -> None:
+        """Paint a hatched area."""
+        theme = self.style.theme
+        for fill in (QBrush(QColor(theme.raised)), QBrush(QColor(theme.link), _STRIPES)):
+            colored(self.painter, pen(theme.muted, 1.2), fill).drawRoundedRect(box, 4, 4)
+
+    def snapshot_label(self, text: str, box: QRectF) -> None:
+        """Write a text in the middle of a hatched area."""
+        style = self.style
+        label = QRectF(
+            0, 0, QFontMetricsF(style.small).horizontalAdvance(text) + 10, box.height() - 4
+        )
+        label.moveCenter(box.center())
+        self.painter.fillRect(label, QColor(style.theme.raised))
+        write(self.painter, label, text, style.small, style.theme.text)
+
+
+def cell_key(row: LogRow, cell: Cell) -> Hashable:
+    """Return a value that is equal for all log entries that look the same."""
+    entry, gone = cell.entry, cell.gone
+    states = cell.committed, cell.known_committed, cell.applied, cell.durable, cell.conflicts
+    return (
+        entry and (entry.text, entry.term),
+        gone and gone.text,
+        row.status is Status.CRASHED,
+        *states,
+    )
 
 
 def paint_cell(
     painter: QPainter, row: LogRow, cell: Cell, box: QRectF, style: Style, kept: PixmapCache
 ) -> None:
     """Paint a log entry. If the entry has just replaced another entry, paint both entries side by side."""
-    down = row.status is Status.CRASHED
-    if cell.gone is not None or cell.entry is None:
-        _Cell(painter, cell, style).paint(box, down=down)
-        return
-    key = (cell.entry.text, cell.entry.term, attrs.evolve(cell, index=0, entry=None), down)
+    down, key = row.status is Status.CRASHED, cell_key(row, cell)
     kept.paint(painter, box, key, lambda p, room: _Cell(p, cell, style).paint(room, down=down))
 
 

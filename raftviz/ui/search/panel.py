@@ -36,11 +36,11 @@ The estimate can be too low. The bar must therefore have room for more states.
 class FindView(JobPanel):
     """The panel with the form, the progress and the result of a search.
 
-    ``open_run`` is a function that opens a counterexample in the window.
+    ``open_run`` is a function that opens a counterexample in the window, and then calls its second argument.
     """
 
     def __init__(
-        self, job: BackgroundJob, context: AppContext, open_run: Callable[[Finding], object]
+        self, job: BackgroundJob, context: AppContext, open_run: Callable[..., object]
     ) -> None:
         super().__init__(job, "Search progress")
         self._context = context
@@ -58,8 +58,15 @@ class FindView(JobPanel):
         self.open_button = OptionButton("Open counterexample")
         self.open_button.setProperty("primary", "true")
         self.open_button.clicked.connect(self.open_found)
+        self.share_button = OptionButton("Share…")
+        self.share_button.setToolTip(
+            "Open the counterexample, and save it as a page that plays in every browser."
+        )
+        self.share_button.clicked.connect(
+            lambda: open_run(self.finding, context.actions["share"].trigger)
+        )
         page = QWidget()
-        row = row_layout(None, self.button, self.open_button, None)
+        row = row_layout(None, self.button, self.open_button, self.share_button, None)
         parts = (text_label(_ABOUT), self.form, row, self.bar, self.told, None)
         column_layout(page, *parts, margins=(14, 10, 14, 14), spacing=10)
         self._show_page(page)
@@ -91,6 +98,7 @@ class FindView(JobPanel):
         self.button.setText("Stop search" if searches else "Start search")
         self.bar.setVisible(searches)
         self.open_button.setVisible(self.has_found)
+        self.share_button.setVisible(self.has_found)
         # After a successful search, only the button that opens the result is highlighted.
         set_style_property(self.button, "primary", "false" if self.has_found else "true")
         self._context.update_actions()

@@ -108,8 +108,8 @@ class SecondBranch(QObject):
         session = self._controller.session
         if session.compared is None or self.beside is not None:
             return
-        is_right = session.is_right
-        self.start(session.compared.branch)
+        other, is_right = session.compared, session.is_right
+        self.start(other.branch, other if isinstance(other, Session) else None)
         if is_right:
             self.swap()
 

@@ -3,7 +3,6 @@
 Each feature lists its own commands in a ``commands`` module.
 """
 
-from raftviz.ui.animation import commands as animation
 from raftviz.ui.branches import commands as branches
 from raftviz.ui.cluster import commands as cluster
 from raftviz.ui.compare import commands as compare
@@ -19,6 +18,7 @@ from raftviz.ui.search import commands as find
 from raftviz.ui.session import undo_commands as edit
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.session.command_type import Command
+from raftviz.ui.share import commands as share
 from raftviz.ui.shell import view_commands as view
 
 
@@ -36,7 +36,7 @@ def _show_shortcuts(context: AppContext) -> None:
 
 COMMANDS: tuple[Command, ...] = (
     *file.COMMANDS,
-    *animation.COMMANDS,
+    *share.COMMANDS,
     *edit.COMMANDS,
     *cluster.COMMANDS,
     *live.COMMANDS,

@@ -13,10 +13,15 @@ ENTRIES = {
     "File": (
         ("new", "new-live", "open", "recent", "import-log"),
         ("save", "save-as"),
-        ("export", "export-animation", "picture"),
+        ("share", "export", "export-animation", "picture"),
         ("quit",),
     ),
-    "Edit": (("undo", "redo"), ("copy-session", "paste-session"), ("settings",)),
+    "Edit": (
+        ("undo", "redo"),
+        ("copy-picture", "copy-animation"),
+        ("copy-session", "paste-session"),
+        ("settings",),
+    ),
     "Cluster": (
         ("request", "load"),
         ("crash", "restart", "pause-server", "resume-server", "timeout"),

@@ -6,7 +6,7 @@ from math import inf
 import attrs
 import numpy as np
 from PySide6.QtCore import QLineF, QPointF, QRectF
-from PySide6.QtGui import QColor, QFontMetricsF, QPainter
+from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter
 
 from raftviz.raft.addresses import name
 from raftviz.session.bookmarks import bookmarks_text
@@ -38,6 +38,65 @@ PaintMarks = Callable[[QPainter, TimeScale, Lanes, Style], None]
 """A function that paints additional symbols, such as the differences between two branches."""
 
 
+def picture_of(
+    index: TimelineIndex,
+    scale: TimeScale,
+    lanes: Lanes,
+    head_us: int,
+    style: Style,
+    context: branches_and_bookmarks.TimelineContext,
+    ratio: float = 1.0,
+    fresh_us: float = -inf,
+) -> TimelinePicture:
+    """Return the result of ``timeline_picture`` for the fonts of a style and a device pixel ratio."""
+    return timeline_picture(
+        index,
+        scale,
+        lanes,
+        head_us,
+        tick_px=84 * style.unit,
+        column_px=1 / ratio,
+        fresh_us=fresh_us,
+        context=context,
+        measure=QFontMetricsF(style.small).horizontalAdvance,
+    )
+
+
+def crashes_in(index: TimelineIndex, picture: TimelinePicture) -> frozenset[int]:
+    """Return the numbers of the visible events in which an action crashed a server."""
+    events = {mark.event: index.branch[mark.event].event for mark in picture.marks}
+    return frozenset(
+        number
+        for number, event in events.items()
+        if isinstance(event, Acted) and isinstance(event.act, Crash) and not event.note
+    )
+
+
+def placed_labels(
+    index: TimelineIndex,
+    picture: TimelinePicture,
+    style: Style,
+    violations: Sequence[labels.Violation],
+    earlier: hit_test.EarlierAction | None = None,
+) -> tuple[tuple[labels.Pill, ...], tuple[labels.Word, ...]]:
+    """Return the labels of terms and roles, and the labels of actions and violations."""
+    lanes, scale = picture.lanes, picture.scale
+    acted = frozenset(mark.event for mark in picture.marks)
+    pills = labels.pills(picture.bands, acted, lanes, scale.width, _label_sizes(style.small, style))
+    if earlier is not None:
+        pills += (earlier.pill,)
+    marks = [mark for mark in picture.marks if earlier is None or mark.event != earlier.event]
+    said = [labels.Saying.of_violation(one, scale) for one in violations]
+    said += [labels.Saying(mark.x, mark.lane, hit_test.mark_words(index, mark)) for mark in marks]
+    sizes = _label_sizes(style.bold, style)
+    return pills, labels.placed_words(said, lanes, scale.width, sizes, pills)
+
+
+def _label_sizes(font: QFont, style: Style) -> labels.LabelSizes:
+    metrics = QFontMetricsF(font)
+    return labels.LabelSizes(metrics.horizontalAdvance, metrics.height(), style.unit)
+
+
 @attrs.define(eq=False)
 class TimelineRenderer:
     """Paints the timeline of one branch up to the time ``head_us``.
@@ -67,22 +126,11 @@ class TimelineRenderer:
         self.read = len(self.index)
         self._violations = labels.merged_violations(self._violations, self.scale.us_per_px)
         self.picture = picture = self._painted_chart()
-        style, lanes, wide = self.style, picture.lanes, self.scale.width
-        small, bold = QFontMetricsF(style.small), QFontMetricsF(style.bold)
-        sizes = labels.LabelSizes(small.horizontalAdvance, small.height(), style.unit)
-        earlier = self.earlier = hit_test.earlier_action(self.index, self.scale, lanes, sizes)
-        acted = frozenset(mark.event for mark in picture.marks)
-        self.pills = labels.pills(picture.bands, acted, lanes, wide, sizes)
-        if earlier is not None:
-            self.pills += (earlier.pill,)
-        marks = [mark for mark in picture.marks if earlier is None or mark.event != earlier.event]
-        said = [labels.Saying.of_violation(one, self.scale) for one in self._violations]
-        said += [
-            labels.Saying(mark.x, mark.lane, hit_test.mark_words(self.index, mark))
-            for mark in marks
-        ]
-        sizes = labels.LabelSizes(bold.horizontalAdvance, bold.height(), style.unit)
-        self.words = labels.placed_words(said, lanes, wide, sizes, self.pills)
+        sizes = _label_sizes(self.style.small, self.style)
+        self.earlier = hit_test.earlier_action(self.index, self.scale, picture.lanes, sizes)
+        self.pills, self.words = placed_labels(
+            self.index, picture, self.style, self._violations, self.earlier
+        )
 
     def _painted_chart(self) -> TimelinePicture:
         """Paint what has changed in the chart, and return the positions of everything in it."""
@@ -96,18 +144,11 @@ class TimelineRenderer:
         legs = len(legs_in(index, scale.start_us, scale.end_us, self.head_us))
         of = (index, style, lanes, scale.us_per_px, crowd(legs), self._violations)
         x = self._chart.carry_on(of, scale, self.height, self.ratio)
-        picture = timeline_picture(
-            index,
-            scale,
-            lanes,
-            self.head_us,
-            tick_px=84 * style.unit,
-            column_px=1 / self.ratio,
-            fresh_us=scale.time_us(x - EDGE_PX),
-            context=context,
-            measure=QFontMetricsF(style.small).horizontalAdvance,
+        fresh_us = scale.time_us(x - EDGE_PX)
+        picture = picture_of(
+            index, scale, lanes, self.head_us, style, context, self.ratio, fresh_us
         )
-        crashes = frozenset(mark.event for mark in picture.marks if self._is_crash(mark))
+        crashes = crashes_in(index, picture)
         with self._chart.painter(x, QColor(style.theme.surface)) as painter:
             paint_chart(painter, picture, style)
             marker_painter.paint_signs(painter, picture, style, crashes, self._violations)
@@ -303,10 +344,6 @@ class TimelineRenderer:
 
     def _pointer(self, x: float, y: float) -> hit_test.Pointer:
         return hit_test.Pointer(x - self.style.gutter, y, 5.0 * self.style.unit)
-
-    def _is_crash(self, mark: Mark) -> bool:
-        event = self.index.branch[mark.event].event
-        return isinstance(event, Acted) and isinstance(event.act, Crash) and not event.note
 
     def _paint_leg(self, painter: QPainter, row: int) -> None:
         picture = self.picture

@@ -44,6 +44,20 @@ class PixmapCache:
         painter.drawPixmap(QPointF(left / ratio, top / ratio), kept)
 
 
+class NoCache(PixmapCache):
+    """Paints each drawing directly, for painters that write lines and texts instead of pixels."""
+
+    def paint(
+        self,
+        painter: QPainter,
+        box: QRectF,
+        key: Hashable,  # noqa: ARG002 - nothing is stored
+        paint: Callable[[QPainter, QRectF], None],
+    ) -> None:
+        """Paint a drawing in a box."""
+        paint(painter, box)
+
+
 def _painted(
     size: tuple[int, int], ratio: float, paint: Callable[[QPainter, QRectF], None]
 ) -> QPixmap:

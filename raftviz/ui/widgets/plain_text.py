@@ -49,3 +49,8 @@ def literal(text: str) -> str:
 def with_full_stop(words: str) -> str:
     """If a text does not end with a punctuation mark, add a full stop."""
     return words if not words or words[-1] in ".?!…" else f"{words}."
+
+
+def as_sentence(words: str) -> str:
+    """Return the message of an error with a capital first letter and a full stop."""
+    return with_full_stop(words[:1].upper() + words[1:])

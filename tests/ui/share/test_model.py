@@ -6,7 +6,7 @@ from raftviz.session.session import Session
 from raftviz.sim.actions import types as acts
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
-from raftviz.ui.animation.model import AnimationError, animation_times, suggested_range_ms
+from raftviz.ui.share.model import AnimationError, animation_times, suggested_range_ms
 
 
 @pytest.fixture

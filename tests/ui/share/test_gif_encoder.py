@@ -5,7 +5,7 @@ from io import BytesIO
 import numpy as np
 from PIL import Image, ImageSequence
 
-from raftviz.ui.animation.gif_encoder import GifEncoder, Pixels
+from raftviz.ui.share.gif_encoder import GifEncoder, Pixels
 
 WHITE, BLUE, RED = 0xFFFFFF, 0x0072B2, 0xD55E00
 

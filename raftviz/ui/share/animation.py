@@ -14,13 +14,13 @@ from raftviz.session.held_event import HeldEvent
 from raftviz.session.session import Session
 from raftviz.session.undo import Cursor
 from raftviz.sim.history import Moment
-from raftviz.ui.animation.gif_encoder import GifEncoder, Pixels
-from raftviz.ui.animation.model import FRAME_MS, LAST_FRAME_MS
 from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common.fonts import word_scale
 from raftviz.ui.common.stylesheet import palette_of, sheet_of
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.explain.reason_band import ReasonBand
+from raftviz.ui.share.gif_encoder import GifEncoder, Pixels
+from raftviz.ui.share.model import FRAME_MS, LAST_FRAME_MS
 from raftviz.ui.widgets.layouts import column_layout
 
 _MARGIN = 8
@@ -46,8 +46,8 @@ class AnimationPicture(QWidget):
         self.resize(*size)
         self.grab()  # This call makes Qt calculate the sizes and positions of the widgets.
 
-    def paint(self, moment: Moment, explained: Moment, violations: list[Violation]) -> Pixels:
-        """Return the pixels of a frame.
+    def show_moment(self, moment: Moment, explained: Moment, violations: list[Violation]) -> None:
+        """Choose what the picture shows.
 
         The diagram shows the cluster at ``moment``. The sentence below the diagram explains the
         last event before the moment ``explained``.
@@ -55,6 +55,10 @@ class AnimationPicture(QWidget):
         self._canvas.set_broken({s: v.property.title for v in violations for s in v.servers})
         self._canvas.show_picture(moment, moment.time_us)
         self._why.show_moment(explained, violations)
+
+    def paint(self, moment: Moment, explained: Moment, violations: list[Violation]) -> Pixels:
+        """Return the pixels of a frame. The arguments are those of ``show_moment``."""
+        self.show_moment(moment, explained, violations)
         image = QImage(self.size(), QImage.Format.Format_RGB32)
         self.render(image, QPoint())
         pixels = np.frombuffer(image.constBits(), np.uint32) & np.uint32(0xFFFFFF)

@@ -11,8 +11,8 @@ from PySide6.QtWidgets import QApplication, QDialogButtonBox, QProgressDialog, Q
 from pytestqt.qtbot import QtBot
 
 from raftviz.cli.commands import main
-from raftviz.ui.animation.dialog import AnimationDialog
-from raftviz.ui.animation.model import LAST_FRAME_MS
+from raftviz.ui.share.dialog import AnimationDialog
+from raftviz.ui.share.model import LAST_FRAME_MS
 from tests.ui.files.test_save_and_open import FastClock, choose_file
 from tests.ui.user import Person, SharedWindow, quiet_session
 
@@ -47,7 +47,7 @@ class TestCommand:
     @pytest.mark.parametrize(
         ("arguments", "words"),
         [
-            (("new-leader", "a.mp4"), "must end in .gif"),
+            (("new-leader", "a.mp4"), "must end in .html or .gif"),
             (("no-such", "a.gif"), "file or scenario “no-such” not found"),
             (("new-leader", "a.gif", "--from", 300, "--to", 200), "nothing happens between"),
             (("new-leader", "nowhere/a.gif", "--from", 440, "--to", 442), "cannot be written"),

@@ -1,0 +1,656 @@
+// Plays a run that raftviz has saved. This script knows nothing about Raft: raftviz has listed which symbols
+// are where after each event (raftviz/ui/share). Times are in simulated µs from the start of a slide.
+// A track is a list of pairs: a number of events, and the value after these events.
+// Texts are only ever added as text nodes, never as HTML.
+"use strict";
+(async () => {
+  const $ = (id) => document.getElementById(id);
+  const bytes = (text) => {
+    const binary = atob(text);
+    const result = new Uint8Array(binary.length);
+    for (let i = 0; i < binary.length; i++) result[i] = binary.charCodeAt(i);
+    return result;
+  };
+  const unpacked = new Blob([bytes($("data").textContent)]).stream().pipeThrough(new DecompressionStream("deflate"));
+  const data = await new Response(unpacked).json();
+  const { texts, levels } = data;
+
+  function element(name, ...children) {
+    const [tag, ...classes] = name.split(".");
+    const made = document.createElement(tag);
+    made.classList.add(...classes);
+    made.append(...children.filter(Boolean));
+    return made;
+  }
+  const button = (name, run, ...children) => Object.assign(element(name, ...children), { onclick: run });
+  const write = (node, text) => node.textContent === text || (node.textContent = text);
+  const clamp = (value, low, high) => Math.max(low, Math.min(high, value));
+  const decimal = (number) => `${Math.floor(number)}`.replace(/\B(?=(\d{3})+$)/g, ",");
+
+  /** Return how many of `length` ascending values are at most `limit`. */
+  function rank(length, get, limit) {
+    let low = 0;
+    for (let high = length; low < high; ) {
+      const middle = (low + high) >> 1;
+      if (get(middle) <= limit) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+  const valueAt = (track, count) => track?.[2 * rank(track.length / 2, (i) => track[2 * i], count) - 1];
+
+  // Symbols
+
+  const darkness = matchMedia("(prefers-color-scheme: dark)");
+  const theme = () => data.themes[+darkness.matches];
+  const SANS = '"DejaVu Sans", Verdana, system-ui, sans-serif';
+  const MONO = '"DejaVu Sans Mono", Menlo, Consolas, monospace';
+  const MOST_SPRITES = 1500;
+  const paths = [];
+
+  function newCanvas(width, height) {
+    return Object.assign(document.createElement("canvas"), { width, height }).getContext("2d");
+  }
+
+  function brush(context, fill) {
+    if (typeof fill === "string") return fill;
+    if (fill[0] === "pattern") {
+      const tile = Object.assign(newCanvas(8, 8), { fillStyle: fill[1] });
+      tile.fill(new Path2D(fill[2]));
+      return context.createPattern(tile.canvas, "repeat");
+    }
+    const gradient = context.createLinearGradient(...fill[1]);
+    for (const stop of fill[2]) gradient.addColorStop(...stop);
+    return gradient;
+  }
+
+  function paintPart(context, [style, shape, x, y, width]) {
+    const { fill, dashes, matrix, font, isCode, ...line } = data.styles[style];
+    context.save();
+    context.transform(...matrix);
+    Object.assign(context, line).setLineDash(dashes);
+    if (typeof shape === "string") {
+      // The reader's font can differ from the font with which raftviz has placed the text.
+      context.font = `${font} ${isCode ? MONO : SANS}`;
+      context.fillStyle = line.strokeStyle;
+      context.textAlign = "center";
+      context.fillText(shape, x + width / 2, y, width + 0.5);
+    } else {
+      const path = (paths[shape] ??= new Path2D(data.paths[shape]));
+      if (fill) Object.assign(context, { fillStyle: brush(context, fill) }).fill(path, "evenodd");
+      if (line.strokeStyle) context.stroke(path);
+    }
+    context.restore();
+  }
+
+  /** A canvas on which symbols are placed. Each symbol is painted once into a small image. */
+  class Board {
+    constructor(label) {
+      this.canvas = element("canvas");
+      this.canvas.setAttribute("role", "img");
+      this.canvas.setAttribute("aria-label", label);
+      this.context = this.canvas.getContext("2d", { alpha: false });
+      this.named = [];
+      this.canvas.onpointerleave = (event) => event.pointerType === "mouse" && ($("tip").hidden = true);
+      this.canvas.addEventListener("pointermove", (event) => this.showTip(event));
+      this.canvas.addEventListener("pointerdown", (event) => this.showTip(event));
+    }
+
+    /** Use the coordinates from (0, 0) to (width, height) for a canvas that is `pixels` wide in the page. */
+    resize(width, height, pixels) {
+      this.width = width;
+      this.scale = (pixels * Math.min(devicePixelRatio, 2.5)) / width;
+      this.canvas.width = Math.round(width * this.scale);
+      this.canvas.height = Math.round(height * this.scale);
+      this.sprites = new Map();
+    }
+
+    clear(left = 0, right = this.width) {
+      this.context.fillStyle = theme().surface;
+      this.context.fillRect(left * this.scale, 0, (right - left) * this.scale + 1, this.canvas.height);
+      if (right === this.width && !left) this.named = [];
+    }
+
+    sprite(symbol) {
+      const [x, y, width, height, , ...looks] = data.symbols[symbol];
+      const [left, top] = [Math.floor(x * this.scale), Math.floor(y * this.scale)];
+      const context = newCanvas(Math.ceil(width * this.scale) + 1, Math.ceil(height * this.scale) + 1);
+      context.setTransform(this.scale, 0, 0, this.scale, -left, -top);
+      for (const part of looks[+darkness.matches]) paintPart(context, data.parts[part]);
+      if (this.sprites.size > MOST_SPRITES) this.sprites.clear();
+      return this.sprites.set(symbol, { image: context.canvas, left, top }).get(symbol);
+    }
+
+    put(symbol, x = 0, y = 0, prefix = "") {
+      if (!symbol) return;
+      const { image, left, top } = this.sprites.get(symbol) ?? this.sprite(symbol);
+      this.context.drawImage(image, Math.round(x * this.scale) + left, Math.round(y * this.scale) + top);
+      if (data.symbols[symbol][4]) this.named.push([symbol, x, y, prefix]);
+    }
+
+    /** Place a symbol. If it is a timer, show only the fraction `left` of its ring. */
+    place([symbol, x, y, knob, radius, fraction], left = fraction) {
+      if (!knob) return this.put(symbol, x, y);
+      const { context, scale } = this;
+      const end = 2 * Math.PI * left - Math.PI / 2;
+      context.save();
+      context.beginPath();
+      context.moveTo(x * scale, y * scale);
+      context.arc(x * scale, y * scale, 1.3 * radius * scale, -Math.PI / 2, end);
+      context.clip();
+      this.put(symbol, x, y);
+      context.restore();
+      this.put(knob, x + radius * Math.cos(end), y + radius * Math.sin(end));
+    }
+
+    /** The descriptions of the symbols that are visible. */
+    get descriptions() {
+      return this.named.map(([symbol, , , prefix]) => prefix + data.symbols[symbol][4]);
+    }
+
+    pointOf(event) {
+      const box = this.canvas.getBoundingClientRect();
+      return [event.clientX - box.left, event.clientY - box.top].map((at) => (at * this.width) / box.width);
+    }
+
+    showTip(event) {
+      const [x, y] = this.pointOf(event);
+      const at = this.named.findLastIndex(([symbol, atX, atY]) => {
+        const [left, top, width, height] = data.symbols[symbol];
+        return Math.abs(x - atX - left - width / 2) < width / 2 && Math.abs(y - atY - top - height / 2) < height / 2;
+      });
+      const tip = Object.assign($("tip"), { hidden: at < 0, textContent: this.descriptions[at] ?? "" });
+      tip.style.left = `${clamp(event.clientX - tip.offsetWidth / 2, 4, innerWidth - tip.offsetWidth - 4)}px`;
+      tip.style.top = `${event.clientY - tip.offsetHeight - 14}px`;
+    }
+
+    /** While the reader drags, call `move` with the horizontal position and its change. */
+    onDrag(move) {
+      let last = null;
+      const follow = (event) => {
+        const [x] = this.pointOf(event);
+        move(x, x - (last ?? x));
+        last = x;
+      };
+      this.canvas.addEventListener("pointerdown", (event) => {
+        this.canvas.setPointerCapture(event.pointerId);
+        // A touch can also begin to scroll the page, so it must not move anything yet.
+        if (event.pointerType === "touch") last = this.pointOf(event)[0];
+        else follow(event);
+      });
+      this.canvas.addEventListener("pointermove", (event) => last !== null && follow(event));
+      this.canvas.onpointerup = (event) => (last !== null && follow(event), (last = null));
+      this.canvas.onpointercancel = () => (last = null);
+    }
+  }
+
+  // One branch: its diagram, its sentence, its logs and its timeline
+
+  class Pane {
+    constructor(pane) {
+      Object.assign(this, pane, { count: 0, told: 0, scroll: null });
+      let sum = 0;
+      [this.times, this.levels, this.sentences, this.sections, this.details] = pane.events;
+      this.times = this.times.map((step) => (sum += step));
+      this.boards = { diagram: new Board("Cluster"), logs: new Board("Logs"), timeline: new Board("Timeline") };
+      const { diagram, logs, timeline } = this.boards;
+      const title = (text) => element("h2", this.name ? `${text}: ${this.name}` : text);
+      this.sentence = element("span.sentence");
+      this.sentence.setAttribute("aria-live", "polite");
+      this.section = button("button.section", () => {
+        this.more.hidden = !this.more.hidden;
+        go(this.told ? this.times[this.told] : time, this, this.told);
+      });
+      this.why = element("div.why", this.sentence, this.section);
+      this.more = Object.assign(element("p.details"), { hidden: true });
+      this.noteLine = element("p.muted", this.note);
+      this.contents = element("ul.unseen");
+      this.cards = this.violations.map(({ title, reasons, causes }) => {
+        const links = causes.map(([words, count, at]) => this.link(count, at, words));
+        const list = [element("p.muted", "These events contradict each other:"), element("ul.links", ...links)];
+        return element("section.card.violation", element("h2", title), ...reasons.map((text) => element("p", text)), ...list);
+      });
+      this.links = this.chapters.map((chapter) => this.link(...chapter));
+      this.bugCards = this.bugs.map(([title, ...parts]) => {
+        const heads = ["Correct Raft: ", "The mistake: ", "Its effect: "];
+        const lines = parts.map((text, at) => element("p", element("b", heads[at]), text));
+        return element("section.card.bug", element("h2", `All servers have a bug: ${title}`), ...lines);
+      });
+      const heading = this.name ? [element("h2", this.name), this.noteLine] : [];
+      this.parts = {
+        cluster: element("section.card.cluster", ...heading, diagram.canvas, this.why, this.more, this.contents),
+        logs: element("section.card.logs", title("Logs"), logs.canvas),
+        timeline: element("section.card.timeline", this.name && title("Timeline"), timeline.canvas),
+        chapters: element("section.card.chapters", title("What happens"), element("ul.links", ...this.links)),
+      };
+      timeline.onDrag((x) => go(((x - this.chart.left) / this.chart.wide) * slide.duration));
+      logs.onDrag((_, change) => this.scrollBy(-change));
+      logs.canvas.tabIndex = 0;
+      logs.canvas.onwheel = (event) => event.deltaX && (event.preventDefault(), this.scrollBy(event.deltaX));
+      logs.canvas.onkeydown = (event) => {
+        const columns = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+        if (columns) event.stopPropagation(), this.scrollBy(columns * this.logs.grid[2]);
+      };
+    }
+
+    link(count, at, words, note, kind = "event") {
+      const when = element("time", count === undefined ? "" : `${decimal((slide.start + at) / 1000)} ms`);
+      const text = element(`span.is-${kind}`, words, note && element("small", note));
+      const link = button("button", () => (go(at, this, count), this.reveal()), when, text);
+      return element("li", Object.assign(link, { disabled: count === undefined }));
+    }
+
+    reveal() {
+      this.parts.cluster.scrollIntoView({ block: "nearest" });
+    }
+
+    countAt(at) {
+      return rank(this.times.length, (i) => this.times[i], at) - 1;
+    }
+
+    resize() {
+      const { diagram, logs, timeline } = this.boards;
+      const [wide, logsWide, chartWide] = [diagram, logs, timeline].map((board) => board.canvas.clientWidth);
+      const [, top, , pitch] = this.logs.grid;
+      diagram.resize(...this.diagram.size, wide);
+      logs.resize(logsWide / (logsWide > 480 ? 1.1 : 0.92), top + pitch * this.logs.rows.length + 2, logsWide);
+      const misfit = (chart) => Math.abs(Math.log(chart.size[0] / chartWide));
+      this.chart = this.timelines.reduce((best, chart) => (misfit(chart) < misfit(best) ? chart : best));
+      timeline.resize(...this.chart.size, chartWide);
+      this.shown = {};
+    }
+
+    /** Return whether a part of the pane must be updated, because it shows something else than `state`. */
+    changes(part, ...state) {
+      const key = state.join();
+      return this.shown[part] !== key && ((this.shown[part] = key), true);
+    }
+
+    show(now) {
+      const { count } = this;
+      if (this.changes("messages", count)) {
+        const all = this.diagram.messages;
+        const sent = rank(all.length, (i) => all[i][0], count);
+        this.flying = [];
+        for (let i = 0; i < sent; i++) if (all[i][0] + all[i][1] > count) this.flying.push(all[i]);
+      }
+      this.showDiagram();
+      if (this.changes("logs", count, this.scroll)) this.showLogs();
+      const cursor = this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
+      if (this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
+      this.chooseSentence(now);
+      if (this.changes("texts", count, this.scroll, this.told, stage(), playing)) this.showTexts();
+    }
+
+    showDiagram() {
+      const [board, { diagram, count }] = [this.boards.diagram, this];
+      const layer = (track) => diagram.lists[valueAt(track, count)].forEach((spot) => board.place(spot));
+      board.clear();
+      layer(diagram.links);
+      const places = this.flying.map(([, , symbol, route, since, duration]) => {
+        const [tail, x, y, endX, endY] = diagram.routes[route];
+        const part = duration ? clamp((time - since) / duration, 0, 1) : 0;
+        return [tail, symbol, x + (endX - x) * part, y + (endY - y) * part];
+      });
+      for (const [tail, , x, y] of places) board.put(tail, x, y);
+      for (const [, symbol, x, y] of places) board.put(symbol, x, y);
+      for (const path of diagram.fading) {
+        // After the first event and the symbol, the path has a time, x, y and an opacity for each point.
+        if (path[0] > count || time < path[2] || time >= path.at(-4)) continue;
+        const at = 2 + 4 * (rank((path.length - 2) / 4, (i) => path[2 + 4 * i], time) - 1);
+        const part = (time - path[at]) / (path[at + 4] - path[at]);
+        const [x, y, opacity] = [1, 2, 3].map((i) => path[at + i] + (path[at + 4 + i] - path[at + i]) * part);
+        board.context.globalAlpha = opacity;
+        board.put(path[1], x, y, "Lost or skipped: ");
+        board.context.globalAlpha = 1;
+      }
+      for (const track of diagram.timers) {
+        const [spot, since, duration] = valueAt(track, count) ?? [];
+        if (duration) board.place(diagram.lists[spot], clamp(1 - (time - since) / duration, 0, 1));
+      }
+      layer(diagram.resting);
+      layer(diagram.servers);
+    }
+
+    /** The horizontal position of the logs at which their last entries are visible. */
+    get scrollEnd() {
+      const [left, , column] = this.logs.grid;
+      const columns = Math.floor((this.boards.logs.width - left) / column);
+      const [last] = valueAt(this.logs.ends, this.count);
+      return Math.max(this.logs.first - 1, last + (columns > 4) - columns) * column;
+    }
+
+    scrollBy(change) {
+      const scroll = Math.max((this.logs.first - 1) * this.logs.grid[2], (this.scroll ?? this.scrollEnd) + change);
+      this.scroll = scroll < this.scrollEnd ? scroll : null;
+      show();
+    }
+
+    showLogs() {
+      const [board, { logs, count }] = [this.boards.logs, this];
+      const [left, top, column, pitch, fontSize] = logs.grid;
+      const [, committed, label] = valueAt(logs.ends, count);
+      const scroll = Math.min(this.scroll ?? Infinity, this.scrollEnd);
+      const [first, last] = [Math.floor(scroll / column) + 1, Math.ceil((scroll + board.width - left) / column)];
+      const x = (index) => (index - 1) * column - scroll;
+      const rows = logs.rows.map((track) => valueAt(track, count));
+      board.clear();
+      rows.forEach(([name, next, match, snapshot], row) => {
+        const [y, [end, area, words]] = [row * pitch, snapshot ?? [0]];
+        for (let index = Math.max(first, end + 1); index <= last; index++) {
+          board.put(valueAt(logs.cells[row][index], count), x(index), y, `${logs.names[row]}, entry ${index}: `);
+        }
+        if (end >= first) {
+          const visible = Math.min(x(end + 1), board.width - left);
+          board.put(area, x(Math.min(end, last + 1)), y);
+          if (visible >= 2 * column) board.put(words, (visible - column) / 2, y);
+        }
+        if (match !== null) board.put(logs.marks[match ? 1 : 2], x(match || 1), y);
+        if (next !== null) board.put(logs.marks[0], x(next), y);
+      });
+      if (committed) board.put(logs.line, x(committed + 1));
+      const font = `${fontSize * board.scale}px ${SANS}`;
+      Object.assign(board.context, { font, fillStyle: theme().muted, textAlign: "center" });
+      for (let index = first; index <= last; index++) {
+        board.context.fillText(index, (left + x(index + 0.5)) * board.scale, (top - 4) * board.scale);
+      }
+      board.clear(0, left - 3);
+      board.put(label);
+      rows.forEach(([name], row) => board.put(name, 0, row * pitch));
+    }
+
+    showTimeline(cursor) {
+      const [board, { left, wide, symbols }] = [this.boards.timeline, this.chart];
+      board.clear();
+      board.put(symbols[0]);
+      // The timeline must not give away an answer.
+      if (question()) board.clear(left + (wide * limit()[1]) / (slide.duration || 1) + 0.01);
+      board.clear(0, left - 6);
+      board.put(symbols[1]);
+      if (!question()) board.put(symbols[2]);
+      board.put(symbols[3], cursor);
+    }
+
+    /** During playback, keep the sentence about an important event for a while, as the window does. */
+    chooseSentence(now) {
+      const level = (count) => this.levels[count] ?? -1;
+      if (playing) {
+        for (; this.read < this.count; this.read++) if (level(this.read + 1) >= level(this.next)) this.next = this.read + 1;
+        const [next, told] = [level(this.next), level(this.told)];
+        const isOver = now - this.since >= 1000 * data.hold && next >= Math.min(told, levels.HEARTBEAT);
+        if (!(next > told || next >= levels.ACTION || isOver)) return;
+      }
+      Object.assign(this, { told: playing ? this.next : this.count, read: this.count, next: -1, since: now });
+    }
+
+    showTexts() {
+      const { count, told, boards } = this;
+      write(this.sentence, `${texts[this.sentences[told]]} ${texts[valueAt(this.silence, count)]}`.trim());
+      write(this.section, `Why? ${texts[this.sections[told]]}`.trim());
+      write(this.more, texts[this.details[told]] || texts[this.sentences[told]]);
+      this.why.classList.toggle("broken", this.levels[told] === levels.VIOLATION);
+      this.reached = Math.max(this.reached ?? 0, count);
+      this.cards.forEach((card, at) => card.toggleAttribute("hidden", this.violations[at].at[0] > this.reached));
+      const current = this.chapters.findLastIndex(([first]) => first <= count);
+      if (this.changes("chapters", current, stage())) {
+        const [last, end] = limit();
+        const isOpen = ([first, at]) => !question() || (at <= end && (this !== panes[0] || first <= last));
+        this.links.forEach((link, at) => {
+          link.hidden = !isOpen(this.chapters[at]);
+          link.classList.toggle("current", at === current);
+        });
+        this.parts.chapters.hidden = !this.chapters.some(isOpen);
+        for (const part of [this.noteLine, ...this.bugCards]) part.hidden = !!question();
+      }
+      const lines = playing ? [] : [...boards.diagram.descriptions, ...boards.logs.descriptions];
+      this.contents.replaceChildren(...lines.map((line) => element("li", line)));
+    }
+  }
+
+  // Texts and questions
+
+  let slide, panes, story, time, playing, frameAt, request;
+
+  /** The first question whose answer the reader cannot see yet. */
+  const question = () => slide.passages.find((passage) => passage.question && !passage.isRevealed);
+  const stage = () => `${slide.passages.indexOf(question())} ${question()?.answer}`;
+  /** The number of events and the time up to which the reader can go now. */
+  function limit() {
+    const open = question();
+    return open ? (open.answer === undefined ? open.asked : open.known) : [Infinity, slide.duration];
+  }
+
+  function prose(tree) {
+    if (typeof tree === "string") return tree;
+    const [tag, ...contents] = tree;
+    if (tag !== "picture") return element(tag, ...contents.map(prose));
+    const canvas = element("canvas", contents[1]);
+    createImageBitmap(new Blob([bytes(contents[0])])).then((image) => {
+      Object.assign(canvas, { width: image.width, height: image.height }).getContext("2d").drawImage(image, 0, 0);
+    });
+    return canvas;
+  }
+
+  function questionCard(passage) {
+    const { answer, correct, choices, isRevealed } = passage;
+    const choose = (value) => {
+      passage.answer = value;
+      go(passage.asked[1], panes[0], passage.asked[0]);
+      showStory();
+      panes[0].reveal();
+      if (question() === passage) play();
+    };
+    const buttons = choices.map(([value, text]) => {
+      const marks = { code: passage.isCode, chosen: value === answer, right: isRevealed && value === correct };
+      marks.wrong = isRevealed && marks.chosen && !marks.right;
+      const name = ["button", ...Object.keys(marks).filter((mark) => marks[mark])].join(".");
+      const made = button(name, () => choose(value), text, marks.chosen && " · your answer");
+      return Object.assign(made, { disabled: answer !== undefined });
+    });
+    if (!choices.length) {
+      const input = Object.assign(element("input"), { type: "text", inputMode: "numeric", size: 6, value: answer ?? "" });
+      input.setAttribute("aria-label", "Your answer as a number");
+      const submit = () => (/^\s*\d+\s*$/.test(input.value) ? choose(+input.value) : input.focus());
+      input.onkeydown = (event) => event.key === "Enter" && submit();
+      buttons.push(input, button("button", submit, "Answer"));
+      for (const part of buttons) part.disabled = answer !== undefined;
+    }
+    const row = (value) => choices.find((choice) => choice[0] === value) ?? [value, `${value}`, ""];
+    let verdict = answer === undefined ? "Answer first. Then the run shows what happens." : "Watch the run. The correct answer will appear here.";
+    if (isRevealed) {
+      const right = passage.isCode ? "The answer with the check mark is correct." : `Correct answer: ${row(correct)[1].replace(/\.$/, "")}.`;
+      const wrong = correct === null ? "None of the answers is correct in this run." : `${row(answer)[2]} ${right}`;
+      verdict = `${answer === correct ? "Correct." : wrong} ${passage.because}`.trim();
+    }
+    const lines = [element("div.choices", ...buttons), element(isRevealed ? "p.verdict" : "p.muted", verdict)];
+    return element("div.question", element("p", element("b", passage.question)), ...lines);
+  }
+
+  function showStory() {
+    const open = question();
+    const shown = open ? slide.passages.slice(0, slide.passages.indexOf(open) + 1) : slide.passages;
+    const note = !open && panes.length === 1 && panes[0].note;
+    const parts = shown.map((passage) => {
+      if (!passage.question) return prose(passage.text);
+      // A question is about the cluster at its time, so the run must play up to this time first.
+      const isDue = passage.answer !== undefined || passage.isReached;
+      return isDue ? questionCard(passage) : element("p.muted", "Play the run. It stops for a question.");
+    });
+    story.replaceChildren(...(note ? [element("p", note)] : []), ...parts);
+    story.hidden = !story.firstChild;
+  }
+
+  // Playback
+
+  /** Go to a time. `pane` shows the state after `count` events, because several events can have one time. */
+  function moveTo(at, pane, count) {
+    const [last, end] = limit();
+    time = clamp(at, 0, end);
+    for (const one of panes) one.count = one === pane && at <= end ? count : one.countAt(time);
+    panes[0].count = Math.min(panes[0].count, last);
+    const open = question();
+    if (!open || time < end || panes[0].count < last) return;
+    playing = false;
+    if (open.answer === undefined && open.isReached) return;
+    open[open.answer === undefined ? "isReached" : "isRevealed"] = true;
+    moveTo(time, panes[0], panes[0].count);
+    showStory();
+    if (time) story.lastChild.scrollIntoView({ block: "nearest" });
+  }
+
+  function go(at, pane, count) {
+    playing = false;
+    moveTo(at, pane, count);
+    show();
+  }
+
+  /** Go to the next or the previous event of any branch. With `least`, skip less important events. */
+  function step(direction, least = 0) {
+    for (;;) {
+      const before = panes.map((pane) => pane.count);
+      const ahead = panes.map((pane) => (direction > 0 ? pane.times[pane.count + 1] : pane.count ? pane.times[pane.count] : undefined));
+      const at = direction * Math.min(...ahead.map((value) => direction * value).filter((value) => !isNaN(value)));
+      if (!isFinite(at) || (direction > 0 && (at > limit()[1] || before[0] >= limit()[0]))) return go(direction > 0 ? limit()[1] : 0, ...(direction > 0 ? [] : [panes[0], 0]));
+      const counts = before.map((count, i) => count + (ahead[i] === at ? direction : 0));
+      playing = false;
+      moveTo(Math.max(...panes.map((pane, i) => pane.times[counts[i]])), panes[0], counts[0]);
+      panes.forEach((pane, i) => (pane.count = counts[i]));
+      if (panes.some((pane, i) => pane.times[counts[i]] === time && pane.levels[counts[i]] >= least)) return show();
+    }
+  }
+
+  function play() {
+    const [last, end] = limit();
+    if (time >= end && panes[0].count >= Math.min(last, panes[0].times.length - 1)) {
+      if (question()) return story.querySelector("button:enabled, input:enabled")?.focus();
+      moveTo(0, panes[0], 0);
+    }
+    show();
+    playing = true;
+    frameAt = performance.now();
+    cancelAnimationFrame(request);
+    request = requestAnimationFrame(frame);
+  }
+
+  function frame() {
+    if (!playing) return;
+    const now = performance.now();
+    let at = time;
+    // The speed can change quickly, so advance in small steps.
+    for (let left = Math.min(now - frameAt, 250); left > 0; left -= 20) {
+      at += 1000 * Math.min(left, 20) * (+$("speed").value || valueAt(slide.auto, at));
+    }
+    frameAt = now;
+    const stops = panes.flatMap((pane) => pane.violations.map(({ at: [count, when] }) => [when, pane, count]));
+    const stop = !question() && stops.filter(([when, pane, count]) => count > pane.count && when <= at).sort((a, b) => a[0] - b[0])[0];
+    if (stop) return go(...stop);
+    moveTo(at);
+    if (time >= slide.duration) playing = false;
+    show();
+    request = requestAnimationFrame(frame);
+  }
+
+  function show() {
+    const now = performance.now();
+    for (const pane of panes) pane.show(now);
+    const shown = (slide.start + time) / 1000;
+    write($("time"), `${decimal(shown)}.${Math.floor((shown * 10) % 10)} ms`);
+    const isOver = !question() && time >= slide.duration && time > 0;
+    write($("play"), playing ? "Pause" : isOver ? "Again" : "Play");
+    $("position").value = time;
+    if (playing) $("tip").hidden = true;
+    else $("position").setAttribute("aria-valuetext", $("time").textContent);
+  }
+
+  function resize() {
+    for (const [name, color] of Object.entries(theme())) document.documentElement.style.setProperty(`--${name}`, color);
+    for (const pane of panes) pane.resize();
+    show();
+    showLegend();
+  }
+
+  function showLegend() {
+    if (!$("legend").open) return;
+    const rows = data.legend.map((row) => {
+      if (typeof row === "string") return element("h2", row);
+      const [title, words, spots, size] = row;
+      const board = new Board(title);
+      board.resize(...size, size[0]);
+      board.canvas.style.width = `${size[0]}px`;
+      board.clear();
+      for (const spot of spots) board.place(spot);
+      return element("p", board.canvas, element("span", element("b", title), words));
+    });
+    $("legend").lastChild.replaceChildren(...rows);
+  }
+
+  function open(number) {
+    $("slide").selectedIndex = number = clamp(number, 0, data.slides.length - 1);
+    slide = data.slides[number];
+    panes = slide.panes.map((pane) => new Pane(pane));
+    story = element("section.card.story");
+    story.setAttribute("aria-live", "polite");
+    const [only, other] = panes;
+    const column = (...parts) => element("div.column", ...parts);
+    const whole = ({ parts, cards, bugCards }) => column(parts.cluster, element("div.cards", ...cards, ...bugCards), parts.logs, parts.timeline, parts.chapters);
+    const { cluster, logs, timeline, chapters } = only.parts;
+    const parts = other ? [story, ...panes.map(whole)] : [column(cluster, timeline), column(story, ...only.cards, logs, ...only.bugCards, chapters)];
+    Object.assign($("main"), { className: other ? "pair" : "" }).replaceChildren(...parts);
+    write($("title"), slide.title);
+    $("position").max = slide.duration;
+    for (const control of $("controls").children) control.disabled = only.times.length < 2 && !slide.duration;
+    playing = false;
+    moveTo(0, only, 0);
+    showStory();
+    resize();
+  }
+
+  const toggle = () => (playing ? go(time, panes[0], panes[0].count) : play());
+  const turn = (change) => data.slides[$("slide").selectedIndex + change] && open($("slide").selectedIndex + change);
+  const faster = (change) => {
+    const speed = $("speed");
+    const current = speed.selectedIndex || 1 + data.speeds.findIndex(([, value]) => value >= valueAt(slide.auto, time));
+    speed.selectedIndex = clamp(current + change, 1, data.speeds.length);
+  };
+  const keys = {
+    " ": toggle,
+    ArrowRight: (event) => step(1, event.shiftKey ? levels.CHANGE : 0),
+    ArrowLeft: (event) => step(-1, event.shiftKey ? levels.CHANGE : 0),
+    Home: () => go(0, panes[0], 0),
+    End: () => go(Infinity),
+    "+": () => faster(1),
+    "-": () => faster(-1),
+    ...(data.slides.length > 1 && { PageDown: () => turn(1), PageUp: () => turn(-1) }),
+  };
+  addEventListener("keydown", (event) => {
+    const isTheirs = event.target.matches(event.key === " " ? "button:not(#controls *), summary, select, [type=text]" : "select, [type=text]");
+    if (isTheirs || event.ctrlKey || event.altKey || event.metaKey || !Object.hasOwn(keys, event.key)) return;
+    event.preventDefault();
+    keys[event.key](event);
+  });
+  // Firefox clicks the button with the focus when Space is released, even if the key was handled.
+  $("controls").onkeyup = (event) => event.key === " " && event.target.matches("button") && event.preventDefault();
+  $("play").onclick = toggle;
+  $("home").onclick = keys.Home;
+  $("back").onclick = keys.ArrowLeft;
+  $("step").onclick = keys.ArrowRight;
+  $("position").oninput = () => go(+$("position").value);
+  $("legend").ontoggle = showLegend;
+  $("slide").onchange = () => turn(0);
+  $("previous-slide").onclick = () => turn(-1);
+  $("next-slide").onclick = () => turn(1);
+  $("speed").append(...[["Auto", 0], ...data.speeds].map((speed) => new Option(...speed)));
+  $("slide").append(...data.slides.map(({ title }, at) => new Option(`${at + 1}. ${title}`)));
+  $("slides").hidden = data.slides.length < 2;
+  addEventListener("scroll", () => ($("tip").hidden = true));
+
+  // The security policy of the page allows no style element, so the script adds the styles.
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync($("style").textContent);
+  document.adoptedStyleSheets = [sheet];
+  $("fallback").remove();
+  $("page").hidden = false;
+  open(0);
+  darkness.onchange = onresize = resize;
+  if (!slide.passages.length && !matchMedia("(prefers-reduced-motion: reduce)").matches) play();
+})();

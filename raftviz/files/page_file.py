@@ -1,0 +1,215 @@
+"""Store runs in a shared page, which is an HTML file, and open them again.
+
+A page contains each run as the text of a session or a recording. raftviz reads only this text. It never
+runs the script of a page.
+"""
+
+import base64
+import binascii
+import json
+import re
+import zlib
+from collections.abc import Generator, Iterable, Iterator, Sequence
+from pathlib import Path
+from typing import Any
+
+import attrs
+
+from raftviz.files.scenario_files import UnreadableError
+from raftviz.files.session_file import SessionLoader
+from raftviz.files.session_writer import SessionWriter, outline_of
+from raftviz.files.trace_files import RecordingOpening
+from raftviz.raft.immutable import NOTHING
+from raftviz.recordings.writer import recorded_branches, recording_lines
+from raftviz.scenario.errors import ScriptError
+from raftviz.scenario.text_file import MAX_SIZE, encoding_of
+from raftviz.session.session import Session
+from raftviz.session.stretch import Stretch
+from raftviz.sim.actions.types import VariantAction
+from raftviz.sim.events import Acted, Noted
+from raftviz.sim.history import History, Record, Recording
+from raftviz.sim.history_tail import HistoryTail
+from raftviz.sim.network import Network
+
+VERSION = 1
+"""The version of the format in which a page contains its runs."""
+
+MAX_RUNS = 256 << 20
+"""The maximum size of a page, and of its runs after they are unpacked, in bytes."""
+
+_RUNS = re.compile(r"""<script\b[^<>]{0,200}\bid=["']?raftviz-runs\b[^<>]{0,200}>([^<]*)<""")
+
+_AT_A_TIME = 200
+"""The number of events to write before the window can respond again."""
+
+Run = dict[str, Any]
+"""A run in a page: the ``text`` of a session or a recording. For a recording, ``shown`` contains the
+numbers of the branches that the page shows.
+"""
+
+
+def packed(data: object) -> str:
+    """Return data as compressed JSON in Base64. So no text in the data can end its HTML element."""
+    text = json.dumps(data, separators=(",", ":"))
+    return base64.b64encode(zlib.compress(text.encode())).decode()
+
+
+def unpacked(text: str) -> Any:
+    """Return the data that ``packed`` has encoded. Raises ValueError."""
+    unpacker = zlib.decompressobj()
+    try:
+        data = unpacker.decompress(base64.b64decode(text), MAX_RUNS)
+        if unpacker.eof:
+            return json.loads(data)
+    except (binascii.Error, zlib.error, RecursionError) as error:
+        raise ValueError(error) from error
+    raise ValueError("the data is incomplete or too large")
+
+
+def whole_runs(stretches: Sequence[Stretch]) -> Generator[None, None, list[Run]]:
+    """Return the sessions of the stretches with all their branches. Raises OSError or UnwritableError."""
+    runs: list[Run] = []
+    for session in (one.cursor for one in stretches if isinstance(one.cursor, Session)):
+        history = session.history
+        if history.is_repeatable:
+            writer = SessionWriter(history)
+            yield from writer.writing(outline_of(session))
+            runs.append({"text": writer.text})
+        else:
+            numbers = {one.branch: one.number for one in recorded_branches(history)}
+            shown = [numbers[one.branch] for one in stretches if one.history is history]
+            text = yield from _joined(recording_lines(history, session.title))
+            runs.append({"text": text, "shown": shown})
+    return runs
+
+
+def excerpts(stretches: Iterable[Stretch], title: str) -> Generator[None, None, list[Run]]:
+    """Return recordings that contain only the events of the stretches. Raises OSError."""
+    runs: list[Run] = []
+    for stretch in stretches:
+        excerpt = _Excerpt(stretch)
+        for done in range(0, len(stretch), _AT_A_TIME):
+            excerpt.copy(min(_AT_A_TIME, len(stretch) - done), lambda *_: None)
+            yield
+        text = yield from _joined(recording_lines(excerpt.history, title))
+        runs.append({"text": text, "shown": [0]})
+    return runs
+
+
+def _joined(lines: Iterator[str]) -> Generator[None, None, str]:
+    found = []
+    for line in lines:
+        found.append(f"{line}\n")
+        if len(found) % _AT_A_TIME == 0:
+            yield
+    return "".join(found)
+
+
+class _Excerpt(HistoryTail):
+    """Copies the events of a stretch. The copy does not say which bug a lesson hides, not even by a code."""
+
+    def __init__(self, stretch: Stretch) -> None:
+        super().__init__(stretch.history, stretch.start.count, stretch.branch)
+        self._hidden = stretch.history.hidden_variants
+        copy = self.history
+        self.history = History(
+            attrs.evolve(copy.settings, variants=self._named(copy.settings.variants)),
+            attrs.evolve(copy.start, network=self._network(copy.start.network)),
+            copy.recording or Recording({}, NOTHING, complete=not self.first),
+        )
+        self.history.root.label.name = stretch.branch.name
+
+    def _named(self, variants: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(one for one in variants if one not in self._hidden)
+
+    def _network(self, network: Network) -> Network:
+        named = self._named(network.variants)
+        return network if named == network.variants else attrs.evolve(network, variants=named)
+
+    def _copy_of(self, record: Record) -> Record:
+        act = record.event.act if isinstance(record.event, Acted) else None
+        if isinstance(act, VariantAction) and act.variant in self._hidden:
+            host = self._parts[1]
+            note = Noted(1, "The lesson enabled or disabled a bug on all servers.")
+            return Record(record.time_us, note, -1, 1, host, host, ())
+        if isinstance(record.after, Network):
+            record = attrs.evolve(record, after=self._network(record.after))
+        return super()._copy_of(record)
+
+
+class PageOpening:
+    """Opens the run in a shared page as a session. Run the generator ``working`` until it ends."""
+
+    session: Session
+
+    def __init__(self, name: str) -> None:
+        self.name = name
+        self._opening: SessionLoader | RecordingOpening | None = None
+
+    @property
+    def progress(self) -> float:
+        """How much of the run is already open, from 0 to 1."""
+        return self._opening.progress if self._opening else 0.0
+
+    def working(self) -> Generator[None, None, None]:
+        """Open the run in small steps. Raises UnreadableError."""
+        sessions = []
+        for text, shown in self._runs():
+            if not shown and len(text) > MAX_SIZE:
+                raise UnreadableError(f"{self.name}: the session in this page is too large")
+            self._opening = RecordingOpening(self.name, text) if shown else SessionLoader(text)
+            try:
+                yield from self._opening.working()
+            except ScriptError as error:
+                raise UnreadableError(f"{self.name}: the session in this page: {error}") from error
+            sessions.append(_showing(self._opening.session, shown))
+        self.session = sessions[0]
+        if len(sessions) > 1:
+            self.session.compared, self.session.is_right = sessions[1], False
+
+    def _runs(self) -> list[tuple[str, list[int]]]:
+        """Return the text and the shown branches of the first run, and of the run that it is compared with."""
+        try:
+            with Path(self.name).open("rb") as file:
+                data = file.read(MAX_RUNS)
+        except OSError as error:
+            reason = error.strerror or error
+            raise UnreadableError(f"{self.name} cannot be read: {reason}") from error
+        found = _RUNS.search(data.decode(encoding_of(data[: 1 << 16]), "replace"))
+        if found is None:
+            raise UnreadableError(
+                f"{self.name} contains no run. raftviz opens only pages that “File › Share…” has saved, "
+                "if they are complete"
+            )
+        try:
+            match unpacked(found[1]):
+                case {"version": int(version)} if version > VERSION:
+                    fault = "needs a newer version of raftviz"
+                case {"runs": [_, *_] as runs}:
+                    return [_checked(run) for run in runs[:2]]
+                case _:
+                    fault = "is damaged"
+        except ValueError:
+            fault = "is damaged"
+        raise UnreadableError(f"the run in {self.name} {fault}")
+
+
+def _checked(run: object) -> tuple[str, list[int]]:
+    match run:
+        case {"text": str(text), "shown": [int(), *_] | [] as shown} if text.encode():
+            return text, [number for number in shown if isinstance(number, int)]
+        case {"text": str(text)} if text.encode():
+            return text, []
+    raise ValueError(run)
+
+
+def _showing(session: Session, shown: list[int]) -> Session:
+    """Let a recording show the branches with these numbers."""
+    branches = [one for one in session.history.visible if one.number in shown]
+    branches.sort(key=lambda branch: shown.index(branch.number))
+    if branches:
+        session.switch_to_branch(branches[0])
+    if len(branches) > 1:
+        session.compared = session.second_cursor()
+        session.compared.switch_to_branch(branches[1])
+    return session

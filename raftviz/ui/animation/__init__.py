@@ -1,1 +1,0 @@
-"""Exports a part of the simulation as an animated GIF."""

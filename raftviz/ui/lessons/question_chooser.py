@@ -1,0 +1,68 @@
+"""Lets a teacher choose a question about a moment of a run, or write one."""
+
+from PySide6.QtWidgets import QLineEdit, QWidget
+
+from raftviz.lessons.model import Question
+from raftviz.lessons.shared_run import ShareError, suggested_questions, yes_or_no
+from raftviz.scenario.condition_parser import parse_condition
+from raftviz.scenario.errors import ScriptError
+from raftviz.sim.history import Moment
+from raftviz.ui.widgets.combo_box import ComboBox
+from raftviz.ui.widgets.labels import field_label
+from raftviz.ui.widgets.layouts import column_layout
+
+_OWN = "own"
+
+
+class QuestionChooser(QWidget):
+    """A list of questions that fit a moment, and fields for a question with the answers yes and no.
+
+    If there is a ``current`` question, it is selected.
+    """
+
+    def __init__(self, moment: Moment, current: Question | None = None) -> None:
+        super().__init__()
+        self._servers = len(moment.state.hosts)
+        known = {
+            one.question: one for one in (*suggested_questions(moment), *filter(None, [current]))
+        }
+        self._questions = known
+        items = [
+            ("No question", ""),
+            *((text, f"?{text}") for text in known),
+            ("My own question…", _OWN),
+        ]
+        self.list = ComboBox("Question", items, f"?{current.question}" if current else "")
+        self.list.setSizeAdjustPolicy(
+            ComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon
+        )
+        self.text = QLineEdit(placeholderText="Will S2 become the leader?", maxLength=300)
+        self.condition = QLineEdit(placeholderText="leader == S2")
+        self.condition.setToolTip("The guide “Scenario language” describes conditions.")
+        self._own = QWidget(self)
+        column_layout(
+            self._own,
+            field_label("A question whose answer is yes or no", self.text),
+            self.text,
+            field_label("The answer is yes if this condition becomes true", self.condition),
+            self.condition,
+            margins=0,
+        )
+        column_layout(self, self.list, self._own, margins=0)
+        self.setFocusProxy(self.list)
+        self._own.hide()
+        self.list.currentIndexChanged.connect(
+            lambda: self._own.setVisible(self.list.currentData() == _OWN)
+        )
+
+    def question(self) -> Question | None:
+        """Return the chosen question, or None. Raises ShareError if the user's own question is incomplete."""
+        if self.list.currentData() != _OWN:
+            return self._questions.get(self.list.currentData()[1:])
+        text, condition = " ".join(self.text.text().split()), self.condition.text().strip()
+        if not text or not condition:
+            raise ShareError("write the question, and the condition under which the answer is yes")
+        try:
+            return yes_or_no(text, parse_condition(condition, self._servers))
+        except ScriptError as error:
+            raise ShareError(error.message) from error

@@ -1,0 +1,1 @@
+"""Shares a run with people who have no raftviz: as a page, an animation or a picture."""

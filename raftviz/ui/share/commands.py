@@ -1,0 +1,60 @@
+"""The commands that save a page or an animation, or copy a picture."""
+
+from raftviz.ui.lessons.controller import LessonController
+from raftviz.ui.session.app_context import AppContext
+from raftviz.ui.session.command_type import Command, requires
+
+# These commands are rarely needed, so import their modules when they run.
+# ruff: noqa: PLC0415
+
+
+def _share(context: AppContext) -> None:
+    from raftviz.ui.share.page_dialog import ask_for_page
+
+    ask_for_page(context)
+
+
+def _animation(context: AppContext, *, copies: bool) -> None:
+    from raftviz.ui.share.dialog import ask_for_animation
+
+    ask_for_animation(context, copies=copies)
+
+
+def _copy_picture(context: AppContext) -> None:
+    from raftviz.ui.share.dialog import copy_picture
+
+    copy_picture(context)
+
+
+@requires("The simulation has not started yet. Press Space to start it.")
+def _has_events(context: AppContext) -> bool:
+    return len(context.session.session.branch) > 0
+
+
+@requires(_has_events.hint)
+def _can_share(context: AppContext) -> bool:
+    return _has_events(context) or context.get(LessonController).run is not None
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "share", "Share…", "File", ("Ctrl+Shift+H",),
+        "Save the run, the comparison or the step of the lesson as one file that plays in every browser.",
+        _share, _can_share,
+    ),
+    Command(
+        "export-animation", "Export animation…", "File", ("Ctrl+Shift+E",),
+        "Save a part of the simulation as an animated GIF.",
+        lambda c: _animation(c, copies=False), _has_events,
+    ),
+    Command(
+        "copy-picture", "Copy as picture", "Edit", ("Ctrl+Alt+C",),
+        "Copy the diagram and its sentence to the clipboard, for example for a slide.",
+        _copy_picture,
+    ),
+    Command(
+        "copy-animation", "Copy as animation…", "Edit", ("Ctrl+Alt+G",),
+        "Copy a part of the simulation to the clipboard as an animated GIF.",
+        lambda c: _animation(c, copies=True), _has_events,
+    ),
+)  # fmt: skip

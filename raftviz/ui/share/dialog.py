@@ -1,0 +1,177 @@
+"""Saves or copies a part of the simulation as an animated GIF, and copies the diagram as a picture."""
+
+from collections.abc import Callable
+from math import ceil
+from pathlib import Path
+
+from PySide6.QtCore import QDir, QMimeData, QPoint, QStandardPaths, QUrl, Signal
+from PySide6.QtGui import QGuiApplication, QImage, QPainter
+from PySide6.QtWidgets import QDialogButtonBox, QFormLayout, QWidget
+
+from raftviz.lessons.shared_run import ShareError
+from raftviz.progress_bar import Work
+from raftviz.session.session import Session
+from raftviz.sim.units import US_PER_MS
+from raftviz.ui.common.theme import LIGHT, THEMES, Theme
+from raftviz.ui.session.app_context import AppContext
+from raftviz.ui.share.animation import SIZE, AnimationExport, AnimationPicture
+from raftviz.ui.share.model import (
+    AnimationError,
+    animation_times,
+    duration_ms,
+    suggested_range_ms,
+)
+from raftviz.ui.widgets.combo_box import ComboBox
+from raftviz.ui.widgets.dialog import ScrollingDialog
+from raftviz.ui.widgets.labels import text_label
+from raftviz.ui.widgets.number_input import SpinBox
+from raftviz.ui.widgets.plain_text import as_sentence
+
+_SHARPNESS = 2
+"""A copied picture has this many pixels for each pixel of its layout, because slides are shown large."""
+
+
+def time_boxes(session: Session, noun: str) -> tuple[SpinBox, SpinBox]:
+    """Return fields for the times at which an animation or a page begins and ends."""
+    end_ms = -(-session.end_of(session.branch) // US_PER_MS)
+    start, end = suggested_range_ms(session)
+    tip = f"The simulated time at which the {noun}"
+    boxes = (
+        SpinBox(0, end_ms, int(start), f"{tip} begins."),
+        SpinBox(0, end_ms, ceil(end), f"{tip} ends."),
+    )
+    for box in boxes:
+        box.setSuffix(" ms")
+        box.setKeyboardTracking(False)
+    return boxes
+
+
+class AnimationDialog(ScrollingDialog):
+    """Asks for the start, the end and the theme of an animation, and shows its length."""
+
+    animation_wanted = Signal(object, object)
+    """Emitted when the user confirms the dialog.
+
+    The arguments are a list with the simulated time of each frame in µs, and the theme.
+    """
+
+    def __init__(
+        self, session: Session, theme: Theme, parent: QWidget | None = None, *, copies: bool = False
+    ) -> None:
+        super().__init__("Copy as animation" if copies else "Export animation", parent, width=420)
+        self._session = session
+        self._times: list[float] = []
+        self.start, self.end = time_boxes(session, "animation")
+        for box in (self.start, self.end):
+            box.valueChanged.connect(self._show_duration)
+        self.theme = ComboBox("Theme", [(name, other) for name, other in THEMES.items()], theme)
+        form = QFormLayout()
+        for label, field in (("From", self.start), ("To", self.end), ("Theme", self.theme)):
+            form.addRow(label, field)
+        self.duration = text_label(tone="muted")
+        self.duration.setMinimumHeight(self.fontMetrics().lineSpacing() * 3)
+        self.buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
+        self._export = self.buttons.addButton(
+            "Copy" if copies else "Export…", QDialogButtonBox.ButtonRole.AcceptRole
+        )
+        self.buttons.accepted.connect(self._accept)
+        self.buttons.rejected.connect(self.reject)
+        self.fill(form, self.duration, foot=(self.buttons,))
+        self._show_duration()
+
+    def _show_duration(self) -> None:
+        try:
+            self._times = animation_times(self._session, self.start.value(), self.end.value())
+        except AnimationError as error:
+            self._times = []
+            self.duration.setText(as_sentence(str(error)))
+        else:
+            seconds = duration_ms(self._times) / 1_000
+            self.duration.setText(f"The animation is {seconds:.0f} seconds long.")
+        self._export.setEnabled(bool(self._times))
+
+    def _accept(self) -> None:
+        self.accept()
+        self.animation_wanted.emit(self._times, self.theme.currentData())
+
+
+def ask_for_animation(context: AppContext, *, copies: bool) -> None:
+    """Show the dialog. Then copy the animation, or ask for a file name and save it."""
+    context.session.pause()
+    session = context.session.session
+
+    def export(times: list[float], theme: Theme) -> None:
+        def write(path: Path, then: Callable[[Path], object]) -> None:
+            run_export(
+                context,
+                "animation",
+                AnimationExport(session, times, path, theme),
+                lambda: then(path),
+            )
+
+        if copies:
+            write(_copies_folder() / "raftviz.gif", lambda path: _copy_animation(context, path))
+        else:
+            saved = context.session.show_saved_file
+            context.ask_for_new_file(
+                "Export animation",
+                "Animated GIF (*.gif)",
+                "raftviz.gif",
+                lambda path: write(path, saved),
+            )
+
+    dialog = AnimationDialog(session, _theme(context), context.window, copies=copies)
+    dialog.animation_wanted.connect(export)
+    context.open_dialog(dialog)
+
+
+def _theme(context: AppContext) -> Theme:
+    return THEMES.get(context.preferences.theme, LIGHT)
+
+
+def _copies_folder() -> Path:
+    """Return the folder for the file of a copied animation, which must still exist after raftviz has ended."""
+    folder = QStandardPaths.writableLocation(QStandardPaths.StandardLocation.CacheLocation)
+    QDir().mkpath(folder)  # if this fails, the export reports the cause
+    return Path(folder)
+
+
+def _copy_animation(context: AppContext, path: Path) -> None:
+    # Many programs paste only the first frame of an image, but keep the animation of a file.
+    data = QMimeData()
+    data.setUrls([QUrl.fromLocalFile(str(path))])
+    data.setData("image/gif", path.read_bytes())
+    QGuiApplication.clipboard().setMimeData(data)
+    context.session.show_status("The animation was copied to the clipboard.")
+
+
+def copy_picture(context: AppContext) -> None:
+    """Copy the diagram with its sentence. In a comparison, copy both diagrams side by side."""
+    beside, (wide, high) = context.session.comparing.beside, SIZE
+    sides = beside.cursors if beside else (context.session.session,)
+    image = QImage(_SHARPNESS * wide * len(sides), _SHARPNESS * high, QImage.Format.Format_RGB32)
+    image.setDevicePixelRatio(_SHARPNESS)
+    picture = AnimationPicture(SIZE, _theme(context))
+    with QPainter(image) as painter:
+        for at, side in enumerate(sides):
+            picture.show_moment(side.moment, side.moment, side.violations)
+            picture.render(painter, QPoint(at * wide, 0))
+    picture.deleteLater()
+    QGuiApplication.clipboard().setImage(image)
+    context.session.show_status("The picture was copied to the clipboard.")
+
+
+def run_export(context: AppContext, noun: str, export: Work, done: Callable[[], object]) -> None:
+    """Write a page or an animation, and show the progress."""
+    say = context.session.show_status
+    context.run_task(
+        f"Exporting the {noun} …",
+        export.working(),
+        done=done,
+        failed=lambda error: say(
+            f"The {noun} was not saved: {getattr(error, 'strerror', None) or error}."
+        ),
+        cancelled=lambda: say("You canceled the export. No file was changed."),
+        failures=(OSError, ShareError),
+        progress=lambda: export.progress,
+    )

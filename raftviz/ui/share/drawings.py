@@ -1,0 +1,184 @@
+"""Converts what the window's code paints to drawings that the script of a shared page can paint.
+
+Qt writes each symbol as SVG. This module keeps the paths and texts of the SVG with their styles, and
+stores equal parts only once. So a page needs no images, which its security policy forbids.
+"""
+
+import re
+from collections.abc import Callable, Hashable
+from html import unescape
+from typing import Any
+
+from PySide6.QtCore import QBuffer
+from PySide6.QtGui import QFont, QFontMetricsF, QPainter
+from PySide6.QtSvg import QSvgGenerator
+
+from raftviz.ui.common.geometry import Box
+from raftviz.ui.common.theme import DARK, LIGHT, Theme
+
+THEMES = (LIGHT, DARK)
+"""A page uses the theme that the reader's system prefers."""
+
+Paint = Callable[[QPainter, Theme], object]
+
+_ELEMENT = re.compile(r"<(\w+) ([^>]*)>([^<]*)")
+_ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
+_DEFINITION = re.compile(r"<(mask|pattern|linearGradient) ([^>]*)>(.*?)</\1>", re.DOTALL)
+
+_ELLIPSE = "M{left},{cy}A{rx},{ry} 0 1 0 {right},{cy}A{rx},{ry} 0 1 0 {left},{cy}Z"
+
+
+class Table:
+    """Gives each different value a number. ``rows`` contains the values in the order of their numbers."""
+
+    def __init__(self, *first: Hashable) -> None:
+        self._numbers: dict[Hashable, int] = {value: at for at, value in enumerate(first)}
+
+    def number(self, value: Hashable) -> int:
+        """Return the number of a value. If the value is new, add it."""
+        return self._numbers.setdefault(value, len(self._numbers))
+
+    @property
+    def rows(self) -> list[Any]:
+        """All values."""
+        return [*self._numbers]
+
+
+class Drawings:
+    """The symbols of a page. Each symbol has a number from 1 on, and a list of parts for each theme."""
+
+    def __init__(self) -> None:
+        self._symbols: list[tuple[object, ...]] = [()]
+        self._by_key: dict[Hashable, int] = {}
+        self._styles, self._paths, self._parts = Table(), Table(), Table()
+        self._known: dict[tuple[str, ...], int] = {}
+        """The number of each part, by its text in the SVG."""
+        self._groups: dict[tuple[str, str], tuple[int, QFontMetricsF]] = {}
+
+    def __len__(self) -> int:
+        return len(self._symbols)
+
+    def known(self, key: Hashable) -> int:
+        """Return the number of the symbol with this key, or 0 if it has not been painted yet."""
+        return self._by_key.get(key, 0)
+
+    def symbol(self, key: Hashable, box: Box, paint: Paint, about: str = "") -> int:
+        """Return the number of a symbol. If its key is new, paint it.
+
+        ``box`` contains the symbol. ``about`` describes it in tooltips and for screen readers.
+        """
+        if key not in self._by_key:
+            self._by_key[key] = len(self._symbols)
+            looks = [self._parts_of(_svg(paint, theme)) for theme in THEMES]
+            self._symbols.append((*(round(value, 2) for value in box), about, *looks))
+        return self._by_key[key]
+
+    @property
+    def data(self) -> dict[str, object]:
+        """The symbols, as the script of the page reads them."""
+        styles = [dict(style) for style in self._styles.rows]
+        tables = {"styles": styles, "paths": self._paths.rows, "parts": self._parts.rows}
+        return {**tables, "symbols": self._symbols}
+
+    def _parts_of(self, svg: str) -> list[int]:
+        head, _, body = svg.partition("</defs>")
+        definitions, group, parts = head.partition("<defs>")[2].strip(), "", []
+        for tag, attributes, text in _ELEMENT.findall(body):
+            if tag == "g":
+                group = attributes
+                continue
+            key = (definitions if "url(" in group else "", group, tag, attributes, text)
+            if key not in self._known:
+                self._known[key] = self._parts.number(self._part(*key))
+            parts.append(self._known[key])
+        return parts
+
+    def _part(
+        self, definitions: str, group: str, tag: str, attributes: str, text: str
+    ) -> tuple[object, ...]:
+        """Return a style with a path, or a style with a text, its position and its width."""
+        if (definitions, group) not in self._groups:
+            look = dict(_ATTRIBUTE.findall(group))
+            font = QFont(look["font-family"].split(","))
+            font.setPixelSize(round(float(look["font-size"])))
+            font.setBold(int(look["font-weight"]) > 500)
+            style = self._styles.number(_style(look, definitions))
+            self._groups[definitions, group] = style, QFontMetricsF(font)
+        style, metrics = self._groups[definitions, group]
+        told = dict(_ATTRIBUTE.findall(attributes))
+        if tag == "text":
+            text = unescape(text)
+            place = float(told["x"]), float(told["y"]), metrics.horizontalAdvance(text)
+            return style, text, *(round(value, 1) for value in place)
+        return style, self._paths.number(_path(tag, told))
+
+
+def _svg(paint: Paint, theme: Theme) -> str:
+    buffer, generator = QBuffer(), QSvgGenerator()
+    generator.setOutputDevice(buffer)
+    generator.setResolution(96)
+    with QPainter(generator) as painter:
+        paint(painter, theme)
+    return bytes(buffer.data().data()).decode()
+
+
+def _path(tag: str, told: dict[str, str]) -> str:
+    """Return the outline of an SVG element as the text of a path."""
+    match tag:
+        case "path":
+            return told["d"]
+        case "polyline" | "polygon":
+            return f"M{told['points']}{'Z' if tag == 'polygon' else ''}"
+        case "rect":
+            return "M{x},{y}h{width}v{height}h-{width}Z".format_map(told)
+        case "circle" | "ellipse":
+            x, rx, ry = float(told["cx"]), *(told.get(key) or told["r"] for key in ("rx", "ry"))
+            left, right = (f"{x + side * float(rx):.3f}" for side in (-1, 1))
+            return _ELLIPSE.format(left=left, right=right, cy=told["cy"], rx=rx, ry=ry)
+    raise NotImplementedError(f"a page cannot show the SVG element {tag}")
+
+
+def _style(look: dict[str, str], definitions: str) -> tuple[tuple[str, object], ...]:
+    """Return the attributes of an SVG group with the names and values of a canvas."""
+    style = {
+        "fill": _brush(look["fill"], look.get("fill-opacity", "1"), definitions),
+        "strokeStyle": _brush(look["stroke"], look.get("stroke-opacity", "1"), definitions),
+        "lineWidth": float(look.get("stroke-width", 1)),
+        "lineCap": look.get("stroke-linecap", "butt"),
+        "lineJoin": look.get("stroke-linejoin", "bevel"),
+        "lineDashOffset": float(look.get("stroke-dashoffset", 0)),
+        "globalAlpha": float(look.get("opacity", 1)),
+        "dashes": _numbers(look.get("stroke-dasharray", "")),
+        "matrix": _numbers(look["transform"]),
+        "font": f"{look['font-weight']} {look['font-size']}px",
+        "isCode": "mono" in look["font-family"].lower(),
+    }
+    return tuple(style.items())
+
+
+def _brush(color: str, opacity: str, definitions: str) -> object:
+    """Return None, a color, a gradient with its line and its colors, or a pattern with its color and path."""
+    if not color.startswith("url"):
+        return None if color == "none" else f"{color}{round(255 * float(opacity)):02x}"
+
+    def definition(link: str) -> tuple[dict[str, str], list[dict[str, str]]]:
+        for _, attributes, inner in _DEFINITION.findall(definitions):
+            told = dict(_ATTRIBUTE.findall(attributes))
+            if f"url(#{told['id']})" == link:
+                return told, [
+                    dict(_ATTRIBUTE.findall(one)) for _, one, _ in _ELEMENT.findall(inner)
+                ]
+        raise KeyError(link)
+
+    told, parts = definition(color)
+    if "x1" not in told:
+        _, dots = definition(parts[0]["mask"])
+        return "pattern", parts[0]["fill"], "".join(_path("rect", dot) for dot in dots)
+    # Qt adds many colors between those of a transparent gradient. A few of them look the same.
+    stops = [*parts[:-1][:: max(1, len(parts) // 4)], parts[-1]]
+    colors = ((float(s["offset"]), _brush(s["stop-color"], s["stop-opacity"], "")) for s in stops)
+    return "gradient", tuple(float(told[key]) for key in ("x1", "y1", "x2", "y2")), tuple(colors)
+
+
+def _numbers(text: str) -> tuple[float, ...]:
+    return tuple(map(float, re.findall(r"-?[\d.]+(?:e[-+]?\d+)?", text)))

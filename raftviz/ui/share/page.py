@@ -1,0 +1,355 @@
+"""Writes a shared page: one HTML file that plays a run in a browser, without a network.
+
+The page contains no Raft. raftviz lists which symbols are where after each event, and the script in
+``assets/page`` only paints them and moves them between two events.
+"""
+
+import base64
+import hashlib
+from collections.abc import Generator, Iterator, Mapping, Sequence
+from html import escape
+from operator import attrgetter, is_
+from pathlib import Path
+from string import Template
+from typing import Any
+
+import attrs
+from markdown_it.tree import SyntaxTreeNode
+from PySide6.QtGui import QFont
+
+from raftviz.atomic_write import write_atomically
+from raftviz.checks.properties import Violation
+from raftviz.explain.action_text import event_words
+from raftviz.explain.event_text import capitalized, flight_words
+from raftviz.explain.outcomes import headline, moment_headline, silence
+from raftviz.explain.page_builder import violation_page
+from raftviz.files import page_file
+from raftviz.files.session_writer import UnwritableError
+from raftviz.lessons.markdown import markdown
+from raftviz.lessons.shared_run import Prediction, SharedRun, ShareError
+from raftviz.raft.reasons import WIN_ELECTION
+from raftviz.raft.variants import VARIANTS
+from raftviz.reference.variant_pages import story_of
+from raftviz.resources import asset_path
+from raftviz.session.auto_speed import speed_changes
+from raftviz.session.bookmarks import Bookmark
+from raftviz.session.held_event import HOLD_S
+from raftviz.session.notability import Notability, notability
+from raftviz.session.playback import SPEEDS, speed_text
+from raftviz.session.selection import PickedEvent, PickedViolation
+from raftviz.session.session import Session
+from raftviz.session.stretch import Stretch
+from raftviz.session.undo import Cursor
+from raftviz.sim.actions.types import MessageAction
+from raftviz.sim.events import Acted
+from raftviz.sim.history import Moment, Record
+from raftviz.sim.host import Host
+from raftviz.ui.cluster.symbol_data import ClusterPicture
+from raftviz.ui.common.geometry import Box
+from raftviz.ui.help import legend_samples
+from raftviz.ui.help.legend_model import LEGEND, Row
+from raftviz.ui.help.legend_panel import paint_chart_sample
+from raftviz.ui.logs.model import LogsTable
+from raftviz.ui.share.chart_tracks import ChartSymbols, LogTracks, timelines
+from raftviz.ui.share.diagram_tracks import DiagramSymbols, DiagramTracks, Track
+from raftviz.ui.share.drawings import THEMES, Drawings, Table
+from raftviz.ui.timeline.scene import TimelinePicture
+from raftviz.ui.widgets.pixmap_cache import NoCache
+
+MAX_SYMBOLS = 100_000
+"""The maximum number of different symbols in a page. Each command needs about eight."""
+
+_MOST_CHAPTERS = 200
+
+_AT_A_TIME = 20
+"""The number of events to read before the window can respond again."""
+
+_BESIDE_TIMERS = attrgetter(
+    "unknown", *(name for name in attrs.fields_dict(Host) if not name.startswith("timer_"))
+)
+
+_IN_EACH_LEGEND = (
+    "cell:",
+    "mark:",
+    "line:",
+    "band:follower",
+    "band:candidate",
+    "band:leader",
+    "act",
+)
+"""The beginnings of the ids of symbols that the legend explains even if a run does not show them."""
+
+
+class PageExport:
+    """Writes a page in small steps. The page has a slide for each run."""
+
+    def __init__(self, title: str, runs: Sequence[SharedRun], path: Path) -> None:
+        self.progress = 0.0
+        """The finished part of the export, from 0 to 1."""
+        self._title, self._runs, self._path = title, runs, path
+        self._share = 0.9 / sum(len(one) + 1 for run in runs for one in run.stretches)
+        font = QFont()
+        font.setPixelSize(12)
+        self._drawings, self._texts, self._kinds = Drawings(), Table(""), set[str]()
+        self._diagram = DiagramSymbols(self._drawings, font.family())
+        self._charts = ChartSymbols(self._drawings, font)
+
+    def working(self) -> Generator[None, None, None]:
+        """Write the file. Raises OSError or ShareError. If the export does not finish, no file changes."""
+        slides, embedded = [], []
+        for run in self._runs:
+            slides.append((yield from self._slide(run)))
+            try:
+                whole = page_file.whole_runs(run.stretches)
+                embedded += (
+                    yield from whole
+                    if run.is_whole
+                    else page_file.excerpts(run.stretches, run.title)
+                )
+            except UnwritableError as error:
+                raise ShareError(str(error)) from error
+        data = {
+            "slides": slides,
+            "legend": [*self._legend()],
+            "texts": self._texts.rows,
+            "themes": [
+                attrs.asdict(theme, filter=lambda _, it: isinstance(it, str)) for theme in THEMES
+            ],
+            "speeds": [(speed_text(speed), float(speed)) for speed in SPEEDS],
+            "levels": {level.name: level.value for level in Notability},
+            "hold": HOLD_S,
+            **self._drawings.data,
+        }
+        runs = {"version": page_file.VERSION, "runs": embedded}
+        write_atomically(self._path, _html(self._title, data, runs).encode())
+        self.progress = 1.0
+
+    def _slide(self, run: SharedRun) -> Generator[None, None, dict[str, object]]:
+        first, panes = run.stretches[0], []
+        session = next(one.cursor for one in run.stretches if isinstance(one.cursor, Session))
+        for stretch in run.stretches:
+            owner = stretch.cursor if isinstance(stretch.cursor, Session) else session
+            marks = [one for one in owner.bookmarks if run.shows_notes and _contains(stretch, one)]
+            pane = yield from self._pane(stretch, sorted(marks, key=lambda one: one.time_us))
+            label = stretch.branch.label
+            name = label.name if len(run.stretches) > 1 else ""
+            panes.append({**pane, "name": name, "note": label.note if run.shows_notes else ""})
+        start_us, end_us = int(first.start.time_us), int(first.end.time_us)
+        speeds = []
+        for time_us, speed in speed_changes(run.stretches):
+            speeds += [round(time_us) - start_us, float(f"{speed:.3g}")]
+            yield
+        return {
+            "title": run.title,
+            "start": start_us,
+            "duration": end_us - start_us,
+            "auto": speeds,
+            "panes": panes,
+            "passages": [
+                _question(one, first)
+                if isinstance(one, Prediction)
+                else {"text": _tree(one, run.pictures)}
+                for one in run.passages
+            ],
+        }
+
+    def _pane(
+        self, stretch: Stretch, marks: Sequence[Bookmark]
+    ) -> Generator[None, None, dict[str, object]]:
+        """Return everything that the page shows about one branch."""
+        start, number = stretch.start, self._texts.number
+        start_us, violations = int(start.time_us), stretch.violations
+        diagram = DiagramTracks(self._diagram, start_us)
+        logs = LogTracks(self._charts, stretch.moment(start.count))
+        events, silent, broken = [], Track(), dict[int, str]()
+        chapters: list[tuple[Any, ...]] = [
+            (*_place(stretch, one), one.name, one.note, "bookmark") for one in marks
+        ]
+        by_count: dict[int, list[Violation]] = {}
+        for one in violations:
+            by_count.setdefault(max(start.count, one.event + 1), []).append(one)
+        before_us = start_us
+        for count, moment in enumerate(stretch.moments()):
+            violated = by_count.get(moment.count, ())
+            broken |= {server: one.property.title for one in violated for server in one.servers}
+            told, last = moment_headline(moment, violated), moment.last
+            is_quiet = bool(count and last and not violated and _is_quiet(last))
+            diagram.note(count, moment, broken, is_quiet=is_quiet)
+            logs.note(count, moment, is_quiet=is_quiet)
+            silent.note(count, number(silence(moment)))
+            level = notability(last) if last else Notability.ROUTINE
+            level = Notability.VIOLATION if told.is_violation else level
+            details = " ".join(one.sentence for one in last.because) if last else ""
+            texts = map(number, (told.sentence, told.section, details))
+            events.append((moment.time_us - before_us, level, *texts))
+            before_us = moment.time_us
+            if count and len(chapters) < _MOST_CHAPTERS and _is_chapter(moment, level):
+                chapters.append((count, before_us - start_us, _chapter_words(moment), "", "event"))
+            if count % _AT_A_TIME == 0:
+                self._check_size()
+                self.progress = min(0.9, self.progress + _AT_A_TIME * self._share)
+                yield
+        self._kinds |= diagram.kinds
+        cards = [*_violation_cards(stretch)]
+        chapters += [(*card["at"], card["title"], "", "violation") for card in cards]
+        return {
+            "events": [*zip(*events, strict=True)],
+            "silence": silent,
+            "diagram": diagram.data,
+            "logs": logs.data,
+            "timelines": (yield from timelines(self._charts, stretch, marks)),
+            "chapters": sorted(chapters, key=lambda chapter: chapter[:2]),
+            "violations": cards,
+            "bugs": [*_bugs(stretch.moment(stretch.end.count))],
+        }
+
+    def _check_size(self) -> None:
+        if len(self._drawings) > MAX_SYMBOLS:
+            raise ShareError(
+                "the run has too many different commands for a page; choose a shorter period"
+            )
+
+    def _legend(self) -> Iterator[object]:
+        """Yield the titles of groups, and the rows with their symbols."""
+        box = Box(0, 0, legend_samples.WIDTH, legend_samples.HEIGHT)
+        group = None
+        for row in LEGEND:
+            if not isinstance(row, Row):
+                group = row
+            elif self._kinds.intersection(row.kinds) or row.kinds[0].startswith(_IN_EACH_LEGEND):
+                yield from [group] if group else []
+                group, sample = None, row.sample
+                if isinstance(sample, ClusterPicture):
+                    spots = [*self._diagram.still(sample)]
+                else:
+                    spots = [(self._chart_sample(sample, box), 0, 0)]
+                yield row.title, row.words, spots, box[2:]
+
+    def _chart_sample(self, sample: LogsTable | TimelinePicture, box: Box) -> int:
+        return self._charts.number(
+            id(sample), box, lambda p, style: paint_chart_sample(p, sample, style, NoCache())
+        )
+
+
+def _contains(stretch: Stretch, mark: Bookmark) -> bool:
+    start, end = stretch.start, stretch.end
+    is_inside = (
+        start.count <= mark.count <= end.count and start.time_us <= mark.time_us <= end.time_us
+    )
+    return is_inside and mark.is_on(stretch.branch)
+
+
+def _place(stretch: Stretch, position: Cursor | Bookmark | Moment) -> tuple[int, int]:
+    """Return the number of events and the time from the start of a stretch to a position."""
+    start = stretch.start
+    return max(0, position.count - start.count), max(0, round(position.time_us - start.time_us))
+
+
+def _is_quiet(record: Record) -> bool:
+    """Return whether an event changed only messages and timers. Half of all events are like this."""
+    before, after = record.before, record.after
+    if not isinstance(before, Host) or not isinstance(after, Host):
+        return before is after
+    return all(map(is_, _BESIDE_TIMERS(before), _BESIDE_TIMERS(after)))
+
+
+def _is_chapter(moment: Moment, level: Notability) -> bool:
+    """Return whether the last event is an action or a won election."""
+    because = moment.last.because if moment.last else ()
+    return level is Notability.ACTION or any(one.reason is WIN_ELECTION for one in because)
+
+
+def _chapter_words(moment: Moment) -> str:
+    """Describe the last event. For an action, say what was done, because its effect follows in the run."""
+    record = moment.branch[moment.count - 1]
+    if not isinstance(record.event, Acted):
+        return headline(record).sentence
+    moved = (
+        record.flights[0]
+        if isinstance(record.event.act, MessageAction) and record.flights
+        else None
+    )
+    return capitalized(event_words(record.event, record.part, flight_words(moved) if moved else ""))
+
+
+def _violation_cards(stretch: Stretch) -> Iterator[dict[str, Any]]:
+    """Yield the explanation of the first violation of each property."""
+    first = {one.property.name: one for one in reversed(stretch.violations)}
+    for violation in sorted(first.values(), key=lambda one: one.event):
+        moment = stretch.moment(violation.event + 1)
+        page = violation_page(moment, PickedViolation(0), violation)
+        causes = [
+            (link.words, *_place(stretch, stretch.moment(link.target.number + 1)))
+            if isinstance(link.target, PickedEvent) and link.target.number >= stretch.start.count
+            else (link.words,)
+            for link in page.causes
+        ]
+        reasons = [
+            f"{one.sentence} ({', '.join(one.sections)})" if one.sections else one.sentence
+            for one in page.reasons[:2]
+        ]
+        yield {
+            "at": _place(stretch, moment),
+            "title": page.title,
+            "reasons": reasons,
+            "causes": causes,
+        }
+
+
+def _bugs(moment: Moment) -> Iterator[tuple[str, ...]]:
+    """Yield the title of each enabled bug that no lesson hides, the correct behavior, the mistake and its effect."""
+    for variant in filter(None, map(VARIANTS.get, moment.named_variants)):
+        yield variant.title, *story_of(variant)
+
+
+def _question(prediction: Prediction, stretch: Stretch) -> dict[str, object]:
+    question = prediction.question
+    choices = question.choices(len(stretch.history.start.hosts))
+    return {
+        "question": question.question,
+        "choices": [(value, text, question.why_wrong(value)) for value, text in choices.items()],
+        "isCode": question.about_bug == "code",
+        "correct": prediction.correct,
+        "because": question.because,
+        "asked": _place(stretch, prediction.asked),
+        "known": _place(stretch, prediction.known),
+    }
+
+
+def _tree(text: str, pictures: Mapping[str, str]) -> object:
+    """Return Markdown as nested lists of a tag and its contents. Texts stay texts, and links become texts."""
+
+    def convert(node: SyntaxTreeNode) -> object:
+        match node.type:
+            case "text":
+                return node.content
+            case "softbreak" | "hardbreak":
+                return " "
+            case "code_inline" | "fence" | "code_block":
+                return ["code" if node.type == "code_inline" else "pre", node.content]
+            case "image":
+                picture = pictures.get(str(node.attrs["src"]))
+                return (
+                    ["picture", picture.partition(",")[2], node.content]
+                    if picture
+                    else node.content
+                )
+        is_plain = node.type in ("root", "inline", "link")
+        return ["span" if is_plain else node.tag, *map(convert, node.children)]
+
+    return convert(SyntaxTreeNode(markdown().parse(text)))
+
+
+def _html(title: str, data: object, runs: object) -> str:
+    page, script, style = (
+        asset_path("page", name).read_text(encoding="utf-8")
+        for name in ("page.html", "page.js", "page.css")
+    )
+    return Template(page).substitute(
+        title=escape(title),
+        hash=base64.b64encode(hashlib.sha256(script.encode()).digest()).decode(),
+        script=script,
+        style=style,
+        data=page_file.packed(data),
+        runs=page_file.packed(runs),
+    )

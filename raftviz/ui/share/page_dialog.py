@@ -1,0 +1,138 @@
+"""The dialog *Share*, which saves a run as a page."""
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+import attrs
+from PySide6.QtWidgets import QDialogButtonBox, QFormLayout, QLineEdit
+
+from raftviz.files.scenario_files import file_name_for
+from raftviz.lessons import shared_run
+from raftviz.lessons.shared_run import SharedRun, ShareError
+from raftviz.scenario.errors import ScriptError
+from raftviz.session.history_cursor import HistoryCursor
+from raftviz.sim.units import ms, ms_text
+from raftviz.ui.files.controller import UNTITLED
+from raftviz.ui.lessons.controller import LessonController
+from raftviz.ui.lessons.question_chooser import QuestionChooser
+from raftviz.ui.session.app_context import AppContext
+from raftviz.ui.share.dialog import run_export, time_boxes
+from raftviz.ui.share.page import PageExport
+from raftviz.ui.widgets.combo_box import ComboBox
+from raftviz.ui.widgets.dialog import ScrollingDialog
+from raftviz.ui.widgets.labels import text_label
+from raftviz.ui.widgets.plain_text import as_sentence
+
+_CONTENTS = {
+    "step": (
+        "This step of the lesson",
+        (
+            "Readers answer the questions of the step, and then watch what happens. The page contains no other "
+            "steps and no notes for teachers."
+        ),
+    ),
+    "whole": (
+        "The whole run",
+        (
+            "The page also contains all other branches, bookmarks and notes. If you open it in raftviz, you can "
+            "continue from here."
+        ),
+    ),
+    "part": (
+        "A part of the run",
+        "The page contains only the events between these times. raftviz opens it as a recording.",
+    ),
+}
+
+_AFTER_ANSWER_US = ms(50)
+"""How long a run continues after the answer to its question, so that readers can see the effects."""
+
+
+class ShareDialog(ScrollingDialog):
+    """Asks what a page shows, and calls ``save`` with the result."""
+
+    def __init__(
+        self, context: AppContext, save: Callable[[str, Sequence[SharedRun]], object]
+    ) -> None:
+        super().__init__("Share", context.window, width=500)
+        self._save, self._lesson = save, context.get(LessonController).run
+        session, beside = context.session.session, context.session.comparing.beside
+        self._sides: Sequence[HistoryCursor] = beside.cursors if beside else (session,)
+        self._title = session.title or UNTITLED
+        kinds = [kind for kind in _CONTENTS if kind != "step" or self._lesson]
+        self.contents = ComboBox("Contents", [(_CONTENTS[kind][0], kind) for kind in kinds])
+        self.title = QLineEdit(maxLength=200)
+        self.start, self.end = time_boxes(session, "page")
+        self.question = QuestionChooser(self._sides[0].moment)
+        form = self._form = QFormLayout()
+        form.addRow("Contents", self.contents)
+        form.addRow("Title", self.title)
+        form.addRow("From", self.start)
+        form.addRow("To", self.end)
+        form.addRow(f"Ask at {ms_text(session.time_us, 0)} ms", self.question)
+        self._about, self.fault = text_label(tone="muted"), text_label(tone="broken")
+        self.buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
+        self.buttons.addButton("Save page…", QDialogButtonBox.ButtonRole.AcceptRole)
+        self.buttons.accepted.connect(self._accept)
+        self.buttons.rejected.connect(self.reject)
+        about = text_label(
+            "Save one file that plays in every browser, without raftviz and without a network."
+        )
+        self.fill(about, form, self._about, self.fault, None, foot=(self.buttons,))
+        self.contents.currentIndexChanged.connect(self._show_fields)
+        self._show_fields()
+
+    def _show_fields(self) -> None:
+        kind, lesson = self.contents.currentData(), self._lesson
+        for field, is_shown in (
+            (self.start, kind == "part"),
+            (self.end, kind == "part"),
+            (self.question, kind != "step"),
+        ):
+            self._form.setRowVisible(field, is_shown)
+        step = f": {lesson.current.step.title}" if lesson and kind == "step" else ""
+        self.title.setPlaceholderText(self._title + step)
+        self._about.setText(_CONTENTS[kind][1])
+        self.fault.hide()
+
+    def _shared(self) -> SharedRun:
+        kind = self.contents.currentData()
+        if kind == "step" and self._lesson:
+            return shared_run.shared_step(self._lesson.lesson, self._lesson.number)
+        first, question = self._sides[0], self.question.question()
+        times = [ms(box.value()) for box in (self.start, self.end)] if kind == "part" else []
+        if question is None:
+            return shared_run.shared_session(self._sides, "", *times)
+        prediction = shared_run.predicted(first, first.cursor, question)
+        end_us = int(first.simulate_until(prediction.known.time_us + _AFTER_ANSWER_US))
+        if times:
+            times = [min(times[0], first.time_us), max(times[1], end_us)]
+        shared = shared_run.shared_session(self._sides, "", *times)
+        return attrs.evolve(shared, passages=(prediction,))
+
+    def _accept(self) -> None:
+        try:
+            shared = self._shared()
+        except (ShareError, ScriptError) as error:
+            self.fault.setText(as_sentence(str(error)))
+            self.fault.show()
+            return
+        title = self.title.text().strip() or self.title.placeholderText()
+        self.accept()
+        self._save(title, [attrs.evolve(shared, title=title)])
+
+
+def save_page(context: AppContext, title: str, runs: Sequence[SharedRun]) -> None:
+    """Ask for a file name, and save a page."""
+
+    def save(path: Path) -> None:
+        export = PageExport(title, runs, path)
+        run_export(context, "page", export, lambda: context.session.show_saved_file(path))
+
+    context.ask_for_new_file("Save page", "Web page (*.html)", f"{file_name_for(title)}.html", save)
+
+
+def ask_for_page(context: AppContext) -> None:
+    """Show the dialog, ask for a file name, and save the page."""
+    context.session.pause()
+    context.open_dialog(ShareDialog(context, lambda title, runs: save_page(context, title, runs)))

@@ -1,0 +1,85 @@
+"""Measures the size of shared pages, the time to export them, and their speed in Chromium.
+
+The processor is slowed six times, as on a phone. The time of a frame is everything that the main thread of the
+page does from one frame to the next: script, layout and paint.
+"""
+
+import json
+import subprocess
+import sys
+import tempfile
+import time
+from bisect import bisect
+from pathlib import Path
+
+import click
+import numpy as np
+
+from tests.browsers.browser import LAPTOP, Browser
+
+FIVE = "raft 1\ncluster 5 seed=4\nrequests every 100ms\nat 5s crash leader\nat {}s\n"
+NINE = (
+    "raft 1\ncluster 9 seed=4 latency=120..130ms heartbeat=10ms election_timeout=600..1200ms\n"
+    "timeout S1\nrequests every 100ms\nat 4s\n"
+)
+
+
+def export(folder: Path, scenario: str, *options: str) -> tuple[Path, float]:
+    """Return a page, and the seconds that the whole command needed."""
+    source, page = folder / "run.raft", folder / "run.html"
+    source.write_text(scenario)
+    began = time.perf_counter()
+    command = [sys.executable, "-m", "raftviz", "export", source, page, *options]
+    subprocess.run(command, check=True, capture_output=True)
+    return page, time.perf_counter() - began
+
+
+def played(page: Path, from_us: int) -> str:
+    """Play a page for ten seconds, and describe its speed."""
+    browser = Browser("chromium", traces=True)
+    try:
+        browser.resize(LAPTOP)
+        browser.open(page)
+        driver = browser.driver
+        driver.execute_cdp_cmd("Emulation.setCPUThrottlingRate", {"rate": 6})
+        first = "const r = requestAnimationFrame; requestAnimationFrame = f => r(t => { f(t); window.first ??= performance.now() })"
+        driver.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": first})
+        browser.open(page, paused=False)
+        browser.wait_until(lambda: browser.run("return window.first"))
+        start_ms = browser.run("return window.first")
+        browser.go_to(from_us)
+        messages = sum(line[0] != "S" for line in browser.texts(".unseen li"))
+        browser.click("#play")
+        driver.get_log("performance")
+        time.sleep(10)
+        log = (json.loads(entry["message"])["message"] for entry in driver.get_log("performance"))
+        events = [one["params"] for one in log if one["method"] == "Tracing.dataCollected"]
+    finally:
+        browser.close()
+    frames = [one for one in events if one["name"] == "FireAnimationFrame"]
+    starts, thread = sorted(one["ts"] for one in frames), (frames[0]["pid"], frames[0]["tid"])
+    costs = np.zeros(len(starts) + 1)
+    for one in events:
+        if one["name"] == "RunTask" and (one["pid"], one["tid"]) == thread and "dur" in one:
+            costs[bisect(starts, one["ts"] + one["dur"])] += one["dur"] / 1000
+    median, slow = np.percentile(costs[1:-1], (50, 95))
+    frame = f"{median:.1f} ms for each frame, {slow:.1f} ms at the 95th percentile"
+    return f"plays after {start_ms:.0f} ms; {messages} messages; {frame}"
+
+
+def main() -> None:
+    with tempfile.TemporaryDirectory() as name:
+        folder = Path(name)
+        for seconds in (60, 10):
+            for options in (("--from", "1"), ()):
+                page, took = export(folder, FIVE.format(seconds), *options)
+                kind = "as a part" if options else "as a whole"
+                click.echo(
+                    f"{seconds} s {kind}: {page.stat().st_size / 1000:,.0f} kB in {took:.1f} s"
+                )
+        click.echo(f"5 servers: {played(page, 4_700_000)}")
+        click.echo(f"9 servers: {played(export(folder, NINE)[0], 2_000_000)}")
+
+
+if __name__ == "__main__":
+    main()

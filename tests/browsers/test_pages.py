@@ -1,0 +1,271 @@
+"""Plays shared pages in real browsers, and compares them with the window."""
+
+import base64
+import io
+import random
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+import attrs
+import numpy as np
+import pytest
+from PIL import Image, ImageFilter
+from PySide6.QtCore import QBuffer
+from PySide6.QtGui import QImage
+from selenium.webdriver import ActionChains, Keys
+from selenium.webdriver.common.actions.action_builder import ActionBuilder
+from selenium.webdriver.common.actions.pointer_input import PointerInput
+
+from raftviz.files.startup_document import open_session
+from raftviz.raft.addresses import name
+from raftviz.sim.units import ms
+from raftviz.ui.cluster.widget import ClusterCanvas
+from raftviz.ui.common.theme import DARK, LIGHT
+from raftviz.ui.logs.layout import entry_words
+from raftviz.ui.logs.model import cells, table_of
+from raftviz.ui.share.diagram_tracks import SIZE, TEXT_SCALE
+from tests.browsers.browser import BROWSERS, LAPTOP, PHONE, Browser
+from tests.ui.share.pages import session_of, step_of, whole, write_page
+from tests.ui.user import open_window
+
+pytestmark = pytest.mark.usefixtures("qapp")
+
+EVENTFUL = """cluster 5 seed=3 loss=5%
+timeout S1
+at 100ms request x=1
+at 200ms partition S1 S2 | S3 S4 S5
+request lost=1 to S1 from C2
+at 600ms request y=2
+at 800ms heal
+bookmark "healed"
+at 900ms crash S4
+at 1000ms pause S2
+at 1100ms restart S4
+at 1200ms
+"""
+
+
+@pytest.fixture(scope="module", params=BROWSERS)
+def started(request: pytest.FixtureRequest) -> Iterator[Browser]:
+    browser = Browser(request.param)
+    yield browser
+    browser.close()
+
+
+@pytest.fixture
+def browser(started: Browser) -> Browser:
+    started.resize(LAPTOP)
+    return started
+
+
+@pytest.fixture(scope="module")
+def eventful(qapp, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return write_page(tmp_path_factory.mktemp("pages") / "run.html", whole(session_of(EVENTFUL)))
+
+
+def test_a_page_plays_until_the_reader_pauses_it(browser, eventful):
+    browser.open(eventful, paused=False)
+    browser.wait_until(lambda: browser.time_ms > 1)
+    browser.press(Keys.SPACE)
+    assert browser.text("#play") == "Play"
+
+
+def test_a_page_plays_to_its_end_with_another_speed(browser, eventful):
+    browser.open(eventful)
+    browser.press(*"+" * 12, Keys.SPACE)
+    browser.wait_until(lambda: browser.text("#play") == "Again")
+    assert browser.time_ms == 1200
+
+
+def test_steps_show_the_same_sentences_as_the_window(browser, eventful, qtbot):
+    browser.open(eventful)
+    with open_window(qtbot, session_of(EVENTFUL)) as person:
+        for key, command in [(Keys.RIGHT, "step")] * 25 + [(Keys.LEFT, "step-back")] * 5:
+            browser.press(key)
+            person.window.command_actions[command].trigger()
+            assert browser.text(".sentence") == person.window.why.accessibleDescription()
+
+
+def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot):
+    browser.open(eventful)
+    with open_window(qtbot, session_of(EVENTFUL)) as person:
+        window = person.window
+        for time_us in random.Random(1).sample(range(ms(1200)), 10):
+            browser.go_to(time_us)
+            window.controller.seek(time_us)
+            moment, picture, shown = (
+                person.session.moment,
+                window.canvas.picture,
+                browser.texts(".unseen li"),
+            )
+            rows = table_of(moment.state.hosts, moment.last, moment.committed).rows
+            servers = [f"{sign.face.name}: {sign.face.words}" for sign in picture.servers]
+            # The page shows the last columns of the logs.
+            first = min((int(at) for at in re.findall(r"entry (\d+):", " ".join(shown))), default=1)
+            assert first <= max(1, max(row.log.last_index for row in rows) - 4)
+            entries = [
+                f"{name(row.server)}, entry {cell.index}: {entry_words(cell)}"
+                for row in rows
+                for cell in cells(row, first, 100)
+            ]
+            assert [line for line in shown if line[0] == "S"] == servers + entries
+            assert sum(not line.startswith(("S", "Lost")) for line in shown) == len(
+                picture.messages
+            )
+            assert browser.text(".sentence") == window.why.accessibleDescription()
+
+
+def diagrams(browser: Browser, session, theme) -> tuple[Image.Image, Image.Image]:
+    """Return the diagram in the page, and the diagram of the window in the same size."""
+    canvas = ClusterCanvas()
+    canvas.resize(*map(int, SIZE))
+    canvas.set_theme(theme)
+    canvas.set_text_scale(TEXT_SCALE)
+    canvas.show_picture(session.moment, session.time_us)
+    image, buffer = QImage(canvas.size() * 2, QImage.Format.Format_RGB32), QBuffer()
+    image.setDevicePixelRatio(2)
+    canvas.render(image)
+    canvas.deleteLater()
+    image.save(buffer, "PNG")
+    url = browser.run("return document.querySelector('.cluster canvas').toDataURL()")
+    files = base64.b64decode(url.partition(",")[2]), bytes(buffer.data())
+    size = canvas.width(), canvas.height()
+    page, window = (Image.open(io.BytesIO(data)).convert("RGB").resize(size) for data in files)
+    return page, window
+
+
+def different_pixels(*images: Image.Image) -> int:
+    """Count the pixels that are clearly unlike all pixels near the same place in the other image.
+
+    Each program smooths edges in its own way, and can place a letter one pixel further.
+    """
+    smooth, count = [image.filter(ImageFilter.GaussianBlur(1.5)) for image in images], 0
+    for one, other in (smooth, smooth[::-1]):
+        low, high = (
+            np.asarray(other.filter(kind(3)), int)
+            for kind in (ImageFilter.MinFilter, ImageFilter.MaxFilter)
+        )
+        pixels = np.asarray(one, int)
+        count += (np.maximum(low - pixels, pixels - high).max(axis=2) > 40).sum()
+    return int(count)
+
+
+@pytest.mark.parametrize("theme", [LIGHT, DARK], ids=["light", "dark"])
+def test_the_diagram_looks_like_that_of_the_window(browser, eventful, theme):
+    browser = Browser(browser.kind, dark=True) if theme.dark else browser
+    try:
+        browser.resize(LAPTOP, ratio=2)
+        browser.open(eventful)
+        session = session_of(EVENTFUL)
+        for time_us in (ms(8), ms(20), *random.Random(2).sample(range(ms(1200)), 10)):
+            browser.go_to(time_us)
+            session.seek(time_us)
+            assert different_pixels(*diagrams(browser, session, theme)) < 20, time_us
+        # The comparison notices if the messages are at other places.
+        browser.go_to(ms(8))
+        session.seek(ms(10))
+        assert different_pixels(*diagrams(browser, session, theme)) > 100
+    finally:
+        if theme.dark:
+            browser.close()
+
+
+def test_the_logs_scroll_back_to_their_first_entries(browser, eventful):
+    browser.resize(PHONE)
+    browser.open(eventful)
+    browser.press(Keys.END)
+    assert "entry 1:" not in browser.text(".unseen li")
+    browser.find(".logs canvas").send_keys(Keys.LEFT * 20)
+    assert "entry 1:" in browser.text(".unseen li")
+
+
+def test_a_chapter_goes_to_its_bookmark(browser, eventful):
+    browser.open(eventful)
+    browser.click(".chapters button", "healed")
+    assert browser.time_ms == 800
+
+
+@pytest.mark.parametrize("kind", ["mouse", "touch"])
+def test_dragging_the_timeline_goes_to_another_time(browser, eventful, kind):
+    browser.resize(PHONE)
+    browser.open(eventful)
+    timeline = browser.find(".timeline canvas")
+    browser.run("arguments[0].scrollIntoView({block: 'center'})", timeline)
+    actions = ActionBuilder(browser.driver, mouse=PointerInput(kind, kind), duration=20)
+    actions.pointer_action.move_to(timeline, -60, 0).pointer_down().move_by(40, 0).move_by(
+        100, 0
+    ).pointer_up()
+    actions.perform()
+    assert 700 < browser.time_ms < 1000
+
+
+def test_pointing_at_a_server_names_its_role(browser, eventful):
+    browser.open(eventful)
+    browser.go_to(ms(150))
+    canvas = browser.find(".cluster canvas")
+    ActionChains(browser.driver, 0).move_to_element_with_offset(
+        canvas, 0, -0.33 * canvas.size["height"]
+    ).perform()
+    assert browser.text("#tip") == "S1: leader, term 1"
+
+
+def test_playback_stops_at_a_violation_and_explains_it(browser, tmp_path):
+    browser.open(
+        write_page(tmp_path / "a.html", whole(open_session("lost-entry"), ms(400), ms(700)))
+    )
+    assert browser.texts(".violation") == []
+    browser.press(*"+" * 12, Keys.SPACE)
+    browser.wait_until(lambda: browser.texts(".violation"))
+    assert browser.text("#play") == "Play"
+    assert "is violated" in browser.texts(".sentence")[0]
+
+
+@pytest.mark.parametrize("size", [PHONE, LAPTOP])
+def test_a_comparison_needs_no_horizontal_scrolling(browser, tmp_path, size):
+    browser.resize(size)
+    browser.open(
+        write_page(tmp_path / "a.html", whole(open_session("lost-entry"), ms(790), ms(820)))
+    )
+    browser.press(Keys.END)
+    browser.click("#legend summary")
+    browser.wait_until(lambda: browser.texts("#legend b"))
+    assert (
+        browser.run("const e = document.documentElement; return e.scrollWidth - e.clientWidth") == 0
+    )
+    assert len(browser.texts(".cluster")) == 2
+
+
+def test_a_step_hides_the_outcome_until_the_reader_has_answered(browser, tmp_path):
+    browser.open(write_page(tmp_path / "a.html", step_of("what-is-committed", 4)))
+    asked_ms = browser.time_ms
+    browser.press(Keys.END, Keys.RIGHT, "+" * 12)
+    assert browser.time_ms == asked_ms
+    assert "won" not in browser.text(".chapters li")
+    browser.click(".choices button", "No, because")
+    browser.wait_until(lambda: browser.text(".verdict"))
+    assert "Correct answer: Yes" in browser.text(".verdict")
+    assert "S5: leader, term 5" in browser.texts(".unseen li")
+
+
+def test_texts_stay_texts(browser, tmp_path):
+    text = "</script><img src=x onerror=document.title=1><!-- $data"
+    session = session_of(
+        f'cluster 3\nbranch "main"\nnote {text}\ntimeout S1\nat 50ms request "<b>=</b>"\nbookmark "<i>"\nnote {text}\nat 90ms'
+    )
+    shared = attrs.evolve(
+        whole(session), title=text, passages=(f"[a](javascript:alert(1)) ![b](b.png) {text}",)
+    )
+    browser.open(write_page(tmp_path / "a.html", shared))
+    assert browser.driver.title == browser.text("h1") == browser.text(".chapters small") == text
+    assert browser.text(".story").count(text) == 2
+    assert browser.run("return document.querySelectorAll('img, a, i').length") == 0
+
+
+def test_a_page_makes_no_request_and_runs_no_other_script(browser, eventful):
+    browser.open(eventful)
+    browser.click("#legend summary")
+    script = "const s = document.createElement('script'); s.textContent = 'document.title = 1'; document.body.append(s)"
+    browser.run(script)
+    assert browser.driver.title == "A run"
+    assert browser.run("return performance.getEntriesByType('resource')") == []
