@@ -131,16 +131,18 @@
     /** Place a symbol. If it is a timer, show only the fraction `left` of its ring. */
     place([symbol, x, y, knob, radius, fraction], left = fraction) {
       if (!knob) return this.put(symbol, x, y);
-      const { context, scale } = this;
-      const end = 2 * Math.PI * left - Math.PI / 2;
-      context.save();
-      context.beginPath();
-      context.moveTo(x * scale, y * scale);
-      context.arc(x * scale, y * scale, 1.3 * radius * scale, -Math.PI / 2, end);
-      context.clip();
-      this.put(symbol, x, y);
-      context.restore();
-      this.put(knob, x + radius * Math.cos(end), y + radius * Math.sin(end));
+      // Copy a rectangle from each quarter of the ring, because painting or clipping an arc is slow.
+      const ring = this.sprites.get(symbol) ?? this.sprite(symbol);
+      const [atX, atY, r] = [x, y, radius].map((value) => Math.round(value * this.scale));
+      for (let quarter = 0; quarter < 4 * left; quarter++) {
+        const angle = (Math.min(1, 4 * left - quarter) * Math.PI) / 2;
+        const [along, outward] = angle < Math.PI / 4 ? [Math.round(r * Math.sin(angle)), 0] : [-ring.left, Math.round(r * Math.cos(angle))];
+        let corners = [0, ring.top, along, -outward];
+        for (let turn = 0; turn < quarter; turn++) corners = [-corners[3], corners[0], -corners[1], corners[2]];
+        const [fromX, fromY, width, height] = [corners[0], corners[1], corners[2] - corners[0], corners[3] - corners[1]];
+        if (width && height) this.context.drawImage(ring.image, fromX - ring.left, fromY - ring.top, width, height, atX + fromX, atY + fromY, width, height);
+      }
+      this.put(knob, x + radius * Math.sin(2 * Math.PI * left), y - radius * Math.cos(2 * Math.PI * left));
     }
 
     /** The descriptions of the symbols that are visible. */
@@ -198,7 +200,9 @@
       this.sentence = element("span.sentence");
       this.sentence.setAttribute("aria-live", "polite");
       this.section = button("button.section", () => {
-        this.more.hidden = !this.more.hidden;
+        const card = this.cards[this.violations.findIndex(({ at }) => at[0] === this.told)];
+        if (card) Object.assign(card, { open: true }).scrollIntoView({ block: "center" });
+        else this.more.hidden = !this.more.hidden;
         go(this.told ? this.times[this.told] : time, this, this.told);
       });
       this.why = element("div.why", this.sentence, this.section);
@@ -207,14 +211,17 @@
       this.contents = element("ul.unseen");
       this.cards = this.violations.map(({ title, reasons, causes }) => {
         const links = causes.map(([words, count, at]) => this.link(count, at, words));
-        const list = [element("p.muted", "These events contradict each other:"), element("ul.links", ...links)];
-        return element("section.card.violation", element("h2", title), ...reasons.map((text) => element("p", text)), ...list);
+        const lead = links.length > 1 ? "These events contradict each other:" : "It happened in this event:";
+        const list = [element("p.muted", lead), element("ul.links", ...links)];
+        return element("details.card.violation", element("summary", this.name ? `${title} (${this.name})` : title), ...reasons.map((text) => element("p", text)), ...list);
       });
+      this.allWell = element("p.card.well", "No property of Raft is violated in this branch.");
       this.links = this.chapters.map((chapter) => this.link(...chapter));
       this.bugCards = this.bugs.map(([title, ...parts]) => {
-        const heads = ["Correct Raft: ", "The mistake: ", "Its effect: "];
-        const lines = parts.map((text, at) => element("p", element("b", heads[at]), text));
-        return element("section.card.bug", element("h2", `All servers have a bug: ${title}`), ...lines);
+        const [correct, mistake, effect] = parts;
+        const rest = element("details", element("summary", "How Raft avoids this"), element("p", correct));
+        const lead = `${this.name ? `In the run “${this.name}”, all` : "All"} servers have a bug. `;
+        return Object.assign(element("section.card.bug", element("p", element("b", lead), `${mistake} ${effect}`), rest), { title });
       });
       const heading = this.name ? [element("h2", this.name), this.noteLine] : [];
       this.parts = {
@@ -223,6 +230,7 @@
         timeline: element("section.card.timeline", this.name && title("Timeline"), timeline.canvas),
         chapters: element("section.card.chapters", title("What happens"), element("ul.links", ...this.links)),
       };
+      this.parts.logs.hidden = slide.panes.every(({ logs }) => logs.ends.length === 2 && !logs.ends[1][0]);
       timeline.onDrag((x) => go(((x - this.chart.left) / this.chart.wide) * slide.duration));
       logs.onDrag((_, change) => this.scrollBy(-change));
       logs.canvas.tabIndex = 0;
@@ -253,7 +261,7 @@
       const [wide, logsWide, chartWide] = [diagram, logs, timeline].map((board) => board.canvas.clientWidth);
       const [, top, , pitch] = this.logs.grid;
       diagram.resize(...this.diagram.size, wide);
-      logs.resize(logsWide / (logsWide > 480 ? 1.1 : 0.92), top + pitch * this.logs.rows.length + 2, logsWide);
+      logs.resize((logsWide || 300) / (logsWide > 480 ? 1.1 : 0.92), top + pitch * this.logs.rows.length + 2, logsWide || 300);
       const misfit = (chart) => Math.abs(Math.log(chart.size[0] / chartWide));
       this.chart = this.timelines.reduce((best, chart) => (misfit(chart) < misfit(best) ? chart : best));
       timeline.resize(...this.chart.size, chartWide);
@@ -275,11 +283,11 @@
         for (let i = 0; i < sent; i++) if (all[i][0] + all[i][1] > count) this.flying.push(all[i]);
       }
       this.showDiagram();
-      if (this.changes("logs", count, this.scroll)) this.showLogs();
-      const cursor = this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
-      if (this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
       this.chooseSentence(now);
-      if (this.changes("texts", count, this.scroll, this.told, stage(), playing)) this.showTexts();
+      const cursor = this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
+      if (isDue(0) && this.changes("logs", count, this.scroll)) this.showLogs();
+      if (isDue(1) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
+      if (isDue(2) && this.changes("texts", count, this.scroll, this.told, stage(), playing)) this.showTexts();
     }
 
     showDiagram() {
@@ -334,20 +342,24 @@
       const [first, last] = [Math.floor(scroll / column) + 1, Math.ceil((scroll + board.width - left) / column)];
       const x = (index) => (index - 1) * column - scroll;
       const rows = logs.rows.map((track) => valueAt(track, count));
-      board.clear();
+      const spots = [];
+      const put = (...spot) => spots.push(spot);
       rows.forEach(([name, next, match, snapshot], row) => {
         const [y, [end, area, words]] = [row * pitch, snapshot ?? [0]];
         for (let index = Math.max(first, end + 1); index <= last; index++) {
-          board.put(valueAt(logs.cells[row][index], count), x(index), y, `${logs.names[row]}, entry ${index}: `);
+          put(valueAt(logs.cells[row][index], count), x(index), y, `${logs.names[row]}, entry ${index}: `);
         }
         if (end >= first) {
           const visible = Math.min(x(end + 1), board.width - left);
-          board.put(area, x(Math.min(end, last + 1)), y);
-          if (visible >= 2 * column) board.put(words, (visible - column) / 2, y);
+          put(area, x(Math.min(end, last + 1)), y);
+          if (visible >= 2 * column) put(words, (visible - column) / 2, y);
         }
-        if (match !== null) board.put(logs.marks[match ? 1 : 2], x(match || 1), y);
-        if (next !== null) board.put(logs.marks[0], x(next), y);
+        if (match !== null) put(logs.marks[match ? 1 : 2], x(match || 1), y);
+        if (next !== null) put(logs.marks[0], x(next), y);
       });
+      if (!this.changes("entries", spots, label, rows)) return;
+      board.clear();
+      for (const spot of spots) board.put(...spot);
       if (committed) board.put(logs.line, x(committed + 1));
       const font = `${fontSize * board.scale}px ${SANS}`;
       Object.assign(board.context, { font, fillStyle: theme().muted, textAlign: "center" });
@@ -390,7 +402,11 @@
       write(this.more, texts[this.details[told]] || texts[this.sentences[told]]);
       this.why.classList.toggle("broken", this.levels[told] === levels.VIOLATION);
       this.reached = Math.max(this.reached ?? 0, count);
-      this.cards.forEach((card, at) => card.toggleAttribute("hidden", this.violations[at].at[0] > this.reached));
+      // A violation stays visible after the reader has gone back to its causes.
+      const newest = this.violations.findLastIndex(({ at }) => at[0] <= this.reached);
+      if (this.changes("cards", newest)) this.cards.forEach((card, at) => Object.assign(card, { hidden: at > newest, open: at === newest }));
+      this.allWell.hidden = this.cards.length > 0 || !!question() || !panes.some((pane) => pane.cards.length);
+      this.why.classList.toggle("playing", playing);
       const current = this.chapters.findLastIndex(([first]) => first <= count);
       if (this.changes("chapters", current, stage())) {
         const [last, end] = limit();
@@ -482,6 +498,10 @@
 
   // Playback
 
+  let frames = 0;
+  /** During playback, each frame updates the diagram and only one of the four other parts, so that it is fast. */
+  const isDue = (part) => !playing || frames % 4 === part;
+
   /** Go to a time. `pane` shows the state after `count` events, because several events can have one time. */
   function moveTo(at, pane, count) {
     const [last, end] = limit();
@@ -495,7 +515,7 @@
     open[open.answer === undefined ? "isReached" : "isRevealed"] = true;
     moveTo(time, panes[0], panes[0].count);
     showStory();
-    if (time) story.lastChild.scrollIntoView({ block: "nearest" });
+    if (time) story.scrollIntoView({ block: "nearest" });
   }
 
   function go(at, pane, count) {
@@ -527,6 +547,7 @@
     }
     show();
     playing = true;
+    write($("play"), "Pause");
     frameAt = performance.now();
     cancelAnimationFrame(request);
     request = requestAnimationFrame(frame);
@@ -541,7 +562,8 @@
       at += 1000 * Math.min(left, 20) * (+$("speed").value || valueAt(slide.auto, at));
     }
     frameAt = now;
-    const stops = panes.flatMap((pane) => pane.violations.map(({ at: [count, when] }) => [when, pane, count]));
+    frames++;
+    const stops = panes.flatMap((pane) => pane.violations.filter((one) => one.stops).map(({ at: [count, when] }) => [when, pane, count]));
     const stop = !question() && stops.filter(([when, pane, count]) => count > pane.count && when <= at).sort((a, b) => a[0] - b[0])[0];
     if (stop) return go(...stop);
     moveTo(at);
@@ -553,6 +575,7 @@
   function show() {
     const now = performance.now();
     for (const pane of panes) pane.show(now);
+    if (!isDue(3)) return;
     const shown = (slide.start + time) / 1000;
     write($("time"), `${decimal(shown)}.${Math.floor((shown * 10) % 10)} ms`);
     const isOver = !question() && time >= slide.duration && time > 0;
@@ -592,9 +615,9 @@
     story.setAttribute("aria-live", "polite");
     const [only, other] = panes;
     const column = (...parts) => element("div.column", ...parts);
-    const whole = ({ parts, cards, bugCards }) => column(parts.cluster, element("div.cards", ...cards, ...bugCards), parts.logs, parts.timeline, parts.chapters);
+    const whole = ({ parts, cards, allWell }) => column(parts.cluster, parts.logs, parts.chapters, element("div.cards", ...cards.toReversed(), allWell), parts.timeline);
     const { cluster, logs, timeline, chapters } = only.parts;
-    const parts = other ? [story, ...panes.map(whole)] : [column(cluster, timeline), column(story, ...only.cards, logs, ...only.bugCards, chapters)];
+    const parts = other ? [...panes.flatMap((pane) => pane.bugCards), story, ...panes.map(whole)] : [column(cluster, timeline), column(...only.bugCards, story, ...only.cards.toReversed(), logs, chapters)];
     Object.assign($("main"), { className: other ? "pair" : "" }).replaceChildren(...parts);
     write($("title"), slide.title);
     $("position").max = slide.duration;
@@ -635,6 +658,10 @@
   $("back").onclick = keys.ArrowLeft;
   $("step").onclick = keys.ArrowRight;
   $("position").oninput = () => go(+$("position").value);
+  $("help").onclick = () => {
+    $("about").open = $("legend").open = true;
+    $("about").scrollIntoView();
+  };
   $("legend").ontoggle = showLegend;
   $("slide").onchange = () => turn(0);
   $("previous-slide").onclick = () => turn(-1);

@@ -61,31 +61,27 @@ class Checker:
         if isinstance(after, Host):
             assert isinstance(before, Host)
             facts.hosts[record.part] = after
-            self._check_host(facts, number, record, before, after)
+            has_changed = after.server is not before.server or (
+                after.disk is not before.disk and after.disk.durable is not before.disk.durable
+            )
+            if has_changed:
+                self._check_changes(CheckContext(facts, number, record, before, after))
+            if after.status is CRASHED and before.status is not CRASHED:
+                self._run_checks(
+                    ChangeKind.STOPPED, CheckContext(facts, number, record, before, after)
+                )
+            if type(record.event) is TimedOut and isinstance(after.server.role, Leader):
+                self._run_checks(
+                    ChangeKind.HEARTBEAT, CheckContext(facts, number, record, before, after)
+                )
+            if record.flights and not messages_covered_by_disk(after.disk.durable, record.flights):
+                self._run_checks(
+                    ChangeKind.SENT, CheckContext(facts, number, record, before, after)
+                )
         elif isinstance(after, Client):
             self._check_client(facts, number, record, after)
         elif isinstance(before, Network) and after.options != before.options:
             facts.note_options(after, number)
-
-    def _check_host(
-        self, facts: BranchFacts, number: int, record: Record, before: Host, after: Host
-    ) -> None:
-        kinds = []
-        if after.status is CRASHED and before.status is not CRASHED:
-            kinds.append(ChangeKind.STOPPED)
-        if type(record.event) is TimedOut and isinstance(after.server.role, Leader):
-            kinds.append(ChangeKind.HEARTBEAT)
-        if record.flights and not messages_covered_by_disk(after.disk.durable, record.flights):
-            kinds.append(ChangeKind.SENT)
-        has_changed = after.server is not before.server or (
-            after.disk is not before.disk and after.disk.durable is not before.disk.durable
-        )
-        if has_changed or kinds:
-            context = CheckContext(facts, number, record, before, after)
-            if has_changed:
-                self._check_changes(context)
-            for kind in kinds:
-                self._run_checks(kind, context)
 
     def _check_client(self, facts: BranchFacts, number: int, record: Record, after: Client) -> None:
         before = record.before if isinstance(record.before, Client) else None

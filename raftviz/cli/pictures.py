@@ -31,6 +31,9 @@ _SCENARIO_HELP = (
     "comes with raftviz."
 )
 
+_FIRST_MS = 2_000
+"""If a run has no events yet, a page shows this many simulated ms."""
+
 _TIME_MS = TimeRange(0, 86_400_000)
 
 
@@ -184,10 +187,9 @@ def _open(names: tuple[str, ...], pattern: Path | None) -> "Session":
 
 def _run(session: "Session", from_ms: float | None, to_ms: float | None) -> "SharedRun":
     from raftviz.lessons.shared_run import shared_session, sides_of
-    from raftviz.ui.screenshot import HEADLESS_MS
 
     if not session.end_of(session.branch):
-        session.simulate_until(ms(HEADLESS_MS))
+        session.simulate_until(ms(_FIRST_MS))
     times = (None if time_ms is None else ms(time_ms) for time_ms in (from_ms, to_ms))
     return shared_session(sides_of(session), session.title, *times)
 

@@ -125,8 +125,8 @@ def explain(
 
     If ``exception`` is true, the explanation shows ``Reason.exception``.
     """
-    told = {"me": me, **values}
-    return (Explanation(reason, told | EXCEPTION if exception else told),)
+    values["me"] = me
+    return (Explanation(reason, values | EXCEPTION if exception else values),)
 
 
 class _FieldTexts(dict[str, object]):

@@ -276,7 +276,7 @@ def encode_ended_message(flight: Flight, context: DecodeContext) -> Told:
     ends = {"from": context.names.of(flight.source), "to": context.names.of(flight.target)}
     if "sent_us" in flight.unknown:
         return {**ends, **_known_fields(flight, context)}
-    return {"id": flight.id, "type": _known_fields(flight, context)["type"], **ends}
+    return {"id": flight.id, "type": message_name(flight.message), **ends}
 
 
 def _known_fields(flight: Flight, context: DecodeContext) -> Told:

@@ -8,7 +8,7 @@ again. A new role, a new term or a crash also makes some fields unknown, unless 
 contains their values.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple, get_args
 
 import attrs
@@ -355,7 +355,7 @@ def encode_host_delta(before: Host, after: Host, context: DecodeContext) -> Told
     role = roles.role_name(after.server)
     if "role" not in new.unknown:
         old.role = _read_role(role, _value(FORMATS["role"], old), old)
-    for name, form in FORMATS.items():
+    for name, form in _formats_to_compare(before, after):
         if form.unknown in new.unknown:
             if form.unknown not in old.unknown:
                 told[name] = None
@@ -370,6 +370,19 @@ def encode_host_delta(before: Host, after: Host, context: DecodeContext) -> Told
     if "log" not in new.unknown:
         told["last_log_index"], told["last_log_term"] = new.log.last_index, new.log.last_term
     return told
+
+
+def _formats_to_compare(before: Host, after: Host) -> Iterable[tuple[str, FieldFormat]]:
+    """Return the fields that a line can need. Half of the events change neither the memory nor the disk."""
+    is_same = after.server is before.server and after.disk is before.disk
+    return _OF_HOSTS if is_same and not (before.unknown or after.unknown) else FORMATS.items()
+
+
+_OF_HOSTS = [
+    (name, form)
+    for name, form in FORMATS.items()
+    if name in (*_ALWAYS, "timer") or form.attribute in attrs.fields_dict(Host)
+]
 
 
 def _value(form: FieldFormat, draft: HostBuilder) -> Any:

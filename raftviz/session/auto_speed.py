@@ -56,7 +56,7 @@ SLOWEST = 100.0
 _STEP_S = 0.02
 """The average speed in a period is computed from its speed at intervals of this many real seconds."""
 
-_TABLE_S = 0.2
+_TABLE_S = 0.15
 """``speed_changes`` returns a speed at most at intervals of this many real seconds."""
 
 _EVENTS_A_FRAME = 250
@@ -278,7 +278,7 @@ def speed_changes(stretches: "Sequence[Stretch]") -> Iterator[tuple[float, float
     limits = [SpeedLimits(stretch.cursor) for stretch in stretches]
     time_us, speed = stretches[0].start.time_us, 0.0
     while time_us <= stretches[0].end.time_us:
-        new = average_speed(limits, time_us, _TABLE_S)
+        new = speed_at(time_us, (one for side in limits for one in side.around(time_us))) / US_PER_S
         if abs(new - speed) > 0.03 * new:
             speed = new
             yield time_us, speed

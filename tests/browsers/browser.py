@@ -35,7 +35,7 @@ def _program(*names: str) -> str:
     return found
 
 
-def _start(kind: str, *, dark: bool, traces: bool) -> webdriver.Remote:
+def _start(kind: str, *, dark: bool) -> webdriver.Remote:
     if kind == "chromium":
         chromium = webdriver.ChromeOptions()
         chromium.binary_location = _program("chromium", "chromium-browser", "google-chrome")
@@ -47,10 +47,6 @@ def _start(kind: str, *, dark: bool, traces: bool) -> webdriver.Remote:
         ):
             chromium.add_argument(option)
         chromium.enable_bidi = True
-        if traces:
-            chromium.set_capability("goog:loggingPrefs", {"performance": "ALL"})
-            wanted = {"traceCategories": "devtools.timeline,disabled-by-default-devtools.timeline"}
-            chromium.add_experimental_option("perfLoggingPrefs", wanted)
         return webdriver.Chrome(chromium, webdriver.ChromeService(_program("chromedriver")))
     firefox = webdriver.FirefoxOptions()
     firefox.binary_location = _program("firefox-esr", "firefox")
@@ -64,9 +60,9 @@ def _start(kind: str, *, dark: bool, traces: bool) -> webdriver.Remote:
 class Browser:
     """A browser with one page. Tests use it as a reader would, with the mouse and the keyboard."""
 
-    def __init__(self, kind: str, *, dark: bool = False, traces: bool = False) -> None:
+    def __init__(self, kind: str, *, dark: bool = False) -> None:
         self.kind = kind
-        self.driver = _start(kind, dark=dark, traces=traces)
+        self.driver = _start(kind, dark=dark)
         self.resize(LAPTOP)
 
     def resize(self, size: tuple[int, int], ratio: float = 1) -> None:

@@ -1,15 +1,12 @@
 """Measures the size of shared pages, the time to export them, and their speed in Chromium.
 
-The processor is slowed six times, as on a phone. The time of a frame is everything that the main thread of the
-page does from one frame to the next: script, layout and paint.
+The processor is slowed six times, as on a phone. The time of a frame includes script, layout and paint.
 """
 
-import json
 import subprocess
 import sys
 import tempfile
 import time
-from bisect import bisect
 from pathlib import Path
 
 import click
@@ -22,6 +19,15 @@ NINE = (
     "raft 1\ncluster 9 seed=4 latency=120..130ms heartbeat=10ms election_timeout=600..1200ms\n"
     "timeout S1\nrequests every 100ms\nat 4s\n"
 )
+
+_COUNT_FRAMES = """
+const request = requestAnimationFrame, channel = new MessageChannel();
+let began;
+window.costs = [];
+channel.port1.onmessage = () => costs.push(performance.now() - began);
+requestAnimationFrame = (run) => request((time) => { began = performance.now(); run(time); channel.port2.postMessage(0); });
+"""
+"""Measures each frame. A message that a frame sends arrives after the browser has laid out and painted the frame."""
 
 
 def export(folder: Path, scenario: str, *options: str) -> tuple[Path, float]:
@@ -36,7 +42,7 @@ def export(folder: Path, scenario: str, *options: str) -> tuple[Path, float]:
 
 def played(page: Path, from_us: int) -> str:
     """Play a page for ten seconds, and describe its speed."""
-    browser = Browser("chromium", traces=True)
+    browser = Browser("chromium")
     try:
         browser.resize(LAPTOP)
         browser.open(page)
@@ -50,19 +56,12 @@ def played(page: Path, from_us: int) -> str:
         browser.go_to(from_us)
         messages = sum(line[0] != "S" for line in browser.texts(".unseen li"))
         browser.click("#play")
-        driver.get_log("performance")
+        browser.run(_COUNT_FRAMES)
         time.sleep(10)
-        log = (json.loads(entry["message"])["message"] for entry in driver.get_log("performance"))
-        events = [one["params"] for one in log if one["method"] == "Tracing.dataCollected"]
+        costs = browser.run("return window.costs")
     finally:
         browser.close()
-    frames = [one for one in events if one["name"] == "FireAnimationFrame"]
-    starts, thread = sorted(one["ts"] for one in frames), (frames[0]["pid"], frames[0]["tid"])
-    costs = np.zeros(len(starts) + 1)
-    for one in events:
-        if one["name"] == "RunTask" and (one["pid"], one["tid"]) == thread and "dur" in one:
-            costs[bisect(starts, one["ts"] + one["dur"])] += one["dur"] / 1000
-    median, slow = np.percentile(costs[1:-1], (50, 95))
+    median, slow = np.percentile(costs, (50, 95))
     frame = f"{median:.1f} ms for each frame, {slow:.1f} ms at the 95th percentile"
     return f"plays after {start_ms:.0f} ms; {messages} messages; {frame}"
 

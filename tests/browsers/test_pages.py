@@ -212,12 +212,12 @@ def test_pointing_at_a_server_names_its_role(browser, eventful):
 
 def test_playback_stops_at_a_violation_and_explains_it(browser, tmp_path):
     browser.open(
-        write_page(tmp_path / "a.html", whole(open_session("lost-entry"), ms(400), ms(700)))
+        write_page(tmp_path / "a.html", whole(open_session("lost-entry"), ms(400), ms(850)))
     )
     assert browser.texts(".violation") == []
     browser.press(*"+" * 12, Keys.SPACE)
-    browser.wait_until(lambda: browser.texts(".violation"))
-    assert browser.text("#play") == "Play"
+    browser.wait_until(lambda: browser.text("#play") == "Play" and browser.time_ms > 400)
+    assert "Leader Completeness" in browser.text(".violation[open]")
     assert "is violated" in browser.texts(".sentence")[0]
 
 

@@ -21,9 +21,8 @@ from raftviz.session.undo import EditError, free_name
 from raftviz.sim.history import FLIGHTS_PER_EVENT, Branch, BranchLabel
 from raftviz.sim.units import ms_text
 from raftviz.text_rules import LONGEST_NAME
-from raftviz.ui.branches.painter import shape_words
 from raftviz.ui.common.icons import branch_icon
-from raftviz.ui.common.theme import BRANCH_COLORS, LIGHT, Theme
+from raftviz.ui.common.theme import BRANCH_COLORS, LIGHT, Theme, shape_words
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.session.modes import Mode
 from raftviz.ui.timeline.branch_drag import Spot

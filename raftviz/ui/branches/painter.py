@@ -6,7 +6,6 @@ from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter, QPainterPath, 
 from raftviz.ui.branches.layout import TreePicture, TreeRow, TreeSizes
 from raftviz.ui.common.chart_style import LEFT, Style, pen, write
 from raftviz.ui.common.icons import paint_flag, paint_shape
-from raftviz.ui.common.theme import branch_color
 from raftviz.ui.common.time_axis import Tick
 
 
@@ -159,9 +158,3 @@ def _paint_axis(
         for aside in (-2.5, 1.5):
             x = scale.fold_x + aside * style.unit
             painter.drawLine(QLineF(x - 2, y + 3, x + 2, y - 5))
-
-
-def shape_words(place: int) -> str:
-    """Return the names of the color and the shape that mark a branch, such as "indigo, square"."""
-    color = branch_color(place)
-    return f"{color.name}, {color.shape}"

@@ -11,7 +11,7 @@ from raftviz.raft.quorum import Configuration, is_quorum, majority
 from raftviz.sim.partition import PartitionSide
 from raftviz.ui.cluster.layout import line_height
 from raftviz.ui.cluster.layout_types import Layout, arc_room
-from raftviz.ui.cluster.symbol_data import Label, RulesMark, Tone, VoterSets, VotersKey
+from raftviz.ui.cluster.symbol_data import TIMER_REACH, Label, RulesMark, Tone, VoterSets, VotersKey
 from raftviz.ui.common.geometry import Box, Line, text_width
 
 MARGIN = 10.0
@@ -36,7 +36,7 @@ def mark(plan: Layout, on: tuple[str, ...], *, is_named: bool = True) -> RulesMa
     """
     if not on:
         return None
-    reaches = ((plan.servers, plan.radius), (plan.clients, plan.client_width))
+    reaches = ((plan.servers, TIMER_REACH * plan.radius), (plan.clients, plan.client_width))
     taken = [Box.around(s.x, s.y, r, r) for spots, r in reaches for s in spots.values()]
     taken += [slot.box for slot in plan.slots.values()]
     size, texts = min(plan.font, 15.0), [f"{counted(len(on), 'bug')} enabled"]

@@ -88,20 +88,23 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
     old: Mapping[int, _Laid] = {}
     if known is not None and known.plan is plan and known.tags == tags:
         old = known.ways
-    laid = {}
-    for number, flight in flights.items():
-        # Two branches can use the same id for different messages. So compare the messages
-        # themselves.
-        kept = old.get(number)
+    every: dict[int, _Laid] = {}
+
+    def laid_out(flight: Flight) -> _Laid:
+        # Two branches can use the same id for different messages. So compare the messages themselves.
+        kept = old.get(flight.id)
         if kept is None or kept[0] is not flight:
             way = _way(plan, moment, flight, tags=tags)
             kept = (flight, way, _course(way), flight.due_us)
-        laid[number] = kept
+        every[flight.id] = kept
+        return kept
+
+    laid = [*map(laid_out, flights.values())]
     losses, jumps = [], []
     for record in _latest(moment.branch, moment.count):
         event = record.event
         if isinstance(event, Lost) and event.why != "untold":
-            way = _way(plan, moment, event.flight, tags=tags)
+            way = laid_out(event.flight)[1]
             part = way.progress + way.rate * (record.time_us - way.since_us)
             losses.append((way, record.time_us, part))
         elif isinstance(event, Acted) and isinstance(event.act, Deliver):
@@ -111,10 +114,10 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
     return Trajectories(
         plan,
         tags,
-        laid,
-        tuple([way for _, way, _, _ in laid.values()]),
-        tuple([course for _, _, course, _ in laid.values()]),
-        min([end for _, _, _, end in laid.values()], default=NEVER),
+        every,
+        tuple([way for _, way, _, _ in laid]),
+        tuple([course for _, _, course, _ in laid]),
+        min([end for _, _, _, end in laid], default=NEVER),
         tuple(losses),
         tuple(jumps),
     )
@@ -182,16 +185,13 @@ def _squeeze(plan: Layout, moment: Moment, flight: Flight) -> float:
 
 
 def _latest(branch: Branch, count: int) -> Iterable[Record]:
-    """Yield the events of the last 40 ms of simulated time, newest first.
+    """Return the events of the last 40 ms of simulated time, newest first.
 
     ``count`` is the number of events up to the current time.
     """
     since = branch.time_at(count) - FALL_US
-    for number in range(count - 1, max(-1, count - 1 - _MOST_RECORDS), -1):
-        record = branch[number]
-        if record.time_us <= since:
-            return
-        yield record
+    first = max(branch.count_at(since), count - _MOST_RECORDS)
+    return reversed([*branch.records(first, count)])
 
 
 def message_signs(laid: Trajectories, time_us: float, *, reduced_motion: bool) -> Messages:

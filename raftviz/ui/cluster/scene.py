@@ -184,7 +184,11 @@ def _words(
 ) -> tuple[tuple[Pip, ...], tuple[Label, ...]]:
     if not plan.slots:
         return (), ()
-    labels = tuple(_labels(plan, state.hosts, context))
+    labels: tuple[Label, ...] = ()
+    for server, host in state.hosts.items():
+        broken = context.broken.get(server, "")
+        lines = tuple(_server_words(host, context, broken, plan.lines))
+        labels += _labels(plan, server, lines, is_broken=bool(broken))
     if not any(map(_shows_votes, state.hosts.values())):
         return (), labels
     return tuple(_pips(plan, state.hosts, Votes.of(state), context)), labels
@@ -201,13 +205,17 @@ def _client_links(plan: Layout, state: State) -> Iterator[LinkLine]:
             yield LinkLine(client.id, server, rim_to_rim(plan, client.id, server))
 
 
+_face = lru_cache(maxsize=256)(ServerFace)
+"""Equal faces are the same object, so that comparing two diagrams is fast."""
+
+
 def _server(host: Host, plan: Layout, context: LabelContext) -> ServerSign:
     members = context.members[host.id]
     crashed = host.status is Status.CRASHED
     on_disk = crashed and "durable" not in host.unknown
     term = host.disk.durable.current_term if on_disk else host.server.current_term
     number = "?" if "current_term" in host.unknown and not on_disk else str(term)
-    face = ServerFace(
+    face = _face(
         host.id,
         name(host.id),
         term,
@@ -300,24 +308,24 @@ def _shows_votes(host: Host) -> bool:
     return host.is_up and votes_of(host.server) is not None and "votes" not in host.unknown
 
 
-def _labels(plan: Layout, hosts: Mapping[int, Host], context: LabelContext) -> Iterator[Label]:
-    """Yield the text lines of all servers' labels."""
-    step = line_height(plan.font)
-    for server, host in hosts.items():
-        slot = plan.slots[server]
-        name = context.broken.get(server, "")
-        lines = _server_words(host, context, name, plan.lines)
-        y = slot.box.y
-        if slot.upwards:
-            y += slot.box.h - len(lines) * step
-            if not name or plan.lines > 2:
-                lines = [*lines[1:], lines[0]]
-        for words in lines:
-            wide = min(slot.box.w, text_width(words.text, plan.font, bold=words.bold))
-            x = slot.box.x + (slot.box.w - wide) * (slot.align + 1) / 2
-            box, of = Box(x, y, wide, step), PickedServer(server)
-            yield Label(words.text, box, plan.font, words.bold, slot.align, words.tone, of)
-            y += step
+@lru_cache(maxsize=256)
+def _labels(
+    plan: Layout, server: int, lines: tuple[Words, ...], *, is_broken: bool
+) -> tuple[Label, ...]:
+    """Return the text lines of a server's label."""
+    step, slot, labels = line_height(plan.font), plan.slots[server], []
+    y = slot.box.y
+    if slot.upwards:
+        y += slot.box.h - len(lines) * step
+        if not is_broken or plan.lines > 2:
+            lines = (*lines[1:], lines[0])
+    for words in lines:
+        wide = min(slot.box.w, text_width(words.text, plan.font, bold=words.bold))
+        x = slot.box.x + (slot.box.w - wide) * (slot.align + 1) / 2
+        box, of = Box(x, y, wide, step), PickedServer(server)
+        labels.append(Label(words.text, box, plan.font, words.bold, slot.align, words.tone, of))
+        y += step
+    return tuple(labels)
 
 
 def _pips(

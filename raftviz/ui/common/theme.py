@@ -51,6 +51,12 @@ def branch_color(place: int) -> BranchColor:
     return BRANCH_COLORS[place % len(BRANCH_COLORS)]
 
 
+def shape_words(place: int) -> str:
+    """Return the names of the color and the shape that mark a branch, such as "indigo, square"."""
+    color = branch_color(place)
+    return f"{color.name}, {color.shape}"
+
+
 @value
 class TermColor:
     """The colors of a Raft term: ``fill`` (pale), ``solid`` (strong) and ``line`` (for lines).

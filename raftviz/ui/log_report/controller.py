@@ -2,20 +2,25 @@
 
 from collections.abc import Sequence
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QTimer
 
-from raftviz.files.log_files import LogOpening
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.files.session_file import SessionFile
-from raftviz.imports.log_pattern import LogPattern
-from raftviz.imports.log_report import LogReport, names_text
 from raftviz.session.selection import PickedServer
 from raftviz.session.session import Session
 from raftviz.ui.files.controller import DocumentController
 from raftviz.ui.files.session_opener import SessionOpener
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.chunked_task import BackgroundSteps
+
+if TYPE_CHECKING:
+    from raftviz.files.log_files import LogOpening
+    from raftviz.imports.log_pattern import LogPattern
+    from raftviz.imports.log_report import LogReport
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
 
 _LOOK_MS = 1_000
 """The time in ms between two checks whether the files have grown."""
@@ -43,20 +48,23 @@ class LogController(QObject):
             self, self._session.clock, self._replace, (UnreadableError,)
         )
 
-    def report_of(self, session: Session) -> LogReport | None:
+    def report_of(self, session: Session) -> "LogReport | None":
         """Return the report about the logs that a session shows. For other sessions, return None."""
         opened = self._opened
         return opened.report if opened is not None and opened.session is session else None
 
-    def open(self, names: Sequence[str], pattern: LogPattern | None = None) -> None:
+    def open(self, names: Sequence[str], pattern: "LogPattern | None" = None) -> None:
         """Open logs as one run. If no pattern fits, let the user write a pattern."""
+        from raftviz.files.log_files import LogOpening
+        from raftviz.imports.log_report import names_text
+
         opening = LogOpening(names, pattern)
         sizes = _sizes(opening.paths)
 
         def done() -> None:
             self.follow(follows=False)
             self._opened, self._pattern, self._sizes = opening, pattern, sizes
-            self._filing.take(SessionFile(opening.session))
+            self._session.open(opening.session)
             self._context.show_panel("what-happened")
             self._session.show_status("")
 
@@ -70,9 +78,9 @@ class LogController(QObject):
 
     def ask_for_pattern(self, names: Sequence[str] = ()) -> None:
         """Open the dialog in which the user describes the lines of a log."""
-        from raftviz.ui.log_report.import_dialog import ImportDialog  # noqa: PLC0415 - rarely needed
+        from raftviz.ui.log_report.import_dialog import ImportDialog
 
-        def go_on(names: Sequence[str], pattern: LogPattern) -> None:
+        def go_on(names: Sequence[str], pattern: "LogPattern") -> None:
             self._filing.keep_before(lambda: self.open(names, pattern))
 
         self._session.pause()
@@ -102,6 +110,8 @@ class LogController(QObject):
 
     def _look(self) -> None:
         """If the files have changed, read them again."""
+        from raftviz.files.log_files import LogOpening
+
         opened = self._opened
         if opened is None or opened.session is not self._session.session:
             self._timer.stop()
@@ -118,7 +128,7 @@ class LogController(QObject):
         session, selected = self._session.session, self._session.selected
         is_at_end, time_us = session.at_end, session.time_us
         self._opened = self._next
-        self._filing.take(SessionFile(self._next.session))
+        self._session.open(self._next.session)
         if is_at_end:
             self._session.end()
         else:

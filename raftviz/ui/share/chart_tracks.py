@@ -1,6 +1,7 @@
 """Lists what the logs and the timeline of a shared page show. The window's code paints all their symbols."""
 
 from collections.abc import Callable, Generator, Sequence
+from operator import attrgetter, is_
 
 import attrs
 from PySide6.QtCore import QRectF
@@ -30,6 +31,9 @@ from raftviz.ui.widgets.pixmap_cache import NoCache
 
 EARLIER_ENTRIES = 200
 """The maximum number of log entries from the time before its start that a page shows in each log."""
+
+_FIELDS = attrgetter(*attrs.fields_dict(LogRow))
+"""Reads all fields of a row. Comparing their identities is much faster than comparing two rows."""
 
 _SNAPSHOT_COLUMNS = 20
 """The maximum width of the area of a snapshot. A page never shows more columns at once."""
@@ -119,14 +123,16 @@ class LogTracks:
             return
         table = table_of(moment.state.hosts, moment.last, moment.committed)
         before, self._table = self._table, table
-        if table == before:
-            return
         last = table.last_committed
         label = self._part(last, Box(0, 0, self._grid.left, self._grid.top), LogParts.committed)
         self._ends.note(count, (table.last_index, last, label))
         for at, row in enumerate(table.rows):
             old = before.rows[at] if before.rows else None
-            if row != old or table.leader != before.leader:
+            if (
+                old is None
+                or table.leader != before.leader
+                or not all(map(is_, _FIELDS(row), _FIELDS(old)))
+            ):
                 self._note_row(count, at, row)
                 self._note_cells(count, self._cells[at], row, old)
 
@@ -223,7 +229,7 @@ def _timeline(
 ) -> dict[str, object]:
     style, start_us, end_us = symbols.style, stretch.start.time_us, int(stretch.end.time_us)
     left, wide = style.gutter, width - style.gutter - 10
-    height = min(62 + 15 * index.servers, 260) + 15 * bool(bookmarks)
+    height = min(62 + max(84, 17 * index.servers), 260) + 15 * bool(bookmarks)
     scale = TimeScale(start_us, max(1.0, end_us - start_us) / wide, wide)
     lanes = style.lanes(index.servers, height, flags=bool(bookmarks))
     picture = picture_of(

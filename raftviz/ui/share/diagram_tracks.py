@@ -9,6 +9,7 @@ from operator import attrgetter
 import attrs
 from PySide6.QtGui import QPainter
 
+from raftviz.sim.events import Acted, Lost
 from raftviz.sim.history import Moment
 from raftviz.sim.units import NEVER
 from raftviz.ui.cluster import message_layout, shapes, symbol_data
@@ -181,21 +182,23 @@ class DiagramTracks:
         ``is_quiet`` says whether the last event changed only messages and timers.
         """
         picture, time_us = self._picture, moment.time_us
-        laid = trajectories(moment, SIZE, TEXT_SCALE)
         # The symbols of votes depend on messages.
         if picture is None or picture.pips or not is_quiet:
             picture = cluster_picture(moment, time_us, SIZE, broken=broken, text_scale=TEXT_SCALE)
             for layer, source in _LAYERS.items():
                 if self._picture is None or source(picture) != source(self._picture):
-                    spots = tuple(getattr(self._symbols, layer)(picture))
+                    spots, known = tuple(getattr(self._symbols, layer)(picture)), len(self._lists)
                     self._layers[layer].note(count, self._lists.number(spots))
-                    self.kinds.update(kinds_in(picture))
-            self._picture = picture
+                    if len(self._lists) > known:
+                        self.kinds.update(kinds_in(picture))
+            self._picture, messages = picture, picture.messages
+        else:
+            laid = trajectories(moment, SIZE, TEXT_SCALE)
+            messages = message_layout.message_signs(laid, time_us, reduced_motion=False)
         self._note_timers(count, moment, picture)
-        self._note_messages(
-            count, message_layout.message_signs(laid, time_us, reduced_motion=False), tags=laid.tags
-        )
-        self._note_fading(count, laid)
+        self._note_messages(count, messages)
+        if not count or (moment.last and isinstance(moment.last.event, Lost | Acted)):
+            self._note_fading(count, trajectories(moment, SIZE, TEXT_SCALE))
 
     def _note_timers(self, count: int, moment: Moment, picture: ClusterPicture) -> None:
         hosts = moment.state.hosts
@@ -213,7 +216,7 @@ class DiagramTracks:
             self._timers.setdefault(sign.id, Track()).note(count, timer)
         self._hosts = dict(hosts)
 
-    def _note_messages(self, count: int, messages: symbol_data.Messages, *, tags: bool) -> None:
+    def _note_messages(self, count: int, messages: symbol_data.Messages) -> None:
         """Store each message with its first event, its number of events, its symbol, its route and its times."""
         flying = {}
         for way in messages.ways:
@@ -224,7 +227,7 @@ class DiagramTracks:
                 ends = (*way.line.at(way.progress), way.line.x2, way.line.y2)
                 route = self._routes.number((tail, *(round(value, 1) for value in ends)))
                 duration = min(NEVER, round((1 - way.progress) / way.rate)) if way.rate else 0
-                symbol = self._symbols.message(way, tags=tags)
+                symbol = self._symbols.message(way, tags=bool(messages.tail))
                 known = way, [count, 0, symbol, route, way.since_us - self._start_us, duration]
                 self._messages.append(known[1])
                 self.kinds |= {f"shape:{way.face.shape}", "tail" if tail else "held"}

@@ -21,11 +21,15 @@ THEMES = (LIGHT, DARK)
 
 Paint = Callable[[QPainter, Theme], object]
 
+Part = tuple[object, ...]
+"""A style with a path, or a style with a text, its position and its width."""
+
 _ELEMENT = re.compile(r"<(\w+) ([^>]*)>([^<]*)")
 _ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
 _DEFINITION = re.compile(r"<(mask|pattern|linearGradient) ([^>]*)>(.*?)</\1>", re.DOTALL)
 
-_ELLIPSE = "M{left},{cy}A{rx},{ry} 0 1 0 {right},{cy}A{rx},{ry} 0 1 0 {left},{cy}Z"
+_ELLIPSE = "M{right},{cy}A{rx},{ry} 0 1 1 {left},{cy}A{rx},{ry} 0 1 1 {right},{cy}Z"
+"""An ellipse that begins on the right and runs clockwise, so that its dashes are where Qt paints them."""
 
 
 class Table:
@@ -33,6 +37,9 @@ class Table:
 
     def __init__(self, *first: Hashable) -> None:
         self._numbers: dict[Hashable, int] = {value: at for at, value in enumerate(first)}
+
+    def __len__(self) -> int:
+        return len(self._numbers)
 
     def number(self, value: Hashable) -> int:
         """Return the number of a value. If the value is new, add it."""
@@ -51,8 +58,9 @@ class Drawings:
         self._symbols: list[tuple[object, ...]] = [()]
         self._by_key: dict[Hashable, int] = {}
         self._styles, self._paths, self._parts = Table(), Table(), Table()
-        self._known: dict[tuple[str, ...], int] = {}
-        """The number of each part, by its text in the SVG."""
+        self._known: dict[tuple[str, ...], Part] = {}
+        """Each part, by its text in the SVG."""
+        self._dark_parts: dict[Hashable, list[Part]] = {}
         self._groups: dict[tuple[str, str], tuple[int, QFontMetricsF]] = {}
 
     def __len__(self) -> int:
@@ -69,7 +77,10 @@ class Drawings:
         """
         if key not in self._by_key:
             self._by_key[key] = len(self._symbols)
-            looks = [self._parts_of(_svg(paint, theme)) for theme in THEMES]
+            light = self._parts_of(_svg(paint, LIGHT))
+            looks = [
+                [*map(self._parts.number, parts)] for parts in (light, self._dark(light, paint))
+            ]
             self._symbols.append((*(round(value, 2) for value in box), about, *looks))
         return self._by_key[key]
 
@@ -80,7 +91,23 @@ class Drawings:
         tables = {"styles": styles, "paths": self._paths.rows, "parts": self._parts.rows}
         return {**tables, "symbols": self._symbols}
 
-    def _parts_of(self, svg: str) -> list[int]:
+    def _dark(self, light: list[Part], paint: Paint) -> list[Part]:
+        """Return the parts of a symbol in the dark theme.
+
+        Thousands of symbols differ only in their texts. Paint only the first of them, to save time.
+        """
+        key = tuple(part if len(part) == 2 else part[0] for part in light)
+        if dark := self._dark_parts.get(key):
+            return [
+                was if len(was) == 2 else (was[0], *part[1:])
+                for was, part in zip(dark, light, strict=True)
+            ]
+        dark = self._parts_of(_svg(paint, DARK))
+        if [*map(len, dark)] == [*map(len, light)]:
+            self._dark_parts[key] = dark
+        return dark
+
+    def _parts_of(self, svg: str) -> list[Part]:
         head, _, body = svg.partition("</defs>")
         definitions, group, parts = head.partition("<defs>")[2].strip(), "", []
         for tag, attributes, text in _ELEMENT.findall(body):
@@ -89,14 +116,11 @@ class Drawings:
                 continue
             key = (definitions if "url(" in group else "", group, tag, attributes, text)
             if key not in self._known:
-                self._known[key] = self._parts.number(self._part(*key))
+                self._known[key] = self._part(*key)
             parts.append(self._known[key])
         return parts
 
-    def _part(
-        self, definitions: str, group: str, tag: str, attributes: str, text: str
-    ) -> tuple[object, ...]:
-        """Return a style with a path, or a style with a text, its position and its width."""
+    def _part(self, definitions: str, group: str, tag: str, attributes: str, text: str) -> Part:
         if (definitions, group) not in self._groups:
             look = dict(_ATTRIBUTE.findall(group))
             font = QFont(look["font-family"].split(","))

@@ -18,7 +18,7 @@ from markdown_it.tree import SyntaxTreeNode
 from PySide6.QtGui import QFont
 
 from raftviz.atomic_write import write_atomically
-from raftviz.checks.properties import Violation
+from raftviz.checks.properties import FIGURE_3, Violation
 from raftviz.explain.action_text import event_words
 from raftviz.explain.event_text import capitalized, flight_words
 from raftviz.explain.outcomes import headline, moment_headline, silence
@@ -183,15 +183,20 @@ class PageExport:
             texts = map(number, (told.sentence, told.section, details))
             events.append((moment.time_us - before_us, level, *texts))
             before_us = moment.time_us
-            if count and len(chapters) < _MOST_CHAPTERS and _is_chapter(moment, level):
-                chapters.append((count, before_us - start_us, _chapter_words(moment), "", "event"))
+            if count and last and len(chapters) < _MOST_CHAPTERS and (chapter := _chapter(last)):
+                chapters.append((count, before_us - start_us, *chapter, "event"))
             if count % _AT_A_TIME == 0:
                 self._check_size()
                 self.progress = min(0.9, self.progress + _AT_A_TIME * self._share)
                 yield
         self._kinds |= diagram.kinds
         cards = [*_violation_cards(stretch)]
-        chapters += [(*card["at"], card["title"], "", "violation") for card in cards]
+        # A counterexample has a bookmark with the title of its violation.
+        titles = {card["title"] for card in cards}
+        chapters = [chapter for chapter in chapters if chapter[2] not in titles]
+        chapters += [
+            (*card["at"], card["title"], card["reasons"][0], "violation") for card in cards
+        ]
         return {
             "events": [*zip(*events, strict=True)],
             "silence": silent,
@@ -253,29 +258,26 @@ def _is_quiet(record: Record) -> bool:
     return all(map(is_, _BESIDE_TIMERS(before), _BESIDE_TIMERS(after)))
 
 
-def _is_chapter(moment: Moment, level: Notability) -> bool:
-    """Return whether the last event is an action or a won election."""
-    because = moment.last.because if moment.last else ()
-    return level is Notability.ACTION or any(one.reason is WIN_ELECTION for one in because)
-
-
-def _chapter_words(moment: Moment) -> str:
-    """Describe the last event. For an action, say what was done, because its effect follows in the run."""
-    record = moment.branch[moment.count - 1]
-    if not isinstance(record.event, Acted):
-        return headline(record).sentence
-    moved = (
-        record.flights[0]
-        if isinstance(record.event.act, MessageAction) and record.flights
-        else None
+def _chapter(record: Record) -> tuple[str, str] | None:
+    """Return the title and the note of the chapter for an action, a crash or a won election."""
+    event, before, after = record.event, record.before, record.after
+    is_stopped = (
+        isinstance(before, Host) and isinstance(after, Host) and before.status is not after.status
     )
-    return capitalized(event_words(record.event, record.part, flight_words(moved) if moved else ""))
+    if isinstance(event, Acted):
+        moved = record.flights if isinstance(event.act, MessageAction) else ()
+        words = event_words(event, record.part, flight_words(moved[0]) if moved else "")
+        return capitalized(words), headline(record).sentence if is_stopped else ""
+    if is_stopped or any(one.reason is WIN_ELECTION for one in record.because):
+        return headline(record).sentence, ""
+    return None
 
 
 def _violation_cards(stretch: Stretch) -> Iterator[dict[str, Any]]:
     """Yield the explanation of the first violation of each property."""
     first = {one.property.name: one for one in reversed(stretch.violations)}
-    for violation in sorted(first.values(), key=lambda one: one.event):
+    firsts = sorted(first.values(), key=lambda one: one.event)
+    for violation in firsts:
         moment = stretch.moment(violation.event + 1)
         page = violation_page(moment, PickedViolation(0), violation)
         causes = [
@@ -283,6 +285,7 @@ def _violation_cards(stretch: Stretch) -> Iterator[dict[str, Any]]:
             if isinstance(link.target, PickedEvent) and link.target.number >= stretch.start.count
             else (link.words,)
             for link in page.causes
+            if link.target
         ]
         reasons = [
             f"{one.sentence} ({', '.join(one.sections)})" if one.sections else one.sentence
@@ -293,6 +296,8 @@ def _violation_cards(stretch: Stretch) -> Iterator[dict[str, Any]]:
             "title": page.title,
             "reasons": reasons,
             "causes": causes,
+            # Other properties are often violated at once, as the first signs of a bug.
+            "stops": violation.property in FIGURE_3 or violation is firsts[-1],
         }
 
 
