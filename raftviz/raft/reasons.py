@@ -125,8 +125,8 @@ def explain(
 
     If ``exception`` is true, the explanation shows ``Reason.exception``.
     """
-    values["me"] = me
-    return (Explanation(reason, values | EXCEPTION if exception else values),)
+    told = {"me": me, **values}
+    return (Explanation(reason, told | EXCEPTION if exception else told),)
 
 
 class _FieldTexts(dict[str, object]):

@@ -38,7 +38,7 @@ def _can_share(context: AppContext) -> bool:
 
 COMMANDS: tuple[Command, ...] = (
     Command(
-        "share", "Share…", "File", ("Ctrl+Shift+H",),
+        "share", "Share…", "File", ("Ctrl+Shift+X",),
         "Save the run, the comparison or the step of the lesson as one file that plays in every browser.",
         _share, _can_share,
     ),
@@ -48,7 +48,7 @@ COMMANDS: tuple[Command, ...] = (
         lambda c: _animation(c, copies=False), _has_events,
     ),
     Command(
-        "copy-picture", "Copy as picture", "Edit", ("Ctrl+Alt+C",),
+        "copy-picture", "Copy as picture", "Edit", ("Alt+Shift+X",),
         "Copy the diagram and its sentence to the clipboard, for example for a slide.",
         _copy_picture,
     ),
