@@ -5,7 +5,7 @@ from fractions import Fraction
 from pathlib import Path
 from typing import Any, Generic, TypeVar
 
-from PySide6.QtCore import QByteArray, QRect, QSettings, Qt
+from PySide6.QtCore import QByteArray, QRect, QSettings, QStandardPaths, Qt
 
 from raftviz.session.playback import SPEEDS
 from raftviz.ui.common.theme import THEMES
@@ -192,6 +192,19 @@ class Preferences:
     def lesson_folders(self) -> tuple[Path, ...]:
         """A tuple with the folder of the user's own lessons, or an empty tuple if there is none."""
         return (Path(self.lesson_folder),) if self.lesson_folder else ()
+
+    def folder_for_own_files(self) -> Path:
+        """Return the folder for new lessons and class plans. Raises OSError if it cannot be created.
+
+        If the user has not chosen a folder, choose one in the user's documents.
+        """
+        documents = QStandardPaths.writableLocation(
+            QStandardPaths.StandardLocation.DocumentsLocation
+        )
+        folder = Path(self.lesson_folder or Path(documents, "raftviz lessons"))
+        folder.mkdir(parents=True, exist_ok=True)
+        self.lesson_folder = str(folder)
+        return folder
 
     def layout(self, name: str) -> QByteArray | None:
         """Return the saved positions of the panels in this layout, or None if none are saved."""

@@ -1,12 +1,8 @@
-"""The commands for lessons, and for teachers: students, polls, handouts and the teacher's own lessons."""
+"""The commands for lessons, and for teachers: students, polls and handouts."""
 
 from functools import partial
-from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtWidgets import QFileDialog
-
-from raftviz.ui.lessons.action_recorder import ActionRecorder
 from raftviz.ui.lessons.class_plan import ClassPlans
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.lessons.final_tests import FinalTestDialog
@@ -56,14 +52,6 @@ def _toggle_polling(context: AppContext) -> None:
     if lessons.polling:
         leave = partial(lessons.set_polling, polling=False)
         context.modes.enter(Mode("Stop the poll", lambda: lessons.polling, leave))
-
-
-def _ask_for_folder(context: AppContext) -> None:
-    folder = context.preferences.lesson_folder or str(Path.cwd())
-    dialog = QFileDialog(context.window, "Choose lessons folder", folder)
-    dialog.setFileMode(QFileDialog.FileMode.Directory)
-    dialog.fileSelected.connect(context.get(LessonController).choose_folder)
-    context.open_dialog(dialog)
 
 
 COMMANDS: tuple[Command, ...] = (
@@ -171,24 +159,5 @@ COMMANDS: tuple[Command, ...] = (
         "replay-best", "Replay my best solution", "Lessons", ("Ctrl+Alt+B",),
         "Play your best solution of the open challenge.",
         lambda c: c.get(LessonController).progress.replay(_lesson(c)), _has_solution,
-    ),
-    Command(
-        "record-acts", "Record actions", "Lessons", ("Alt+Shift+M", "Ctrl+Alt+R"),
-        "Start or stop recording your actions. You can insert the recorded actions into a lesson "
-        "that you write.",
-        lambda c: c.get(ActionRecorder).toggle(), says=lambda c: c.get(ActionRecorder).title,
-        formerly=("Record acts",),
-    ),
-    Command(
-        "own-lessons", "Choose lessons folder…", "Lessons", ("Ctrl+Alt+O",),
-        "Choose a folder with your own lessons, and add them to the list of lessons.",
-        _ask_for_folder, formerly=("Folder of my lessons",),
-    ),
-    Command(
-        "no-own-lessons", "Remove my lessons folder", "Lessons", ("Ctrl+Alt+Shift+O",),
-        "Remove the lessons in your folder from the list of lessons. The files are not deleted.",
-        lambda c: c.get(LessonController).choose_folder(""),
-        requires("You have not chosen a folder with your own lessons.")(lambda c: bool(c.preferences.lesson_folder)),
-        formerly=("No lessons of my own",),
     ),
 )  # fmt: skip

@@ -10,6 +10,7 @@ from raftviz.ui.explain import commands as why
 from raftviz.ui.files import commands as file
 from raftviz.ui.lab import commands as lab
 from raftviz.ui.lessons import commands as lessons
+from raftviz.ui.lessons import writing_commands as writing
 from raftviz.ui.live import commands as live
 from raftviz.ui.log_report import commands as log
 from raftviz.ui.next_events import commands as adversary
@@ -49,6 +50,7 @@ COMMANDS: tuple[Command, ...] = (
     *compare.COMMANDS,
     *why.COMMANDS,
     *lessons.COMMANDS,
+    *writing.COMMANDS,
     *lab.COMMANDS,
     *log.COMMANDS,
     Command(

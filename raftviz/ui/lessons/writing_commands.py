@@ -1,0 +1,41 @@
+"""The commands with which teachers write their own lessons."""
+
+from pathlib import Path
+
+from PySide6.QtWidgets import QFileDialog
+
+from raftviz.ui.lessons.action_recorder import ActionRecorder
+from raftviz.ui.lessons.controller import LessonController
+from raftviz.ui.session.app_context import AppContext
+from raftviz.ui.session.command_type import Command, requires
+
+
+def _ask_for_folder(context: AppContext) -> None:
+    folder = context.preferences.lesson_folder or str(Path.cwd())
+    dialog = QFileDialog(context.window, "Choose lessons folder", folder)
+    dialog.setFileMode(QFileDialog.FileMode.Directory)
+    dialog.fileSelected.connect(context.get(LessonController).choose_folder)
+    context.open_dialog(dialog)
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "record-acts", "Record actions", "Lessons", ("Alt+Shift+M", "Ctrl+Alt+R"),
+        "Start or stop recording your actions. You can insert the recorded actions into a lesson "
+        "that you write.",
+        lambda c: c.get(ActionRecorder).toggle(), says=lambda c: c.get(ActionRecorder).title,
+        formerly=("Record acts",),
+    ),
+    Command(
+        "own-lessons", "Choose lessons folder…", "Lessons", ("Ctrl+Alt+O",),
+        "Choose a folder with your own lessons, and add them to the list of lessons.",
+        _ask_for_folder, formerly=("Folder of my lessons",),
+    ),
+    Command(
+        "no-own-lessons", "Remove my lessons folder", "Lessons", ("Ctrl+Alt+Shift+O",),
+        "Remove the lessons in your folder from the list of lessons. The files are not deleted.",
+        lambda c: c.get(LessonController).choose_folder(""),
+        requires("You have not chosen a folder with your own lessons.")(lambda c: bool(c.preferences.lesson_folder)),
+        formerly=("No lessons of my own",),
+    ),
+)  # fmt: skip
