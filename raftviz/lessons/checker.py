@@ -402,10 +402,14 @@ def find_warnings(lesson: model.Lesson) -> list[LessonFault]:
 def _size_warnings(lesson: model.Lesson) -> Iterator[LessonFault]:
     steps, (fewest, most) = len(lesson.steps), _STEPS
     if not fewest <= steps <= most:
-        yield LessonFault(1, f"the lesson has {steps} steps; write {fewest} to {most} steps")
+        yield LessonFault(
+            1, f"the lesson has {counted(steps, 'step')}; write {fewest} to {most} steps"
+        )
     questions = sum(len(step.predictions) for step in lesson.steps)
     if questions < _QUESTIONS:
-        yield LessonFault(1, f"the lesson has {questions} questions; ask at least {_QUESTIONS}")
+        yield LessonFault(
+            1, f"the lesson has {counted(questions, 'question')}; ask at least {_QUESTIONS}"
+        )
     minutes, (shortest, longest) = round(estimated_minutes(lesson)), _MINUTES
     if not shortest <= minutes <= longest:
         message = (
