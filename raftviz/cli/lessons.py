@@ -1,6 +1,5 @@
 """``raftviz lessons``: list, check, create, print and open lessons, and report the answers of a class."""
 
-import json
 import sys
 from pathlib import Path
 
@@ -15,79 +14,10 @@ from raftviz.lessons import catalog
 from raftviz.lessons.answers import class_report, report_text
 from raftviz.lessons.checker import SEEDS, find_warnings
 from raftviz.lessons.student_progress import ProgressStore
+from raftviz.lessons.templates import example_lesson
 from raftviz.raft.plurals import counted
 from raftviz.scenario.errors import ScriptError
 from raftviz.terminal_command import terminal_command
-
-_HEADER = """---
-title: {title}
-minutes: 5
-servers: 5
-start: leader S1 in term 2
-goals: [leader]
-"""
-
-_LESSON = """part: My lessons
-order: 100
----
-
-# The first step
-
-Describe what the student sees, in a few short sentences. You can link a term to
-the [glossary](word:leader).
-
-```{until} Crash the leader.
-crashed(S1)
-```
-
-```{hint}
-Click S1 and press `K`.
-```
-
-```{solution}
-crash S1
-```
-
-# What will happen?
-
-Ask the question before the event happens. raftviz simulates what follows to find
-the correct answer.
-
-```{predict} Will S1 be the next leader?
-- [ ] Yes
-- [x] No
-check: any_leader and leader != S1
-until: any_leader
-because: S1 has crashed, so another server becomes leader.
-```
-"""
-
-_CHALLENGE = """part: My challenges
-order: 200
-seed: 7
-challenge: true
-forbid: [crash]
-acts: 6
----
-
-# The goal
-
-Describe the goal, and say which actions are not allowed.
-
-```{until} Make another server the leader.
-any_leader and leader != S1
-```
-
-```{hint}
-A follower that receives no messages from the leader starts an election.
-```
-
-```{solution}
-timeout S2
-until leader == S2 within 2s
-```
-"""
-
 
 _SAMPLE_TESTS = (1, 2)
 """The numbers of two examples of the final test. The command ``raftviz lessons check`` also checks
@@ -234,11 +164,10 @@ def new(file: Path, title: str, *, challenge: bool) -> None:
 
     FILE is the name of the new file. An existing file is never overwritten.
     """
-    header = _HEADER.format(title=json.dumps(title, ensure_ascii=False))
     path = file if file.suffix == ".md" else file.with_name(f"{file.name}.md")
     try:
         with path.open("x", encoding="utf-8") as out:
-            out.write(header + (_CHALLENGE if challenge else _LESSON))
+            out.write(example_lesson(title, is_challenge=challenge))
     except FileExistsError:
         output.exit_with_error(f"{path} already exists and was not changed; choose another name")
     except OSError as error:
