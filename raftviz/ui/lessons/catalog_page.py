@@ -38,9 +38,11 @@ class LessonCatalog(QWidget):
         self._lessons = context.get(LessonController)
         self.buttons: dict[str, QPushButton] = {}
         self.replays: dict[str, QPushButton] = {}
-        choose, own = context.actions["students"], context.actions["own-lessons"]
+        choose = context.actions["students"]
         self.student = push_button("", choose.trigger, tip=choose.statusTip())
-        self.own = push_button("My lessons…", own.trigger)
+        self.own = push_button(
+            "My lessons…", self._show_own, tip="Write and edit your own lessons."
+        )
         self.problem = text_label(tone="broken")
         self._area = StretchingPageArea()
         column_layout(
@@ -56,11 +58,14 @@ class LessonCatalog(QWidget):
             margins=0,
         )
 
+    def _show_own(self) -> None:
+        from raftviz.ui.lessons.own_lessons import MyLessonsDialog  # noqa: PLC0415 - rarely needed
+
+        self._context.open_dialog(MyLessonsDialog(self._context))
+
     def refresh(self) -> None:
         """Read the lessons and the student's progress again."""
         store, folder = self._lessons.progress.store, self._context.preferences.lesson_folder
-        about = self._context.actions["own-lessons"].statusTip()
-        self.own.setToolTip(f"{about} The current folder is {folder}." if folder else about)
         metrics, words = self.fontMetrics(), f"Student: {visible_name(store.student)}"
         room = metrics.averageCharWidth() * _LONGEST
         self.student.setText(literal(metrics.elidedText(words, Qt.TextElideMode.ElideRight, room)))

@@ -18,11 +18,22 @@ def _ask_for_folder(context: AppContext) -> None:
     context.open_dialog(dialog)
 
 
+def _write_lesson(context: AppContext) -> None:
+    from raftviz.ui.lessons.own_lessons import write_lesson  # noqa: PLC0415 - rarely needed
+
+    write_lesson(context)
+
+
 COMMANDS: tuple[Command, ...] = (
     Command(
+        "write-lesson", "Write a lesson…", "Lessons", ("Alt+Shift+E",),
+        "Write a lesson that begins with the shown cluster, or edit the open lesson.",
+        _write_lesson,
+    ),
+    Command(
         "record-acts", "Record actions", "Lessons", ("Alt+Shift+M", "Ctrl+Alt+R"),
-        "Start or stop recording your actions. You can insert the recorded actions into a lesson "
-        "that you write.",
+        "Record what you do to the cluster, such as crashing a server, so that your lesson can "
+        "repeat it.",
         lambda c: c.get(ActionRecorder).toggle(), says=lambda c: c.get(ActionRecorder).title,
         formerly=("Record acts",),
     ),

@@ -45,7 +45,7 @@ ENTRIES = {
         ("lessons", "final-test", "write-raft"),
         ("class-plans", "poll", "handout"),
         ("students", "class-report", "progress-table"),
-        ("record-acts", "own-lessons"),
+        ("write-lesson", "record-acts", "own-lessons"),
     ),
     "View": (
         ("why", "inspector", "logs", "timeline"),

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QFileDialog, QLabel
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.ui.lessons.catalog_page import LessonCatalog
+from raftviz.ui.lessons.own_lessons import MyLessonsDialog
 from raftviz.ui.lessons.panel import LessonPanel
 from tests.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.files.test_save_and_open import choose_file, file_dialog
@@ -50,6 +51,7 @@ def test_the_lessons_of_a_folder_are_listed_and_opened(person: Person, folder: P
     lessons = the_map(person)
     assert "mine" not in lessons.buttons
     QTest.mouseClick(lessons.own, Qt.MouseButton.LeftButton)
+    person.window.findChild(MyLessonsDialog).choose.click()
     assert file_dialog(person).fileMode() is QFileDialog.FileMode.Directory
     choose_file(person, folder)
     assert {"mine", "why-agree"} <= set(lessons.buttons)
