@@ -1,4 +1,4 @@
-"""Convert a user's actions to statements, and insert the statements into a lesson file.
+"""Convert a user's actions to statements for a lesson file.
 
 The statements contain the time between the actions, not the absolute time. So they also work if the
 step of the lesson begins at another time.
@@ -7,7 +7,6 @@ step of the lesson begins at another time.
 from collections.abc import Iterator
 
 from raftviz.lessons.challenge import Part, is_in
-from raftviz.lessons.model import Lesson
 from raftviz.raft.cluster import Cluster
 from raftviz.scenario.action_grammar import act_to_text
 from raftviz.session.session import Session
@@ -134,21 +133,3 @@ def _is_simulated(branch: Branch, number: int) -> bool:
         return False
     before = branch[number - 1].event if number else None
     return not (isinstance(before, Acted) and not before.note and isinstance(before.act, _TWICE))
-
-
-def insert_part(text: str, lesson: Lesson, step: int, part: str) -> str:
-    """Insert ``part`` at the end of a step, and return the new text of the lesson file.
-
-    The line endings of the file stay the same.
-    """
-    end = "\r\n" if "\r\n" in text else "\n"
-    lines = text.splitlines()
-    behind = step + 1 < len(lesson.steps)
-    at = lesson.steps[step + 1].line - 1 if behind else len(lines)
-    while at and not lines[at - 1].strip():
-        at -= 1
-    rest = lines[at:]
-    while rest and not rest[0].strip():
-        rest.pop(0)
-    put = ["", *part.strip().splitlines(), *([""] if rest else [])]
-    return end.join([*lines[:at], *put, *rest, ""])

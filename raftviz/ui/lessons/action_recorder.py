@@ -1,11 +1,10 @@
-"""Records the actions of a teacher, and inserts them into a lesson's file."""
+"""Records the actions of a teacher, and inserts them into the text of a lesson."""
 
 from typing import TYPE_CHECKING
 
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QPlainTextEdit
 
-from raftviz.atomic_write import write_atomically
 from raftviz.raft.plurals import counted
 from raftviz.ui.common.fonts import mono_font
 from raftviz.ui.lessons.controller import LessonController
@@ -21,6 +20,7 @@ from raftviz.ui.widgets.plain_text import with_full_stop
 if TYPE_CHECKING:
     from raftviz.lessons.challenge import Part
     from raftviz.lessons.recorded_actions import RecordedActions
+    from raftviz.ui.lessons.editor import LessonEditor
 
 # Modules that are needed only to record actions are imported inside functions, so that raftviz
 # starts faster.
@@ -28,9 +28,15 @@ if TYPE_CHECKING:
 
 
 ENDED = "Your actions are no longer recorded, because another session was opened."
-NOTHING_DONE = "No actions were recorded."
+NOTHING_DONE = (
+    "No actions were recorded. While you record, crash a server or send a request, for example."
+)
+BEGUN = "Do what your lesson should repeat, such as crashing a server. Then press Esc."
 
-_PURPOSES = {"do": "performed by the lesson", "solution": "shown as the solution of the step"}
+_PURPOSES = {
+    "do": "The lesson performs the actions while students watch",
+    "solution": "The actions solve a task; students see them with “Show me”",
+}
 """For each directive that can contain the actions, what the lesson does with them."""
 
 
@@ -42,7 +48,12 @@ class ActionRecorder:
         self._controller = context.session
         self._lessons = lessons
         self._record: RecordedActions | None = None
-        self._step = 0
+        self._start = ""
+        """The front matter of a lesson that begins where the recording begins."""
+        self._step = ""
+        """The title of the lesson's step in which the recording began."""
+        self._editor: LessonEditor | None = None
+        """The editor, while it is hidden so that the user can reach the cluster."""
         self._light = text_label(tone="accent", wraps=False)
         self._light.hide()
         context.window.statusBar().addPermanentWidget(self._light)
@@ -65,6 +76,8 @@ class ActionRecorder:
 
     def _begin(self) -> None:
         from raftviz.lessons.recorded_actions import RecordedActions
+        from raftviz.lessons.templates import start_of
+        from raftviz.ui.lessons.editor import LessonEditor
 
         if self._controller.session.is_recording:
             self._controller.show_status(
@@ -72,19 +85,27 @@ class ActionRecorder:
             )
             return
         run = self._lessons.run
-        self._step = run.number if run else 0
+        self._step = run.current.step.title if run else ""
+        self._start = start_of(self._controller.session)
+        editor = self._context.window.findChild(LessonEditor)
+        if editor is not None and editor.isVisible():
+            self._editor = editor
+            editor.hide()
+            self._context.window.activateWindow()
         self._record = RecordedActions(self._controller.session)
         self._light.show()
         self._context.modes.enter(
             Mode("Stop recording", lambda: self.recording, self._stop), has_hint=True
         )
         self._count()
-        self._controller.show_status("Perform the actions that you want to record. Then press Esc.")
+        self._controller.show_status(BEGUN)
 
     def _count(self) -> None:
         if self._record is not None:
             acts = self._record.count(self._lesson_events)
-            self._light.setText(f"● {counted(acts, 'action')} recorded. Press Esc to stop.  ")
+            self._light.setText(
+                f"● {counted(acts, 'action')} recorded for a lesson. Press Esc to stop.  "
+            )
 
     @property
     def _lesson_events(self) -> "list[Part]":
@@ -99,6 +120,9 @@ class ActionRecorder:
     def _end(self) -> None:
         self._record = None
         self._light.hide()
+        editor, self._editor = self._editor, None
+        if editor is not None:
+            editor.show()
 
     def _stop(self) -> None:
         from raftviz.lessons.directive import directive_text
@@ -118,24 +142,28 @@ class ActionRecorder:
             return
         self._end()
         if record.count(own):
-            dialog = RecordedActionsDialog(self._context, self._lessons, texts, self._step)
+            dialog = RecordedActionsDialog(self._context, texts, self._start, self._step)
             self._context.open_dialog(dialog)
         else:
             self._controller.show_status(NOTHING_DONE)
 
 
 class RecordedActionsDialog(Dialog):
-    """Shows the recorded actions. The user can copy them or insert them into the open lesson.
+    """Shows the recorded actions. The user can copy them, or add them to the open or to a new lesson.
 
-    ``texts`` contains the actions as text for a lesson, for each directive in ``_PURPOSES``.
+    ``texts`` contains the actions as text for a lesson, for each directive in ``_PURPOSES``. A new
+    lesson begins with the front matter ``start``. In an open lesson, ``step`` is the title of the step
+    that gets the actions.
     """
 
-    def __init__(
-        self, context: AppContext, lessons: LessonController, texts: dict[str, str], step: int
-    ) -> None:
+    def __init__(self, context: AppContext, texts: dict[str, str], start: str, step: str) -> None:
+        from raftviz.lessons.catalog import is_bundled
+
         super().__init__("Recorded actions", context.window, width=560)
-        self._controller, self._lessons, self._step = context.session, lessons, step
-        purposes = [(f"{{{name}}}: {_PURPOSES[name]}", text) for name, text in texts.items()]
+        self._context, self._start, self._step = context, start, step
+        path = context.get(LessonController).path
+        self._path = None if path is None or is_bundled(path) else path
+        purposes = [(_PURPOSES[name], text) for name, text in texts.items()]
         self.kind = ComboBox("Purpose of the actions in the lesson", purposes)
         self.text = QPlainTextEdit(self.kind.currentData())
         self.kind.currentIndexChanged.connect(
@@ -145,55 +173,42 @@ class RecordedActionsDialog(Dialog):
         self.text.setFont(mono_font(10))
         self.text.setAccessibleName("The actions as text for a lesson")
         self.text.setMinimumHeight(self.fontMetrics().lineSpacing() * 10)
-        hindrance = self._hindrance()
-        words = hindrance or f"“Insert into lesson” adds this text at the end of step {step + 1}."
+        if self._path is None:
+            title = "Start a new lesson"
+            words = "The new lesson begins with the cluster as it was before these actions."
+        else:
+            title = "Insert into lesson"
+            words = f"raftviz adds this text at the end of the step “{step}”, and shows it in the editor."
         self.about = text_label(words, tone="muted")
         self.copy = push_button("Copy", self._copy)
-        self.write = push_button("Insert into lesson", self._write)
-        self.write.setEnabled(not hindrance)
-        foot = row_layout(None, self.copy, self.write, None, push_button("Close", self.reject))
-        parts = self.kind, (self.text, 1), self.about, foot
+        self.write = push_button(title, self._write)
+        foot = row_layout(None, self.write, self.copy, None, push_button("Close", self.reject))
+        heading = text_label("A lesson can repeat what you did. Choose how it uses your actions:")
+        parts = heading, self.kind, (self.text, 1), self.about, foot
         column_layout(self, *parts, margins=(20, 18, 20, 18), spacing=10)
-
-    def _hindrance(self) -> str:
-        """Return why the recorded actions cannot be inserted into the lesson, or an empty text."""
-        from raftviz.lessons.catalog import is_bundled
-
-        path = self._lessons.path
-        if path is None:
-            return (
-                "To insert actions into your lesson, open the lesson before you record the actions."
-            )
-        if is_bundled(path):
-            return "The open lesson is part of raftviz and cannot be changed. Copy the text into a lesson of your own."
-        if self._lessons.fault:
-            return "The lesson's file has an error. Correct the error before you insert actions."
-        return ""
+        self.write.setDefault(True)
 
     def _copy(self) -> None:
         QGuiApplication.clipboard().setText(self.kind.currentData())
-        self._controller.show_status("The actions were copied to the clipboard.")
+        self._context.session.show_status("The actions were copied to the clipboard.")
         self.accept()
 
     def _write(self) -> None:
-        """Insert the recorded actions into the lesson's file. If this fails, say why."""
-        from raftviz.lessons.catalog import LessonNotFoundError, parse_lesson_bytes, read_bytes
-        from raftviz.lessons.recorded_actions import insert_part
-        from raftviz.scenario.text_file import decode_text
+        """Add the recorded actions to a lesson. If its text has unsaved changes, do not save it."""
+        from raftviz.ui.lessons.editor import editor_of
+        from raftviz.ui.lessons.own_lessons import new_lesson
 
-        path, run, before = self._lessons.path, self._lessons.run, self._lessons.data
-        if path is None or run is None:  # the lesson was closed in the meantime
+        part, step = self.kind.currentData(), self._step
+        self.accept()
+        if self._path is None:
+            new_lesson(self._context, self._start, part)
             return
-        part = self.kind.currentData()
-        data = insert_part(decode_text(before), run.lesson, self._step, part).encode()
-        try:
-            if read_bytes(path) == before:
-                parse_lesson_bytes(path, data)
-                write_atomically(path, data)
-                self._controller.show_status(f"The actions were inserted into {path.name}.")
-                self.accept()
-                return
-            reason = f"{path.name} has changed since raftviz read it; try again"
-        except (LessonNotFoundError, OSError) as error:
-            reason = str(getattr(error, "strerror", None) or error)
-        self.about.setText(with_full_stop(f"The lesson was not changed: {reason}"))
+        editor = editor_of(self._context)
+
+        def insert() -> None:
+            was_saved = not editor.is_modified
+            editor.text.insert_part(part, step)
+            if was_saved:
+                editor.save()
+
+        editor.edit(self._path, insert)

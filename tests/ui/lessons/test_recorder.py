@@ -7,23 +7,25 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QPushButton
 from pytestqt.qtbot import QtBot
 
 from raftviz.lessons.catalog import check_file, read_file
 from raftviz.lessons.model import LessonAction, Solution
-from raftviz.lessons.recorded_actions import insert_part
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.ui.lessons.action_recorder import ENDED, NOTHING_DONE, RecordedActionsDialog
-from tests.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
+from raftviz.ui.lessons.editor import editor_of
+from tests.lessons.sample_lessons import CRASH, HEAD, PREDICTION
 from tests.ui.user import Person, open_window
 
 BARE = CRASH[: CRASH.index("```{solution}")]
 
 
 @pytest.fixture
-def person(qtbot: QtBot) -> Iterator[Person]:
+def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
     with open_window(qtbot, Session.of_settings(Settings(seed=4))) as user:
+        user.window.context.preferences.lesson_folder = str(tmp_path)
         yield user
 
 
@@ -87,48 +89,61 @@ def test_it_is_written_into_ones_own_lesson_which_continues_with_it(
     shown = record(person)
     shown.kind.setCurrentIndex(1)
     click(person, shown.write)
-    assert "mine.md" in person.status
     assert check_file(file, {"mine"}) == []
     steps = read_file(file).steps
     assert isinstance(steps[0].blocks[-1], Solution)
     assert len(steps) == 2
 
 
-def test_a_lesson_that_ships_is_nobodys_to_change(person: Person) -> None:
-    person.window.lessons.open("a-leader-falls")
+@pytest.mark.parametrize("bundled", ["", "a-leader-falls"])
+@pytest.mark.parametrize(("purpose", "kind"), [(0, LessonAction), (1, Solution)])
+def test_without_an_own_lesson_the_actions_start_one(
+    person: Person, tmp_path: Path, bundled: str, purpose: int, kind: type
+) -> None:
+    if bundled:
+        person.window.lessons.open(bundled)
     shown = record(person)
-    assert not shown.write.isEnabled()
-    assert shown.about.text()
-    shown.close()
+    shown.kind.setCurrentIndex(purpose)
+    click(person, shown.write)
+    if not bundled:
+        person.answer("discard")  # this window makes no automatic copy of the session
+    path = tmp_path / "my-lesson.md"
+    assert person.window.lessons.path == path
+    assert isinstance(read_file(path).steps[0].blocks[-1], kind)
+    assert check_file(path, set()) == []
 
 
-def test_a_file_changed_by_another_program_is_not_overwritten(person: Person, file: Path) -> None:
+def test_a_change_by_another_program_is_kept(person: Person, file: Path) -> None:
     person.window.lessons.open(str(file))
     shown = record(person)
-    file.write_text("something else")
+    file.write_text(file.read_text().replace("A test", "Changed"))
     click(person, shown.write)
-    assert "mine.md" in shown.about.text()
-    assert file.read_text() == "something else"
-    shown.close()
+    assert read_file(file).title == "Changed"
+    assert isinstance(read_file(file).steps[0].blocks[-1], LessonAction)
+
+
+def test_the_actions_join_unsaved_text_in_the_editor(person: Person, file: Path) -> None:
+    person.window.lessons.open(str(file))
+    editor = editor_of(person.window.context)
+    editor.edit(file)
+    editor.text.insert_part("Unsaved words.")
+    person.return_to_window()
+    click(person, record(person).write)
+    text = editor.text.source
+    editor.text.document().setModified(False)
+    assert "Unsaved words.\n\n```{do}" in text
+
+
+def test_the_editor_uncovers_the_cluster_during_a_recording(person: Person, file: Path) -> None:
+    editor = editor_of(person.window.context)
+    editor.edit(file)
+    editor.findChild(QPushButton, "record").click()
+    assert not editor.isVisible()
+    person.window.recorder.toggle()
+    assert editor.isVisible()
 
 
 def test_another_session_ends_the_recording(person: Person) -> None:
     person.press("Ctrl+Alt+R")
     person.window.controller.open(Session.of_settings(Settings()))
     assert person.status == ENDED
-
-
-@pytest.mark.parametrize("end", ["\n", "\r\n"])
-@pytest.mark.parametrize("step", [0, 1])
-def test_a_part_more_leaves_all_else_as_it_is(end: str, step: int) -> None:
-    text = HEAD + CRASH + PREDICTION
-    read = lesson(CRASH + PREDICTION)
-    new = insert_part(text.replace("\n", end), read, step, "```{do}\ncrash S2\n```\n")
-    assert ("\r\n" in new) is (end == "\r\n")
-    again = lesson(new.replace("\r\n", "\n").removeprefix(HEAD))
-    assert isinstance(again.steps[step].blocks[-1], LessonAction)
-    assert len(again.steps[1 - step].blocks) == len(read.steps[1 - step].blocks)
-    left = [line for line in new.splitlines() if line]
-    for line in ("```{do}", "crash S2", "```"):
-        left.remove(line)
-    assert sorted(left) == sorted(line for line in text.splitlines() if line)
