@@ -67,6 +67,7 @@ def fresh(
         controller = SessionController(Session.of_settings(SETTINGS), clock=clock)
         progress = ProgressStore(tmp_path / "progress.sqlite")
         window = MainWindow(controller, preferences=Preferences(), progress=progress)
+        window.context.preferences.lesson_folder = str(tmp_path / "lessons")
         made.append(window)
         return Person(window, clock)
 
