@@ -5,7 +5,7 @@ believe that Raft works like this variant. A lesson's file can name the variant 
 """
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Generator, Iterable, Mapping, Sequence
 from itertools import chain
 
 import attrs
@@ -18,24 +18,40 @@ from raftviz.lessons.student_progress import ProgressStore, StudentAnswer
 from raftviz.raft.addresses import name
 from raftviz.raft.plurals import counted
 from raftviz.raft.variants import VARIANTS
+from raftviz.sim.history import Moment
 
 
-def answers_of(lesson: Lesson) -> dict[int, str]:
-    """Return the correct answers to a lesson's questions. The keys are the line numbers of the questions.
+@attrs.define
+class SolvedLesson:
+    """The situations and the correct answers of a lesson. The keys are line numbers in the lesson's file."""
 
-    To find the answers, run the lesson's solutions. Questions without a single correct answer are
-    omitted. Raises ScriptError if a solution cannot be run.
+    moments: dict[int, Moment] = attrs.field(factory=dict)
+    """The moment at which each step waits for the student, and at which each question is asked."""
+    answers: dict[int, str] = attrs.field(factory=dict)
+    """The correct answers. Questions without a single correct answer are omitted."""
+
+
+def solving_lesson(lesson: Lesson, steps: int) -> Generator[None, None, SolvedLesson]:
+    """Run the solutions of a lesson's first ``steps`` steps. Yield after each change.
+
+    Stop at a step that its solution does not finish. The moments do not name any bug. Raises
+    ScriptError if a solution cannot be run.
     """
-    run, found = LessonRun(lesson), dict[int, str]()
-    for step in lesson.steps:
-        run.solve(step)
+    run, solved = LessonRun(lesson), SolvedLesson()
+    for step in lesson.steps[:steps]:
+        solved.moments[step.line] = run.session.moment
+        for _ in chain([None], run.solving(step)):
+            if question := run.current.question:
+                solved.moments.setdefault(question.line, run.session.moment)
+            yield
         for answer in run.current.answers.values():
             if answer.correct.value is not None:
                 words = answer_words(answer.question, answer.correct.value)
-                found[answer.question.line] = words
+                solved.answers[answer.question.line] = words
         if not run.next():
             break
-    return found
+    run.session.history.hidden_variants = frozenset(VARIANTS)
+    return solved
 
 
 def answer_words(question: Question, value: float) -> str:

@@ -1,33 +1,30 @@
-"""Saves a lesson as a handout, in a PDF or HTML file."""
+"""Saves a lesson or a class plan as a handout, in a PDF or HTML file."""
 
-import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Generator, Sequence
 from html import escape
 from pathlib import Path
 
-from PySide6.QtCore import QBuffer, QIODevice, QMarginsF
-from PySide6.QtGui import QPageLayout, QPageSize, QPdfWriter
+from PySide6.QtCore import QBuffer, QIODevice, QMarginsF, QRectF, QSizeF, Qt
+from PySide6.QtGui import QPageSize, QPainter, QPdfWriter
+from PySide6.QtWidgets import QApplication
 
 from raftviz.atomic_write import write_atomically
-from raftviz.lab.exercises import exercise_of
-from raftviz.lab.starting_code import starting_code_of
 from raftviz.lessons import model
-from raftviz.lessons.answers import answers_of
-from raftviz.raft.addresses import name
-from raftviz.raft.plurals import counted
-from raftviz.raft.rules import RULES
-from raftviz.raft.variants import VARIANTS
-from raftviz.reference.source_code import source_of, without_docstring
-from raftviz.scenario.action_grammar import act_to_text
 from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.syntax_tree import ActionStatement as Act
-from raftviz.ui.common.theme import LIGHT
+from raftviz.ui.lessons.handout_content import HandoutPart, HandoutSection, composing
+from raftviz.ui.lessons.handout_picture import PAGE_WIDTH
 from raftviz.ui.session.app_context import AppContext
-from raftviz.ui.widgets.code_comparison import comparison_html
-from raftviz.ui.widgets.markdown import rich_text
 from raftviz.ui.widgets.plain_text import with_full_stop
-from raftviz.ui.widgets.python_code import code_block
 from raftviz.ui.widgets.safe_html import PageDocument
+
+__all__ = [
+    "HandoutPart",
+    "ask_for_class_handout",
+    "ask_for_handout",
+    "handout",
+    "write_class_handout",
+    "write_handout",
+]
 
 _PDF, _PAGE = ".pdf", ".html"
 _FILE_TYPES = {
@@ -38,149 +35,164 @@ _FILE_TYPES = {
 }
 """For each file type in the dialog: the file extension, and whether the handout includes answers.
 """
-_MARGIN_MM = 6
-"""The page margin in mm. QTextDocument adds another 2 cm."""
+_DPI = 96
+_MARGIN, _GAP = 56, 14
+"""The page margin and the space between two sections, in pixels."""
+
+_STYLE = """
+body { font-family: sans-serif; font-size: 14px; color: #14181f; }
+p { margin-top: 7px; margin-bottom: 7px; }
+pre { font-family: monospace; font-size: 12px; white-space: pre-wrap; }
+.option { margin-left: 18px; }
+.line { margin-left: 18px; margin-top: 16px; }
+"""
+_BROWSER_STYLE = f"""
+body {{ max-width: {PAGE_WIDTH}px; margin: 24px auto; background: white; }}
+img {{ max-width: 100%; height: auto; }}
+section {{ break-inside: avoid; }}
+.page {{ break-before: page; }}
+@media screen {{ .page {{ margin-top: 50vh; border-top: 1px solid; }} }}
+"""
 
 
 def write_handout(lesson: model.Lesson, path: Path, *, answers: bool) -> None:
+    """Write the handout of a lesson. See ``write_class_handout``."""
+    write_class_handout(lesson.title, _parts_of(lesson), path, answers=answers)
+
+
+def write_class_handout(
+    title: str, parts: Sequence[HandoutPart], path: Path, *, answers: bool
+) -> None:
     """Write a handout as PDF or HTML, depending on the file name.
 
-    To write a PDF file, a QGuiApplication must exist. Raises OSError. If a solution in the lesson
-    has an error, raises ScriptError.
+    With ``answers``, the solutions follow the students' sheets. Raises OSError. If a solution in a
+    lesson has an error, raises ScriptError.
     """
-    page = handout(lesson, answers_of(lesson) if answers else None)
-    as_page = path.suffix.lower() in (_PAGE, ".htm")
-    write_atomically(path, page.encode() if as_page else _pdf(page, lesson.title))
+    write_atomically(path, _finish(_exporting(title, parts, path.suffix, answers=answers)))
 
 
-def _pdf(page: str, title: str) -> bytes:
-    buffer = QBuffer()
-    buffer.open(QIODevice.OpenModeFlag.WriteOnly)
-    writer = QPdfWriter(buffer)
-    writer.setTitle(title)
-    writer.setPageSize(QPageSize(QPageSize.PageSizeId.A4))
-    margins = QMarginsF(_MARGIN_MM, _MARGIN_MM, _MARGIN_MM, _MARGIN_MM)
-    writer.setPageMargins(margins, QPageLayout.Unit.Millimeter)
-    document = PageDocument()
-    document.setHtml(page)
-    document.print_(writer)
-    del writer  # The PDF file is complete only after the writer object has been deleted.
-    return bytes(buffer.data().data())
+def handout(lesson: model.Lesson, *, answers: bool = False) -> str:
+    """Return the handout of a lesson as HTML. Raises ScriptError."""
+    return _finish(_exporting(lesson.title, _parts_of(lesson), _PAGE, answers=answers)).decode()
 
 
 def ask_for_handout(context: AppContext, lesson: model.Lesson) -> None:
     """Ask for a file name, and save the handout of a lesson."""
+    _ask(context, lesson.title, _parts_of(lesson), lesson.name)
+
+
+def ask_for_class_handout(context: AppContext, title: str, parts: Sequence[HandoutPart]) -> None:
+    """Ask for a file name, and save a handout with these parts."""
+    _ask(context, title, parts, "handout")
+
+
+def _parts_of(lesson: model.Lesson) -> list[HandoutPart]:
+    return [HandoutPart(lesson.title, (lesson, range(len(lesson.steps))))]
+
+
+def _ask(context: AppContext, title: str, parts: Sequence[HandoutPart], name: str) -> None:
+    def saving(path: Path, *, answers: bool) -> Generator[None, None, None]:
+        data = yield from _exporting(title, parts, path.suffix, answers=answers)
+        context.save_file(path, lambda: write_atomically(path, data))
+
+    def report(error: Exception) -> None:
+        message = f"The handout could not be created. The lesson has an error: {error}"
+        context.session.show_status(with_full_stop(message))
 
     def save(path: Path) -> None:
         suffix, answers = _FILE_TYPES[dialog.selectedNameFilter()]
         if path.suffix.lower() not in (_PDF, _PAGE):
             path = path.with_name(f"{path.name}{suffix}")
-        try:
-            context.save_file(path, lambda: write_handout(lesson, path, answers=answers))
-        except ScriptError as error:
-            message = f"The handout could not be created. The lesson has an error: {error}"
-            context.session.show_status(with_full_stop(message))
+        steps = saving(path, answers=answers)
+        context.run_task(
+            "Saving the handout …", steps, done=lambda: None, failures=(ScriptError,), failed=report
+        )
 
-    kinds = ";;".join(_FILE_TYPES)
-    dialog = context.ask_for_new_file("Save handout", kinds, f"{lesson.name}{_PDF}", save)
+    dialog = context.ask_for_new_file("Save handout", ";;".join(_FILE_TYPES), f"{name}{_PDF}", save)
     dialog.setDefaultSuffix("")  # ``save`` adds the suffix of the chosen file type
 
 
-_LINE = "_" * 66
-_CODE_LINES = 6
-"""The number of empty lines in which students write a rule by hand."""
-
-_STYLE = """
-body { font-family: sans-serif; font-size: 11pt; color: #14181f; margin: 24px; }
-h1 { font-size: 20pt; } h2 { font-size: 14pt; }
-pre { font-family: monospace; }
-"""
+def _finish(steps: Generator[None, None, bytes]) -> bytes:
+    """Run all steps of an export, and return its result."""
+    try:
+        while True:
+            next(steps)
+    except StopIteration as end:
+        return bytes(end.value)
 
 
-def handout(lesson: model.Lesson, answers: Mapping[int, str] | None = None) -> str:
-    """Return the handout of a lesson as HTML.
+def _exporting(
+    title: str, parts: Sequence[HandoutPart], suffix: str, *, answers: bool
+) -> Generator[None, None, bytes]:
+    """Return the contents of a file with this suffix. Yield often, so that the window can respond."""
+    if QApplication.instance() is None:
+        QApplication(["raftviz", "-platform", "offscreen"])  # Qt needs an application for fonts.
+    sections = yield from composing(title, parts, answers=answers)
+    if suffix.lower() in (_PAGE, ".htm"):
+        return _html(title, sections).encode()
+    return (yield from _printing(title, sections))
 
-    ``answers`` contains the correct answers. The keys are the line numbers of the questions in the
-    lesson's file. If ``answers`` is None, the handout has space for the student's answers instead.
-    """
-    title = escape(lesson.title)
-    whom = "" if answers is None else " · with answers, for teachers"
-    about = f"<p>Name: {_LINE[:40]}</p>" if answers is None else ""
-    if answers is not None and lesson.hidden_variant:
-        bug = VARIANTS[lesson.hidden_variant].title
-        about = f"<p>Students can have different bugs. These answers are for this bug: {escape(bug)}.</p>"
-    head = (
-        f'<!DOCTYPE html><html><head><meta charset="utf-8"><title>{title}</title>'
-        f"<style>{_STYLE}</style></head><body><p>{escape(lesson.part)} · "
-        f"{counted(lesson.minutes, 'minute')}{whom}</p><h1>{title}</h1>{about}"
+
+def _html(title: str, sections: Sequence[HandoutSection]) -> str:
+    body = "".join(
+        ('<section class="page">' if section.begins_page else "<section>")
+        + f"{section.html}</section>"
+        for section in sections
     )
-    steps = (
-        f"<h2>{number}. {escape(step.title)}</h2>"
-        + "".join(html for block in step.blocks for html in _parts(block, lesson, answers))
-        for number, step in enumerate(lesson.steps, 1)
+    return (
+        f'<!DOCTYPE html><html><head><meta charset="utf-8"><title>{escape(title)}</title>'
+        f"<style>{_STYLE}{_BROWSER_STYLE}</style></head><body>{body}</body></html>"
     )
-    return f"{head}{''.join(steps)}</body></html>"
 
 
-def _parts(
-    block: model.Block, lesson: model.Lesson, answers: Mapping[int, str] | None
-) -> Iterator[str]:
-    """Yield the HTML of a part of a step. If the part is not for this handout, yield nothing."""
-    match block:
-        case model.Prose():
-            # Links are useless on paper.
-            yield re.sub(r"</?a\b[^>]*>", "", rich_text(block.text, LIGHT, lesson.pictures))
-        case model.Bugfix():
-            yield comparison_html(block.bug, block.correct, LIGHT, wide=True)
-        case model.Task():
-            yield f"<p>☐ &nbsp;{escape(block.sentence)}</p>"
-        case model.Question():
-            yield _question(block, lesson, answers)
-        # Without answers, the code of a hidden bug would reveal which rule contains the bug.
-        case model.WritingTask() if answers is not None or not lesson.hidden_variant:
-            yield _writing_task(block, with_answer=answers is not None)
-        case model.Notes() if answers is not None:
-            yield f"<p><i>Notes: {escape(block.text)}</i></p>"
-        case model.Solution() if answers is not None:
-            statements = (placed.statement for placed in block.statements)
-            acts = [act_to_text(one.act) for one in statements if isinstance(one, Act)]
-            if acts:
-                yield f"<p><i>Solution: {escape('; '.join(acts))}.</i></p>"
+def _printing(title: str, sections: Sequence[HandoutSection]) -> Generator[None, None, bytes]:
+    """Return a PDF file. Each section is a separate document, because Qt ignores ``break-inside``."""
+    buffer = QBuffer()
+    buffer.open(QIODevice.OpenModeFlag.WriteOnly)
+    writer = QPdfWriter(buffer)
+    writer.setTitle(title)
+    writer.setResolution(_DPI)
+    writer.setPageSize(QPageSize(QPageSize.PageSizeId.A4))
+    writer.setPageMargins(QMarginsF())
+    height, used, page = writer.height() - 2 * _MARGIN, 0.0, 1
+    with QPainter(writer) as painter:
+        painter.setRenderHint(QPainter.RenderHint.LosslessImageRendering)
+        _paint_page_number(painter, page)
+        for section in sections:
+            document, needed = _document(section, writer, height)
+            for at in range(document.pageCount()):
+                if used and (at or section.begins_page or used + needed > height):
+                    writer.newPage()
+                    used, page = 0.0, page + 1
+                    _paint_page_number(painter, page)
+                painter.translate(_MARGIN, _MARGIN + used - at * height)
+                document.drawContents(painter, QRectF(0, at * height, PAGE_WIDTH, height))
+                painter.resetTransform()
+                used += min(needed, height) + _GAP
+            yield
+    return bytes(buffer.data().data())
 
 
-def _question(
-    block: model.Question, lesson: model.Lesson, answers: Mapping[int, str] | None
-) -> str:
-    head = f"<p><b>What do you think? {escape(block.question)}</b></p>"
-    if block.about_bug == "code":
-        # Do not print the versions of the code from which students choose. They would reveal the
-        # answer to another question: which rule contains the bug.
-        answer = "" if answers is None else f"<pre>{escape(answers.get(block.line, ''))}</pre>"
-        return f"{head}{_indented(f'Correct code: {_LINE[:56]}')}{answer}"
-    lines = [f"☐ &nbsp;{escape(block.options[at].text)}" for at in block.order()]
-    if block.kind == "point":
-        servers = range(1, lesson.settings.servers + 1)
-        lines.append(" &nbsp; ".join(f"☐ {name(server)}" for server in servers))
-    elif block.kind == "number":
-        lines.append(f"Your answer: {_LINE[:12]}")
-    if answers is None:
-        lines += [f"Why? {_LINE}", f"What happened? {_LINE[:56]}"]
-    else:
-        answer = answers.get(block.line, "it depends on earlier actions")
-        lines.append(f"<i>Correct answer: {escape(answer)}. {escape(block.because)}</i>")
-    return head + "".join(map(_indented, lines))
+def _document(
+    section: HandoutSection, writer: QPdfWriter, height: int
+) -> tuple[PageDocument, float]:
+    """Return a section on pages of this height, and the height that it needs without page breaks."""
+    document = PageDocument()
+    document.documentLayout().setPaintDevice(writer)
+    document.setDocumentMargin(0)
+    document.setDefaultStyleSheet(_STYLE)
+    document.setHtml(f"<body>{section.html}</body>")
+    document.setTextWidth(PAGE_WIDTH)
+    needed = document.size().height()
+    document.setPageSize(QSizeF(PAGE_WIDTH, height))
+    return document, needed
 
 
-def _indented(html: str) -> str:
-    return f'<p style="margin-left: 18px">{html}</p>'
-
-
-def _writing_task(task: model.WritingTask, *, with_answer: bool) -> str:
-    word = "Repair" if task.variant else "Write"
-    code = starting_code_of(task.rule, task.variant).partition("    raise NotImplementedError")[0]
-    answer = f"<p>{'<br>'.join([_LINE] * _CODE_LINES)}</p>"
-    if with_answer:
-        solution = without_docstring(source_of(getattr(RULES, task.rule))).text
-        answer = f"<p><i>Solution:</i></p>{code_block(solution, LIGHT)}"
-    title = escape(exercise_of(task.rule).title)
-    return f"<p>☐ &nbsp;{word} this rule: {title}</p>{code_block(code, LIGHT)}{answer}"
+def _paint_page_number(painter: QPainter, number: int) -> None:
+    font = painter.font()
+    font.setPixelSize(12)
+    painter.setFont(font)
+    footer = QRectF(_MARGIN, painter.device().height() - _MARGIN, PAGE_WIDTH, _MARGIN / 2)
+    painter.drawText(
+        footer, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignBottom, str(number)
+    )

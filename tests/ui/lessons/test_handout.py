@@ -3,7 +3,7 @@
 import errno
 import os
 import re
-from html import unescape
+from html import escape, unescape
 from pathlib import Path
 
 import pytest
@@ -12,16 +12,26 @@ from PySide6.QtWidgets import QFileDialog
 from pytestqt.qtbot import QtBot
 
 from raftviz.cli.lessons import lessons
+from raftviz.explain.tooltips import HIDDEN_BUG
 from raftviz.lab.exercises import EXERCISES
-from raftviz.lessons.answers import answers_of
 from raftviz.lessons.catalog import find_lesson, read_file, read_with_pictures
 from raftviz.lessons.model import Lesson
+from raftviz.lessons.runner import LessonRun
+from raftviz.lessons.shared_run import SharedRun, shared_step
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
-from raftviz.ui.lessons.handout import handout
+from raftviz.ui.lessons.handout import (
+    HandoutPart,
+    ask_for_class_handout,
+    handout,
+    write_class_handout,
+)
+from raftviz.ui.lessons.handout_picture import diagram_of
 from tests.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
 from tests.ui.files.test_save_and_open import choose_file, file_dialog
 from tests.ui.user import Person, SharedWindow
+
+pytestmark = pytest.mark.usefixtures("qapp")
 
 NOTES = "\n```{notes}\nLet them argue.\n```\n"
 
@@ -55,14 +65,14 @@ class TestThePage:
 
     def test_a_teacher_has_what_the_model_answers_and_the_notes(self) -> None:
         read = lesson(CRASH + PREDICTION + NOTES)
-        page = handout(read, answers_of(read))
+        page = handout(read, answers=True)
         assert "Correct answer: No. It is down." in page
         assert "Let them argue." in page
         assert "crash S1" in page
 
     def test_a_rule_to_write_has_its_task_and_for_teachers_its_solution(self) -> None:
         read = lesson("\n# S\n\nText.\n\n```{write} accepts_leader\n```\n")
-        page, for_teachers = plain(handout(read)), plain(handout(read, {}))
+        page, for_teachers = plain(handout(read)), plain(handout(read, answers=True))
         assert EXERCISES["accepts_leader"].title in page
         assert "NotImplementedError" not in page
         solution = "return leader_term >= current_term"
@@ -79,7 +89,7 @@ class TestThePage:
         many = "".join(f"- Answer {n} `if term == {n}`\n" for n in range(8))
         question = f"\n# S\n\nText.\n\n```{{predict}} Which?\n{many}within: 1 ms\n```\n"
         read = lesson(question)
-        pages = handout(read), handout(read, answers_of(read))
+        pages = handout(read), handout(read, answers=True)
         first, second = (re.findall(r"☐ &nbsp;(Answer \d)", page) for page in pages)
         assert first == second
         assert first != sorted(first)
@@ -88,7 +98,7 @@ class TestThePage:
     def test_it_asks_for_numbers_and_servers_as_well(self) -> None:
         read = shipped("repairing-a-follower")
         assert "Your answer: ___" in handout(read)
-        assert "Correct answer: 4." in handout(read, answers_of(read))
+        assert "Correct answer: 4." in handout(read, answers=True)
 
     def test_links_are_words_and_strangers_words_are_no_markup(self) -> None:
         read = lesson("\n# <b>S</b>\n\nA [word](word:leader) & <script>x</script>.\n")
@@ -109,7 +119,113 @@ class TestThePage:
     def test_each_question_of_a_shipped_lesson_has_an_answer(self, name: str) -> None:
         read = shipped(name)
         asked = sum(len(step.predictions) for step in read.steps)
-        assert len(answers_of(read)) == asked
+        page = handout(read, answers=True)
+        assert page.count("Correct answer:") == asked
+        assert "depends on earlier actions" not in page
+
+
+def question(text: str = "Is S1 the leader?") -> str:
+    return f"\n```{{predict}} {text}\n- [x] Yes\n- [ ] No\ncheck: leader == S1\nwithin: 1 ms\n```\n"
+
+
+def pages_of(html: str) -> list[str]:
+    """Split a handout at its page breaks."""
+    return html.partition("<body>")[2].split('<section class="page">')
+
+
+class TestEarlierAnswers:
+    STEPS = (
+        f"\n# First title\n\nSetup one.\n{question()}\nAfterwards.\n"
+        f"\n# Second title\n\nRecap.\n\nSetup two.\n{question('Still?')}"
+        "\n# Summary\n\nConclusion.\n"
+    )
+
+    @pytest.mark.parametrize("text", ["Afterwards.", "Second title", "Recap.", "Conclusion."])
+    def test_only_the_solutions_contain_a_text_that_can_state_an_answer(self, text: str) -> None:
+        *sheets, solutions = pages_of(handout(lesson(self.STEPS), answers=True))
+        assert text not in "".join(sheets)
+        assert text in solutions
+
+    def test_the_setup_of_the_next_question_is_on_the_next_page(self) -> None:
+        first, second = pages_of(handout(lesson(self.STEPS)))
+        assert "Setup one." in first
+        assert "Setup two." in second
+
+    def test_the_sheets_are_the_same_with_answers(self) -> None:
+        sheets = handout(lesson(self.STEPS)).removesuffix("</body></html>")
+        assert handout(lesson(self.STEPS), answers=True).startswith(sheets)
+
+    def test_questions_and_solutions_have_the_same_numbers(self) -> None:
+        page = handout(lesson(self.STEPS), answers=True)
+        assert re.findall(r"Question (\d)", page) == ["1", "2", "1", "2"]
+
+
+class TestPictures:
+    def test_a_task_and_a_later_question_each_have_a_picture(self) -> None:
+        first, second = re.findall(r'alt="(.*?)"', handout(lesson(CRASH + PREDICTION)))
+        assert "S1 is the leader" in first
+        assert "S1 has crashed" in second
+
+    def test_an_unchanged_picture_is_not_repeated(self) -> None:
+        read = lesson(
+            '\n# S\n\n```{until} Look.\nleader == S1\n```\n\n```{solution}\nbookmark "a"\n```\n'
+            + CRASH
+        )
+        page = handout(read)
+        assert page.count("<img") == 1
+        assert "the same as in the previous picture" in page
+
+    def test_no_picture_names_a_bug(self) -> None:
+        head = HEAD.replace("start: leader S1 in term 2", "start: variant-on commit_any_term")
+        assert escape(HIDDEN_BUG) in handout(lesson(f"\n# S\n{question()}", head))
+
+    def test_the_diagram_does_not_say_which_side_can_commit(self) -> None:
+        run = LessonRun(shipped("partitions"))
+        run.go(2)
+        texts = " ".join(label.text for label in diagram_of(run.session.moment, (900, 360)).labels)
+        assert "3 of 5 servers" in texts
+        assert "commit" not in texts
+
+
+class TestAClassPlan:
+    @staticmethod
+    def written(folder: Path, *parts: HandoutPart) -> list[str]:
+        write_class_handout("Monday", parts, folder / "class.html", answers=True)
+        return pages_of((folder / "class.html").read_text())
+
+    def test_questions_are_numbered_across_parts(self, tmp_path: Path) -> None:
+        read = lesson(CRASH + PREDICTION)
+        parts = HandoutPart("Why?", None), HandoutPart("Steps", (read, range(1, 2)))
+        sheet, _ = self.written(tmp_path, *parts, HandoutPart("Nothing", (read, range(0))))
+        assert re.findall(r"Question (\d\. \w+)", sheet) == ["1. Why", "2. Will"]
+
+    def test_only_the_chosen_steps_are_printed(self, tmp_path: Path) -> None:
+        part = HandoutPart("Steps", (lesson(CRASH + PREDICTION), range(1, 2)))
+        assert "Crash the leader" not in "".join(self.written(tmp_path, part))
+
+    def test_only_the_solutions_contain_a_note(self, tmp_path: Path) -> None:
+        sheet, solutions = self.written(tmp_path, HandoutPart("Why?", None, "They overlap."))
+        assert "overlap" not in sheet
+        assert "overlap" in solutions
+
+    def test_a_run_is_shown_where_its_question_is_asked(self, tmp_path: Path) -> None:
+        run = shared_step(shipped("a-leader-falls"), 1)
+        sheet, _ = self.written(tmp_path, HandoutPart("Run", run))
+        assert "S1 has crashed" in sheet
+
+    def test_a_comparison_shows_both_branches(self, tmp_path: Path) -> None:
+        read = lesson(CRASH + PREDICTION)
+        stretches = shared_step(read, 0).stretches + shared_step(read, 1).stretches
+        sheet, _ = self.written(tmp_path, HandoutPart("Both", SharedRun("Both", stretches)))
+        assert sheet.count("<img") == 2
+
+    @pytest.mark.parametrize(("note", "pages"), [("Short.", 2), ("Long.\n\n" * 45, 3)])
+    def test_the_solutions_in_a_pdf_begin_a_page_and_continue_on_the_next_one(
+        self, tmp_path: Path, note: str, pages: int
+    ) -> None:
+        out = tmp_path / "class.pdf"
+        write_class_handout("Monday", [HandoutPart("Why?", None, note)], out, answers=True)
+        assert len(re.findall(rb"/Type /Page\b", out.read_bytes())) == pages
 
 
 class TestTheCommandLine:
@@ -169,6 +285,11 @@ class TestTheWindow:
         choose_file(person, tmp_path / "mine")
         assert "mine.html" in person.status
         assert "Correct answer" in (tmp_path / "mine.html").read_text()
+
+    def test_a_class_plan_is_saved_as_one_file(self, person: Person, tmp_path: Path) -> None:
+        ask_for_class_handout(person.window.context, "Monday", [HandoutPart("Why?", None)])
+        choose_file(person, tmp_path / "class")
+        assert (tmp_path / "class.pdf").read_bytes().startswith(b"%PDF")
 
     def test_a_place_that_cannot_be_written_is_reported(
         self, person: Person, tmp_path: Path
