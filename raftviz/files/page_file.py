@@ -137,13 +137,18 @@ class _Excerpt(HistoryTail):
         return super()._copy_of(record)
 
 
-class PageOpening:
-    """Opens the run in a shared page as a session. Run the generator ``working`` until it ends."""
+class RunsOpening:
+    """Opens a run as a session, and a second run beside it. Run the generator ``working`` until it ends.
+
+    Each run consists of the text of a session, or the text of a recording and the branches to show.
+    """
 
     session: Session
+    notice = ""
+    """A sentence that says why the events are not those that the text describes, or an empty text."""
 
-    def __init__(self, name: str) -> None:
-        self.name = name
+    def __init__(self, name: str, runs: Sequence[tuple[str, list[int]]] = ()) -> None:
+        self.name, self._runs = name, runs
         self._opening: SessionLoader | RecordingOpening | None = None
 
     @property
@@ -154,20 +159,31 @@ class PageOpening:
     def working(self) -> Generator[None, None, None]:
         """Open the run in small steps. Raises UnreadableError."""
         sessions = []
-        for text, shown in self._runs():
+        for text, shown in self._runs:
             if not shown and len(text) > MAX_SIZE:
-                raise UnreadableError(f"{self.name}: the session in this page is too large")
+                raise UnreadableError(f"{self.name}: the session is too large")
             self._opening = RecordingOpening(self.name, text) if shown else SessionLoader(text)
             try:
                 yield from self._opening.working()
             except ScriptError as error:
-                raise UnreadableError(f"{self.name}: the session in this page: {error}") from error
+                raise UnreadableError(f"{self.name}: the session: {error}") from error
+            if isinstance(self._opening, SessionLoader):
+                self.notice = self.notice or self._opening.notice
             sessions.append(_showing(self._opening.session, shown))
         self.session = sessions[0]
         if len(sessions) > 1:
             self.session.compared, self.session.is_right = sessions[1], False
 
-    def _runs(self) -> list[tuple[str, list[int]]]:
+
+class PageOpening(RunsOpening):
+    """Opens the run in a shared page. Of a page with several slides, it opens the first slide."""
+
+    def working(self) -> Generator[None, None, None]:
+        """Read the file, and open its run in small steps. Raises UnreadableError."""
+        self._runs = self._read()
+        yield from super().working()
+
+    def _read(self) -> list[tuple[str, list[int]]]:
         """Return the text and the shown branches of the first run, and of the run that it is compared with."""
         try:
             with Path(self.name).open("rb") as file:

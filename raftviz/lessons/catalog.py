@@ -214,7 +214,7 @@ def check_file(path: Path, names: set[str], runs: int = 0) -> list[LessonFault]:
     except LessonNotFoundError as error:
         return [LessonFault(0, str(error).removeprefix(f"{path} "))]
     if kind_of_file(path) is DocumentKind.CLASS_PLAN:
-        return check_plan(data, names)
+        return check_plan(data, names, path.parent)
 
     def read(seed: int | None, draw: int = 0) -> Lesson:
         return decode_lesson(data, name_of(path), str(path.parent), seed, draw)

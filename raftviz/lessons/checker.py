@@ -12,6 +12,7 @@ import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import partial
 from itertools import filterfalse
+from pathlib import Path
 
 import attrs
 
@@ -20,6 +21,7 @@ from raftviz.lessons.answers import answer_words
 from raftviz.lessons.class_plan import read_plan
 from raftviz.lessons.hidden_variants import enabled_variant
 from raftviz.lessons.markdown import is_safe_link, words_in
+from raftviz.lessons.moments import reading_moment
 from raftviz.lessons.pictures import with_pictures
 from raftviz.lessons.runner import LessonRun
 from raftviz.lessons.step_progress import Answer
@@ -146,14 +148,21 @@ def _check_words(lesson: model.Lesson) -> Iterator[LessonFault]:
                     yield LessonFault(option.line, sentence)
 
 
-def check_plan(data: bytes, lessons: set[str]) -> list[LessonFault]:
-    """Return the errors in a class plan. Links may lead only to the lessons in ``lessons``."""
+def check_plan(data: bytes, lessons: set[str], folder: Path | None = None) -> list[LessonFault]:
+    """Return the errors in a class plan that is in ``folder``. Links may lead only to the lessons in ``lessons``."""
     try:
-        parts = read_plan(data).parts
+        parts = read_plan(data).slides
     except ScriptError as error:
         return [LessonFault(error.line, error.message)]
     links = {link: part.line for part in reversed(parts) for link in part.links}
-    return sorted(_check_links(links, lessons, MAX_SERVERS), key=lambda fault: fault.line)
+    faults = [*_check_links(links, lessons, MAX_SERVERS)]
+    for part in parts:
+        try:
+            for _ in reading_moment(part.directives, folder) if part.directives else ():
+                pass
+        except ScriptError as error:
+            faults.append(LessonFault(error.line, error.message))
+    return sorted(faults, key=lambda fault: fault.line)
 
 
 def _check_links(

@@ -1,81 +1,159 @@
-"""Read a class plan: a list of the parts of a class, with their minutes and links to lessons.
+"""Read and write a class plan: a list of slides, each with its minutes, a title and a note for the teacher.
 
-This example is one part. Its link opens a step of a lesson:
+These are a step of a lesson, and a moment of a scenario:
 
     - 5 min: [Who can win?](lesson:split-votes#two-and-two) Vote, then argue.
+    - 2 min: **The leader crashes**
+
+      ```{moment}
+      scenario: leader-crashes
+      ```
+
+Each slide keeps its text. So a change in the window rewrites only the slide that has changed.
 """
 
 import re
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 import attrs
 
+from raftviz.lessons.directive import Directive, directive_text
 from raftviz.lessons.markdown import references
 from raftviz.lessons.outline import FrontMatter
 from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.text_file import decode_text
-from raftviz.scenario.typed_text import list_item
+from raftviz.scenario.typed_text import list_item, plain
 
-_MAX_SIZE = 60_000
-_MAX_PARTS = 60
-_PART = re.compile(r"-\s+(\d{1,3})\s+min(?:utes?)?\s*:\s+(\S.*)", re.IGNORECASE)
+ENDING = ".plan.md"
+MAX_SIZE = 16_000_000
+MAX_SLIDES = 200
+
+_SLIDE = re.compile(r"-\s+(\d{1,3})\s+min(?:utes?)?\s*:\s+(\S.*)", re.IGNORECASE)
+_LESSON = re.compile(r"\[([^\[\]]*)\]\(lesson:([^()\s]+)\)")
+_BOLD = re.compile(r"\*\*(.+?)\*\*")
+_DIRECTIVE = re.compile(r"(\s*)```\{([\w-]+)\}\s*(.*)")
+_LONGEST_LINE = 2_000
+"""The number of characters of a slide's first line in which raftviz looks for the title."""
 
 
-@attrs.frozen
-class PlanPart:
-    """A part of a class. ``text`` is Markdown, which teachers see."""
+@attrs.frozen(eq=False)
+class Slide:
+    """A part of a class. ``title`` is plain text that the class sees. ``note`` is Markdown for the teacher."""
 
     minutes: int
-    text: str
-    line: int
+    title: str
+    note: str = ""
+    lesson: str = ""
+    """The lesson that the slide shows, such as ``split-votes``, or one of its steps: ``split-votes#summary``."""
+    directives: tuple[Directive, ...] = ()
+    """The description of a moment. ``raftviz.lessons.slides`` reads it."""
+    line: int = 0
+    source: str = ""
+    """The text in the file. It is empty if the slide is not from a file."""
+
+    @property
+    def content(self) -> tuple[str, ...]:
+        """A value that is equal for slides that differ only in their minutes, titles and notes."""
+        return (self.lesson, *(f"{one.name} {one.whole_text}" for one in self.directives))
 
     @property
     def links(self) -> list[str]:
         """The targets of the links, such as ``lesson:split-votes#summary``."""
-        return [target for kind, target, _ in references(self.text) if kind == "link"]
+        in_note = [target for kind, target, _ in references(self.note) if kind == "link"]
+        return [f"lesson:{self.lesson}", *in_note] if self.lesson else in_note
 
     @property
-    def lesson(self) -> str:
-        """The lesson that raftviz opens when this part of the class begins.
-
-        This is the first link in the first line. If there is none, ``lesson`` is empty.
-        """
-        links = references(self.text.partition("\n")[0])
-        return next((target for _, target, _ in links if target.startswith("lesson:")), "")
+    def text(self) -> str:
+        """The slide as text for the file."""
+        if self.source:
+            return self.source
+        title = " ".join(self.title.split())
+        if self.lesson:
+            title = f"[{title.replace('[', '(').replace(']', ')')}](lesson:{self.lesson})"
+        else:
+            title = f"**{title.replace('*', '∗').replace('](', '] (')}**"
+        blocks = [directive_text(one.name, one.lines, one.rest) for one in self.directives]
+        lines = (
+            f"  {line}".rstrip()
+            for block in filter(None, (self.note.replace("```", "~~~").strip(), *blocks))
+            for line in ("", *block.splitlines())
+        )
+        return "\n".join((f"- {self.minutes} min: {title}", *lines))
 
 
 @attrs.frozen
 class ClassPlan:
-    """The title of a class plan, and its parts in order."""
+    """The title of a class plan, and its slides in order. ``head`` is the text before the first slide."""
 
     title: str
-    parts: tuple[PlanPart, ...]
+    slides: tuple[Slide, ...]
+    head: str = ""
+
+    @property
+    def text(self) -> str:
+        """The text of the file."""
+        title = " ".join(self.title.replace('"', "'").replace("\\", "/").split())
+        head = self.head or f'---\ntitle: "{title}"\n---'
+        return "\n\n".join((head, *(slide.text for slide in self.slides))) + "\n"
 
 
 def read_plan(data: bytes) -> ClassPlan:
     """Read a class plan from the bytes of its file. Raises ScriptError."""
-    lines = decode_text(data, _MAX_SIZE, "class plan").splitlines()
+    lines = decode_text(data, MAX_SIZE, "class plan").splitlines()
     head = FrontMatter(lines)
-    parts: list[PlanPart] = []
-    for number, line in enumerate(lines[head.end :], head.end + 1):
-        match = _PART.fullmatch(list_item(line).rstrip())
-        if match:
-            parts.append(PlanPart(int(match[1]), match[2], number))
-        elif line.startswith("-") or (line.strip() and not parts):
+    starts: list[int] = []
+    for at, line in enumerate(lines[head.end :], head.end):
+        if _SLIDE.fullmatch(list_item(line).rstrip()):
+            starts.append(at)
+        elif line.startswith("-") or (line.strip() and not starts):
             message = "expected a part of the class, such as “- 5 min: Vote on the first question.”"
-            raise ScriptError(message, number, 1)
-        elif parts:
-            parts[-1] = attrs.evolve(parts[-1], text=f"{parts[-1].text}\n{line.strip()}")
-    if not 0 < len(parts) <= _MAX_PARTS:
+            raise ScriptError(message, at + 1, 1)
+    if not 0 < len(starts) <= MAX_SLIDES:
         raise ScriptError(
-            f"a class plan must have 1 to {_MAX_PARTS} parts, such as “- 5 min: Discuss the answers.”",
+            f"a class plan must have 1 to {MAX_SLIDES} parts, such as “- 5 min: Discuss the answers.”",
             len(lines),
             1,
         )
-    return ClassPlan(head.title, tuple(parts))
+    ends = (*starts[1:], len(lines))
+    slides = (_slide(lines[at:end], at + 1) for at, end in zip(starts, ends, strict=True))
+    return ClassPlan(head.title, tuple(slides), "\n".join(lines[: head.end]))
 
 
-def read_plan_file(path: Path) -> ClassPlan:
-    """Read a class plan from a file. Raises ScriptError or OSError."""
+def read_plan_bytes(path: Path) -> bytes:
+    """Return the contents of a class plan's file. Raises OSError."""
     with path.open("rb") as file:
-        return read_plan(file.read(_MAX_SIZE + 1))
+        return file.read(MAX_SIZE + 1)
+
+
+def _slide(lines: Sequence[str], line: int) -> Slide:
+    """Read a slide. Its title is a link to a lesson, or bold text, or else the whole first line."""
+    match = _SLIDE.fullmatch(list_item(lines[0]).rstrip())
+    assert match is not None
+    first = match[2][:_LONGEST_LINE]
+    link = _LESSON.search(first)
+    found = link or _BOLD.match(first)
+    title, rest = first, ""
+    if found:
+        title = found[1]
+        rest = first if found.start() else first[found.end() :].lstrip(",.:; ")
+    blocks = [*_blocks(enumerate(lines[1:], line + 1))]
+    note = "\n".join((rest, *(one for one in blocks if isinstance(one, str)))).strip()
+    directives = tuple(one for one in blocks if isinstance(one, Directive))
+    source = "\n".join(lines).rstrip()
+    return Slide(int(match[1]), title, note, link[2] if link else "", directives, line, source)
+
+
+def _blocks(lines: Iterable[tuple[int, str]]) -> Iterator[str | Directive]:
+    """Yield the lines of a note, and the directives between them."""
+    directive, indent = None, 0
+    for number, line in lines:
+        if directive is not None and plain(line).strip() == "```":
+            directive = None
+        elif directive is not None:
+            directive.lines.append(line[:indent].lstrip() + line[indent:])
+        elif found := _DIRECTIVE.fullmatch(line.rstrip()):
+            directive, indent = Directive(found[2].lower(), found[3], [], number), len(found[1])
+            yield directive
+        else:
+            yield line.strip()

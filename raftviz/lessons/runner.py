@@ -25,17 +25,44 @@ from raftviz.sim.events import Acted
 from raftviz.sim.history import Branch
 
 
+@attrs.frozen
+class LessonState:
+    """A copy of the progress in a lesson. ``number`` is the index of the current step."""
+
+    number: int
+    steps: dict[int, StepProgress]
+    aliases: dict[str, int]
+
+    @property
+    def place(self) -> tuple[int, ...]:
+        """A value that increases with each step, each finished task and each answer."""
+        step = self.steps[self.number]
+        return self.number, step.block_index, len(step.done_tasks), len(step.answers)
+
+    @property
+    def is_asking(self) -> bool:
+        """Whether a question waits for an answer."""
+        return self.steps[self.number].question is not None
+
+    @property
+    def revealed(self) -> int:
+        """The number of correct answers that are visible in the current step."""
+        return sum(answer.is_revealed for answer in self.steps[self.number].answers.values())
+
+
 class LessonRun:
-    """Runs a lesson in a new session. Call ``observe`` after each change of the session.
+    """Runs a lesson in a new session, or in ``session``. Call ``observe`` after each change of the session.
 
     To create a run, raises ScriptError if the lesson's first statements fail.
     """
 
-    def __init__(self, lesson: model.Lesson) -> None:
+    def __init__(self, lesson: model.Lesson, session: Session | None = None) -> None:
         self.lesson = lesson
-        self.session = session = Session.of_settings(lesson.settings, lesson.title)
+        self.session = session = session or Session.of_settings(lesson.settings, lesson.title)
         self.number = 0
         self.steps: dict[int, StepProgress] = {}
+        self.polls: dict[tuple[int, int], Poll] = {}
+        """The votes that a teacher has entered, by the indexes of the step and of the question's block."""
         self.view_directive: model.ViewDirective | None = None
         """The changes that the window should make for the lesson. When the window has made them,
         this is None.
@@ -83,6 +110,33 @@ class LessonRun:
             for answer in step.answers.values()
             if answer.is_own
         }
+
+    @property
+    def poll(self) -> Poll:
+        """The votes on the current question."""
+        return self.polls.get((self.number, self.current.block_index), Poll(()))
+
+    @poll.setter
+    def poll(self, poll: Poll) -> None:
+        self.polls[self.number, self.current.block_index] = poll
+
+    @property
+    def state(self) -> LessonState:
+        """The progress, to which ``restore`` can return."""
+        steps = self.steps | {self.number: self.current.copy()}
+        return LessonState(self.number, steps, dict(self.session.server_aliases))
+
+    def restore(self, state: LessonState) -> None:
+        """Return to an earlier progress, but keep the votes. First move the session to its position."""
+        self.number = state.number
+        self.steps = {number: step.copy() for number, step in state.steps.items()}
+        for at, answer in self.current.answers.items():
+            poll = self.polls.get((self.number, at))
+            answer.poll = poll if poll and (poll.all or poll.first) else None
+        self.session.server_aliases = dict(state.aliases)
+        self._seen, self._demonstration = self._position, None
+        self._hide_causes()
+        self.repeat_view_directive()
 
     # Go to another step
 
@@ -149,6 +203,7 @@ class LessonRun:
     def reset(self) -> None:
         """Restart the current step on a new branch. Keep the previous branch with the student's actions."""
         start = self.current.start
+        self.polls = {key: poll for key, poll in self.polls.items() if key[0] != self.number}
         if self.session.branch is not start.branch or len(start.branch) > start.count:
             self._open_branch(start, f"step {self.number + 1}, new attempt")
         self.begin(self.number)
@@ -319,7 +374,6 @@ class LessonRun:
         first = _shared_events(run.position, session.branch)
         if not any(session.branch.acts(first, session.count)):
             self._return_to_lesson(f"step {self.number + 1}, question")
-        run.first_vote = None
         correct = self._correct_answer(question)
         count = session.count + correct.events
         made = run.answers[run.block_index] = Answer(

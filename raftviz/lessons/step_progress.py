@@ -126,8 +126,6 @@ class StepProgress:
     """
     compared_runs: ComparedRuns | None = None
     """The student's actions with the bug and without the bug, if the step compares them."""
-    first_vote: Poll | None = None
-    """If a class votes twice on the current question, this is the result of the first vote."""
     position: Cursor = attrs.Factory(lambda self: self.start, takes_self=True)
     """The position at which the block ``block_index`` was reached, or at which the step was finished.
 

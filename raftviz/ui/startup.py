@@ -149,6 +149,7 @@ def _show(window: MainWindow) -> None:
     autosave = AutosaveController(
         window.context, window.filing, window.opener, data_folder() / "copies"
     )
+    window.class_plans.spare_folder = data_folder() / "class plans"
     window.filing.autosave = autosave
     QTimer.singleShot(_RECOVERY_MS, window, autosave.offer)
     QTimer.singleShot(_RECOVERY_MS, window, lambda: _tell_problems(window))

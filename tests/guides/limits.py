@@ -115,8 +115,8 @@ LIMITS = {
             "",
         ),
         "maximum number of lessons in a folder": ("lessons.catalog.MAX_FILES", ""),
-        "maximum size of a class plan": ("lessons.class_plan._MAX_SIZE", "bytes"),
-        "maximum number of parts of a class plan": ("lessons.class_plan._MAX_PARTS", ""),
+        "maximum size of a class plan": ("lessons.class_plan.MAX_SIZE", "bytes"),
+        "maximum number of parts of a class plan": ("lessons.class_plan.MAX_SLIDES", ""),
         "maximum length of the name of a student": ("text_rules.LONGEST_NAME", "characters"),
     },
 }

@@ -1,10 +1,12 @@
 """Tests of the parser and the checker of class plans."""
 
+from pathlib import Path
+
 import pytest
 
 from raftviz.lessons.catalog import check_file, names_of, plans_in, shipped_folder
 from raftviz.lessons.checker import check_plan
-from raftviz.lessons.class_plan import read_plan
+from raftviz.lessons.class_plan import ClassPlan, Slide, read_plan
 from raftviz.scenario.errors import ScriptError
 from tests.lessons.test_shipped_lessons import SHIPPED
 
@@ -14,9 +16,9 @@ LESSONS = {"split-votes", "split-votes#summary"}
 
 def test_each_part_of_a_class_plan_has_minutes_a_text_and_a_lesson() -> None:
     text = "- 5 min: [Vote](lesson:split-votes#summary).\n  Argue.\n- 10 min: On paper.\n\n  [More](lesson:split-votes)"
-    first, second = read_plan((HEAD + text).encode()).parts
-    assert (first.minutes, first.lesson) == (5, "lesson:split-votes#summary")
-    assert first.text.endswith("Argue.")
+    first, second = read_plan((HEAD + text).encode()).slides
+    assert (first.minutes, first.lesson) == (5, "split-votes#summary")
+    assert (first.title, first.note) == ("Vote", "Argue.")
     assert (second.minutes, second.lesson) == (10, "")
 
 
@@ -24,7 +26,7 @@ def test_each_part_of_a_class_plan_has_minutes_a_text_and_a_lesson() -> None:
     "part", ["– 5 min: Vote.", "* 5 Minutes: Vote.", "•\u00a05\u00a0min : Vote."]
 )
 def test_a_part_of_a_class_plan_can_come_from_a_word_processor(part: str) -> None:
-    assert [one.minutes for one in read_plan((HEAD + part).encode()).parts] == [5]
+    assert [one.minutes for one in read_plan((HEAD + part).encode()).slides] == [5]
 
 
 @pytest.mark.parametrize("text", ["", "- Vote.\n", "- 5 min:\n", "Vote.\n"])
@@ -50,3 +52,45 @@ def test_the_included_class_plans_have_no_errors() -> None:
     plans = list(plans_in(shipped_folder()))
     assert plans
     assert [check_file(plan, names_of(SHIPPED)) for plan in plans] == [[]] * len(plans)
+
+
+@pytest.mark.parametrize("lesson", ["", "split-votes#summary"])
+@pytest.mark.parametrize("note", ["", "Ask:\n\n- 5 min: why?\n---", "~~~{moment}"])
+def test_a_written_slide_is_read_again(lesson: str, note: str) -> None:
+    plan = read_plan(ClassPlan("A: #1", (Slide(3, "Who wins?", note, lesson),)).text.encode())
+    (slide,) = plan.slides
+    assert plan.title == "A: #1"
+    assert (slide.minutes, slide.title, slide.note, slide.lesson) == (3, "Who wins?", note, lesson)
+
+
+def test_a_title_or_a_note_cannot_become_a_lesson_or_a_directive() -> None:
+    written = Slide(3, "[a](lesson:reads)", "```{moment}\nscenario: x\n```")
+    (slide,) = read_plan(ClassPlan("A", (written,)).text.encode()).slides
+    assert slide.content == ("",)
+
+
+def test_slides_that_were_written_by_hand_keep_their_text() -> None:
+    text = HEAD + "* 5 Minutes: Vote on [this](lesson:split-votes).\n     Argue.\n"
+    assert read_plan(text.encode()).text == text
+
+
+@pytest.mark.parametrize(
+    ("setting", "cause"),
+    [
+        ("scenario: gone", "gone"),
+        ("scenario: ../outside", "not beside the class plan"),
+        ("scenario: leader-crashes\n  panels: lgos", "lgos"),
+        ("scenario: leader-crashes\n  at: soon", "time"),
+        ("scenario: leader-crashes\n  select: S", "server"),
+        ("scenario: leader-crashes\n  until: any_violation", "does not become true"),
+        ("panels: logs", "scenario: NAME"),
+    ],
+)
+def test_an_error_in_a_moment_is_reported_with_its_cause(
+    setting: str, cause: str, tmp_path: Path
+) -> None:
+    (tmp_path / "outside.raft").write_text("raft 1\n")
+    (tmp_path / "plans").mkdir()
+    text = f"{HEAD}- 5 min: **Look**\n  ```{{moment}}\n  {setting}\n  ```\n"
+    (fault,) = check_plan(text.encode(), LESSONS, tmp_path / "plans")
+    assert cause in fault.sentence

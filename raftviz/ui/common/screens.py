@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import QMargins, QRect
-from PySide6.QtGui import QGuiApplication
+from PySide6.QtCore import QMargins, QRect, Qt
+from PySide6.QtGui import QGuiApplication, QScreen
 from PySide6.QtWidgets import QStyle, QWidget
 
 
@@ -29,6 +29,23 @@ def place(window: QWidget, wanted: QRect) -> None:
     """Move and resize a window. If it would not fit on a screen, use the nearest position and size."""
     screens = [screen.availableGeometry() for screen in QGuiApplication.screens()]
     window.setGeometry(fitted(wanted, _frame_of(window), screens))
+
+
+def distinct_screens() -> list[QScreen]:
+    """Return the screens, with the main screen first. A screen that mirrors another one does not count."""
+    screens = QGuiApplication.screens()
+    corners = [screen.geometry().topLeft() for screen in screens]
+    return [one for at, one in enumerate(screens) if corners.index(corners[at]) == at]
+
+
+def fill(window: QWidget, screen: QScreen) -> None:
+    """Let a window fill a screen, and give it the keyboard focus."""
+    if window.geometry() != screen.geometry():
+        window.setWindowState(Qt.WindowState.WindowNoState)  # Desktops do not move a full screen.
+        window.setScreen(screen)
+        window.setGeometry(screen.geometry())
+    window.showFullScreen()
+    window.activateWindow()
 
 
 def _frame_of(window: QWidget) -> QMargins:

@@ -15,15 +15,12 @@ from raftviz.lessons.model import Bugfix, ChallengeRules, Task, WritingTask
 from raftviz.lessons.runner import LessonRun
 from raftviz.raft.plurals import counted
 from raftviz.ui.common.qt_guard import guarded
-from raftviz.ui.common.stylesheet import set_style_property
-from raftviz.ui.common.theme import LIGHT, Theme
-from raftviz.ui.lessons.class_plan import ClassPlans
+from raftviz.ui.common.theme import Theme
 from raftviz.ui.lessons.controller import LessonController
-from raftviz.ui.widgets.buttons import link_button, push_button
+from raftviz.ui.widgets.buttons import push_button
 from raftviz.ui.widgets.code_comparison import comparison_html, fits_side_by_side
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import Item, StretchedItem, add_items, column_layout, row_layout
-from raftviz.ui.widgets.markdown import rich_text
 from raftviz.ui.widgets.plain_text import set_html, with_full_stop
 
 MARK = "mark"
@@ -271,44 +268,3 @@ class WritingCard(StepCard):
             line = f"Line {result.line}: " if result.verdict == ERROR else ""
             text = f"{mark}  {line}{with_full_stop(result.message)}"
         self.result.setText(text)
-
-
-class PlanCard(QFrame):
-    """Shows the current part of a class and the remaining time.
-
-    The box is hidden if no class plan is open.
-    """
-
-    def __init__(self, plans: ClassPlans, lessons: LessonController) -> None:
-        super().__init__()
-        self._plans = plans
-        self._theme: Theme = LIGHT
-        self.setProperty("block", "plain")
-        self.setAccessibleName("Class plan")
-        self.time = text_label(bold=True, wraps=False)
-        end = link_button("End", plans.end, tip="Close the class plan. The lesson stays open.")
-        following = push_button("Next part", plans.next, tip="Go to the next part   F12")
-        self.text = linked_label(lessons)
-        row = row_layout(None, (self.time, 1), end, following, spacing=8)
-        column_layout(self, row, self.text, margins=(14, 8, 14, 8), spacing=4)
-        plans.changed.connect(self.refresh)
-        self.refresh()
-
-    def set_theme(self, theme: Theme) -> None:
-        """Use the colors of ``theme``."""
-        self._theme = theme
-        self.refresh()
-
-    def refresh(self) -> None:
-        """Show the current part of the class and the remaining time."""
-        plan, left = self._plans.plan, self._plans.left_s
-        self.setVisible(plan is not None)
-        if plan is None:
-            return
-        minutes, seconds = divmod(abs(left), 60)
-        words = f"{minutes}:{seconds:02} {'left' if left >= 0 else 'over time'}"
-        self.time.setText(f"Part {self._plans.number + 1} of {len(plan.parts)} · {words}")
-        set_style_property(self.time, "tone", "text" if left >= 0 else "broken")
-        html = rich_text(plan.parts[self._plans.number].text, self._theme, {})
-        if html != self.text.text():
-            set_html(self.text, html)

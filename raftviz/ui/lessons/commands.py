@@ -3,7 +3,6 @@
 from functools import partial
 from typing import TYPE_CHECKING
 
-from raftviz.ui.lessons.class_plan import ClassPlans
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.lessons.final_tests import FinalTestDialog
 from raftviz.ui.lessons.students import Students
@@ -46,12 +45,13 @@ def _ask_for_handout(context: AppContext) -> None:
     ask_for_handout(context, _lesson(context))
 
 
-def _toggle_polling(context: AppContext) -> None:
+def _start_poll(context: AppContext) -> None:
     lessons = context.get(LessonController)
-    lessons.set_polling(polling=not lessons.polling)
-    if lessons.polling:
+    if not lessons.polling:
+        lessons.set_polling(polling=True)
         leave = partial(lessons.set_polling, polling=False)
         context.modes.enter(Mode("Stop the poll", lambda: lessons.polling, leave))
+    lessons.poll_wanted.emit()
 
 
 COMMANDS: tuple[Command, ...] = (
@@ -134,21 +134,8 @@ COMMANDS: tuple[Command, ...] = (
     ),
     Command(
         "poll", "Poll the class", "Lessons", ("Ctrl+Alt+V",),
-        "Start or end a poll. During a poll, you enter how many students chose each answer to a "
-        "question.",
-        _toggle_polling, _in_lesson, formerly=("Ask a class",),
-    ),
-    Command(
-        "class-plans", "Class plans", "Lessons", ("Ctrl+Alt+C",),
-        "Choose a class plan, which divides a class into parts. The window then shows the current part "
-        "and the time left for this part.",
-        lambda c: c.get(ClassPlans).show_menu(),
-    ),
-    Command(
-        "next-part", "Next part of the class", "Lessons", ("F12",),
-        "Begin the next part of the class plan, such as the next lesson.",
-        lambda c: c.get(ClassPlans).next(),
-        requires("Choose a class plan first.")(lambda c: c.get(ClassPlans).plan is not None),
+        "Enter how many students chose each answer to a question. Press Esc to end the poll.",
+        _start_poll, _in_lesson, formerly=("Ask a class",),
     ),
     Command(
         "handout", "Save handout…", "Lessons", ("Ctrl+Alt+H",),

@@ -49,6 +49,10 @@ class LessonController(QObject):
     """Emitted when the lesson was closed."""
     plan_wanted = Signal(str)
     """Emitted when the user opens a class plan. The argument is the name of its file."""
+    poll_wanted = Signal()
+    """Emitted when the teacher wants to type the numbers of a poll."""
+    answered_on_slide = Signal()
+    """Emitted when the user answers the question of a slide that is not a lesson."""
     view_directed = Signal(object, object)
     """Emitted when a step of a lesson begins.
 
@@ -84,7 +88,7 @@ class LessonController(QObject):
         """
         self._file_watcher = FileWatcher(self)
         self._file_watcher.changed.connect(self._reread)
-        self._looking = False
+        self._looking = self._is_slide = False
         self._interrupted: tuple[LessonRun, Path, bytes] | None = None
         """The interrupted lesson, and the path and the contents of its file.
 
@@ -97,6 +101,10 @@ class LessonController(QObject):
         """Whether a whole class answers the questions in a poll, instead of a single student."""
         self.is_enlarged: bool = False
         """Whether the text of the lesson is enlarged for a projector."""
+        self.votes_elsewhere = False
+        """Whether the teacher enters the votes on another screen."""
+        self.is_driven = False
+        """Whether a slide plays the solution of the lesson. Then the lesson does not react to events."""
         controller.state_changed.connect(self.look)
         # Some answers appear at a certain time, not at an event. So also update the lesson between
         # two events.
@@ -182,7 +190,20 @@ class LessonController(QObject):
 
         self._filing.keep_before(open_step)
 
-    def _take(self, run: "LessonRun", path: Path, data: bytes) -> None:
+    def show_slide(self, run: "LessonRun", file: tuple[Path, bytes] | None) -> None:
+        """Show a lesson at a stop of a slide. ``file`` is its path and its contents, if it has a file."""
+        self._is_slide = True
+        try:
+            if run is self.run:
+                if file is not None:  # The panels of a moment stay the same at all its stops.
+                    self._forget_view()
+                self._after()
+            else:
+                self._take(run, *(file or (None, b"")))
+        finally:
+            self._is_slide = False
+
+    def _take(self, run: "LessonRun", path: Path | None, data: bytes) -> None:
         # The student returns to the lesson from a run that explained an answer. This run is not the
         # student's own cluster.
         returns = self._interrupted is not None
@@ -307,7 +328,8 @@ class LessonController(QObject):
     def look(self) -> None:
         """Update the lesson after new events or actions in the session."""
         run = self.run
-        if run is None or self._looking or self._controller.session is not run.session:
+        is_busy = self._looking or self.is_driven
+        if run is None or is_busy or self._controller.session is not run.session:
             return
         self._looking = True
         try:
@@ -336,7 +358,8 @@ class LessonController(QObject):
         run.accept_rules(self._correct_rules())
         if run.current.question is not None or run.current.is_done:
             self._controller.pause()
-        self.progress.save(run)
+        if self.path is not None and not self._is_slide:
+            self.progress.save(run)
         self.changed.emit()
         self._hide_variants(run)
 
@@ -351,7 +374,7 @@ class LessonController(QObject):
         shows_all = closes and not lesson.candidates
         hidden = frozenset[str]() if shows_all else hidden_variants(lesson, run.steps)
         was_found = bool(lesson.candidates and history.hidden_variants and not hidden)
-        if was_found:
+        if was_found and not self._is_slide:
             self.progress.store.found_bug(lesson.name, lesson.hidden_variant)
         history.is_bug_hunt = bool(hidden)
         if hidden != history.hidden_variants:
@@ -386,12 +409,18 @@ class LessonController(QObject):
 
     def vote_again(self, first_vote: "Poll") -> None:
         """Store the first vote of a class on a question, and show the form for the second vote."""
+        from raftviz.lessons.step_progress import Poll
+
         if self.run is not None:
-            self.run.current.first_vote = first_vote
+            self.run.poll = Poll((0,) * len(first_vote.hands), first_vote)
             self.changed.emit()
+            self.poll_wanted.emit()
 
     def answer(self, value: float, poll: "Poll | None" = None) -> None:
         """Answer the question. Then run the simulation until the correct answer is visible."""
+        if self.path is None:
+            self.answered_on_slide.emit()
+            return
         answer = None if self.run is None else self.run.answer(value, poll)
         if answer is None:
             return

@@ -14,9 +14,8 @@ from raftviz.ui.common.panel import View
 from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.lessons import cards
 from raftviz.ui.lessons.catalog_page import LessonCatalog
-from raftviz.ui.lessons.class_plan import ClassPlans
 from raftviz.ui.lessons.controller import LessonController
-from raftviz.ui.lessons.question_card import PredictCard
+from raftviz.ui.lessons.question_card import PollForm, PredictCard
 from raftviz.ui.lessons.step_navigation import StepButtons, StepIndicator
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import link_button, push_button
@@ -64,15 +63,15 @@ class LessonPanel(View):
         self._page.setAccessibleName("Current step")
         self.map = LessonCatalog(context)
         self.buttons = StepButtons(context.actions, self._go_on)
-        self.plan = cards.PlanCard(context.get(ClassPlans), lessons)
         back = self.all_lessons, 0, Qt.AlignmentFlag.AlignLeft
         top = row_layout(None, back, (self._part, 1), margins=0, spacing=12)
-        head = self.plan, top, self._title, self._segments, self._fault
+        head = top, self._title, self._segments, self._fault
         leave = self.leave, 0, Qt.AlignmentFlag.AlignLeft
         rest = (self._page, 1), leave, self.buttons, (self.map, 1)
         column_layout(self, *head, *rest, margins=(18, 14, 10, 12), spacing=8)
         lessons.changed.connect(self.refresh)
         lessons.opened.connect(self._show_lesson)
+        lessons.poll_wanted.connect(self._focus_poll)
         context.session.selection_changed.connect(self._suggest_selected)
         context.session.session_changed.connect(self._show_leave)
         self.refresh()
@@ -81,6 +80,12 @@ class LessonPanel(View):
         """Suggest the selected server or log entry as the answer to the current question."""
         for card in self._page.findChildren(PredictCard):
             card.point(self._session.selected)
+
+    def _focus_poll(self) -> None:
+        for form in self._page.findChildren(PollForm):
+            if form.isEnabled():
+                self._page.ensureWidgetVisible(form)
+                form.setFocus(Qt.FocusReason.TabFocusReason)
 
     def _go_on(self) -> None:
         """Go to the next step. After the last step, go to the next lesson."""
@@ -119,7 +124,6 @@ class LessonPanel(View):
         """Use the colors of ``theme``."""
         self._theme = theme
         self._segments.set_theme(theme)
-        self.plan.set_theme(theme)
         self._shown = ()
         # The list of lessons gets its new colors from the style sheet. So only an open lesson must
         # be shown again.
@@ -130,10 +134,14 @@ class LessonPanel(View):
         """Show the current step of the open lesson. If no lesson is open, show the list of lessons."""
         run = self.lessons.run
         lists_all = run is None or self._lists_all
-        for widget in (self._part, self._title, self._segments, self._page, self.buttons):
+        # The question of a slide has no other steps, and a class needs no buttons on its projector.
+        is_bare = self.lessons.path is None or self.lessons.votes_elsewhere
+        for widget in (self._title, self._page):
             widget.setHidden(lists_all)
+        for control in (self._part, self._segments, self.buttons):
+            control.setHidden(lists_all or is_bare)
         self.map.setVisible(lists_all)
-        self.all_lessons.setVisible(run is not None)
+        self.all_lessons.setVisible(run is not None and not is_bare)
         self._show_leave()
         self.all_lessons.setText("‹ Back to the lesson" if lists_all else "‹ All lessons")
         self._fault.setVisible(bool(self.lessons.fault))
@@ -163,7 +171,8 @@ class LessonPanel(View):
         """After a lesson, and beside the list of all lessons, offer to return to the own cluster."""
         run = self.lessons.run
         is_over = run is None or self._lists_all or run.is_finished
-        self.leave.setVisible(is_over and self.lessons.own_cluster.can_reopen)
+        can_leave = self.lessons.own_cluster.can_reopen and not self.lessons.is_enlarged
+        self.leave.setVisible(is_over and can_leave)
 
     def _show_head(self, run: LessonRun) -> None:
         lesson = run.lesson
@@ -191,7 +200,8 @@ class LessonPanel(View):
             step.block_index,
             frozenset(step.done_tasks),
             step.hints,
-            step.first_vote,
+            run.poll.first,
+            self.lessons.votes_elsewhere,
             self.lessons.polling,
             self.lessons.is_enlarged,
             self.lessons.progress.store.student,
@@ -206,6 +216,7 @@ class LessonPanel(View):
         widgets = self._widgets(run)
         title = text_label(step.step.title, scale=1.2, bold=True)
         column_layout(page, title, *widgets, None, margins=(0, 4, 12, 8), spacing=12)
+        title.setVisible(bool(step.step.title))
         if self.lessons.is_enlarged:
             _enlarge(page)
         self._page.show_page(page)
@@ -292,7 +303,7 @@ class LessonPanel(View):
             self._account = cards.AccountCard(run.lesson.rules, best)
             self._account.show_account(run.count_actions())
             return [self._account]
-        return [self._recap(run)] if run.is_finished else []
+        return [self._recap(run)] if run.is_finished and self.lessons.path else []
 
     def _recap(self, run: LessonRun) -> QWidget:
         """Return a card with the number of correct predictions and the topics of the lesson."""

@@ -67,8 +67,8 @@ class PredictCard(StepCard):
             truth = answer.correct.value if answer.is_revealed else None
             self.result = PollResult(answers, answer.poll, theme, truth)
             self.add(self.result)
-        elif of_class and answers:
-            self.poll = PollForm(answers, lessons, step.first_vote)
+        elif of_class and answers and not lessons.votes_elsewhere:
+            self.poll = PollForm(answers, lessons)
             self.poll.setEnabled(self._is_open)
             self.add(self.poll)
         elif question.kind == "point":
@@ -147,6 +147,8 @@ class PredictCard(StepCard):
             then = "" if question.about_bug else " Then the simulation shows what happens."
             if self.poll is not None:
                 return f"{self.poll.task}{then}"
+            if self._lessons.votes_elsewhere:
+                return "Raise your hand for your answer."
             target = "an entry in the logs" if question.asks_for_entry else ""
             target = "a server in the diagram" if question.kind == "point" else target
             hint = f" You can also click {target}." if target else ""
@@ -179,15 +181,16 @@ def _numbers(answer: Answer | None) -> dict[float, str]:
 
 
 class PollForm(QWidget):
-    """A form in which a teacher enters how many students chose each answer.
+    """A form in which a teacher enters how many students chose each answer to the current question.
 
-    ``first`` is the first vote of the class if the form is for the second vote.
+    The lesson stores each number at once, so that no number is lost.
     """
 
-    def __init__(
-        self, answers: Mapping[float, str], lessons: LessonController, first: Poll | None
-    ) -> None:
+    def __init__(self, answers: Mapping[float, str], lessons: LessonController) -> None:
         super().__init__()
+        run = lessons.run
+        assert run is not None
+        first = run.poll.first
         self.task = (
             "After the students have discussed the question, enter how many students choose each answer."
             if first
@@ -196,33 +199,39 @@ class PollForm(QWidget):
         """A sentence that tells the teacher what to do."""
         grid = _grid(self, 1)
         self.hands: list[NumberInput] = []
-        for row, answer in enumerate(answers.values()):
-            words = text_label(answer)
-            hands = NumberInput(MOST_HANDS)
-            hands.setAccessibleName(f"Number of students for: {answer}")
-            words.setBuddy(hands)
-            hands.returnPressed.connect(self.focusNextChild)
-            grid.addWidget(words, row, 0)
-            grid.addWidget(hands, row, 1)
-            self.hands.append(hands)
+
+        def store() -> Poll:
+            run.poll = Poll(tuple(hands.value() for hands in self.hands), first)
+            return run.poll
 
         def submit() -> None:
             """Answer the question with the answer that most students chose."""
-            poll = Poll(self._count(), first)
-            most = poll.favourite
-            lessons.answer(-1.0 if most is None else [*answers][most], poll)
+            most = store().favourite
+            lessons.answer(-1.0 if most is None else [*answers][most], run.poll)
 
+        for row, answer in enumerate(answers.values()):
+            words = text_label(answer)
+            hands = NumberInput(MOST_HANDS)
+            hands.setValue(sum(run.poll.hands[row : row + 1]))
+            hands.setAccessibleName(f"Number of students for: {answer}")
+            words.setBuddy(hands)
+            hands.returnPressed.connect(self.focusNextChild)
+            hands.textChanged.connect(store)
+            grid.addWidget(words, row, 0)
+            if first is not None:
+                before = text_label(f"first vote: {first.hands[row]}", tone="muted", wraps=False)
+                grid.addWidget(before, row, 1)
+            grid.addWidget(hands, row, 2)
+            self.hands.append(hands)
+        self.setFocusProxy(self.hands[0])
         self.done = _option("Show what happens", submit)
-        self.again = _option("Vote again", lambda: lessons.vote_again(Poll(self._count())))
+        self.again = _option("Vote again", lambda: lessons.vote_again(store()))
         self.again.setToolTip(
             "Keep these numbers, and let the students vote a second time after a discussion."
         )
         self.again.setHidden(first is not None)
         for row, button in enumerate((self.done, self.again), len(answers)):
-            grid.addWidget(button, row, 0, 1, 2)
-
-    def _count(self) -> tuple[int, ...]:
-        return tuple(hands.value() for hands in self.hands)
+            grid.addWidget(button, row, 0, 1, 3)
 
 
 def _grid(widget: QWidget, stretch: int) -> QGridLayout:

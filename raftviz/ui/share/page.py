@@ -96,18 +96,15 @@ class PageExport:
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError or ShareError. If the export does not finish, no file changes."""
-        slides, embedded = [], []
+        slides, first = [], self._runs[0]
         for run in self._runs:
-            slides.append((yield from self._slide(run)))
-            try:
-                whole = page_file.whole_runs(run.stretches)
-                embedded += (
-                    yield from whole
-                    if run.is_whole
-                    else page_file.excerpts(run.stretches, run.title)
-                )
-            except UnwritableError as error:
-                raise ShareError(str(error)) from error
+            slides += [(yield from self._slide(run))]
+        try:
+            whole = page_file.whole_runs(first.stretches)
+            part = page_file.excerpts(first.stretches, first.title)
+            embedded = yield from whole if first.is_whole else part
+        except UnwritableError as error:
+            raise ShareError(str(error)) from error
         data = {
             "slides": slides,
             "legend": [*self._legend()],

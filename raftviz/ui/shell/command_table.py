@@ -4,6 +4,7 @@ Each feature lists its own commands in a ``commands`` module.
 """
 
 from raftviz.ui.branches import commands as branches
+from raftviz.ui.classes import commands as classes
 from raftviz.ui.cluster import commands as cluster
 from raftviz.ui.compare import commands as compare
 from raftviz.ui.explain import commands as why
@@ -50,6 +51,7 @@ COMMANDS: tuple[Command, ...] = (
     *compare.COMMANDS,
     *why.COMMANDS,
     *lessons.COMMANDS,
+    *classes.COMMANDS,
     *writing.COMMANDS,
     *lab.COMMANDS,
     *log.COMMANDS,

@@ -9,6 +9,7 @@ from time import monotonic
 
 from PySide6.QtCore import QByteArray, QSize, Qt
 
+from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.common.screens import place
 from raftviz.ui.common.theme import Theme
@@ -171,6 +172,18 @@ class Layouts:
             self._step_panels.show(panels)
             if self.presenter.showing:
                 self._size_below()  # The text is larger than before the presenter mode.
+
+    def show_slide(self) -> None:
+        """Show the title and the panels of the current slide."""
+        show = self._window.context.get(ClassPlans).show
+        if self.presenter.showing:
+            self._step_panels.put_back()
+            self.presenter.arrange()
+        moment = show.shown.moment if show and show.shown and show.is_visible else None
+        if moment is not None:
+            self.show_for_step(moment.panels)
+        else:
+            self._show_step()
 
     def _show_step(self) -> None:
         """Show the panels of the current lesson step again, because the layout has changed."""

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.session.selection import PickedEvent, PickedMessage, PickedServer
 from raftviz.ui.branches.controller import BranchController
+from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.cluster.controller import ClusterController
 from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common import accessibility as accessible
@@ -22,7 +23,6 @@ from raftviz.ui.files.session_opener import SessionOpener, dropped_files
 from raftviz.ui.help.controller import HelpController
 from raftviz.ui.lab.controller import LabController
 from raftviz.ui.lessons.action_recorder import ActionRecorder
-from raftviz.ui.lessons.class_plan import ClassPlans
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.lessons.students import Students
 from raftviz.ui.live.controller import LiveController
@@ -118,7 +118,7 @@ class MainWindow(WindowParts):
         self.lab = register(LabController(context, self.filing, self.opener))
         self.lessons = register(LessonController(context, progress))
         self.students = register(Students(context, self.lessons))
-        self.class_plans = register(ClassPlans(context, self.lessons))
+        self.class_plans = register(ClassPlans(context))
         self.recorder = register(ActionRecorder(context, self.lessons))
         self.layouts = register(
             Layouts(self, lambda theme: self.looks.wear(theme or preferred_theme(preferred)))
@@ -147,9 +147,10 @@ class MainWindow(WindowParts):
         self.opener.lesson_wanted.connect(self.lessons.open)
         self.opener.logs_wanted.connect(self.cluster_logs.open)
         self.opener.rules_wanted.connect(self._open_rules)
-        self.lessons.changed.connect(self.presenter.update_note)
         self.lessons.changed.connect(self.update_actions)
         self.lessons.plan_wanted.connect(self.class_plans.open)
+        self.class_plans.changed.connect(self.update_actions)
+        self.class_plans.slide_shown.connect(self.layouts.show_slide)
         self.lessons.opened.connect(self.layouts.follow_lesson)
         self.lessons.closed.connect(self.layouts.leave_lesson)
         self.lessons.view_directed.connect(self._show_for_lesson)
@@ -279,6 +280,7 @@ class MainWindow(WindowParts):
         self.filing.autosave.finish()
         if self.presenter.showing:
             self.presenter.toggle()
+        self.class_plans.close()
         self.layouts.remember()
         self.looks.forget()
         event.accept()

@@ -43,7 +43,7 @@ ENTRIES = {
     ),
     "Lessons": (
         ("lessons", "final-test", "write-raft"),
-        ("class-plans", "poll", "handout"),
+        ("add-slide", "class-plans", "poll", "handout"),
         ("students", "class-report", "progress-table"),
         ("write-lesson", "record-acts", "own-lessons"),
     ),

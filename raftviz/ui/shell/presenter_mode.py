@@ -1,19 +1,32 @@
-"""The presenter mode: full screen, large text, spotlight, blank screen and speaker notes."""
+"""The presenter mode: full screen, two screens, large text, spotlight, blank screen and speaker notes."""
 
 from collections.abc import Callable
+from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QByteArray, QPointF, QRect, QRectF, Qt
-from PySide6.QtGui import QPainterPath
+from PySide6.QtCore import QByteArray, QObject, QPoint, QPointF, QRect, QRectF, Qt, QTimer
+from PySide6.QtGui import QGuiApplication, QPainterPath
 from PySide6.QtWidgets import QLabel
 
 from raftviz.session.edits import bookmarks_on
-from raftviz.ui.common.screens import place
+from raftviz.session.notability import is_important, last_important_event
+from raftviz.ui.classes.plans import ClassPlans
+from raftviz.ui.common.qt_guard import guarded
+from raftviz.ui.common.screens import distinct_screens, fill, place
 from raftviz.ui.common.theme import PROJECTOR, Theme
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.session.modes import Mode
 from raftviz.ui.shell.docks import resize_docks, restore_state, save_state, settle
 from raftviz.ui.shell.window_parts import WindowParts
+from raftviz.ui.widgets.labels import text_label
+from raftviz.ui.widgets.layouts import column_layout
 from raftviz.ui.widgets.overlay import Overlay
+from raftviz.ui.widgets.plain_text import set_html, set_plain
+
+if TYPE_CHECKING:
+    from raftviz.ui.classes.console import Console
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
 
 _DIMMED, _BLACK = 150, 255
 """The darkness of the area outside the spotlight, and of the blank screen."""
@@ -27,7 +40,7 @@ _LESSON_WIDTH = 0.42
 """The width of the lesson panel in presenter mode, as a fraction of the window's width."""
 
 
-class PresenterMode:
+class PresenterMode(QObject):
     """Starts and ends the presenter mode. ``showing`` is True while the presenter mode is active."""
 
     def __init__(
@@ -43,7 +56,12 @@ class PresenterMode:
         the theme in the settings. ``enter`` is called before the presenter mode starts, and
         ``leave`` is called after the presenter mode has ended.
         """
+        super().__init__(window)
         self._window = window
+        self._plans, self._lessons = (
+            window.context.get(ClassPlans),
+            window.context.get(LessonController),
+        )
         self._wear = wear
         self._enter, self._leave = enter, leave
         self.showing = False
@@ -53,9 +71,39 @@ class PresenterMode:
         self.blank.setAccessibleName("The screen is blank")
         self.spotlight = _Spotlight(window)
         self.note = _Note(window, lambda: self.showing)
+        self.title_card = _TitleCard(window)
+        self.console: Console | None = None
+        """The window on the teacher's screen, while a class plan is shown on two screens."""
+        self._projector = ""
+        """The name of the screen that the teacher has chosen as the projector."""
+        self._own_theme = PROJECTOR
+        self._shown_class: object = None
         session = window.context.session
-        for signal in (session.state_changed, session.time_advanced, session.selection_changed):
+        for signal in (session.state_changed, session.time_advanced, self._lessons.changed):
             signal.connect(self.update_note)
+        self._plans.changed.connect(self.update_note)
+        application = QGuiApplication.instance()
+        assert isinstance(application, QGuiApplication)
+        for plugged in (application.screenAdded, application.screenRemoved):
+            plugged.connect(self._screens_changed)
+
+    def forward(self) -> None:
+        """Go to the next important event, or to the next slide."""
+        controller = self._window.context.session
+        if self._plans.show is not None:
+            self._plans.show.forward()
+        else:
+            controller.travel(lambda: controller.session.step_to(is_important))
+
+    def back(self) -> None:
+        """Go to the previous important event, or to the previous slide."""
+        controller = self._window.context.session
+        session = controller.session
+        if self._plans.show is not None:
+            self._plans.show.back()
+        else:
+            number = last_important_event(session.branch, max(0, session.count - 1))
+            controller.seek_event(-1 if number is None else number)
 
     def toggle(self) -> None:
         """Start the presenter mode, or end it and restore the window."""
@@ -68,31 +116,95 @@ class PresenterMode:
             "spotlight": (self.spotlight, "Turn off the spotlight"),
             "note": (self.note, "Hide the speaker notes"),
         }
+        if name == "note" and self.console is not None:
+            return  # The teacher's screen shows the notes, and the class must not see them.
         overlay, leaving = overlays[name]
         overlay.toggle()
         if overlay.isVisible():
             self._window.context.modes.enter(Mode(leaving, overlay.isVisible, overlay.toggle))
 
     def _begin(self) -> None:
-        window, lessons = self._window, self._window.context.get(LessonController)
+        window, plans = self._window, self._plans
+        if plans.show is not None:
+            plans.show.begin_class()
         self._enter()
         self._before = window.windowState(), window.geometry(), save_state(window)
-        self.showing = True
-        teaches = lessons.run is not None
-        for panel, dock in window.docks.items():
-            dock.setVisible(panel == "lessons" and teaches)
-        lessons.set_polling(polling=teaches, enlarged=teaches)
+        self._own_theme = window.theme
+        hosts = window.context.session.session.moment.state.hosts.values()
+        has_commands = any(host.server.log.last_index > 1 for host in hosts)
+        keeps_logs = has_commands and not window.docks["logs"].visibleRegion().isEmpty()
+        self.showing = plans.is_presenting = True
+        plans.changed.emit()
         self._show_frame(shown=False)
         self._wear(PROJECTOR)
-        # A lesson leaves no room for larger text in the *Why* band.
-        self._reasons = 1.0 if teaches else _WHY_SCALE
-        window.why.enlarge(self._reasons)
         window.setWindowState(window.windowState() | Qt.WindowState.WindowFullScreen)
-        self.fit()
         window.canvas.setFocus()
+        plans.slide_shown.emit()
+        if keeps_logs and plans.show is None and self._lessons.run is None:
+            window.docks["logs"].show()
         window.context.modes.enter(
             Mode("Leave the presenter mode", lambda: self.showing, self.toggle)
         )
+
+    def arrange(self) -> None:
+        """Show the lesson or the title of the slide, and hide all other panels."""
+        window, show = self._window, self._plans.show
+        teaches = self._lessons.run is not None
+        for panel, dock in window.docks.items():
+            dock.setVisible(panel == "lessons" and teaches)
+        self._lessons.set_polling(polling=True, enlarged=True)
+        window.headline.setText(show.slide.title if show else "")
+        window.headline.setVisible(show is not None and not teaches)
+        self.title_card.show_title(show.slide.title if show and show.is_only_title else "")
+        # A lesson or a slide leaves no room for larger text in the *Why* band.
+        before, self._reasons = self._reasons, 1.0 if teaches or show else _WHY_SCALE
+        if before != self._reasons:
+            window.why.enlarge(self._reasons / before)
+        if show is not self._shown_class:
+            self._shown_class = show
+            self.use_screens()
+        self.fit()
+
+    # Two screens
+
+    def _screens_changed(self) -> None:
+        # A removed screen is still in Qt's list, so wait.
+        QTimer.singleShot(0, self, self.use_screens)
+
+    @guarded
+    def use_screens(self) -> None:
+        """Show a class on the projector, and the notes on the first screen. With one screen, hide the notes."""
+        if not self.showing:
+            return
+        window, screens = self._window, distinct_screens()
+        self._close_console()
+        if self._plans.show is None or len(screens) < 2:
+            fill(window, window.screen() if window.screen() in screens else screens[0])
+            return
+        from raftviz.ui.classes.console import Console
+
+        projector = next((one for one in screens if one.name() == self._projector), screens[1])
+        self.note.hide()
+        fill(window, projector)
+        self._set_console(Console(window.context, self._plans, self._own_theme))
+        assert self.console is not None
+        fill(self.console, next(one for one in screens if one is not projector))
+        self.console.refresh()
+
+    def swap_screens(self) -> None:
+        """Show the class on the teacher's screen, and the notes on the projector."""
+        if self.console is not None:
+            self._projector = self.console.screen().name()
+            self.use_screens()
+
+    def _set_console(self, console: "Console | None") -> None:
+        self.console, self._lessons.votes_elsewhere = console, console is not None
+        self._lessons.changed.emit()
+
+    def _close_console(self) -> None:
+        if self.console is not None:
+            self.console.remove()
+            self._set_console(None)
 
     def fit(self) -> None:
         """Adapt the width of the lesson panel to the window.
@@ -109,11 +221,13 @@ class PresenterMode:
         window = self._window
         assert self._before is not None
         state, area, layout = self._before
-        window.context.get(LessonController).set_polling(polling=False, enlarged=False)
-        for overlay in (self.blank, self.spotlight, self.note):
+        self._close_console()
+        self._lessons.set_polling(polling=False, enlarged=False)
+        for overlay in (self.blank, self.spotlight, self.note, self.title_card, window.headline):
             overlay.hide()
         self._show_frame(shown=True)
         window.why.enlarge(1 / self._reasons)
+        self._reasons, self._shown_class = 1.0, None
         self._wear(None)
         window.setWindowState(state)
         if state is Qt.WindowState.WindowNoState:
@@ -121,7 +235,11 @@ class PresenterMode:
             # Also set the position. Otherwise, the title bar would be above the screen.
             place(window, area)
         restore_state(window, layout)
-        self.showing = False
+        self.showing = self._plans.is_presenting = False
+        self._plans.changed.emit()
+        if self._lessons.run is not None:
+            window.docks["lessons"].show()
+            window.docks["lessons"].raise_()
         self._leave()
 
     def _show_frame(self, *, shown: bool) -> None:
@@ -133,6 +251,22 @@ class PresenterMode:
         """If the speaker notes are visible, show the notes for the current lesson step or the current time."""
         if self.note.isVisible():
             self.note.update_text()
+
+
+class _TitleCard(Overlay):
+    """Covers the window with the title of a slide that has no cluster."""
+
+    def __init__(self, window: WindowParts) -> None:
+        super().__init__(window)
+        self.setAutoFillBackground(True)
+        self.words = text_label(scale=2, bold=True)
+        self.words.setAlignment(Qt.AlignmentFlag.AlignCenter)
+        column_layout(self, self.words, margins=80)
+
+    def show_title(self, title: str) -> None:
+        """Show a title. If it is empty, show the window again."""
+        self.words.setText(title)
+        (self.cover if title else self.hide)()
 
 
 class _Spotlight(Overlay):
@@ -159,11 +293,11 @@ class _Spotlight(Overlay):
 class _Note(QLabel):
     """Shows the speaker notes of the lesson step, or the note of the last bookmark.
 
-    The speaker notes of a lesson are visible only in presenter mode.
+    The speaker notes of a lesson are visible only to a teacher: in presenter mode or in a class plan.
     """
 
     def __init__(self, window: WindowParts, is_presenting: Callable[[], bool]) -> None:
-        super().__init__(window.canvas)
+        super().__init__(window)
         self._window = window
         self._is_presenting = is_presenting
         self.setObjectName("note")
@@ -180,25 +314,24 @@ class _Note(QLabel):
 
     def update_text(self) -> None:
         """Show the speaker notes of the current lesson step, or the note of the last bookmark."""
-        self.setText(self._of_lesson() or self._of_bookmark())
+        from raftviz.ui.classes.console import note_of
+        from raftviz.ui.widgets.markdown import rich_text
+
+        context = self._window.context
+        plans, lessons = context.get(ClassPlans), context.get(LessonController)
+        if plans.show is not None or (lessons.run is not None and self._is_presenting()):
+            time = f"**{plans.show.progress_text}**\n\n" if plans.show else ""
+            note = note_of(plans, lessons) or "There are no speaker notes here."
+            set_html(self, rich_text(time + note, self._window.theme, {}))
+        else:
+            set_plain(self, self._of_bookmark())
         self.setFixedWidth(min(_NOTE_WIDTH, max(200, self._window.canvas.width() // 3)))
         self.adjustSize()
-        self.move(16, 16)
+        canvas = self._window.canvas
+        self.move(
+            canvas.mapTo(self._window, QPoint(16, 16)) if canvas.isVisible() else QPoint(28, 28)
+        )
         self.raise_()
-
-    def _of_lesson(self) -> str:
-        """Return the speaker notes of the lesson step.
-
-        Outside the presenter mode, return an empty text, because students who take the lesson on their
-        own must not see the notes.
-        """
-        run = self._window.context.get(LessonController).run
-        if run is None or not self._is_presenting():
-            return ""
-        from raftviz.lessons.model import Notes  # noqa: PLC0415 - only needed for lessons
-
-        notes = [block.text for block in run.current.step.blocks if isinstance(block, Notes)]
-        return "\n\n".join(notes) or "The lesson has no speaker notes for this step."
 
     def _of_bookmark(self) -> str:
         session = self._window.context.session.session

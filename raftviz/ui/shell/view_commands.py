@@ -3,6 +3,7 @@
 from PySide6.QtCore import Qt
 
 from raftviz.session.selection import PickedServer
+from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.compare.controller import CompareController
 from raftviz.ui.help.controller import HelpController
@@ -42,8 +43,8 @@ def _what_esc_does(context: AppContext) -> str:
 
 
 @requires("Start the presenter mode first.")
-def _presenting(context: AppContext) -> bool:
-    return context.get(PresenterMode).showing
+def _has_class(context: AppContext) -> bool:
+    return context.get(PresenterMode).showing or context.get(ClassPlans).show is not None
 
 
 @requires("Leave the presenter mode first.")
@@ -141,14 +142,21 @@ COMMANDS: tuple[Command, ...] = (
         lambda c: c.get(PresenterMode).toggle(), formerly=("Show to a hall",),
     ),
     Command(
-        "present-next", "Presenter: next event", "View", ("PgDown",),
-        "Go to the next event. The forward button of a presentation remote does the same.",
-        lambda c: c.session.step(), _presenting,
+        "present-next", "Presenter: forward", "View", ("PgDown",),
+        "Go to the next important event, and after the last one to the next slide. The forward button of "
+        "a presentation remote does the same.",
+        lambda c: c.get(PresenterMode).forward(), _has_class, formerly=("Presenter: next event",),
     ),
     Command(
-        "present-back", "Presenter: previous event", "View", ("PgUp",),
-        "Go back by one event. The back button of a presentation remote does the same.",
-        lambda c: c.session.step_back(), _presenting,
+        "present-back", "Presenter: back", "View", ("PgUp",),
+        "Go back to the previous important event. The back button of a presentation remote does the same.",
+        lambda c: c.get(PresenterMode).back(), _has_class, formerly=("Presenter: previous event",),
+    ),
+    Command(
+        "swap-screens", "Presenter: swap the screens", "View", ("Shift+F11",),
+        "Show the class on the other screen, and your notes on this one.",
+        lambda c: c.get(PresenterMode).swap_screens(),
+        requires("First show a class plan on two screens.")(lambda c: c.get(PresenterMode).console is not None),
     ),
     Command(
         "spotlight", "Spotlight", "View", ("Ctrl+L",),
@@ -163,7 +171,7 @@ COMMANDS: tuple[Command, ...] = (
     ),
     Command(
         "speaker-note", "Speaker notes", "View", ("F9",),
-        "Show or hide the speaker notes of the lesson step. If no lesson is open, show the note of the "
+        "Show or hide the speaker notes of the slide and the lesson step, or else the note of the "
         "last bookmark before the displayed time.",
         lambda c: c.get(PresenterMode).toggle_overlay("note"),
         formerly=("Speaker's note",),

@@ -23,6 +23,7 @@ from raftviz.ui.shell.menu_bar import MenuBar
 from raftviz.ui.shell.panel_table import PANELS, PanelRow
 from raftviz.ui.timeline.widget import TimelineView
 from raftviz.ui.widgets.dock import Dock
+from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import FixedHeightContainer, column_layout
 
 _ICONS = {
@@ -55,7 +56,11 @@ class WindowParts(QtWidgets.QMainWindow):
         self.setCentralWidget(self.pages)
         self.pages.hide()
         top = QtWidgets.QWidget()
-        column_layout(top, self.menu_bar, self.transport, margins=0, spacing=0)
+        self.headline = text_label(scale=1.2, bold=True)
+        """The title of a slide in presenter mode."""
+        self.headline.setContentsMargins(18, 10, 18, 4)
+        column_layout(top, self.menu_bar, self.transport, self.headline, margins=0, spacing=0)
+        self.headline.hide()
         self.setMenuWidget(top)
         self._create_docks()
 

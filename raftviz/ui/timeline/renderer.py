@@ -178,13 +178,19 @@ class TimelineRenderer:
             self._marks(painter, picture.scale, picture.lanes, style)
         marker_painter.paint_strips(painter, picture, style)
         marker_painter.paint_terms(painter, self.pills, style, self._kept)
+        words = self.words
+        if not self.index.history.shows_future and cursor_us < self.head_us:
+            x = self.scale.x(cursor_us)
+            later = QRectF(x, 0, self.scale.width - x, picture.lanes.foot)
+            painter.fillRect(later, QColor(style.theme.raised))
+            words = tuple(word for word in words if word.box.x + word.box.w <= x)
         begins_us = self.index.branch.begins_us
         marker_painter.paint_axis(
             painter, picture, style, cursor_us, begins_us=begins_us, grip=self._can_fork
         )
         marker_painter.paint_cursor(painter, picture, style, cursor_us)
         marker_painter.paint_labels(painter, picture, style, hovered)
-        marker_painter.paint_words(painter, self.words, style)
+        marker_painter.paint_words(painter, words, style)
         if pull is not None:
             marker_painter.paint_pull(painter, picture, style, pull)
         painter.restore()

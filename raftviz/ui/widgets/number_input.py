@@ -60,6 +60,13 @@ class NumberInput(QLineEdit):
         self.setValue(self.value() + by)
 
     @guarded
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        """Select the number, so that the user can replace it by typing."""
+        super().focusInEvent(event)
+        if event.reason() is Qt.FocusReason.MouseFocusReason:
+            QTimer.singleShot(0, self, self.selectAll)  # The click moves the text cursor first.
+
+    @guarded
     def keyPressEvent(self, event: QKeyEvent) -> None:
         step = _STEPS.get(Qt.Key(event.key()), 0)
         if step:

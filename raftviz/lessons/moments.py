@@ -1,0 +1,206 @@
+"""Read and write the directives with which a slide describes a moment of a run.
+
+``{session}`` or ``{recording}`` contains the run, ``{moment}`` says how to show it, and ``{predict}`` is a
+question.
+"""
+
+import re
+from collections.abc import Generator, Iterable, Mapping, Sequence
+from fractions import Fraction
+from pathlib import Path
+from typing import get_args
+
+import attrs
+
+from raftviz.files import page_file, scenario_files
+from raftviz.lessons.directive import Directive
+from raftviz.lessons.model import Question
+from raftviz.lessons.question_parser import parse_question
+from raftviz.lessons.shared_run import Prediction, ShareError, predicted, sides_of, yes_or_no
+from raftviz.reference.panel_titles import PANEL_TITLES, panel_id
+from raftviz.scenario.condition_parser import parse_condition
+from raftviz.scenario.typed_text import TypedTextError, duration_us, keyword
+from raftviz.session.history_cursor import HistoryCursor
+from raftviz.session.selection import Picked, PickedServer, has_servers_of
+from raftviz.session.session import Session
+from raftviz.session.stretch import Stretch
+from raftviz.session.undo import Cursor
+from raftviz.sim.units import US_PER_S
+
+SETTINGS = ("scenario", "at", "to", "until", "play", "panels", "select")
+RUNS = ("session", "recording")
+
+SPEEDS = {"steps": None, "auto": None, "slowly": Fraction(1, 50)}
+"""The values of the setting ``play``, with their speeds. None is the automatic speed."""
+
+LONGEST_US = 10 * US_PER_S
+"""How long a slide waits for the condition ``until``. This much of a recording is stored after a moment."""
+
+_PICKED = {kind.__name__.removeprefix("Picked").lower(): kind for kind in get_args(Picked)}
+
+
+@attrs.frozen
+class ShownMoment:
+    """A run whose cursor is at the moment, the position at which the slide ends, and how to show the run."""
+
+    session: Session
+    end: Cursor
+    prediction: Prediction | None
+    play: str
+    panels: tuple[str, ...]
+    selected: Picked | None
+
+
+def reading_moment(
+    directives: Sequence[Directive], folder: Path | None
+) -> Generator[None, None, ShownMoment]:
+    """Open the run of a slide in small steps. Raises ScriptError. ``folder`` contains the class plan."""
+    for one in directives:
+        if one.name not in (known := ("moment", "predict", *RUNS)):
+            raise one.unknown("directive", one.name, known)
+    named = {one.name: one for one in directives}
+    moment = named.get("moment") or Directive("moment", "", [], directives[0].line)
+    settings = moment.settings(SETTINGS)
+    session = yield from _opening(directives, moment, folder)
+
+    if "at" in settings:
+        session.seek(session.simulate_until(_time_us(moment, *settings["at"])))
+    start, branch = session.cursor, session.branch
+    to_us = _time_us(moment, *settings["to"]) if "to" in settings else session.end_of(branch)
+    end_us = max(start.time_us, session.simulate_until(to_us))
+    end = start if end_us == start.time_us else Cursor(branch, branch.count_at(end_us), end_us)
+    servers, prediction, asking = len(session.history.start.hosts), None, moment
+    try:
+        if "until" in settings:
+            text, at = settings["until"]
+            until = yes_or_no("", parse_condition(text, servers, moment.line_at(at), 1))
+            reached = predicted(session, start, attrs.evolve(until, within_us=LONGEST_US))
+            if reached.correct:
+                raise moment.error(f"“{text}” does not become true in this run", at)
+            end = reached.known
+        if "predict" in named:
+            asking = named["predict"]
+            prediction = predicted(session, start, parse_question(asking, servers, (), "", {}))
+            end = max(end, prediction.known, key=lambda one: (one.count, one.time_us))
+    except ShareError as error:
+        raise asking.error(str(error)) from error
+    play, at = settings.get("play", ("steps", 0))
+    if keyword(play) not in SPEEDS:
+        raise moment.unknown("way to play", play, SPEEDS, at)
+    selected = _picked(moment, *settings.get("select", ("", 0)))
+    selected = selected if has_servers_of(selected, session.history.start.hosts) else None
+    panels = _panels(moment, *settings.get("panels", ("", 0)))
+    return ShownMoment(session, end, prediction, keyword(play), panels, selected)
+
+
+def _opening(
+    directives: Sequence[Directive], moment: Directive, folder: Path | None
+) -> Generator[None, None, Session]:
+    runs = [(one.text, [0] * RUNS.index(one.name)) for one in directives if one.name in RUNS]
+    name, at = moment.settings(SETTINGS).get("scenario", ("", -1))
+    try:
+        if name:
+            runs = [(scenario_files.read_text(str(_scenario_path(name, folder))), [])]
+        if not runs:
+            raise moment.error("a moment needs the line “scenario: NAME”, or a “{session}”")
+        opening = page_file.RunsOpening(name or "the run of this slide", runs[:2])
+        yield from opening.working()
+    except scenario_files.UnreadableError as error:
+        raise moment.error(str(error), at) from error
+    if opening.notice:
+        raise moment.error(f"the run has changed. {opening.notice}", at)
+    return opening.session
+
+
+def _scenario_path(name: str, folder: Path | None) -> Path:
+    """Return a scenario that comes with raftviz or is beside the plan. A plan cannot read other files."""
+    stem = name.removesuffix(scenario_files.SUFFIX)
+    if folder is not None and re.fullmatch(r"\w[\w .-]{0,100}", stem):
+        path = folder / f"{stem}{scenario_files.SUFFIX}"
+        if scenario_files.path_exists(str(path)) and path.is_file() and not path.is_symlink():
+            return path
+    if stem not in (shipped := scenario_files.shipped_scenarios()):
+        raise scenario_files.UnreadableError(f"the scenario “{name}” is not beside the class plan")
+    return shipped[stem]
+
+
+def _time_us(moment: Directive, text: str, at: int) -> int:
+    try:
+        found = duration_us(text)
+    except TypedTextError as error:
+        raise moment.error(str(error), at) from None
+    if found is None:
+        raise moment.error("expected a time, such as 350 ms", at)
+    return found
+
+
+def _panels(moment: Directive, text: str, at: int) -> tuple[str, ...]:
+    names = [name.strip() for name in text.split(",") if name.strip()]
+    for name in names:
+        if panel_id(name) is None:
+            raise moment.unknown("panel", name, PANEL_TITLES, at)
+    return tuple(filter(None, map(panel_id, names)))
+
+
+def _picked(moment: Directive, text: str, at: int) -> Picked | None:
+    if not text:
+        return None
+    kind, *numbers = re.sub(r"^s(?=\d)", "server ", keyword(text)).split()
+    try:
+        picked: Picked = _PICKED[kind](*map(int, numbers))
+    except (KeyError, TypeError, ValueError):
+        raise moment.error("expected a server, such as S2", at) from None
+    return picked
+
+
+def picked_text(picked: Picked | None) -> str:
+    """Return the value of the setting ``select``, such as ``S2`` or ``entry 2 5 1``."""
+    if picked is None:
+        return ""
+    if isinstance(picked, PickedServer):
+        return f"S{picked.id}"
+    kind = next(name for name, kind in _PICKED.items() if isinstance(picked, kind))
+    return " ".join((kind, *(str(int(number)) for number in attrs.astuple(picked))))
+
+
+def run_directives(session: Session) -> Generator[None, None, list[Directive]]:
+    """Return the directives that contain a session. Raises UnwritableError.
+
+    If raftviz cannot repeat the events, the directives contain the recorded events around the moment.
+    """
+    sides: Iterable[HistoryCursor] = sides_of(session)
+    now = session.time_us
+    stretches = [
+        Stretch.of_times(
+            side,
+            max(side.branch.begins_us, now - US_PER_S),
+            min(side.end_of(side.branch), now + LONGEST_US),
+        )
+        for side in sides
+    ]
+    is_whole = all(one.history.is_repeatable for one in stretches)
+    whole, parts = page_file.whole_runs(stretches), page_file.excerpts(stretches, session.title)
+    runs = yield from (whole if is_whole else parts)
+    return [Directive(RUNS[not is_whole], "", run["text"].splitlines(), 0) for run in runs]
+
+
+def moment_directive(settings: Mapping[str, str]) -> Directive:
+    """Return the directive ``{moment}`` with the settings that are not empty."""
+    lines = [f"{key}: {settings[key]}" for key in SETTINGS if settings.get(key)]
+    return Directive("moment", "", lines, 0)
+
+
+def question_directive(question: Question) -> Directive:
+    """Return the directive for a question that ``suggested_questions`` or ``yes_or_no`` has created."""
+    assert question.until is not None
+    if question.answer is not None:
+        lines = [f"answer: {question.answer.text}"]
+    else:
+        lines = [
+            "- [x] Yes",
+            "- [ ] No",
+            f"check: {question.options[0].condition.text}",
+            "shuffle: no",
+        ]
+    text = question.question.replace("`", "'")
+    return Directive("predict", text, [*lines, f"until: {question.until.text}"], 0)

@@ -1,0 +1,237 @@
+"""Prepare the slides of a class plan: their runs, and the stops between which a teacher moves with two keys.
+
+A slide stops at its start, at each important event, at each question, at each answer and at its end.
+"""
+
+from collections.abc import Generator, Iterable, Iterator, Sequence
+from fractions import Fraction
+from pathlib import Path
+
+import attrs
+
+from raftviz.lessons import catalog, model
+from raftviz.lessons.class_plan import Slide
+from raftviz.lessons.correct_answer import CorrectAnswer
+from raftviz.lessons.moments import SPEEDS, ShownMoment, reading_moment
+from raftviz.lessons.pictures import with_pictures
+from raftviz.lessons.runner import LessonRun, LessonState
+from raftviz.lessons.shared_run import SharedRun, shared_step, sides_of
+from raftviz.lessons.step_progress import Answer
+from raftviz.scenario.errors import ScriptError
+from raftviz.session.notability import important_counts
+from raftviz.session.selection import Picked
+from raftviz.session.session import Session
+from raftviz.session.stretch import Stretch
+from raftviz.session.undo import Cursor
+
+
+class SlideError(ValueError):
+    """Raised if a slide cannot be shown. The message says what is missing."""
+
+
+@attrs.frozen
+class Stop:
+    """A position in a slide. If the slide has a lesson or a question, ``state`` is what the class sees of it.
+
+    ``approach`` is what the class sees while the run plays from the previous stop to this one.
+    """
+
+    cursor: Cursor
+    state: LessonState | None = None
+    approach: LessonState | None = None
+
+
+@attrs.define(eq=False)
+class PreparedSlide:
+    """The run of a slide, and its stops. A question about a moment is a lesson with one step and no file."""
+
+    session: Session
+    stops: list[Stop]
+    run: LessonRun | None = None
+    moment: ShownMoment | None = None
+    file: tuple[Path, bytes] | None = None
+    """The path and the contents of the lesson's file."""
+    steps: range = range(0)
+    """The indexes of the lesson's steps that the slide shows."""
+    _coming: Iterator[Sequence[Stop]] = attrs.field(factory=lambda: iter(()))
+
+    @property
+    def panels(self) -> tuple[str, ...]:
+        """The ids of the panels that belong to a moment."""
+        return self.moment.panels if self.moment else ()
+
+    @property
+    def selected(self) -> Picked | None:
+        """The object that is selected when the slide opens."""
+        return self.moment.selected if self.moment else None
+
+    @property
+    def speed(self) -> Fraction | None:
+        """The playback speed, or None for the automatic speed."""
+        return SPEEDS[self.moment.play] if self.moment else None
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the lesson's file has changed or is gone."""
+        try:
+            return self.file is not None and catalog.read_bytes(self.file[0]) != self.file[1]
+        except catalog.LessonNotFoundError:
+            return True
+
+    def has_stop(self, index: int) -> bool:
+        """Return whether the stop with this index exists. This can move the session. Raises SlideError.
+
+        A lesson is simulated only when it is needed, so that a teacher can also do its tasks by hand.
+        """
+        while index >= len(self.stops) and self.file is not None:
+            self.restore(self.stops[-1])
+            try:
+                more = next(self._coming, None)
+            except ScriptError as error:
+                raise SlideError(f"the lesson has an error: {error}") from error
+            if more is None:
+                break
+            self.stops += more
+        return 0 <= index < len(self.stops)
+
+    def restore(self, stop: Stop) -> None:
+        """Move the session and the lesson to a stop."""
+        self.session.restore_cursor(stop.cursor)
+        if self.run is not None and stop.state is not None:
+            self.run.restore(stop.state)
+
+    def shared_runs(self, title: str) -> list[SharedRun]:
+        """Return what a page shows of the slide. The session must be at the first stop. Raises ScriptError."""
+        if self.moment is None:
+            assert self.run is not None
+            return [shared_step(self.run.lesson, number) for number in self.steps]
+        start, end = self.stops[0].cursor, self.moment.end
+        stretches = tuple(
+            Stretch(side, start, end)
+            if side is self.session
+            else Stretch.of_times(side, start.time_us, side.simulate_until(end.time_us))
+            for side in sides_of(self.session)
+        )
+        questions = tuple(filter(None, [self.moment.prediction]))
+        return [SharedRun(title, stretches, questions, shows_notes=False)]
+
+
+def preparing(
+    slide: Slide, folder: Path | None, lesson_folders: Iterable[Path]
+) -> Generator[None, None, PreparedSlide | None]:
+    """Prepare a slide in small steps. If it has only a title, return None. Raises SlideError.
+
+    ``folder`` contains the class plan.
+    """
+    try:
+        if slide.lesson:
+            return (yield from _lesson(slide.lesson, [*filter(None, [folder]), *lesson_folders]))
+        if slide.directives:
+            return _moment(slide.title, (yield from reading_moment(slide.directives, folder)))
+    except ScriptError as error:
+        raise SlideError(str(error) if slide.source else error.message) from error
+    except catalog.LessonNotFoundError as error:
+        raise SlideError(str(error)) from error
+    return None
+
+
+# Lessons
+
+
+def _lesson(link: str, folders: Sequence[Path]) -> Generator[None, None, PreparedSlide]:
+    name, _, step = link.partition("#")
+    if {*name} & {*"/\\."}:  # A plan from a stranger must not read other files.
+        raise SlideError(f"“{name}” is not the name of a lesson")
+    path = catalog.find_lesson(name, folders)
+    data = catalog.read_bytes(path)
+    with catalog.errors_of(path):
+        lesson = with_pictures(catalog.parse_lesson_bytes(path, data))
+        ids = lesson.ids.steps
+        if step and step not in ids:
+            raise SlideError(f"the lesson “{lesson.title}” no longer has the step “{step}”")
+        steps = range(ids.index(step), ids.index(step) + 1) if step else range(len(ids))
+        yield
+        run = LessonRun(lesson)
+        if steps.start:
+            run.go(steps.start)
+    first = Stop(run.session.cursor, run.state)
+    coming = _lesson_stops(run, steps)
+    return PreparedSlide(run.session, [first], run, None, (path, data), steps, coming)
+
+
+def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:
+    """Solve the steps. Yield the new stops at each question, at each answer and at the end of each step."""
+    session = run.session
+    for number in steps:
+        if number > steps.start:
+            if not run.next():
+                run.begin(number)
+            yield [Stop(session.cursor, run.state)]
+        before = run.state
+        passed = [Stop(session.cursor, before)]
+        for _ in run.solving(run.current.step):
+            now = run.state
+            passed.append(Stop(session.cursor, now))
+            if now.revealed > before.revealed or (now.is_asking and now.place != before.place):
+                yield _stops_of(session, passed)
+                passed, before = passed[-1:], now
+        if passed[0].cursor != session.cursor or before.place != run.state.place:
+            yield _stops_of(session, [*passed, Stop(session.cursor, run.state)])
+
+
+def _stops_of(session: Session, passed: Sequence[Stop]) -> list[Stop]:
+    """Return the stops after the first position in ``passed``: the important events, and the last position."""
+    start, end = passed[0].cursor, passed[-1].cursor
+    first = min(start.count, start.branch.shared_with(end.branch))
+    stops, approach = [], passed[1].state
+    for count in important_counts(session.checker, end.branch, first, end.count):
+        cursor = Cursor(end.branch, count, end.branch.time_at(count))
+        if cursor.time_us < end.time_us:
+            earlier = (one for one in reversed(passed[1:]) if one.cursor.count <= count)
+            state = next(earlier, passed[0]).state
+            stops.append(Stop(cursor, state))
+    stops.append(passed[-1])
+    if passed[1].cursor == start:
+        stops[0] = attrs.evolve(stops[0], approach=approach)
+    return stops
+
+
+# Moments
+
+
+def _moment(title: str, moment: ShownMoment) -> PreparedSlide:
+    session, prediction = moment.session, moment.prediction
+    start, end, branch = session.cursor, moment.end, session.branch
+    positions = {end, prediction.known if prediction else end}
+    for side in sides_of(session) if moment.play == "steps" else ():
+        line = side.branch
+        first = start.count if side is session else line.count_at(start.time_us)
+        last = end.count if side is session else line.count_at(side.simulate_until(end.time_us))
+        for count in important_counts(side.checker, line, first, last):
+            time_us = line.time_at(count)
+            positions.add(
+                Cursor(branch, count if side is session else branch.count_at(time_us), time_us)
+            )
+    by_time = {
+        one.time_us: one for one in sorted(positions, key=lambda one: (one.time_us, one.count))
+    }
+    cursors = [one for one in by_time.values() if one != start or prediction]
+    if prediction is None:
+        return PreparedSlide(session, [*map(Stop, (start, *cursors))], None, moment)
+    step = model.LessonStep("", 0, (prediction.question,), "")
+    lesson = model.Lesson("", title, "", 0, 0, (), session.history.settings, True, (), (step,))  # noqa: FBT003
+    run, known = LessonRun(lesson, session), prediction.known
+    stops = [Stop(start, run.state)]
+    correct = CorrectAnswer(prediction.correct, int(known.time_us), known.count - start.count)
+    run.current.answers[0] = Answer(
+        prediction.question, -1, correct, branch, known.count, by_lesson=True
+    )
+    waiting = run.state
+    run.current.answers[0].is_revealed, run.current.block_index = True, 1
+    for cursor in cursors:
+        is_known = cursor.count >= known.count and cursor.time_us >= known.time_us
+        stops.append(
+            Stop(cursor, run.state if is_known else waiting, waiting if len(stops) == 1 else None)
+        )
+    run.restore(stops[0].state or waiting)
+    return PreparedSlide(session, stops, run, moment)

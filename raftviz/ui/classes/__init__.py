@@ -1,0 +1,1 @@
+"""Class plans: a teacher collects slides, and shows them on a projector with two keys."""

@@ -1,0 +1,37 @@
+"""The commands with which a teacher prepares and shows a class."""
+
+from raftviz.ui.classes.plans import ClassPlans
+from raftviz.ui.session.app_context import AppContext
+from raftviz.ui.session.command_type import Command, requires
+
+
+def _add_moment(context: AppContext) -> None:
+    from raftviz.ui.classes.slide_dialog import add_moment  # noqa: PLC0415 - rarely needed
+
+    add_moment(context, context.get(ClassPlans))
+
+
+def _next_slide(context: AppContext) -> None:
+    if show := context.get(ClassPlans).show:
+        show.next_slide()
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "add-slide", "Add this moment as a slide…", "Lessons", ("S", "Insert"),
+        "Add what the window shows to the class plan, with a title, a note and a question.",
+        _add_moment,
+    ),
+    Command(
+        "class-plans", "Class plans", "Lessons", ("Ctrl+Alt+C",),
+        "Open a class plan, which is a list of slides: lessons, and moments of your own.",
+        lambda c: c.get(ClassPlans).show_menu(),
+    ),
+    Command(
+        "next-part", "Next slide", "Lessons", ("F12",),
+        "Show the next slide of the class plan, such as the next lesson.",
+        _next_slide,
+        requires("Choose a class plan first.")(lambda c: c.get(ClassPlans).plan is not None),
+        formerly=("Next part of the class",),
+    ),
+)  # fmt: skip

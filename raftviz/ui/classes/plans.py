@@ -1,0 +1,211 @@
+"""Opens class plans, changes their slides, and saves each change at once."""
+
+from collections.abc import Iterator, Sequence
+from itertools import count
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import attrs
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QMenu
+
+from raftviz.atomic_write import write_atomically
+from raftviz.files.scenario_files import file_name_for, path_exists
+from raftviz.scenario.errors import ScriptError
+from raftviz.ui.common.file_watcher import FileWatcher
+from raftviz.ui.common.qt_guard import guarded
+from raftviz.ui.session.app_context import AppContext
+from raftviz.ui.widgets.plain_text import literal, with_full_stop
+
+if TYPE_CHECKING:
+    from raftviz.lessons.class_plan import ClassPlan, Slide
+    from raftviz.ui.classes.slide_show import SlideShow
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+_NEW_TITLE = "My class"
+
+
+class ClassPlans(QObject):
+    """Stores the open class plan and its file. ``menu`` lists all class plans."""
+
+    changed = Signal()
+    """Emitted when the slides or the current slide have changed, or the plan was opened or closed."""
+    slide_shown = Signal()
+    """Emitted when the window must show the title and the panels of another slide."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__(context.window)
+        self._context = context
+        self.plan: ClassPlan | None = None
+        self.path: Path | None = None
+        self.show: SlideShow | None = None
+        """Shows the slides. It is None if no plan is open."""
+        self.spare_folder: Path | None = None
+        """The folder in which a plan is saved if the teacher's folder cannot be written."""
+        self.is_presenting = False
+        self._data = b""
+        """The contents of the file when it was last read or written."""
+        self._watcher = FileWatcher(self)
+        self._watcher.changed.connect(self._reread)
+        self.menu = QMenu("Class plans", context.window)
+        self.menu.aboutToShow.connect(self._fill)
+
+    def _fill(self) -> None:
+        from raftviz.lessons.catalog import plans_in, shipped_folder
+        from raftviz.lessons.class_plan import read_plan, read_plan_bytes
+
+        self.menu.clear()
+        for folder in (shipped_folder(), *self._context.preferences.lesson_folders):
+            for path in plans_in(folder):
+                try:
+                    title = read_plan(read_plan_bytes(path)).title
+                except (OSError, ScriptError):
+                    title = path.name  # The window shows the reason when the user opens this plan.
+                action = self.menu.addAction(literal(title))
+                action.setToolTip(str(path))
+                action.triggered.connect(lambda _=False, path=path: self.open(str(path)))
+
+    def show_menu(self) -> None:
+        """Show the list of class plans in the middle of the window."""
+        window = self._context.window
+        self.menu.popup(window.mapToGlobal(window.rect().center()))
+
+    def open(self, name: str) -> None:
+        """Open the class plan in this file, and show its first slide. If the file has an error, say so."""
+        from raftviz.lessons.class_plan import read_plan, read_plan_bytes
+
+        try:
+            data = read_plan_bytes(Path(name))
+            plan = read_plan(data)
+        except (OSError, ScriptError) as error:
+            self._say(f"The class plan {name} was not opened: {_reason(error)}")
+            return
+        self.close()
+        self._remember(Path(name).absolute(), data)
+        self._take(plan, 0).open(0)
+
+    def close(self) -> None:
+        """Close the class plan. The cluster or the lesson of the current slide stays open."""
+        if self.show is not None:
+            self.show.end()
+            self.plan = self.path = self.show = None
+            self._watcher.watch(None)
+            self.changed.emit()
+            self.slide_shown.emit()
+
+    def _take(self, plan: "ClassPlan", number: int) -> "SlideShow":
+        from raftviz.ui.classes.slide_list import SlideList
+        from raftviz.ui.classes.slide_show import SlideShow
+
+        self.plan = plan
+        if self.show is None:
+            self.show = SlideShow(self._context, self)
+            SlideList(self._context, self, self.show)
+        self.show.take(plan.slides, number)
+        return self.show
+
+    def _remember(self, path: Path, data: bytes) -> None:
+        self.path, self._data = path, data
+        self._watcher.watch(path)
+
+    @guarded
+    def _reread(self) -> None:
+        """If another program has changed the file, take its slides. After an error, keep the old slides."""
+        from raftviz.lessons.class_plan import read_plan, read_plan_bytes
+
+        if self.path is None or self.show is None:
+            return
+        try:
+            if (data := read_plan_bytes(self.path)) != self._data:
+                plan, self._data = read_plan(data), data
+                self._take(plan, min(self.show.number, len(plan.slides) - 1))
+        except (OSError, ScriptError) as error:
+            self._say(f"The slides stay as they are. {self.path.name}: {_reason(error)}")
+
+    # Change the plan
+
+    def add(self, slide: "Slide") -> None:
+        """Insert a slide after the current one. If no plan is open, begin a new plan."""
+        slides, at = (self.show.slides, self.show.number + 1) if self.show else ((), 0)
+        self.change((*slides[:at], slide, *slides[at:]), at)
+
+    def change(self, slides: Sequence["Slide"], number: int, title: str = "") -> None:
+        """Replace the slides or the title, and save the plan. ``number`` is the new current slide."""
+        from raftviz.lessons.class_plan import ClassPlan, read_plan
+
+        old = self.plan or ClassPlan(_NEW_TITLE, ())
+        is_shipped = self.path is not None and self.path not in self._own_path()
+        title = title or (f"{old.title[:60]} (my copy)" if is_shipped else "")
+        plan = ClassPlan(title, tuple(slides)) if title else attrs.evolve(old, slides=tuple(slides))
+        data = plan.text.encode()
+        try:
+            plan = read_plan(data)
+        except ScriptError as error:
+            self._say(f"The class plan was not changed: {error.message}")
+            return
+        self._take(plan, number)
+        self._save(plan.title, data)
+
+    def save_as(self, path: Path) -> None:
+        """Save the plan to another file, and continue with this file."""
+        assert self.plan is not None
+        data = self.plan.text.encode()
+        self._context.save_file(path, lambda: self._write(path, data))
+
+    def _write(self, path: Path, data: bytes) -> None:
+        write_atomically(path, data)
+        self._remember(path, data)
+        self._context.preferences.add_recent(str(path))
+
+    def _own_path(self) -> list[Path]:
+        from raftviz.lessons.catalog import is_bundled
+
+        return [] if self.path is None or is_bundled(self.path) else [self.path]
+
+    def _save(self, title: str, data: bytes) -> None:
+        """Write the plan to its file. If this fails, or would delete changes by hand, write a new file."""
+        from raftviz.lessons.class_plan import read_plan_bytes
+
+        def spare_folder() -> Path:
+            assert self.spare_folder is not None
+            self.spare_folder.mkdir(parents=True, exist_ok=True)
+            return self.spare_folder
+
+        fault = ""
+        try:
+            for path in self._own_path():
+                if not path_exists(str(path)) or read_plan_bytes(path) == self._data:
+                    self._write(path, data)
+                    self._say(f"The class plan was saved in {path}")
+                    return
+                fault = f"Another program has changed {path.name}. "
+        except OSError as error:
+            fault = f"{self.path} cannot be written: {_reason(error)}. "
+        folders = self._context.preferences.folder_for_own_files, spare_folder
+        for folder in folders[: 2 if self.spare_folder else 1]:
+            try:
+                self._write(next(_free_paths(folder(), title)), data)
+            except OSError as error:
+                fault = fault or f"Your lessons folder cannot be written: {_reason(error)}. "
+            else:
+                self._say(f"{fault}The class plan was saved in {self.path}")
+                return
+        self._say(f"{fault}To keep the slides, choose “More › Save as…” below them")
+
+    def _say(self, words: str) -> None:
+        self._context.session.show_status(with_full_stop(words))
+
+
+def _reason(error: Exception) -> str:
+    return str(getattr(error, "strerror", None) or error)
+
+
+def _free_paths(folder: Path, title: str) -> Iterator[Path]:
+    from raftviz.lessons.class_plan import ENDING
+
+    for number in count(1):
+        path = folder / f"{file_name_for(title)}{f'-{number}' * (number > 1)}{ENDING}"
+        if not path_exists(str(path)):
+            yield path

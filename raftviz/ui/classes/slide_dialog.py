@@ -1,0 +1,271 @@
+"""The dialog in which a teacher adds or edits a slide."""
+
+from collections.abc import Callable, Generator
+from typing import TYPE_CHECKING
+
+from PySide6.QtWidgets import QDialogButtonBox, QFormLayout, QLineEdit, QPlainTextEdit
+
+from raftviz.files.session_writer import UnwritableError
+from raftviz.lessons import moments
+from raftviz.lessons.class_plan import Slide
+from raftviz.lessons.directive import Directive
+from raftviz.lessons.model import Question
+from raftviz.lessons.shared_run import ShareError
+from raftviz.lessons.slides import SlideError, preparing
+from raftviz.reference.panel_titles import panel_id, panel_title
+from raftviz.session.session import Session
+from raftviz.sim.actions.targets import leader_of
+from raftviz.sim.units import instant_text, ms_text
+from raftviz.ui.files.controller import DocumentController
+from raftviz.ui.lessons.controller import LessonController
+from raftviz.ui.lessons.question_chooser import QuestionChooser
+from raftviz.ui.session.app_context import AppContext
+from raftviz.ui.widgets.buttons import CheckBox
+from raftviz.ui.widgets.combo_box import ComboBox
+from raftviz.ui.widgets.dialog import ScrollingDialog
+from raftviz.ui.widgets.labels import text_label
+from raftviz.ui.widgets.layouts import row_layout
+from raftviz.ui.widgets.number_input import SpinBox
+from raftviz.ui.widgets.plain_text import as_sentence
+
+if TYPE_CHECKING:
+    from raftviz.ui.classes.plans import ClassPlans
+
+_WAYS = (
+    ("Stop at each important event", "steps"),
+    ("Play slowly, without a stop", "slowly"),
+    ("Play at automatic speed, without a stop", "auto"),
+)
+
+_USUAL_PANELS = ("logs", "timeline", "inspector")
+
+
+class _FormDialog(ScrollingDialog):
+    def __init__(self, title: str, context: AppContext, button: str) -> None:
+        super().__init__(title, context.window, width=540)
+        self.form, self.fault = QFormLayout(), text_label(tone="broken")
+        self.fault.hide()
+        self.buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
+        self.buttons.addButton(button, QDialogButtonBox.ButtonRole.AcceptRole)
+        self.buttons.rejected.connect(self.reject)
+        self.fill(self.form, self.fault, None, foot=(self.buttons,))
+
+
+class TitleDialog(_FormDialog):
+    """Asks for the title of the class plan."""
+
+    def __init__(self, context: AppContext, plans: "ClassPlans") -> None:
+        super().__init__("Rename class", context, "Rename")
+        plan, show = plans.plan, plans.show
+        assert plan is not None
+        assert show is not None
+        self.title = QLineEdit(plan.title, maxLength=80)
+        self.title.selectAll()
+        self.form.addRow("Title", self.title)
+        self.buttons.accepted.connect(self.accept)
+        self.accepted.connect(
+            lambda: plans.change(show.slides, show.number, self.title.text().strip())
+        )
+
+
+class SlideDialog(_FormDialog):
+    """Asks for the texts of a slide, and calls ``save`` with the changed slide.
+
+    If the slide shows a moment, the cursor of ``session`` is at this moment, and ``question`` is its
+    question. ``others`` are slides that the teacher can choose instead, by their descriptions.
+    """
+
+    def __init__(
+        self,
+        context: AppContext,
+        slide: Slide,
+        save: Callable[[Slide], object],
+        session: Session | None = None,
+        question: Question | None = None,
+        others: dict[str, Slide] | None = None,
+    ) -> None:
+        title, button = ("Edit slide", "Save") if slide.source else ("Add a slide", "Add slide")
+        super().__init__(title, context, button)
+        self._context, self._save, self._question = context, save, question
+        self._slides = {**(others or {}), "This moment": slide}
+        self.contents = ComboBox("Contents", [(text, text) for text in self._slides])
+        self.title = QLineEdit(slide.title if slide.source else "", maxLength=300)
+        self.note = QPlainTextEdit(slide.note, tabChangesFocus=True)
+        self.note.setPlaceholderText("Only you see this note.")
+        self.note.setFixedHeight(5 * self.fontMetrics().lineSpacing())
+        self.minutes = SpinBox(0, 999, slide.minutes)
+        if others:
+            self.form.addRow("Contents", self.contents)
+        self.form.addRow("Title", self.title)
+        self.form.addRow("Note", self.note)
+        self.form.addRow("Minutes", self.minutes)
+        self._first_of_moment = self.form.rowCount()
+        self._settings = _settings_of(slide)
+        if session is not None:
+            self._add_moment(session)
+        self.contents.currentIndexChanged.connect(self._show_fields)
+        self.buttons.accepted.connect(self._accept)
+        self._show_fields()
+        self.title.setFocus()
+
+    def _add_moment(self, session: Session) -> None:
+        settings = self._settings
+        ends = _ends(session)
+        chosen = next((f"{key}: {settings[key]}" for key in ("until", "to") if key in settings), "")
+        if not self._slide.source:
+            chosen = next(iter(ends.values()))
+        elif chosen not in ends.values():
+            ends[chosen or "Until the end of the run"] = chosen
+        self.end = ComboBox("How far", ends.items(), chosen)
+        self.play = ComboBox("Page Down", _WAYS, settings.get("play"))
+        self.question = QuestionChooser(session.moment, self._question)
+        shown = [*filter(None, map(panel_id, settings.get("panels", "").split(",")))]
+        self.panels = {one: CheckBox(panel_title(one)) for one in (*_USUAL_PANELS, *shown)}
+        for panel, box in self.panels.items():
+            box.setChecked(panel in shown)
+        self.form.addRow("Show", self.end)
+        self.form.addRow("Page Down", self.play)
+        self.form.addRow("Ask first", self.question)
+        self.form.addRow("Panels", row_layout(None, *self.panels.values(), None, margins=0))
+
+    @property
+    def _slide(self) -> Slide:
+        return self._slides[self.contents.currentData()]
+
+    def _show_fields(self) -> None:
+        self.title.setPlaceholderText(self._slide.title or "The text that the class sees")
+        self.minutes.setValue(self._slide.minutes)
+        for row in range(self._first_of_moment, self.form.rowCount()):
+            self.form.setRowVisible(row, not self._slide.lesson)
+
+    def _directives(self) -> tuple[Directive, ...]:
+        """Return the directives of the slide with the teacher's choices. Raises ShareError."""
+        old = self._slide.directives
+        if not old or self.form.rowCount() == self._first_of_moment:
+            return old
+        key, _, value = self.end.currentData().partition(": ")
+        panels = ", ".join(panel for panel, box in self.panels.items() if box.isChecked())
+        play = self.play.currentData().replace("steps", "")
+        chosen = {"until": "", "to": "", key: value, "play": play, "panels": panels}
+        asked = [one for one in old if one.name == "predict"]
+        if (question := self.question.question()) is not self._question:
+            asked = [moments.question_directive(question)] if question else []
+        runs = (one for one in old if one.name in moments.RUNS)
+        return moments.moment_directive(self._settings | chosen), *asked, *runs
+
+    def _accept(self) -> None:
+        title = self.title.text().strip() or self._slide.title
+        try:
+            if not title:
+                raise ShareError("write the text that the class sees")  # noqa: TRY301
+            note, directives = self.note.toPlainText(), self._directives()
+        except ShareError as error:
+            self._fail(error)
+            return
+        slide = Slide(self.minutes.value(), title, note, self._slide.lesson, directives)
+
+        def checking() -> Generator[None, None, None]:
+            if slide.content != self._slide.content and "scenario" not in self._settings:
+                yield from preparing(slide, None, ())
+
+        def done() -> None:
+            self.accept()
+            self._save(slide)
+
+        self._context.run_task(
+            "Checking the slide …", checking(), done=done, failed=self._fail, failures=(SlideError,)
+        )
+
+    def _fail(self, error: Exception) -> None:
+        self.fault.setText(as_sentence(str(error)))
+        self.fault.show()
+
+
+def _settings_of(slide: Slide) -> dict[str, str]:
+    lines = (line for one in slide.directives if one.name == "moment" for line in one.lines)
+    return {key.strip(): value.strip() for key, _, value in (line.partition(":") for line in lines)}
+
+
+def _ends(session: Session) -> dict[str, str]:
+    """Return the places at which a slide can end, and their settings. The most likely one is the first."""
+    leader = leader_of(session.moment.state.hosts)
+    end_us, server = session.end_of(session.branch), leader.server if leader else None
+    ends = {"Only this moment": f"to: {instant_text(session.time_us)}"}
+    elected = {
+        "Until the next leader is elected": f"until: leader.term > {server.current_term if server else 0}"
+    }
+    committed = {
+        "Until the next commit": f"until: leader.commit_index > {server.commit_index if server else 0}"
+    }
+    rest = {
+        f"Until the end of this branch ({ms_text(end_us, 0)} ms)": f"to: {instant_text(end_us)}"
+    }
+    rest = {} if session.at_end else rest
+    is_replicating = server is not None and server.commit_index < server.log.last_index
+    first = elected if server is None else committed if is_replicating else rest
+    return (
+        first
+        | ends
+        | elected
+        | committed
+        | rest
+        | {"Until a property is violated": "until: any_violation"}
+    )
+
+
+def add_moment(context: AppContext, plans: "ClassPlans") -> None:
+    """Ask for the texts of a slide that shows what the window shows now."""
+    controller, lessons = context.session, context.get(LessonController)
+    controller.pause()
+    session, run = context.get(DocumentController).session, lessons.run
+    docks = context.docks.items()
+    visible = [
+        id_ for id_, dock in docks if id_ != "lessons" and not dock.visibleRegion().isEmpty()
+    ]
+    # The inspector is nearly always open, and it needs too much room on a projector.
+    visible = [panel for panel in visible if panel != "inspector"]
+    settings = {"panels": ", ".join(visible), "select": moments.picked_text(controller.selected)}
+    others, runs = {}, list[Directive]()
+    if run is not None and lessons.path is not None:
+        lesson, step = run.lesson, run.current.step
+        others["This step of the lesson"] = Slide(2, step.title, lesson=f"{lesson.name}#{step.id}")
+        others["The whole lesson"] = Slide(lesson.minutes, lesson.title, lesson=lesson.name)
+
+    def writing() -> Generator[None, None, None]:
+        runs.extend((yield from moments.run_directives(session)))
+
+    def ask() -> None:
+        at = {"at": instant_text(session.time_us)} if runs[0].name == "recording" else {}
+        title = f"{session.title or 'The cluster'} at {ms_text(session.time_us, 0)} ms"
+        slide = Slide(2, title, directives=(moments.moment_directive(settings | at), *runs))
+        context.open_dialog(SlideDialog(context, slide, plans.add, session, others=others))
+
+    context.run_task(
+        "Saving the moment …",
+        writing(),
+        done=ask,
+        failed=lambda error: controller.show_status(f"The moment was not added: {error}."),
+        failures=(UnwritableError, OSError),
+    )
+
+
+def edit_slide(context: AppContext, plans: "ClassPlans", number: int) -> None:
+    """Let the teacher edit the slide with this index."""
+    show = plans.show
+    assert show is not None
+    slide, slides = show.slides[number], show.slides
+    found: list[moments.ShownMoment] = []
+
+    def reading() -> Generator[None, None, None]:
+        prepared = (yield from show.fresh(slide)) if slide.directives else None
+        found.extend(filter(None, [prepared.moment if prepared else None]))
+
+    def save(changed: Slide) -> None:
+        plans.change((*slides[:number], changed, *slides[number + 1 :]), number)
+
+    def ask(_: object = None) -> None:
+        session, asked = (found[0].session, found[0].prediction) if found else (None, None)
+        question = asked.question if asked else None
+        context.open_dialog(SlideDialog(context, slide, save, session, question))
+
+    context.run_task("Opening the slide …", reading(), done=ask, failed=ask, failures=(SlideError,))

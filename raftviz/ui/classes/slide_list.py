@@ -1,0 +1,182 @@
+"""The list of slides at the left side of the window."""
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QModelIndex, QSize, Qt, QTimer
+from PySide6.QtGui import QIcon, QPixmap
+from PySide6.QtWidgets import QListWidget, QListWidgetItem, QMenu, QPushButton, QToolBar, QWidget
+
+from raftviz.files.scenario_files import file_name_for
+from raftviz.lessons.class_plan import ENDING, Slide
+from raftviz.raft.plurals import counted
+from raftviz.ui.classes.exports import ask_for_class_page, ask_for_handout
+from raftviz.ui.classes.slide_dialog import SlideDialog, TitleDialog, edit_slide
+from raftviz.ui.classes.slide_show import PREVIEW, SlideShow
+from raftviz.ui.common.qt_guard import guarded
+from raftviz.ui.files.controller import DocumentController, nothing
+from raftviz.ui.lessons.controller import LessonController
+from raftviz.ui.session.app_context import AppContext
+from raftviz.ui.widgets.buttons import push_button
+from raftviz.ui.widgets.labels import text_label
+from raftviz.ui.widgets.layouts import column_layout, row_layout
+from raftviz.ui.widgets.plain_text import literal
+
+if TYPE_CHECKING:
+    from raftviz.ui.classes.plans import ClassPlans
+
+_WIDTH = 226
+_THUMBNAIL = QSize(80, 50)
+
+
+class SlideList(QToolBar):
+    """Lists the slides while a class plan is open. A click shows a slide, and dragging moves it.
+
+    It is a toolbar and not a panel, so that it stays in its place when a slide changes the panels.
+    """
+
+    def __init__(self, context: AppContext, plans: "ClassPlans", show: SlideShow) -> None:
+        super().__init__("Slides", context.window, movable=False)
+        self.setObjectName("slides")
+        self.setStyleSheet("QToolBar { border: none; }")
+        self._context, self._plans, self._show = context, plans, show
+        self._listed: tuple[object, ...] = ()
+        self._title, self.time = text_label(bold=True), text_label(tone="muted")
+        self.list = slides = QListWidget()
+        slides.setWordWrap(True)
+        slides.setIconSize(_THUMBNAIL)
+        slides.setSpacing(2)
+        slides.setAccessibleName("Slides")
+        slides.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        slides.setDragDropMode(QListWidget.DragDropMode.InternalMove)
+        slides.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
+        slides.itemClicked.connect(lambda item: show.open(slides.row(item)))
+        slides.itemActivated.connect(lambda item: self._edit(slides.row(item)))
+        slides.model().rowsMoved.connect(self._dropped)
+        self.more = self._more_menu()
+        slides.customContextMenuRequested.connect(
+            lambda at: self.more.popup(slides.mapToGlobal(at))
+        )
+        self.adding = QMenu(self)
+        self.adding.aboutToShow.connect(self._fill_adding)
+        add, more = QPushButton("Add"), QPushButton("More")
+        add.setMenu(self.adding)
+        more.setMenu(self.more)
+        present = push_button("Show the class   F11", context.actions["present"].trigger)
+        present.setProperty("primary", "true")
+        about = text_label("Drag a slide to move it. Double-click it to edit it.", tone="muted")
+        page = QWidget()
+        page.setFixedWidth(_WIDTH)
+        buttons = row_layout(None, add, more, margins=0)
+        column_layout(page, self._title, self.time, (slides, 1), about, buttons, present, margins=6)
+        self.addWidget(page)
+        context.window.addToolBar(Qt.ToolBarArea.LeftToolBarArea, self)
+        plans.changed.connect(self.refresh)
+        show.ticked.connect(self.refresh)
+        show.ended.connect(self._remove)
+
+    def _remove(self) -> None:
+        self._plans.changed.disconnect(self.refresh)
+        self._context.window.removeToolBar(self)
+        self.deleteLater()
+
+    @guarded
+    def setVisible(self, visible: bool) -> None:  # noqa: ARG002, FBT001 - a method of Qt
+        """Ignore saved layouts. They must not show the list to a class, or hide it from the teacher."""
+        super().setVisible(self._plans.show is self._show and not self._plans.is_presenting)
+
+    def refresh(self) -> None:
+        """Show the slides, their previews and the remaining time."""
+        show, plan = self._show, self._plans.plan
+        if plan is None or not show.slides:
+            return
+        self.show()
+        minutes = counted(sum(slide.minutes for slide in show.slides), "minute")
+        self._title.setText(plan.title)
+        self.time.setText(f"{show.progress_text}\n{minutes} in all")
+        listed = (*show.slides, show.number, len(show.previews), *show.faults)
+        if listed == self._listed:
+            return
+        self._listed, scrolled = listed, self.list.verticalScrollBar().value()
+        self.list.clear()
+        blank = QPixmap(PREVIEW)
+        blank.fill(Qt.GlobalColor.white)
+        for number, slide in enumerate(show.slides, 1):
+            fault, preview = show.faults.get(slide.content), show.previews.get(slide.content, blank)
+            about = "⚠ cannot be shown" if fault else f"{slide.minutes} min"
+            small = preview.scaled(_THUMBNAIL * 2, mode=Qt.TransformationMode.SmoothTransformation)
+            icon = QIcon(small)
+            icon.addPixmap(small, QIcon.Mode.Selected)
+            item = QListWidgetItem(icon, f"{number}. {slide.title[:70]}\n{about}", self.list)
+            item.setToolTip(fault or slide.title)
+        self.list.verticalScrollBar().setValue(scrolled)
+        self.list.setCurrentRow(show.number)
+
+    def _fill_adding(self) -> None:
+        menu, context = self.adding, self._context
+        menu.clear()
+        menu.addAction(context.actions["add-slide"])
+        menu.addAction("Text only…", self._add_text)
+        parts: dict[str, QMenu] = {}
+        menu.addSeparator()
+        for lesson in context.get(LessonController).known_lessons():
+            if lesson.part not in parts:
+                parts[lesson.part] = menu.addMenu(literal(lesson.part))
+            slide = Slide(lesson.minutes, lesson.title, lesson=lesson.name)
+            parts[lesson.part].addAction(literal(lesson.title), partial(self._plans.add, slide))
+
+    def _add_text(self) -> None:
+        self._context.open_dialog(SlideDialog(self._context, Slide(2, ""), self._plans.add))
+
+    def _more_menu(self) -> QMenu:
+        context, plans, show, menu = self._context, self._plans, self._show, QMenu(self)
+        row = self.list.currentRow
+        menu.addAction("Edit slide…", lambda: self._edit(row()))
+        up = menu.addAction("Move up", lambda: self.move_slide(row(), row() - 1))
+        down = menu.addAction("Move down", lambda: self.move_slide(row(), row() + 1))
+        remove = menu.addAction("Remove slide…", lambda: self._ask_to_remove(row()))
+        menu.addSeparator()
+        menu.addAction("Save as handout…", lambda: ask_for_handout(context, plans))
+        menu.addAction("Share as page…", lambda: ask_for_class_page(context, plans))
+        menu.addSeparator()
+        menu.addAction("Rename class…", lambda: context.open_dialog(TitleDialog(context, plans)))
+        menu.addAction("Save as…", self._save_as)
+        menu.addAction("Close class plan", plans.close)
+
+        def update() -> None:
+            up.setEnabled(row() > 0)
+            down.setEnabled(row() + 1 < len(show.slides))
+            remove.setEnabled(len(show.slides) > 1)
+
+        menu.aboutToShow.connect(update)
+        return menu
+
+    def _save_as(self) -> None:
+        name = f"{file_name_for(self._title.text())}{ENDING}"
+        kinds = f"Class plans (*{ENDING})"
+        self._context.ask_for_new_file("Save class plan", kinds, name, self._plans.save_as)
+
+    def _edit(self, number: int) -> None:
+        edit_slide(self._context, self._plans, number)
+
+    def _dropped(
+        self, _parent: QModelIndex, start: int, _end: int, _to: QModelIndex, row: int
+    ) -> None:
+        # Qt still uses the items, so change the list later.
+        QTimer.singleShot(0, self, lambda: self.move_slide(start, row - (row > start)))
+
+    def move_slide(self, number: int, to: int) -> None:
+        """Move a slide, so that it gets the index ``to``."""
+        slides = [*self._show.slides]
+        slides.insert(to, slides.pop(number))
+        self._plans.change(slides, to)
+
+    def _ask_to_remove(self, number: int) -> None:
+        slides = self._show.slides
+        others = (*slides[:number], *slides[number + 1 :])
+        self._context.get(DocumentController).ask(
+            f"Remove the slide “{slides[number].title}”?",
+            "Its note and its moment are deleted from the class plan.",
+            ("remove", "Remove", lambda: self._plans.change(others, max(0, number - 1))),
+            ("cancel", "Cancel", nothing),
+        )
