@@ -49,6 +49,8 @@ class ShownMoment:
     play: str
     panels: tuple[str, ...]
     selected: Picked | None
+    comparison: tuple[HistoryCursor | None, bool]
+    """The values of ``Session.compared`` and ``Session.is_right``, which change when a comparison ends."""
 
 
 def reading_moment(
@@ -90,7 +92,8 @@ def reading_moment(
     selected = _picked(moment, *settings.get("select", ("", 0)))
     selected = selected if has_servers_of(selected, session.history.start.hosts) else None
     panels = _panels(moment, *settings.get("panels", ("", 0)))
-    return ShownMoment(session, end, prediction, keyword(play), panels, selected)
+    comparison = session.compared, session.is_right
+    return ShownMoment(session, end, prediction, keyword(play), panels, selected, comparison)
 
 
 def _opening(

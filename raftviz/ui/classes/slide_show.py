@@ -12,6 +12,7 @@ from raftviz.lessons.slides import PreparedSlide, SlideError, Stop, preparing
 from raftviz.lessons.step_progress import Poll
 from raftviz.session.undo import Cursor
 from raftviz.ui.common.theme import LIGHT
+from raftviz.ui.compare.controller import CompareController
 from raftviz.ui.files.controller import DocumentController
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.session.app_context import AppContext
@@ -115,8 +116,12 @@ class SlideShow(QObject):
         if not self._has_begun:
             self.restart_clock()
         self._has_begun = True
-        if not self.is_visible:
-            self.open(self.number)
+        moment = self.shown.moment if self.shown else None
+        if not self.is_visible or (moment and moment.comparison[0]):
+            self._reopen()
+
+    def _reopen(self, then: Callable[[], object] = lambda: None) -> None:
+        self.open(self.number, self._index if self._opened == self.slide.content else 0, then)
 
     def restart_clock(self) -> None:
         """Set the clock to the planned start of the current slide."""
@@ -167,6 +172,8 @@ class SlideShow(QObject):
             prepared = self._prepared.get(slide.content)
             if prepared is not None and slide.content not in self.previews:
                 self.previews[slide.content] = _preview(prepared)
+                if prepared.session.compared is not None:
+                    self._context.get(CompareController).prepared_view()
             self.ticked.emit()
 
     def _forget_edited(self) -> None:
@@ -202,6 +209,9 @@ class SlideShow(QObject):
         self._context.run_task("Opening the slide …", steps, done=lambda: filing.keep_before(show))
 
     def _enter(self, prepared: PreparedSlide, index: int) -> None:
+        self._session.comparing.stop()
+        if prepared.moment is not None:
+            prepared.session.compared, prepared.session.is_right = prepared.moment.comparison
         while index == _LAST and self._has_stop(prepared, len(prepared.stops)):
             pass
         self._has_stop(prepared, index)
@@ -213,6 +223,7 @@ class SlideShow(QObject):
         if prepared.session is not self._filing.session and prepared.run is None:
             self._filing.take(SessionFile(prepared.session))
         self._refresh(prepared)
+        self._session.comparing.show_saved()
         self._session.select(prepared.selected)
 
     def _refresh(self, prepared: PreparedSlide) -> None:
@@ -251,7 +262,7 @@ class SlideShow(QObject):
     def _move(self, by: int) -> None:
         shown = self.shown
         if not self.is_visible and not self.is_only_title:
-            self.open(self.number, self._index if self._opened == self.slide.content else 0)
+            self._reopen()
             return
         if shown is not None:
             here, stop = _position(shown), shown.stops[self._index]
@@ -260,7 +271,7 @@ class SlideShow(QObject):
             if is_edited or (shown.session.branch is not stop.cursor.branch and not has_progressed):
                 # The teacher has left the slide, for example to answer a question of a student.
                 then = (lambda: self._leave_from(here, by)) if has_progressed else (lambda: None)
-                self.open(self.number, self._index, then)
+                self._reopen(then)
                 return
             if self._leave_from(here, by):
                 return

@@ -118,10 +118,14 @@ class CompareController(QObject):
             view.fit_all()
             view.take_focus()
 
-    def _opened(self) -> "CompareView":
+    def prepared_view(self) -> "CompareView":
+        """Return the page that shows comparisons. The first call creates it, which takes a moment."""
         if self.view is None:
             self.view = self._made()
-        view = self.view
+        return self.view
+
+    def _opened(self) -> "CompareView":
+        view = self.prepared_view()
         if not self._is_open:
             self._is_open = True
             self.opened.emit()

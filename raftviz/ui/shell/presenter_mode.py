@@ -126,7 +126,8 @@ class PresenterMode(QObject):
     def _begin(self) -> None:
         window, plans = self._window, self._plans
         if plans.show is not None:
-            plans.show.begin_class()
+            # The presenter mode would end with a comparison that began before it.
+            window.context.session.comparing.stop()
         self._enter()
         self._before = window.windowState(), window.geometry(), save_state(window)
         self._own_theme = window.theme
@@ -139,6 +140,8 @@ class PresenterMode(QObject):
         self._wear(PROJECTOR)
         window.setWindowState(window.windowState() | Qt.WindowState.WindowFullScreen)
         window.canvas.setFocus()
+        if plans.show is not None:
+            plans.show.begin_class()
         plans.slide_shown.emit()
         if keeps_logs and plans.show is None and self._lessons.run is None:
             window.docks["logs"].show()

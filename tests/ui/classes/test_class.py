@@ -261,6 +261,21 @@ class TestShowing:
         press(person, "present", "present-next")
         assert person.window.lessons.run.number == 1
 
+    def test_a_comparison_stays_a_comparison_and_does_not_end_the_class(
+        self, person: Person, tmp_path: Path
+    ) -> None:
+        slide = "- 1 min: **Both**\n  ```{moment}\n  scenario: lost-entry\n  ```\n"
+        (tmp_path / "class.plan.md").write_text(PLAN + slide)
+        show = begin(person)
+        show.open(2)
+        press(person, "present")
+        seen = [person.window.compare.showing]
+        for number in (0, 2):
+            show.open(number)
+            seen.append(person.window.compare.showing)
+        assert seen == [True, False, True]
+        assert person.window.presenter.showing
+
     def test_the_timeline_does_not_show_the_answer(self, person: Person) -> None:
         show = add_crash(person, asks=True)
         show.open(0)
