@@ -152,5 +152,9 @@ def silence(moment: Moment) -> str:
     voters = (h for h in running if cluster.configuration_of(h.server).has_vote(h.id))
     timers = [(host.timer_us, host.id) for host in voters if "timer" not in host.unknown]
     expires, first = min(timers, default=(NEVER, 0))
-    next_timer = f" {name(first)}'s timer runs out next." if expires < NEVER else ""
+    next_timer = (
+        f" {name(first)}'s timer runs out next."
+        if expires < NEVER and moment.history.shows_future
+        else ""
+    )
     return f"No heartbeats from {name(leader)}.{next_timer}"

@@ -1,4 +1,4 @@
-"""Read and write a class plan: a list of slides, each with its minutes, a title and a note for the teacher.
+"""Read and write a class plan: a list of slides with minutes, titles and notes.
 
 These are a step of a lesson, and a moment of a scenario:
 

@@ -41,7 +41,7 @@ _PICKED = {kind.__name__.removeprefix("Picked").lower(): kind for kind in get_ar
 
 @attrs.frozen
 class ShownMoment:
-    """A run whose cursor is at the moment, the position at which the slide ends, and how to show the run."""
+    """A run whose cursor is at the moment of a slide, and how to show this run."""
 
     session: Session
     end: Cursor

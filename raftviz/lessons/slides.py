@@ -186,7 +186,9 @@ def _stops_of(session: Session, passed: Sequence[Stop]) -> list[Stop]:
     stops, approach = [], passed[1].state
     for count in important_counts(session.checker, end.branch, first, end.count):
         cursor = Cursor(end.branch, count, end.branch.time_at(count))
-        if cursor.time_us < end.time_us:
+        # After a question, do not stop at the actions with which the lesson begins to answer it.
+        is_setup = cursor.time_us == start.time_us and passed[0].state and passed[0].state.is_asking
+        if cursor.time_us < end.time_us and not is_setup:
             earlier = (one for one in reversed(passed[1:]) if one.cursor.count <= count)
             state = next(earlier, passed[0]).state
             stops.append(Stop(cursor, state))

@@ -364,7 +364,7 @@ class History:
         self.is_bug_hunt: bool = False
         """Whether students search for an enabled bug. Then new events say what happened, but not why."""
         self.shows_future = True
-        """Whether the timeline shows later events. On a slide, they would give the answer away."""
+        """Whether the window shows and announces later events. On a slide, they would give the answer away."""
         self._own_rules: Mapping[str, Callable[..., Any]] = {}
         self.needs_own_rules = False
         """Whether some events can depend on rules that the user wrote."""

@@ -11,9 +11,13 @@ def _add_moment(context: AppContext) -> None:
     add_moment(context, context.get(ClassPlans))
 
 
-def _next_slide(context: AppContext) -> None:
-    if show := context.get(ClassPlans).show:
-        show.next_slide()
+def list_slides(context: AppContext) -> None:
+    """Show the slides of the plan that was just opened."""
+    from raftviz.ui.classes.slide_list import SlideList  # noqa: PLC0415 - rarely needed
+
+    plans = context.get(ClassPlans)
+    assert plans.show is not None
+    SlideList(context, plans, plans.show)
 
 
 COMMANDS: tuple[Command, ...] = (
@@ -30,7 +34,7 @@ COMMANDS: tuple[Command, ...] = (
     Command(
         "next-part", "Next slide", "Lessons", ("F12",),
         "Show the next slide of the class plan, such as the next lesson.",
-        _next_slide,
+        lambda c: c.get(ClassPlans).next_slide(),
         requires("Choose a class plan first.")(lambda c: c.get(ClassPlans).plan is not None),
         formerly=("Next part of the class",),
     ),

@@ -21,7 +21,7 @@ from raftviz.ui.widgets.plain_text import set_html
 
 _COMMANDS = (
     "present-next", "present-back", "present", "next-part", "blank", "spotlight", "play", "poll",
-    "leave-mode", "swap-screens",
+    "leave-mode", "swap-screens", "add-slide",
 )  # fmt: skip
 """The commands whose shortcuts also work on the teacher's screen."""
 
@@ -55,8 +55,8 @@ class Console(QWidget):
         self.addActions([actions[command] for command in _COMMANDS])
         self.time, self._clock = text_label(bold=True, wraps=False), text_label(tone="muted")
         self.title = text_label(scale=1.3, bold=True)
-        self.note, self.status = linked_label(lessons), text_label(tone="accent")
-        self.following = text_label(bold=True)
+        self.note, self.status = linked_label(lessons, scale=1.2), text_label(tone="accent")
+        self.following, self.keys = text_label(bold=True), text_label(tone="muted")
         self._picture, self._preview = QLabel(), QLabel()
         self._poll_card = StepCard("Poll", asks=True)
         self._asked: object = None
@@ -85,13 +85,17 @@ class Console(QWidget):
             button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         foot = row_layout(None, *buttons[:3], None, *buttons[3:])
         middle = row_layout(None, (left, 1), right, spacing=24)
-        column_layout(self, head, (middle, 1), self.status, foot, margins=20, spacing=12)
-        self._signals = plans.changed, lessons.changed, show.ticked
+        column_layout(self, head, (middle, 1), self.status, self.keys, foot, margins=20, spacing=12)
+        self._signals = (
+            plans.changed,
+            lessons.changed,
+            show.ticked,
+            context.session.playback_changed,
+        )
         for signal in self._signals:
             signal.connect(self.refresh)
         plans.slide_shown.connect(self.status.clear)
         context.session.said.connect(self.status.setText)
-        context.session.playback_changed.connect(self._copying.start)
 
     @guarded
     def refresh(self) -> None:
@@ -102,6 +106,9 @@ class Console(QWidget):
         self.time.setText(show.progress_text)
         self._clock.setText(QTime.currentTime().toString("hh:mm"))
         self.title.setText(show.slide.title)
+        self.keys.setText(
+            f"Page Down: {show.forward_text}. To try something else, click in the cluster."
+        )
         note = note_of(self._plans, self._lessons) or "*This slide has no note.*"
         if (html := rich_text(note, self._theme, {})) != self.note.text():
             set_html(self.note, html)
@@ -131,7 +138,6 @@ class Console(QWidget):
         self._copying.stop()
         for signal in self._signals:
             signal.disconnect(self.refresh)
-        self._context.session.playback_changed.disconnect(self._copying.start)
         self.deleteLater()
 
     @guarded
@@ -153,7 +159,8 @@ class Console(QWidget):
         self._asked, self._poll_parts, self.poll = asked, [], None
         if question is not None and answers:
             self.poll = poll = PollForm(answers, self._lessons)
-            task = text_label(f"{poll.task} Page Down shows what happens.", tone="muted")
+            task = text_label(poll.task, tone="muted")
             self._poll_parts = [text_label(question.question, bold=True), poll, task]
             self._poll_card.add(*self._poll_parts)
+            self.activateWindow()
             poll.setFocus(Qt.FocusReason.TabFocusReason)

@@ -1,7 +1,6 @@
 """Saves a whole class plan as one handout, or as one page that plays in a browser."""
 
 from collections.abc import Callable, Generator
-from typing import TYPE_CHECKING
 
 import attrs
 
@@ -9,11 +8,9 @@ from raftviz.lessons.class_plan import Slide
 from raftviz.lessons.shared_run import SharedRun
 from raftviz.lessons.slides import PreparedSlide, SlideError
 from raftviz.scenario.errors import ScriptError
+from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.plain_text import as_sentence
-
-if TYPE_CHECKING:
-    from raftviz.ui.classes.plans import ClassPlans
 
 # Imports inside functions make a class plan open faster.
 # ruff: noqa: PLC0415
@@ -21,7 +18,7 @@ if TYPE_CHECKING:
 
 def _with_slides(
     context: AppContext,
-    plans: "ClassPlans",
+    plans: ClassPlans,
     take: Callable[[Slide, PreparedSlide | None], object],
     done: Callable[[str], object],
 ) -> None:
@@ -49,7 +46,7 @@ def _with_slides(
     )
 
 
-def ask_for_handout(context: AppContext, plans: "ClassPlans") -> None:
+def ask_for_handout(context: AppContext, plans: ClassPlans) -> None:
     """Ask for a file name, and save the slides as one handout."""
     from raftviz.ui.lessons.handout import HandoutPart, ask_for_class_handout
 
@@ -66,7 +63,7 @@ def ask_for_handout(context: AppContext, plans: "ClassPlans") -> None:
     _with_slides(context, plans, take, lambda title: ask_for_class_handout(context, title, parts))
 
 
-def ask_for_class_page(context: AppContext, plans: "ClassPlans") -> None:
+def ask_for_class_page(context: AppContext, plans: ClassPlans) -> None:
     """Ask for a file name, and save the slides as one page. It contains no notes for teachers."""
     from raftviz.ui.share.page_dialog import save_page
 

@@ -32,6 +32,8 @@ class ClassPlans(QObject):
 
     changed = Signal()
     """Emitted when the slides or the current slide have changed, or the plan was opened or closed."""
+    opened = Signal()
+    """Emitted when a plan was opened or begun, so that the window lists its slides."""
     slide_shown = Signal()
     """Emitted when the window must show the title and the panels of another slide."""
 
@@ -95,14 +97,23 @@ class ClassPlans(QObject):
             self.changed.emit()
             self.slide_shown.emit()
 
+    def next_slide(self) -> None:
+        """Show the next slide. After the last slide, close the class plan."""
+        if self.show is not None and self.show.number + 1 < len(self.show.slides):
+            self.show.has_begun = True
+            self.show.open(self.show.number + 1)
+        else:
+            self.close()
+
     def _take(self, plan: "ClassPlan", number: int) -> "SlideShow":
-        from raftviz.ui.classes.slide_list import SlideList
         from raftviz.ui.classes.slide_show import SlideShow
 
         self.plan = plan
         if self.show is None:
-            self.show = SlideShow(self._context, self)
-            SlideList(self._context, self, self.show)
+            self.show = SlideShow(self._context, lambda: self.path and self.path.parent, self)
+            self.show.changed.connect(self.changed)
+            self.show.slide_shown.connect(self.slide_shown)
+            self.opened.emit()
         self.show.take(plan.slides, number)
         return self.show
 
@@ -129,7 +140,7 @@ class ClassPlans(QObject):
     def add(self, slide: "Slide") -> None:
         """Insert a slide after the current one. If no plan is open, begin a new plan."""
         slides, at = (self.show.slides, self.show.number + 1) if self.show else ((), 0)
-        self.change((*slides[:at], slide, *slides[at:]), at)
+        self.change((*slides[:at], slide, *slides[at:]), max(0, at - self.is_presenting))
 
     def change(self, slides: Sequence["Slide"], number: int, title: str = "") -> None:
         """Replace the slides or the title, and save the plan. ``number`` is the new current slide."""
@@ -192,7 +203,7 @@ class ClassPlans(QObject):
             else:
                 self._say(f"{fault}The class plan was saved in {self.path}")
                 return
-        self._say(f"{fault}To keep the slides, choose “More › Save as…” below them")
+        self._say(f"{fault}To keep the slides, click More below them, and choose “Save as…”")
 
     def _say(self, words: str) -> None:
         self._context.session.show_status(with_full_stop(words))

@@ -1,7 +1,6 @@
 """The dialog in which a teacher adds or edits a slide."""
 
 from collections.abc import Callable, Generator
-from typing import TYPE_CHECKING
 
 from PySide6.QtWidgets import QDialogButtonBox, QFormLayout, QLineEdit, QPlainTextEdit
 
@@ -16,6 +15,7 @@ from raftviz.reference.panel_titles import panel_id, panel_title
 from raftviz.session.session import Session
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.units import instant_text, ms_text
+from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.files.controller import DocumentController
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.lessons.question_chooser import QuestionChooser
@@ -28,14 +28,13 @@ from raftviz.ui.widgets.layouts import row_layout
 from raftviz.ui.widgets.number_input import SpinBox
 from raftviz.ui.widgets.plain_text import as_sentence
 
-if TYPE_CHECKING:
-    from raftviz.ui.classes.plans import ClassPlans
-
 _WAYS = (
     ("Stop at each important event", "steps"),
     ("Play slowly, without a stop", "slowly"),
     ("Play at automatic speed, without a stop", "auto"),
 )
+
+_STILL = "Only this moment"
 
 _USUAL_PANELS = ("logs", "timeline", "inspector")
 
@@ -54,7 +53,7 @@ class _FormDialog(ScrollingDialog):
 class TitleDialog(_FormDialog):
     """Asks for the title of the class plan."""
 
-    def __init__(self, context: AppContext, plans: "ClassPlans") -> None:
+    def __init__(self, context: AppContext, plans: ClassPlans) -> None:
         super().__init__("Rename class", context, "Rename")
         plan, show = plans.plan, plans.show
         assert plan is not None
@@ -94,8 +93,8 @@ class SlideDialog(_FormDialog):
         self.note.setPlaceholderText("Only you see this note.")
         self.note.setFixedHeight(5 * self.fontMetrics().lineSpacing())
         self.minutes = SpinBox(0, 999, slide.minutes)
-        if others:
-            self.form.addRow("Contents", self.contents)
+        self.form.addRow("Contents", self.contents)
+        self.form.setRowVisible(self.contents, bool(others))
         self.form.addRow("Title", self.title)
         self.form.addRow("Note", self.note)
         self.form.addRow("Minutes", self.minutes)
@@ -104,7 +103,7 @@ class SlideDialog(_FormDialog):
         if session is not None:
             self._add_moment(session)
         self.contents.currentIndexChanged.connect(self._show_fields)
-        self.buttons.accepted.connect(self._accept)
+        self.buttons.accepted.connect(self.submit)
         self._show_fields()
         self.title.setFocus()
 
@@ -153,7 +152,8 @@ class SlideDialog(_FormDialog):
         runs = (one for one in old if one.name in moments.RUNS)
         return moments.moment_directive(self._settings | chosen), *asked, *runs
 
-    def _accept(self) -> None:
+    def submit(self) -> None:
+        """Check the slide. Save it and close the dialog, or say what is wrong."""
         title = self.title.text().strip() or self._slide.title
         try:
             if not title:
@@ -190,7 +190,7 @@ def _ends(session: Session) -> dict[str, str]:
     """Return the places at which a slide can end, and their settings. The most likely one is the first."""
     leader = leader_of(session.moment.state.hosts)
     end_us, server = session.end_of(session.branch), leader.server if leader else None
-    ends = {"Only this moment": f"to: {instant_text(session.time_us)}"}
+    ends = {_STILL: f"to: {instant_text(session.time_us)}"}
     elected = {
         "Until the next leader is elected": f"until: leader.term > {server.current_term if server else 0}"
     }
@@ -213,7 +213,7 @@ def _ends(session: Session) -> dict[str, str]:
     )
 
 
-def add_moment(context: AppContext, plans: "ClassPlans") -> None:
+def add_moment(context: AppContext, plans: ClassPlans) -> None:
     """Ask for the texts of a slide that shows what the window shows now."""
     controller, lessons = context.session, context.get(LessonController)
     controller.pause()
@@ -238,7 +238,13 @@ def add_moment(context: AppContext, plans: "ClassPlans") -> None:
         at = {"at": instant_text(session.time_us)} if runs[0].name == "recording" else {}
         title = f"{session.title or 'The cluster'} at {ms_text(session.time_us, 0)} ms"
         slide = Slide(2, title, directives=(moments.moment_directive(settings | at), *runs))
-        context.open_dialog(SlideDialog(context, slide, plans.add, session, others=others))
+        if plans.is_presenting:  # The class must not see the dialog with the note.
+            dialog = SlideDialog(context, slide, plans.add, session)
+            dialog.end.setCurrentIndex(dialog.end.findText(_STILL))
+            dialog.accepted.connect(dialog.deleteLater)
+            dialog.submit()
+        else:
+            context.open_dialog(SlideDialog(context, slide, plans.add, session, others=others))
 
     context.run_task(
         "Saving the moment …",
@@ -249,7 +255,7 @@ def add_moment(context: AppContext, plans: "ClassPlans") -> None:
     )
 
 
-def edit_slide(context: AppContext, plans: "ClassPlans", number: int) -> None:
+def edit_slide(context: AppContext, plans: ClassPlans, number: int) -> None:
     """Let the teacher edit the slide with this index."""
     show = plans.show
     assert show is not None

@@ -1,7 +1,6 @@
 """The list of slides at the left side of the window."""
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QModelIndex, QSize, Qt, QTimer
 from PySide6.QtGui import QIcon, QPixmap
@@ -11,6 +10,7 @@ from raftviz.files.scenario_files import file_name_for
 from raftviz.lessons.class_plan import ENDING, Slide
 from raftviz.raft.plurals import counted
 from raftviz.ui.classes.exports import ask_for_class_page, ask_for_handout
+from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.classes.slide_dialog import SlideDialog, TitleDialog, edit_slide
 from raftviz.ui.classes.slide_show import PREVIEW, SlideShow
 from raftviz.ui.common.qt_guard import guarded
@@ -22,9 +22,6 @@ from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import column_layout, row_layout
 from raftviz.ui.widgets.plain_text import literal
 
-if TYPE_CHECKING:
-    from raftviz.ui.classes.plans import ClassPlans
-
 _WIDTH = 226
 _THUMBNAIL = QSize(80, 50)
 
@@ -35,7 +32,7 @@ class SlideList(QToolBar):
     It is a toolbar and not a panel, so that it stays in its place when a slide changes the panels.
     """
 
-    def __init__(self, context: AppContext, plans: "ClassPlans", show: SlideShow) -> None:
+    def __init__(self, context: AppContext, plans: ClassPlans, show: SlideShow) -> None:
         super().__init__("Slides", context.window, movable=False)
         self.setObjectName("slides")
         self.setStyleSheet("QToolBar { border: none; }")
@@ -93,7 +90,7 @@ class SlideList(QToolBar):
         self.show()
         minutes = counted(sum(slide.minutes for slide in show.slides), "minute")
         self._title.setText(plan.title)
-        self.time.setText(f"{show.progress_text}\n{minutes} in all")
+        self.time.setText(show.progress_text if show.has_begun else f"{minutes} in all")
         listed = (*show.slides, show.number, len(show.previews), *show.faults)
         if listed == self._listed:
             return
@@ -107,7 +104,7 @@ class SlideList(QToolBar):
             small = preview.scaled(_THUMBNAIL * 2, mode=Qt.TransformationMode.SmoothTransformation)
             icon = QIcon(small)
             icon.addPixmap(small, QIcon.Mode.Selected)
-            item = QListWidgetItem(icon, f"{number}. {slide.title[:70]}\n{about}", self.list)
+            item = QListWidgetItem(icon, f"{number} · {about}\n{slide.title[:70]}", self.list)
             item.setToolTip(fault or slide.title)
         self.list.verticalScrollBar().setValue(scrolled)
         self.list.setCurrentRow(show.number)
@@ -117,6 +114,7 @@ class SlideList(QToolBar):
         menu.clear()
         menu.addAction(context.actions["add-slide"])
         menu.addAction("Text only…", self._add_text)
+        menu.addAction("Start a cluster for new moments…", context.actions["new"].trigger)
         parts: dict[str, QMenu] = {}
         menu.addSeparator()
         for lesson in context.get(LessonController).known_lessons():

@@ -1,7 +1,7 @@
 """Shows the slides of a class plan, moves between their stops, and measures the time."""
 
 from collections.abc import Callable, Generator, Sequence
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from PySide6.QtCore import QObject, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QPixmap
@@ -19,9 +19,6 @@ from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.share.animation import AnimationPicture
 from raftviz.ui.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.widgets.plain_text import as_sentence
-
-if TYPE_CHECKING:
-    from raftviz.ui.classes.plans import ClassPlans
 
 PREVIEW = QSize(640, 400)
 
@@ -41,10 +38,16 @@ class SlideShow(QObject):
     ticked = Signal()
     """Emitted each second, and when a preview is ready."""
     ended = Signal()
+    changed = Signal()
+    """Emitted when the slides or the current slide have changed."""
+    slide_shown = Signal()
 
-    def __init__(self, context: AppContext, plans: "ClassPlans") -> None:
-        super().__init__(plans)
-        self._context, self._plans, self._session = context, plans, context.session
+    def __init__(
+        self, context: AppContext, folder: Callable[[], Path | None], parent: QObject
+    ) -> None:
+        """Create the object. ``folder`` returns the folder that contains the plan's file."""
+        super().__init__(parent)
+        self._context, self._folder, self._session = context, folder, context.session
         self._lessons, self._filing = context.get(LessonController), context.get(DocumentController)
         self.slides: Sequence[Slide] = ()
         self.number = 0
@@ -60,7 +63,8 @@ class SlideShow(QObject):
         self._target: int | None = None
         """The index of the stop to which the run is playing."""
         self._started_s = self._session.clock()
-        self._has_begun = False
+        self.has_begun = False
+        """Whether the teacher has begun the class, and no longer only prepares it."""
         self._background = BackgroundSteps(self, self._session.clock, lambda _: None, ())
         self._seconds = QTimer(self, interval=1000)
         self._seconds.timeout.connect(self.ticked)
@@ -79,7 +83,7 @@ class SlideShow(QObject):
         contents = {slide.content for slide in slides}
         self._prepared = {key: one for key, one in self._prepared.items() if key in contents}
         self._background.begin(self._preparing_all())
-        self._plans.changed.emit()
+        self.changed.emit()
 
     def end(self) -> None:
         """Stop showing slides."""
@@ -113,9 +117,9 @@ class SlideShow(QObject):
 
     def begin_class(self) -> None:
         """When the class is first presented, set the clock to the planned start of the current slide."""
-        if not self._has_begun:
+        if not self.has_begun:
             self.restart_clock()
-        self._has_begun = True
+        self.has_begun = True
         moment = self.shown.moment if self.shown else None
         if not self.is_visible or (moment and moment.comparison[0]):
             self._reopen()
@@ -146,8 +150,7 @@ class SlideShow(QObject):
 
     def fresh(self, slide: Slide) -> Generator[None, None, PreparedSlide | None]:
         """Prepare a slide that no window shows. Raises SlideError."""
-        folder = self._plans.path.parent if self._plans.path else None
-        return preparing(slide, folder, self._context.preferences.lesson_folders)
+        return preparing(slide, self._folder(), self._context.preferences.lesson_folders)
 
     def _preparing(self, slide: Slide) -> Generator[None, None, None]:
         key = slide.content
@@ -196,14 +199,18 @@ class SlideShow(QObject):
             self.shown = self._prepared.get(slide.content)
             if self.shown is not None:
                 self._enter(self.shown, index)
-            self._plans.slide_shown.emit()
-            self._plans.changed.emit()
+            self.slide_shown.emit()
+            self.changed.emit()
             if fault := self.faults.get(slide.content):
                 self._session.show_status(f"Slide {number + 1} cannot be shown. {fault}")
             then()
 
         # In front of a class, no dialog asks about the actions with which a teacher answered a question.
-        if self._plans.is_presenting and filing.is_modified and not filing.autosave.save_now():
+        if (
+            self._context.window.isFullScreen()
+            and filing.is_modified
+            and not filing.autosave.save_now()
+        ):
             filing.let_go()
         steps = self._preparing(slide)
         self._context.run_task("Opening the slide …", steps, done=lambda: filing.keep_before(show))
@@ -240,12 +247,27 @@ class SlideShow(QObject):
             self._session.show_status(as_sentence(str(error)))
             return False
 
-    def next_slide(self) -> None:
-        """Show the next slide. After the last slide, close the class plan."""
-        if self.number + 1 < len(self.slides):
-            self.open(self.number + 1)
-        else:
-            self._plans.close()
+    @property
+    def forward_text(self) -> str:
+        """What ``forward`` does now, such as “show the next slide”."""
+        shown = self.shown
+        if self._target is not None:
+            return "skip the playback"
+        if not self.is_only_title and (not self.is_visible or self._is_edited):
+            return "return to the slide"
+        run = shown.run if shown else None
+        if run is not None and run.current.question is not None:
+            return "show what happens"
+        if shown is not None and shown.file is not None and run is not None:
+            if not run.current.is_done:
+                return "play on"
+            return "show the next slide" if run.number == shown.steps[-1] else "show the next step"
+        is_last = shown is None or self._index + 1 == len(shown.stops)
+        return "show the next slide" if is_last else "play on"
+
+    @property
+    def _is_edited(self) -> bool:
+        return self._prepared.get(self.slide.content) is not self.shown
 
     def forward(self) -> None:
         """Play to the next stop. After the last stop, show the next slide."""
@@ -267,8 +289,9 @@ class SlideShow(QObject):
         if shown is not None:
             here, stop = _position(shown), shown.stops[self._index]
             has_progressed = here[0] != _position(shown, stop)[0]
-            is_edited = self._prepared.get(self.slide.content) is not shown
-            if is_edited or (shown.session.branch is not stop.cursor.branch and not has_progressed):
+            if self._is_edited or (
+                shown.session.branch is not stop.cursor.branch and not has_progressed
+            ):
                 # The teacher has left the slide, for example to answer a question of a student.
                 then = (lambda: self._leave_from(here, by)) if has_progressed else (lambda: None)
                 self._reopen(then)

@@ -231,6 +231,11 @@ class LessonPanel(View):
         before, self._counts = self._counts, (step.hints, len(finished))
         if same_step and step.hints > before[0] and self._hint is not None:
             self._page.ensureWidgetVisible(self._hint)
+        elif self.lessons.is_enlarged and (asked := page.findChildren(PredictCard)):
+            # A class cannot scroll, so show the end of the latest question.
+            page.adjustSize()
+            bottom = asked[-1].geometry().bottom() + _SCROLL_MARGIN
+            self._page.verticalScrollBar().setValue(bottom - self._page.viewport().height())
         elif same_step and len(finished) > before[1]:
             self._scroll_past(widgets[finished[-1]], widgets[finished[-1] + 1 :])
 

@@ -24,6 +24,8 @@ _LARGEST_NUMBER = 1_000_000
 
 _SERVERS_IN_A_ROW = 5
 
+_SHORT_ANSWER = 8
+
 _TITLES = {"": "Predict", "rules": "Find the bug", "code": "Repair the rule"}
 """The titles of the cards with questions. The keys are the values of ``Question.about_bug``."""
 
@@ -148,7 +150,9 @@ class PredictCard(StepCard):
             if self.poll is not None:
                 return f"{self.poll.task}{then}"
             if self._lessons.votes_elsewhere:
-                return "Raise your hand for your answer."
+                run = self._lessons.run
+                again = "Convince your neighbor. Then vote again."
+                return again if run and run.poll.first else "Raise your hand for your answer."
             target = "an entry in the logs" if question.asks_for_entry else ""
             target = "a server in the diagram" if question.kind == "point" else target
             hint = f" You can also click {target}." if target else ""
@@ -252,7 +256,10 @@ class PollResult(QWidget):
         self, answers: Mapping[float, str], poll: Poll, theme: Theme, truth: float | None
     ) -> None:
         super().__init__()
-        grid = _grid(self, 3)
+        # A long answer gets a line of its own, above its bars.
+        is_long = any(len(answer) > _SHORT_ANSWER for answer in answers.values())
+        grid = _grid(self, 0 if is_long else 1)
+        grid.setVerticalSpacing(2)
         grid.setHorizontalSpacing(12)
         votes = (
             {"": poll} if poll.first is None else {"First vote": poll.first, "Second vote": poll}
@@ -266,15 +273,16 @@ class PollResult(QWidget):
             is_right = value == truth
             self.rows.append(f"✓  {answer}" if is_right else answer)
             words = text_label(self.rows[row], tone="strong" if is_right else "")
-            grid.addWidget(words, row + 1, 0)
+            line = 2 * row + 1 + is_long
+            grid.addWidget(words, 2 * row + 1, 0, 1, -1 if is_long else 1)
             for column, (title, vote) in enumerate(votes.items()):
                 bar = _bar(theme, vote.share(row), right=is_right)
-                grid.addWidget(bar, row + 1, 1 + 2 * column)
+                grid.addWidget(bar, line, 1 + 2 * column)
                 count = QLabel(str(vote.hands[row]))
                 count.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
                 students = f"{counted(vote.hands[row], 'student')} for: {answer}"
                 count.setAccessibleName(f"{title}: {students}" if title else students)
-                grid.addWidget(count, row + 1, 2 + 2 * column)
+                grid.addWidget(count, line, 2 + 2 * column)
 
 
 def _bar(theme: Theme, share: float, *, right: bool) -> QProgressBar:

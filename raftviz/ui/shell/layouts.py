@@ -182,6 +182,8 @@ class Layouts:
         moment = show.shown.moment if show and show.shown and show.is_visible else None
         if moment is not None:
             self.show_for_step(moment.panels)
+            if moment.prediction is None:
+                self._window.docks["inspector"].raise_()  # instead of the list of lessons
         else:
             self._show_step()
 

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.session.selection import PickedEvent, PickedMessage, PickedServer
 from raftviz.ui.branches.controller import BranchController
+from raftviz.ui.classes.commands import list_slides
 from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.cluster.controller import ClusterController
 from raftviz.ui.cluster.widget import ClusterCanvas
@@ -149,6 +150,7 @@ class MainWindow(WindowParts):
         self.opener.rules_wanted.connect(self._open_rules)
         self.lessons.changed.connect(self.update_actions)
         self.lessons.plan_wanted.connect(self.class_plans.open)
+        self.class_plans.opened.connect(lambda: list_slides(self.context))
         self.class_plans.changed.connect(self.update_actions)
         self.class_plans.slide_shown.connect(self.layouts.show_slide)
         self.lessons.opened.connect(self.layouts.follow_lesson)

@@ -155,7 +155,7 @@ class PresenterMode(QObject):
         teaches = self._lessons.run is not None
         for panel, dock in window.docks.items():
             dock.setVisible(panel == "lessons" and teaches)
-        self._lessons.set_polling(polling=True, enlarged=True)
+        self._lessons.set_polling(polling=teaches, enlarged=teaches)
         window.headline.setText(show.slide.title if show else "")
         window.headline.setVisible(show is not None and not teaches)
         self.title_card.show_title(show.slide.title if show and show.is_only_title else "")

@@ -10,6 +10,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QFileDialog, QLabel
 from pytestqt.qtbot import QtBot
 
+from raftviz.explain.outcomes import silence
 from raftviz.files.page_file import PageOpening
 from raftviz.lessons.class_plan import read_plan
 from raftviz.session.selection import PickedServer
@@ -275,6 +276,19 @@ class TestShowing:
             seen.append(person.window.compare.showing)
         assert seen == [True, False, True]
         assert person.window.presenter.showing
+
+    def test_no_sentence_names_the_next_candidate(self, person: Person) -> None:
+        add_crash(person, asks=True).open(0)
+        person.session.advance_to(person.session.time_us + 60_000)
+        person.window.controller.refresh()
+        assert "No heartbeats" in silence(person.session.moment)
+        assert "timer" not in silence(person.session.moment)
+
+    def test_a_moment_is_added_during_the_class_without_a_dialog(self, person: Person) -> None:
+        show = begin(person)
+        press(person, "present", "add-slide")
+        assert (len(show.slides), show.number) == (3, 0)
+        assert not any(one.isVisible() for one in person.window.findChildren(SlideDialog))
 
     def test_the_timeline_does_not_show_the_answer(self, person: Person) -> None:
         show = add_crash(person, asks=True)

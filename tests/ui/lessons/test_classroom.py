@@ -67,7 +67,7 @@ class TestBeforeAHall:
         person.press("F11")
         docks = person.window.docks
         assert docks["lessons"].isVisible()
-        assert not docks["timeline"].isVisible()
+        assert not docks["inspector"].isVisible()
         assert size() > 1.2 * before
         person.press("F11")
         assert size() == pytest.approx(before)
@@ -98,8 +98,17 @@ class TestAPoll:
         assert card(person).poll is None
         person.press("Ctrl+Alt+V")
         assert card(person).poll is not None
-        person.press("Ctrl+Alt+V")
+        person.window.command_actions["leave-mode"].trigger()
         assert len(card(person).choices) == 3
+
+    @pytest.mark.parametrize("commands", [["poll"], ["leave-mode", "poll"], ["theme"], ["present"]])
+    def test_the_numbers_stay(self, person: Person, commands: list[str]) -> None:
+        to_the_question(person)
+        person.press("Ctrl+Alt+V")
+        card(person).poll.hands[1].setValue(7)
+        for command in commands:
+            person.window.command_actions[command].trigger()
+        assert [hands.value() for hands in card(person).poll.hands] == [0, 7, 0]
 
     def test_what_a_class_foretells_is_nobodys_progress(self, person: Person) -> None:
         person.press("F11")

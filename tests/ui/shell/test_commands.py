@@ -140,6 +140,10 @@ def situations(person: Person, folder: Path) -> Iterator[None]:
     yield from layouts(person)
     yield from panels(person)
     yield from lessons(person)
+    person.window.filing.let_go()
+    person.window.class_plans.open(str(next(plans_in(shipped_folder()))))
+    trigger(person, "present")
+    yield
     person.window.context.get(LiveController)._cluster = FakeCluster()
     yield
 

@@ -47,6 +47,8 @@ MARK = "<img"
 ASK_FOR_FILES = ("picture", "export-plots")
 """Commands that open a file dialog."""
 
+REPLACES_SESSION = "write-lesson"
+
 LESSON = f"""
 # {TEXT}
 
@@ -181,7 +183,6 @@ OF_PANELS = {
     "lessons": (
         "label in StretchingPageArea",
         "tooltip in _LessonButton",
-        "tooltip in LessonCatalog",
     ),
     "next-events": ("tooltip in NextList",) * 2,
     "branches": ("tooltip in BookmarkList",) * 2,
@@ -208,7 +209,8 @@ def test_no_menu_and_no_dialog_interprets_text_as_html(person: Person) -> None:
     window, opened = person.window, set()
     for command in COMMANDS:
         action = window.command_actions[command.id]
-        if not action.isEnabled() or "…" not in action.text() or command.id in ASK_FOR_FILES:
+        is_skipped = command.id in (*ASK_FOR_FILES, REPLACES_SESSION)
+        if not action.isEnabled() or "…" not in action.text() or is_skipped:
             continue
         action.trigger()
         opened.add(command.id)
