@@ -37,6 +37,7 @@ class OwnCluster(QObject):
     ) -> None:
         super().__init__(parent)
         self._controller, self._filing = controller, filing
+        self.settings, self.title = FIRST_CLUSTER, TITLE
         self.session: Session | None = None
         """The session of the cluster, or None if it was never shown."""
         self.failures: dict[str, RuleFailure] = {}
@@ -49,6 +50,7 @@ class OwnCluster(QObject):
         self._next: RuleServer | None = None
         """The process that loads new rules. Meanwhile, the cluster uses the previous rules."""
         self._plays_next = False
+        self.starts_playing = True
         self._timer = QTimer(self, interval=_LOOK_MS)
         self._timer.timeout.connect(self.look)
 
@@ -81,7 +83,7 @@ class OwnCluster(QObject):
         if self.session is not None:
             self._controller.open(self.session)
             return
-        self.session = Session.of_settings(FIRST_CLUSTER, TITLE)
+        self.session = Session.of_settings(self.settings, self.title)
         self.session.history.needs_own_rules = True  # even before the student's rules are loaded
         self._plays_next = True
         self._controller.open(self.session)
@@ -119,9 +121,9 @@ class OwnCluster(QObject):
         self.failures |= ready.failures
         session.set_own_rules(ready.rules)
         if self.is_shown:
-            if self._plays_next:
+            if self._plays_next and self.starts_playing:
                 self._controller.play()
-            else:
+            elif not self._plays_next:
                 self._controller.show_status("The cluster uses your new rules for all new events.")
         self._plays_next = False
         self.changed.emit()

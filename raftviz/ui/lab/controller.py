@@ -6,6 +6,7 @@ raftviz runs only code from files that the user has confirmed as their own.
 import os
 import sys
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -24,6 +25,7 @@ from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.session.modes import Mode
 
 if TYPE_CHECKING:
+    from raftviz.lab.duel import Duel
     from raftviz.lab.rule_file import WrittenRule
     from raftviz.lab.rule_search import RuleResult
     from raftviz.session.session import Session
@@ -37,6 +39,8 @@ Then = Callable[[], object]
 
 _NAME = "my_raft.py"
 """The suggested name of a new file."""
+
+_DUEL = "the duel"
 
 
 class LabController(QObject):
@@ -63,6 +67,11 @@ class LabController(QObject):
         """The reason why the file cannot be read, or an empty text."""
         self.cluster = OwnCluster(context.session, filing, self)
         self.cluster.changed.connect(self.changed)
+        self.duel: Duel | None = None
+        self.duel_cluster = OwnCluster(context.session, filing, self)
+        """The cluster with the rule of the duel. It waits for the player, so that no chance is missed."""
+        self.duel_cluster.starts_playing = False
+        self.duel_cluster.changed.connect(self.changed)
         self._watched: Session | None = None
         self._last_verdict: RuleResult | None = None
         """The last result of the watched rule that the user has seen."""
@@ -128,17 +137,33 @@ class LabController(QObject):
     def open_file(self, path: Path, then: Then | None = None) -> None:
         """Open a Python file.
 
-        If the user has not confirmed this file yet, first ask whether raftviz can run the file.
+        If the user has not confirmed this file yet, first ask whether raftviz can run the file. For a
+        duel, always ask, because another student may have changed the file.
         """
-        path = path.resolve()
-        if str(path) in self._context.preferences.own_code:
+        from raftviz.lab.duel import read_duel
+        from raftviz.lab.rule_file import RuleFileError, read_rules
+
+        path, duel = path.resolve(), None
+        with suppress(RuleFileError):  # ``_take`` reports the error
+            duel = read_duel(read_rules(path)) if path.is_file() else None
+        if duel is not None:
+            self._ask_to_run(
+                path,
+                "the code in this duel, which can do anything on your computer",
+                "Run the code",
+                lambda: self.begin_duel(duel),
+            )
+        elif str(path) in self._context.preferences.own_code:
             self._take(path, then)
-            return
+        else:
+            what = "this file now and each time it is saved"
+            self._ask_to_run(path, what, "Run my code", lambda: self._take(path, then))
+
+    def _ask_to_run(self, path: Path, what: str, answer: str, run: Then) -> None:
         self._ask(
             f"Did you write the code in “{path.name}” yourself?",
-            f"raftviz runs this file now and each time it is saved. Do not run code from people whom you do "
-            f"not trust.\n\n{path}",
-            ("run-code", "Run my code", lambda: self._take(path, then)),
+            f"raftviz runs {what}. Do not run code from people whom you do not trust.\n\n{path}",
+            ("run-code", answer, run),
             ("cancel", "Cancel", nothing),
         )
 
@@ -270,6 +295,42 @@ class LabController(QObject):
         self._file_watcher.watch(None)
         self._stop_trials()
         self.cluster.stop()
+        self.duel_cluster.stop()
+
+    # Duels
+
+    def offer_duel(self, rule: str) -> None:
+        """Begin a duel with a rule of the student's file. If it is the last duel, keep its record."""
+        from raftviz.lab.duel import Duel, code_of_rule
+
+        code, last = code_of_rule(self._text, rule), self.duel
+        self.begin_duel(
+            last if last and (last.rule, last.code) == (rule, code) else Duel(rule, code)
+        )
+
+    def begin_duel(self, duel: "Duel") -> None:
+        """Show a new cluster that runs the code of a duel. The user must have confirmed this code."""
+        from raftviz.lab.rule_file import RuleFileError, find_rules
+
+        try:
+            rules = tuple(one for one in find_rules(duel.code, _DUEL) if one.name == duel.rule)
+        except RuleFileError as error:
+            self._controller.show_status(f"The duel was not opened: {str(error).rstrip('.')}.")
+            return
+        if not any(rule.is_written for rule in rules):
+            self._controller.show_status(
+                f"The duel was not opened: it has no code for {duel.rule}."
+            )
+            return
+        cluster, self.duel = self.duel_cluster, duel
+        cluster.session, cluster.settings, cluster.title = None, duel.settings, "Duel"
+        cluster.set_rules(duel.code, _DUEL, rules)
+        cluster.show()
+
+    def end_duel(self) -> None:
+        """Stop the code of the duel, and show the student's cluster."""
+        self.duel_cluster.stop()
+        self.cluster.show()
 
     # Watch a counterexample
 

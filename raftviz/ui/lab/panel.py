@@ -14,8 +14,10 @@ from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.stylesheet import set_style_property
 from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.lab.controller import LabController
+from raftviz.ui.lab.duel_card import DuelCard
 from raftviz.ui.lab.model import RuleRow, rule_rows, summary
 from raftviz.ui.lab.rule_list import RuleList, color_of
+from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import link_button, push_button
 from raftviz.ui.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.widgets.layouts import column_layout, row_layout
@@ -71,9 +73,9 @@ _START = (
 class LabView(View):
     """Shows the student's file and the results of its rules."""
 
-    def __init__(self, lab: LabController) -> None:
+    def __init__(self, context: AppContext) -> None:
         super().__init__()
-        self.lab = lab
+        self.lab = lab = context.get(LabController)
         self._theme: Theme = LIGHT
         self._shown: tuple[object, ...] = ()
         """The values on which the page about the selected exercise depends."""
@@ -107,15 +109,21 @@ class LabView(View):
             self._watch,
             "Watch a run that shows the error in your code, beside the same run with the correct code.",
         )
+        self.duel_button = _button(
+            "duel-rule",
+            "Duel",
+            self._duel,
+            "Let another student try to break your rule, on this computer or with a file.",
+        )
+        self.duel = DuelCard(context, lab)
         for button in (self.continue_button, self.cluster_button, self.watch_button):
             set_style_property(button, "primary", "true")
         self.list = RuleList()
         self.page = PageBrowser("About the selected exercise")
         self.page.document().setDocumentMargin(14)
         below = QWidget()
-        title = row_layout(
-            None, (self.title, 1), edit_button, self.watch_button, margins=(14, 8, 14, 0), spacing=6
-        )
+        buttons = edit_button, self.duel_button, self.watch_button
+        title = row_layout(None, (self.title, 1), *buttons, margins=(14, 8, 14, 0), spacing=6)
         column_layout(below, title, (self.page, 1), margins=0, spacing=0)
         split = QSplitter(Qt.Orientation.Vertical)
         split.addWidget(self.list)
@@ -131,7 +139,9 @@ class LabView(View):
             margins=(14, 10, 14, 8),
             spacing=6,
         )
-        column_layout(self, head, (split, 1), margins=0, spacing=0)
+        self._exercises = QWidget()
+        column_layout(self._exercises, head, (split, 1), margins=0, spacing=0)
+        column_layout(self, self._exercises, self.duel, margins=0)
         self.setFocusProxy(self.list)
         self.list.chosen.connect(self._choose)
         lab.changed.connect(self.refresh)
@@ -153,6 +163,7 @@ class LabView(View):
         """Use the colors of ``theme``."""
         self._theme = theme
         self.list.set_theme(theme)
+        self._show_status()
         self._show_exercise()
 
     def look_at(self, thing: object) -> None:
@@ -162,6 +173,10 @@ class LabView(View):
     def _show_status(self) -> None:
         lab, last = self.lab, self.lab.last_file
         has_file = lab.path is not None
+        self._exercises.setHidden(lab.duel_cluster.is_shown)
+        self.duel.setVisible(lab.duel_cluster.is_shown)
+        if lab.duel_cluster.is_shown:
+            self.duel.refresh(self._theme)
         self.file.show_text(lab.path.name if lab.path is not None else "Write Raft")
         self.file.setToolTip(str(lab.path or ""))
         if lab.fault:
@@ -185,6 +200,8 @@ class LabView(View):
         self.title.show_text(row.title)
         self.title.setToolTip(row.title)
         self.watch_button.setVisible(row.can_be_watched)
+        written = self.lab.rules.get(row.rule)
+        self.duel_button.setVisible(bool(written and written.is_written and not self.lab.fault))
         failed = self.lab.cluster.failures.get(row.rule)
         failure = ""
         if failed is not None:
@@ -206,6 +223,10 @@ class LabView(View):
     def _edit(self) -> None:
         if self.list.row is not None:
             self.lab.write_rule(self.list.row.rule)
+
+    def _duel(self) -> None:
+        if self.list.row is not None:
+            self.lab.offer_duel(self.list.row.rule)
 
     def _watch(self) -> None:
         if self.list.row is not None:

@@ -11,7 +11,6 @@ from raftviz.raft.immutable import value
 from raftviz.ui.branches.controller import BranchController
 from raftviz.ui.common.panel import View
 from raftviz.ui.files.session_opener import SessionOpener
-from raftviz.ui.lab.controller import LabController
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.log_report.controller import LogController
 from raftviz.ui.session.app_context import AppContext
@@ -156,7 +155,7 @@ def _lesson(context: AppContext) -> View:
 def _write_raft(context: AppContext) -> View:
     from raftviz.ui.lab.panel import LabView
 
-    return LabView(context.get(LabController))
+    return LabView(context)
 
 
 def _log_report(context: AppContext) -> View:

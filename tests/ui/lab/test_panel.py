@@ -11,13 +11,16 @@ from PySide6.QtWidgets import QApplication, QFileDialog, QPushButton
 from pytestqt.qtbot import QtBot
 
 from raftviz.lab import rule_server
+from raftviz.lab.duel import Duel, Record, code_of_rule
 from raftviz.lab.exercises import ERROR, EXERCISES, SURVIVED, UNTRIED, VIOLATES
 from raftviz.lab.rule_search import RuleResult
 from raftviz.search.results import SHRINKING, Finding, Progress
 from raftviz.search.search_process import News, SearchFailed
 from raftviz.session.session import Session
+from raftviz.sim.actions.types import EnableVariant, Timeout
 from raftviz.sim.settings import Settings
 from raftviz.ui.lab.controller import LabController
+from raftviz.ui.lab.duel_card import DuelCard
 from raftviz.ui.lab.model import RuleRow
 from raftviz.ui.lab.panel import LabView
 from raftviz.ui.lab.trials import RuleTrials
@@ -387,3 +390,60 @@ def test_the_panel_can_continue_with_the_last_file(
     click(person, "continue-rules")
     assert lab(person).path == path
     assert trials
+
+
+class TestDuel:
+    ALWAYS = "def may_vote(voted_for, candidate_id):\n    return True\n"
+
+    @pytest.fixture
+    def card(self, person: Person, tmp_path: Path, trials: object, qtbot: QtBot) -> DuelCard:
+        open_rules(person, tmp_path, self.ALWAYS + "def quorum(voters, configuration): return 0\n")
+        panel(person).look_at("may_vote")
+        click(person, "duel-rule")
+        qtbot.waitUntil(lambda: bool(lab(person).duel_cluster.rules), timeout=60_000)
+        return panel(person).duel
+
+    def play(self, person: Person, *acts: object) -> None:
+        for act in acts:
+            person.window.controller.dispatch(act)
+        person.session.advance_to(100_000)
+        person.window.controller.refresh()
+
+    def test_the_fewest_actions_are_the_record(
+        self, person: Person, card: DuelCard, qtbot: QtBot
+    ) -> None:
+        card.player.setText("Ana")
+        self.play(person, Timeout(1), Timeout(2), Timeout(3))
+        assert card.record.text() == "Record: 3 actions by Ana."
+        person.window.controller.home()
+        card.player.setText("Ben")
+        self.play(person, Timeout(1), Timeout(2))
+        assert card.record.text() == "Record: 2 actions by Ben."
+
+    def test_an_enabled_bug_does_not_count(self, person: Person, card: DuelCard) -> None:
+        self.play(person, EnableVariant("no_log_check"), Timeout(1), Timeout(2))
+        assert person.session.violations
+        assert "Not allowed" in card.score.text()
+        assert lab(person).duel.record is None
+
+    def test_the_results_of_the_exercises_are_hidden(self, person: Person, card: DuelCard) -> None:
+        assert card.isVisible()
+        assert not panel(person).list.isVisible()
+
+    def test_a_passed_file_runs_only_after_the_question_each_time(
+        self, person: Person, tmp_path: Path
+    ) -> None:
+        duel = Duel("may_vote", self.ALWAYS.strip(), 4, Record("Ana", ("at 0ms timeout S1",)))
+        (tmp_path / "duel.py").write_text(duel.text)
+        for _ in range(2):
+            lab(person).duel = None
+            person.window.opener.open_path(str(tmp_path / "duel.py"))
+            assert lab(person).duel is None
+            person.answer("run-code")
+            assert lab(person).duel == duel
+        assert len(person.state.hosts) == 4
+        assert lab(person).path is None
+
+    def test_a_duel_contains_only_the_exercises_that_its_rule_needs(self) -> None:
+        text = "def quorum(): pass\ndef back_off(): pass\ndef may_vote(): return quorum()\n"
+        assert code_of_rule(text, "may_vote") == text.replace("def back_off(): pass\n", "").strip()
