@@ -118,7 +118,7 @@ def _finished(cluster: Cluster, before: Server, transition: Transition) -> Trans
         if role.tasks is not NO_TASKS or transition.server.log.configurations:
             transition = _with_leader_tasks(cluster, transition, role.tasks)
     elif isinstance(role, Follower) and role.reads:
-        transition = _then(transition, reads.answer_own_reads(transition.server))
+        transition = _then(transition, reads.answer_own_reads(cluster, transition.server))
     after, because = transition.server, transition.because
     every = cluster.options.snapshot_every
     if every and cluster.snapshot_is_due(every, after):

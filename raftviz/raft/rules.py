@@ -372,6 +372,7 @@ class Rules:
     )
     has_caught_up: Callable[[int, int, int, int], bool] = extensions.has_caught_up
     read_index: Callable[[Log, int, int], int] = extensions.read_index
+    read_is_ready: Callable[[int, int, int], bool] = extensions.read_is_ready
     confirmed_round: Callable[[Mapping[int, int], Configuration], int] = extensions.confirmed_round
     lease_is_valid: Callable[[int, int], bool] = extensions.lease_is_valid
     session_id: Callable[[int, int], int] = extensions.session_id

@@ -299,6 +299,10 @@ ARTICLES: dict[str, str] = {
         "“Answer the read when the state machine has applied the commit index.” A new leader's commit "
         "index can be lower than that of the previous leader."
     ),
+    "read_before_apply": (
+        "“Answer the read when the read index is committed.” But the answer comes from the state machine, "
+        "which can be slower than the log."
+    ),
     "lease_never_ends": (
         "“After a successful heartbeat, the leader has a lease.” The end of the lease depends on a clock, "
         "so most tests do not check it."
@@ -357,6 +361,11 @@ _LESSONS: dict[str, tuple[str, ...]] = {
         "removed_too_early",
         "learner_votes_at_once",
     ),
-    "reads": ("read_unconfirmed", "read_before_own_commit", "lease_never_ends"),
+    "reads": (
+        "read_unconfirmed",
+        "read_before_own_commit",
+        "read_before_apply",
+        "lease_never_ends",
+    ),
 }
 """The lessons about bugs, by id, each with its bugs."""

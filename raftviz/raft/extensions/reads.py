@@ -49,7 +49,7 @@ def accept_read(cluster: Cluster, server: Server, reader: Address, command: Comm
     if (
         options.reads == "lease"
         and cluster.rules.lease_is_valid(tasks.beats, tasks.lease_until)
-        and index <= server.last_applied
+        and _is_ready(cluster, server, index)
     ):
         return _answer(server, command, why.READ_WITH_LEASE)
     read = PendingRead(reader, command, index, tasks.round + 1)
@@ -62,6 +62,10 @@ def accept_read(cluster: Cluster, server: Server, reader: Address, command: Comm
         return Transition(server.with_tasks(tasks), explain(why.QUEUE_READ, server.id, **values))
     server = server.with_tasks(attrs.evolve(tasks, reads=(read,)))
     return _begin_round(cluster, server, explain(why.CONFIRM_LEADER, server.id, **values))
+
+
+def _is_ready(cluster: Cluster, server: Server, index: int) -> bool:
+    return cluster.rules.read_is_ready(index, server.commit_index, server.last_applied)
 
 
 def _begin_round(cluster: Cluster, server: Server, because: tuple[Explanation, ...]) -> Transition:
@@ -116,7 +120,7 @@ def answer_reads(cluster: Cluster, server: Server) -> Transition | None:
     confirmed = {**tasks.confirmed, server.id: tasks.round}
     number = cluster.rules.confirmed_round(confirmed, cluster.configuration_of(server))
     tasks = _with_lease(cluster, tasks, number)
-    ready = [r for r in tasks.reads if r.round <= number and r.index <= server.last_applied]
+    ready = [r for r in tasks.reads if r.round <= number and _is_ready(cluster, server, r.index)]
     if ready:
         tasks = attrs.evolve(tasks, reads=tuple(r for r in tasks.reads if r not in ready))
     if tasks is role.tasks:
@@ -205,7 +209,7 @@ def note_read_index(
     return Transition(server.with_role(attrs.evolve(role, reads=reads)), because)
 
 
-def answer_own_reads(server: Server) -> Transition | None:
+def answer_own_reads(cluster: Cluster, server: Server) -> Transition | None:
     """Answer the clients' read requests for which this follower has applied enough entries.
 
     Return None if no request can be answered yet.
@@ -213,7 +217,9 @@ def answer_own_reads(server: Server) -> Transition | None:
     role = server.role
     assert isinstance(role, Follower)
     ready = [
-        read for read in role.reads if read.index is not None and read.index <= server.last_applied
+        read
+        for read in role.reads
+        if read.index is not None and _is_ready(cluster, server, read.index)
     ]
     if not ready:
         return None

@@ -104,6 +104,14 @@ def read_index(log: Log, commit_index: int, current_term: int) -> int:
     return commit_index if log.term_at(commit_index) == current_term else log.last_index
 
 
+def read_is_ready(index: int, commit_index: int, last_applied: int) -> bool:  # noqa: ARG001 - used by a variant
+    """Return whether the state machine is recent enough for a read request with the read index ``index``.
+
+    A committed entry changes the result of a read only after the server has applied this entry.
+    """
+    return index <= last_applied
+
+
 def confirmed_round(confirmed: Mapping[int, int], configuration: Configuration) -> int:
     """Return the number of the last round of heartbeats that a majority has acknowledged.
 

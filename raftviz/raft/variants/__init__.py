@@ -59,6 +59,7 @@ VARIANTS: dict[str, Variant] = {
         joining.learner_votes_at_once,
         reading.read_unconfirmed,
         reading.read_before_own_commit,
+        reading.read_before_apply,
         reading.lease_never_ends,
         executing.session_per_client,
         electing.half_of_votes_wins,

@@ -43,6 +43,24 @@ def read_before_own_commit(log: Log, commit_index: int, current_term: int) -> in
 
 
 @replaces(
+    "read_is_ready",
+    "dissertation §6.4",
+    "A server answers reads before it has applied the committed entries",
+    "current_reads",
+)
+def read_before_apply(index: int, commit_index: int, last_applied: int) -> bool:  # noqa: ARG001 - same signature as the rule
+    """Correct: a server answers a read request only after it has applied all entries up to the read index.
+
+    Mistake: the code only waits until these entries are committed. Usually, a server applies an entry
+    directly after that.
+
+    Effect: Current Reads is violated. If the state machine is slow or must repeat a command, it lacks
+    committed entries. So clients read old values.
+    """
+    return index <= commit_index
+
+
+@replaces(
     "lease_is_valid",
     "dissertation §6.4.1",
     "The lease of a leader never ends",

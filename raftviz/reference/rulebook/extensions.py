@@ -126,7 +126,7 @@ READS = Chapter(
             "read-index",
             "Before a leader answers a read request, it applies all entries that were committed when the "
             "request arrived. A new leader must first commit an entry of its own term.",
-            (rules.read_index, reads.accept_read),
+            (rules.read_index, rules.read_is_ready, reads.accept_read),
         ),
         Rule(
             "confirm-leader",

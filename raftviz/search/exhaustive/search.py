@@ -34,7 +34,7 @@ _UNTESTED_RULES = {
         "next_configuration",
         "has_caught_up",
     },
-    "reads without the log": {"read_index", "confirmed_round"},
+    "reads without the log": {"read_index", "read_is_ready", "confirmed_round"},
     "leases": {"lease_is_valid"},
 }
 """The parts of Raft that an exhaustive search does not simulate, with the rules that it therefore cannot test."""

@@ -64,6 +64,15 @@ def _read(rng: RandomSource, world: World) -> Move:
     return (acts.Request("get x", rng.one_of(leaders)),) if leaders else ()
 
 
+def _read_after_failed_command(_: RandomSource, world: World) -> Move:
+    """Let the leader commit a command that it fails to apply. Then send a read to the leader."""
+    leader = leader_of(world.hosts)
+    if leader is None:
+        return ()
+    write, read = acts.Request("x=1", leader.id, 1), acts.Request("get x", leader.id, 2)
+    return acts.FailApply(leader.id), write, 2 * _round_us(world), read, 2 * _round_us(world)
+
+
 def _repeat_request(_: RandomSource, world: World) -> Move:
     """Let a client send a request to the leader, and send it again before the response arrives."""
     leader = leader_of(world.hosts)
@@ -108,6 +117,7 @@ _BY_RULE: Mapping[str, ExtensionRun] = {
     "next_configuration": _MEMBERS,
     "has_caught_up": _MEMBERS,
     "read_index": ExtensionRun((_read,), {**_READS, "no_op": False}),
+    "read_is_ready": ExtensionRun((_read_after_failed_command,), {**_READS, "machine": "map"}),
     "confirmed_round": ExtensionRun((_read,), _READS),
     "lease_is_valid": ExtensionRun((_read,), {"reads": "lease"}, needs_timeouts=True),
     "execute": ExtensionRun((_repeat_request,), {}),

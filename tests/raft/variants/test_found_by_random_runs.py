@@ -68,10 +68,16 @@ def first_violated(seed: int, *variants: str) -> str | None:
 EARLIER_VIOLATIONS = {LIVENESS.name: (TIMELY_REPLICATION.name,)}
 """Properties that a simulation can violate before the check for progress at its end."""
 
-RARE = {"read_unconfirmed": 162, "lease_never_ends": 89, "session_per_client": 1}
+RARE = {
+    "read_unconfirmed": 162,
+    "read_before_apply": 0,
+    "lease_never_ends": 89,
+    "session_per_client": 1,
+}
 """Bugs with an effect only in situations that are rare in these simulations, and the seeds of runs that find them.
 
-Either an old leader answers a read after a long partition, or copies of two requests arrive much later.
+An old leader answers a read after a long partition, a read arrives directly after a command has failed, or
+copies of two requests arrive much later.
 """
 
 FOUND = [

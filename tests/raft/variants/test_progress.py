@@ -259,6 +259,9 @@ VIOLATIONS = {
     "read_before_own_commit": f"cluster 3 reads=index no_op=off\n{WITH_LEADER}request x=1\n"
     "until S1.commit_index == 1\ncrash S1\ntimeout S2\nuntil leader == S2\n"
     "request get x to S2\nrun 100ms",
+    "read_before_apply": f"cluster 3 reads=index heartbeat=140ms\n{WITH_LEADER}timeout S1\n"
+    "fail-apply S1\nrequest x=1 to S1\nuntil S1.commit_index > S1.last_applied\n"
+    "request get x to S1 from C2\nrun 200ms",
     "lease_never_ends": f"cluster 3 reads=lease\n{WITH_LEADER}partition S1\n"
     "until leader.term > 1\nrun 60ms\nrequest get x to S1\nrun 60ms",
     # Late copies of both requests of C1 arrive after the request of C2.
