@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from raftviz.checks.client_operations import received_result
 from raftviz.lessons.catalog import LessonFile, all_lessons, find_lesson, read_file
 from raftviz.lessons.runner import LessonRun
 from raftviz.raft.log import Entry
@@ -102,3 +103,21 @@ def test_two_groups_of_members_have_different_leaders_and_commit_different_comma
 def test_an_entry_of_an_earlier_term_can_be_lost_although_a_majority_stored_it() -> None:
     assert holds(step_of("what-is-committed", "why-so-strict"), 'copies("old=2") == 3')
     assert holds(step_of("what-is-committed", "gone"), 'any_leader and not has(leader, "old=2")')
+
+
+@pytest.mark.parametrize(
+    "step",
+    [
+        "are-the-heartbeats-necessary",
+        "a-new-leader",
+        "a-slow-state-machine",
+        "an-election-during-a-lease",
+        "can-a-lease-fail",
+    ],
+)
+def test_each_missing_condition_for_reads_gives_a_client_a_stale_value(step: str) -> None:
+    run = step_of("reads", step)
+    for _ in run.solving(run.current.step):
+        pass
+    assert holds(run, 'committed("x=2")')
+    assert received_result(run.session.branch[run.session.count - 1]) == "1"
