@@ -16,7 +16,7 @@ from raftviz.lessons.model import Option
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.rules import RULES
-from raftviz.raft.server import Server
+from raftviz.raft.server import Persistent, Server
 from raftviz.raft.state_machine import Replica
 from raftviz.raft.transition import ELECTION, KEEP, Timer
 from raftviz.raft.variants import VARIANTS
@@ -40,6 +40,11 @@ _CORRECT: Mapping[str, str] = {
     "execute": "“apply” skips the command if the same client has already used its serial number.",
     "may_answer": "If the entry is not committed yet, respond later, with the result of its execution.",
     "applied_after_failure": "If a command fails, try the same command again.",
+    "accepts_leader": "In term 5, accept requests from term 5 or higher.",
+    "entry_term": "In term 5, a new entry gets term 5.",
+    "entries_match": "Accept if the previous entry exists and has the term that the request names.",
+    "recovered": "If the disk cannot be read, stay crashed.",
+    "replicated_index": "Find the last entry that three of four servers are known to store.",
 }
 """For each rule, what the correct code does."""
 
@@ -61,6 +66,12 @@ _MISTAKES: Mapping[str, str] = {
     "no_sessions": "“apply” never skips the command, because it does not know the client.",
     "ack_before_commit": "Respond as soon as the entry is in the leader's log.",
     "apply_error_skips": "If a command fails, continue with the next command.",
+    "stale_term_accepted": "In term 5, accept requests from any term.",
+    "caller_supplies_term": "In term 5, a new entry gets term 1.",
+    "pipeline_unchecked": "Accept if the previous entry exists, whatever its term is.",
+    "corrupt_state_ignored": "If the disk cannot be read, start in term 0 with an empty log.",
+    "count_next_index": "Find the last entry that three of four servers store or were sent.",
+    "even_majority": "Find the last entry that two of four servers are known to store.",
 }
 """For each variant, what its code does."""
 
@@ -92,6 +103,12 @@ _EFFECTS: dict[str, str] = {
     "no_sessions": "If a client sends a request again, the servers would execute its command twice.",
     "ack_before_commit": "A client would receive its response before the command is committed.",
     "apply_error_skips": "A server would never execute a command that has failed once.",
+    "stale_term_accepted": "A late request of a previous leader could replace newer entries.",
+    "caller_supplies_term": "Different leaders would create entries with the same index and term.",
+    "pipeline_unchecked": "A follower would append entries after an entry that the leader does not have.",
+    "corrupt_state_ignored": "A server with a damaged disk would run without its vote and its entries.",
+    "count_next_index": "A leader would count an entry as soon as it has sent the entry.",
+    "even_majority": "A leader would commit an entry as soon as half of the servers have stored it.",
 }
 """What would happen with the code of a function that has a bug, by the name of the function."""
 
@@ -226,6 +243,42 @@ def may_answer(index: int, commit_index: int) -> bool:
 def applied_after_failure(last_applied: int, index: int) -> int:  # noqa: ARG001 - same signature as the rule
     """After a failure, execute the command before the failed command again, too."""
     return last_applied - 1
+
+
+@_described(
+    "In term 5, accept requests from term 6 or higher.",
+    "A follower would reject the leader of its own term.",
+)
+def accepts_leader(current_term: int, leader_term: int) -> bool:
+    """Reject the leader of the current term, too."""
+    return leader_term > current_term
+
+
+@_described(
+    "In term 5, a new entry gets term 6.",
+    "A leader would never find an entry of its current term, so it could not commit its entries.",
+)
+def entry_term(current_term: int, command: Command) -> int:  # noqa: ARG001 - same signature as the rule
+    """Give a new entry the next term."""
+    return current_term + 1
+
+
+@_described(
+    "Accept if the last entry of the log has the term that the request names.",
+    "A follower would accept a request even if entries before the new entries are missing in its log.",
+)
+def entries_match(log: Log, prev_log_index: int, prev_log_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
+    """Compare the term of the last entry, and ignore the index."""
+    return log.last_term == prev_log_term
+
+
+@_described(
+    "If the disk cannot be read, start in term 1000 with an empty log.",
+    "The server would still lack its entries. So it could vote for a candidate that lacks committed entries.",
+)
+def recovered(found: Persistent | None) -> Persistent | None:
+    """Start in a high term to avoid a second vote, although the log is lost."""
+    return found or Persistent(current_term=1000)
 
 
 _FEWEST_RULES = 3

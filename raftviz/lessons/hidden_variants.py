@@ -4,7 +4,7 @@ The window does not name a bug before the lesson has explained it.
 """
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from hashlib import blake2b
 from math import inf
 
@@ -22,16 +22,26 @@ _PLACEHOLDER = re.compile(r"(\bvariant(?:-on |-off |:)|\{write\} )hidden\b")
 """The places in a lesson where the word ``hidden`` stands for the name of the hidden bug."""
 
 
-def draw_number(student: str, lesson: Lesson, found: Collection[str] = ()) -> int:
+def draw_number(
+    student: str, lesson: Lesson, found: Collection[str] = (), explained: Collection[str] = ()
+) -> int:
     """Return the number from which ``read_lesson`` chooses a bug for a student.
 
     ``found`` contains the bugs that the student has already found. The student gets another bug,
-    unless these are all bugs of the lesson. The same arguments always give the same number.
+    unless these are all bugs of the lesson. The bugs in ``explained`` come after all other bugs.
+    The same arguments always give the same number.
     """
     digest = blake2b(f"{student}\0{lesson.name}".encode(), digest_size=4).digest()
-    first, bugs = int.from_bytes(digest), lesson.candidates
-    others = (first + at for at in range(len(bugs)) if bugs[(first + at) % len(bugs)] not in found)
-    return next(others, first)
+    ranks = [(bug in found, bug in explained) for bug in lesson.candidates]
+    best = [at for at, rank in enumerate(ranks) if rank == min(ranks)]
+    second, first = divmod(int.from_bytes(digest), len(ranks))
+    # A second draw spreads the remaining students evenly over the best bugs.
+    return first if first in best else best[second % len(best)]
+
+
+def explained_variants(lessons: Iterable[Lesson]) -> frozenset[str]:
+    """Return the bugs that these lessons enable and explain. Lessons that draw a bug do not count."""
+    return frozenset(bug for lesson in lessons if not lesson.candidates for bug in _enabled(lesson))
 
 
 def read_candidates(head: FrontMatter) -> tuple[str, ...]:

@@ -16,6 +16,26 @@ _FOUND = "found "
 text. The ids of steps contain no spaces, so the two kinds of ids cannot be equal.
 """
 
+_REPLACED_QUESTIONS: dict[str, tuple[str, ...]] = {
+    "old-entries": (
+        "s3-asks-s2-for-its-vote-does-s2-vote-for-s3",
+        "when-will-s1-commit-old-2-this-time",
+        "s1-will-send-old-2-to-s2-again-which-additional-condition-prevents-s1-from-committing-old-2-too-early",
+    ),
+    "unwritten-entries": (
+        "a-client-sends-x-1-is-x-1-on-the-disk-of-s2-when-s1-commits-it",
+        "on-which-disks-is-x-1-when-s1-commits-it",
+        "which-change-makes-sure-that-x-1-is-on-two-disks-before-s1-commits-it",
+    ),
+    "told-too-early": (
+        "then-the-client-c1-sends-5-to-s1-does-c1-receive-a-response-from-s1",
+        "then-c1-sends-5-to-s1-what-happens-this-time",
+        "what-do-all-of-them-count-when-their-logs-agree-again",
+        "s1-will-be-cut-off-again-which-change-prevents-s1-from-responding-too-early",
+    ),
+}
+"""The ids of questions that a lesson no longer asks, but whose answers still count in the score."""
+
 _FORMULA = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
 """If a cell begins with one of these characters, a spreadsheet can treat the cell as a formula."""
 
@@ -137,10 +157,11 @@ class ProgressStore:
             *(of * 3),
         ):
             stored[table].setdefault(id_, value)  # only the first answer to a question counts
+        replaced = _REPLACED_QUESTIONS.get(lesson.name, ())
         answers = [
             right
             for id_, right in stored["answer"].items()
-            if id_ in lesson.questions or id_.startswith(REMOVED)
+            if id_ in lesson.questions or id_ in replaced or id_.startswith(REMOVED)
         ]
         steps = frozenset(lesson.steps)
         if FINISHED not in stored["step"]:

@@ -329,6 +329,7 @@ LEADER_APPENDS = Reason(
     "{me} appended the command as entry {index} and sends this entry to its followers. As the leader of term "
     "{term}, it adds this term to the entry.",
     rule="take-command",
+    fact="{me} appended the command as entry {index}, with the term {term}.",
     exception="{me} appended the command as entry {index} and will send it when its followers have "
     "responded. They have not responded to earlier requests yet. The entry is from the current term {term}.",
     alone="{me} appended the command as entry {index}. As the leader of term {term}, it adds this term to "

@@ -73,6 +73,7 @@ START_EMPTY = Reason(
     "{me} started in term 0 with an empty log, although {why}. Raft does not allow this.",
     rule="restart",
     notable=True,
+    fact="{me} started in term 0 with an empty log.",
 )
 REFUSE_START = Reason(
     "server_start_refused",

@@ -1,5 +1,7 @@
 """Lessons in which each student must find one of several bugs."""
 
+from collections import Counter
+
 import pytest
 
 from raftviz.explain.causality_index import CausalityIndex
@@ -7,7 +9,7 @@ from raftviz.explain.causes import causes_of
 from raftviz.lessons.bug_questions import WRONG_REPAIRS
 from raftviz.lessons.catalog import LessonFile, all_lessons, read_bytes
 from raftviz.lessons.checker import check_lesson
-from raftviz.lessons.hidden_variants import draw_number, hidden_variants
+from raftviz.lessons.hidden_variants import draw_number, explained_variants, hidden_variants
 from raftviz.lessons.model import Lesson
 from raftviz.lessons.parser import decode_lesson, read_lesson
 from raftviz.lessons.runner import LessonRun
@@ -108,6 +110,7 @@ def solved(draw: int = 0) -> LessonRun:
 
 
 SHIPPED = [found for found in all_lessons() if found.lesson and found.lesson.candidates]
+EXPLAINED = explained_variants(found.lesson for found in all_lessons() if found.lesson)
 
 
 class TestDraws:
@@ -126,6 +129,29 @@ class TestDraws:
             found.append(hunt(draw_number("Ada", lesson, found)).hidden_variant)
         assert {*found} == {*BUGS}
         assert hunt(draw_number("Ada", lesson, found)).hidden_variant == found[0]
+
+    def test_guided_lessons_and_challenges_explain_bugs(self) -> None:
+        assert {"no_sessions", "last_index_off_by_one", "votes_counted_not_set"} <= EXPLAINED
+        assert explained_variants([hunt()]) == frozenset()
+
+    def test_a_student_gets_a_bug_even_if_all_bugs_are_explained(self) -> None:
+        assert draw_number("Ada", hunt(), explained=BUGS) == draw_number("Ada", hunt())
+
+    @pytest.mark.parametrize("file", SHIPPED, ids=[file.name for file in SHIPPED])
+    def test_every_student_gets_the_unexplained_bugs_first(self, file: LessonFile) -> None:
+        assert file.lesson is not None
+        bugs = file.lesson.candidates
+        unexplained = {*bugs} - EXPLAINED
+        assert unexplained
+        first = Counter[str]()
+        for student in range(200):
+            found: list[str] = []
+            for _ in bugs:
+                found.append(bugs[draw_number(f"student {student}", file.lesson, found, EXPLAINED)])
+            assert {*found[: len(unexplained)]} == unexplained
+            assert {*found} == {*bugs}
+            first[found[0]] += 1
+        assert all(first[bug] > 140 / len(unexplained) for bug in unexplained)
 
 
 class TestFile:
@@ -265,6 +291,10 @@ ARGUMENTS = {
     "execute": (ONE_COMMAND, Command("x=2", client=2, serial=1)),
     "may_answer": (2, 1),
     "applied_after_failure": (3, 4),
+    "accepts_leader": (1, 1),
+    "entry_term": (1, Command("x=1")),
+    "entries_match": (Log.of_terms(1), 2, 1),
+    "recovered": (None,),
 }
 """Arguments for which a wrong repair returns a wrong result, by rule."""
 

@@ -77,7 +77,7 @@ def test_linked_lessons_exist_and_bug_lessons_link_back() -> None:
     assert {*lesson_of.values()} - {""} <= there.keys()
     for name, lesson in there.items():
         assert lesson is not None
-        if lesson.part == "Find the bug":
+        if lesson.part == "Find the bug" and not lesson.candidates:
             variants = {one for one, about in lesson_of.items() if about == name}
             linked = {
                 link.partition("variant:")[2] for _, link in lesson.links if "variant:" in link

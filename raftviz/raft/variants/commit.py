@@ -34,7 +34,7 @@ def commit_min_log_len(request: AppendEntriesRequest, log: Log, commit_index: in
     safety=False,
 )
 def even_majority(leader: Leader, configuration: Configuration) -> int:
-    """Correct: an entry is committed when more than half of the servers store it, such as 3 of 4.
+    """Correct: to commit an entry, a leader must count more than half of the servers, such as 3 of 4.
 
     Mistake: the leader commits an entry when only half of the servers store it. With 3 or 5
     servers, this makes no difference, and most tests use 3 or 5 servers.

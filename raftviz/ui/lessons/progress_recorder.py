@@ -23,6 +23,7 @@ class ProgressRecorder:
     def __init__(self, store: ProgressStore, context: AppContext) -> None:
         self.store = store
         """The stored progress of all students."""
+        self._context = context
         self._controller = context.session
         self._opener = context.get(SessionOpener)
         self._stored_result: ActionCount | None = None
@@ -33,19 +34,30 @@ class ProgressRecorder:
         return run.own_answers | self.store.answers(run.lesson.ids)
 
     def first_unfinished_step(self, lesson: "Lesson") -> int:
-        """Return the index of the first step that the student has not finished, or 0."""
+        """Return the index of the first step that the student has not finished, or 0.
+
+        If the lesson hides a bug and the student has answered none of its questions, return 0. The
+        finished steps can be from a version without this bug, and later steps would reveal the solution.
+        """
+        if lesson.candidates and self.store.answers(lesson.ids).keys().isdisjoint(
+            lesson.ids.questions
+        ):
+            return 0
         done = self.store.standing(lesson.ids).steps
         return next((at for at, step in enumerate(lesson.steps) if step.id not in done), 0)
 
     def draw_number(self, lesson: "Lesson") -> int:
         """Return the number that determines which bug the lesson hides from the student."""
-        from raftviz.lessons.hidden_variants import draw_number
+        from raftviz.lessons.catalog import all_lessons
+        from raftviz.lessons.hidden_variants import draw_number, explained_variants
 
         if not lesson.candidates:
             return 0
         # If the student has not entered a name, use the name of the student's home folder.
         student = self.store.student or Path.home().name
-        return draw_number(student, lesson, self.store.found_bugs(lesson.ids))
+        files = all_lessons(self._context.preferences.lesson_folders)
+        explained = explained_variants(file.lesson for file in files if file.lesson)
+        return draw_number(student, lesson, self.store.found_bugs(lesson.ids), explained)
 
     def save(self, run: "LessonRun") -> None:
         """Store the current step if it is finished, and the student's answers in this step."""

@@ -16,7 +16,8 @@ from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.ui.lessons.progress_recorder import ProgressRecorder
 from raftviz.ui.lessons.question_card import PredictCard
-from tests.lessons.test_bug_hunts import BUGS, HEAD, QUESTIONS, TASK
+from tests.lessons.test_bug_hunts import BUGS, EXPLAINED, HEAD, QUESTIONS, TASK
+from tests.lessons.test_progress_in_hunts import guided_progress
 from tests.ui.user import Person, open_window
 
 HUNTS = [found for found in all_lessons() if found.lesson and found.lesson.candidates]
@@ -60,7 +61,7 @@ def test_nothing_names_the_bug_before_the_student_has_repaired_it(
         for draw, bug in enumerate(lesson.candidates):
             monkeypatch.setattr(ProgressRecorder, "draw_number", lambda *_, draw=draw: draw)
             assert lessons.open(path)
-            lessons.go(2)  # the question about the wrong rule
+            lessons.go(len(lesson.steps) - 4)  # the question about the wrong rule
             assert person.session.moment.variants == (bug,)
             text = told(person)
             assert bug not in text
@@ -68,8 +69,28 @@ def test_nothing_names_the_bug_before_the_student_has_repaired_it(
             assert "Raft does not allow" not in text
             person.window.update_actions()
             assert not person.window.command_actions["mend-rules"].isEnabled()
-            lessons.go(5)  # the summary
+            lessons.go(len(lesson.steps) - 1)  # the summary
             assert bug in told(person)
+
+
+def test_the_window_first_hides_a_bug_that_no_lesson_explains(qtbot: QtBot) -> None:
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        progress = person.window.lessons.progress
+        for student in range(10):
+            progress.store = ProgressStore(student=f"student {student}")
+            for lesson in (found.lesson for found in HUNTS if found.lesson):
+                assert lesson.candidates[progress.draw_number(lesson)] not in EXPLAINED
+
+
+def test_progress_from_a_guided_version_does_not_skip_the_hunt(qtbot: QtBot) -> None:
+    lesson = next(found.lesson for found in HUNTS if found.name == "told-too-early")
+    assert lesson is not None
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        progress = person.window.lessons.progress
+        progress.store = guided_progress(lesson.name, 3)
+        assert progress.first_unfinished_step(lesson) == 0
+        progress.store.answered(lesson.name, lesson.steps[2].predictions[0].id, right=True)
+        assert progress.first_unfinished_step(lesson) == 3
 
 
 def open_hunt(person: Person, folder: Path) -> None:

@@ -254,9 +254,6 @@ def test_split_votes_is_played_to_its_end(person: Person) -> None:
         ("off-by-one", "the-fix", "3 K 1 R 3 R"),
         ("election-timer", "when-to-reset-the-election-timer", "3 T T"),
         ("sent-and-stored", "try-to-break-it", "1 K"),
-        ("old-entries", "lose-the-command", "1 K 3 R"),
-        ("unwritten-entries", "lose-the-command", "2 R 3 R"),
-        ("told-too-early", "the-right-moment", "H"),
         ("four-servers", "more-than-half", "H"),
     ],
 )
