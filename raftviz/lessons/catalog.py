@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from datetime import date
 from functools import lru_cache
 from itertools import islice
 from pathlib import Path
@@ -10,6 +11,7 @@ import attrs
 
 from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file
 from raftviz.files.scenario_files import LESSON_SUFFIX
+from raftviz.lessons import weekly_bug
 from raftviz.lessons.checker import LessonFault, check_lesson, check_plan
 from raftviz.lessons.final_test.numbers import name_of_test, number_of_test
 from raftviz.lessons.model import Lesson
@@ -68,6 +70,17 @@ def _generate_test(number: int) -> bytes:
     return final_test(number).encode()
 
 
+def weekly_bug_path(day: date) -> Path:
+    """Return the path of the bug of the week that contains this day. ``read_bytes`` generates its text."""
+    return shipped_folder() / f"{weekly_bug.name_of_week(day)}{LESSON_SUFFIX}"
+
+
+def _day_of(path: Path) -> date | None:
+    """Return the Monday of the week whose bug has this path, or None for the path of another lesson."""
+    day = weekly_bug.day_of_week(name_of(path))
+    return day if day and path == weekly_bug_path(day) else None
+
+
 def lessons_in(folder: Path) -> Iterator[Path]:
     """Return the lesson files in a folder, sorted by name."""
     return _files_in(folder, DocumentKind.LESSON)
@@ -111,6 +124,8 @@ def read_bytes(path: Path) -> bytes:
     """Return the contents of a lesson's file, up to ``MAX_SIZE`` + 1 bytes. Raises LessonNotFoundError."""
     if number := _number_of(path):
         return _generate_test(number)
+    if day := _day_of(path):
+        return weekly_bug.weekly_lesson(day).encode()
     try:
         # Read only regular files, because reading from a named pipe could take forever.
         if path.is_file():
@@ -166,7 +181,8 @@ def find_lesson(name: str, folders: Iterable[Path] = ()) -> Path:
 
     ``name`` is a path, the name of a lesson, or an earlier name of the lesson. The function
     searches the lessons that come with raftviz and the lessons in ``folders``. It also knows the
-    names of final tests, such as ``final-test-12``.
+    names of final tests, such as ``final-test-12``, and ``bug-of-the-week`` with or without a week,
+    such as ``bug-of-the-week-2027-05``.
     """
     path = Path(name)
     try:
@@ -176,6 +192,9 @@ def find_lesson(name: str, folders: Iterable[Path] = ()) -> Path:
         pass  # this text cannot be a path, so it can only be the name of a lesson
     if number := number_of_test(name) or _number_of(path):
         return final_test_path(number)
+    day = weekly_bug.today() if name == weekly_bug.NAME else weekly_bug.day_of_week(name)
+    if day := day or _day_of(path):
+        return weekly_bug_path(day)
     known: dict[str, Path] = {}
     for folder in (shipped_folder(), *folders):
         for found in lessons_in(folder):
@@ -186,7 +205,9 @@ def find_lesson(name: str, folders: Iterable[Path] = ()) -> Path:
     for one in all_lessons(folders):
         if one.lesson is not None and name in one.lesson.former_names:
             return one.path
-    raise LessonNotFoundError(f"lesson “{name}” not found" + did_you_mean(name, known))
+    raise LessonNotFoundError(
+        f"lesson “{name}” not found" + did_you_mean(name, [*known, weekly_bug.NAME])
+    )
 
 
 def names_of(lessons: Iterable[LessonFile]) -> set[str]:

@@ -8,7 +8,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction, QResizeEvent
 from PySide6.QtWidgets import QLayout, QPushButton, QSizePolicy, QWidget
 
-from raftviz.lessons.catalog import all_lessons
+from raftviz.lessons import weekly_bug
+from raftviz.lessons.catalog import all_lessons, read_listed_file, weekly_bug_path
 from raftviz.lessons.final_test.numbers import MINUTES, QUESTIONS, ids_of_test, title_of_test
 from raftviz.lessons.model import Lesson
 from raftviz.lessons.outline import lesson_numbers
@@ -82,8 +83,11 @@ class LessonCatalog(QWidget):
         lessons = [one.lesson for one in found if one.lesson is not None]
         for part, group in groupby(lessons, lambda lesson: lesson.part):
             add_part(part, *(self._row(lesson, numbers.get(lesson.name, 0)) for lesson in group))
+        weekly = read_listed_file(weekly_bug_path(weekly_bug.today()))
+        if weekly.lesson is not None:
+            add_part(weekly.lesson.part, self._row(weekly.lesson, 0))
         add_part("Final test", self._test_row())
-        faults = [*filter(None, (_folder_fault(folder), *(one.fault for one in found)))]
+        faults = [*filter(None, (_folder_fault(folder), *(one.fault for one in (*found, weekly))))]
         if faults:
             labels = (text_label(with_full_stop(fault), tone="broken") for fault in faults)
             add_part("Lessons with errors", *labels)

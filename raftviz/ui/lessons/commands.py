@@ -3,6 +3,7 @@
 from functools import partial
 from typing import TYPE_CHECKING
 
+from raftviz.lessons import weekly_bug
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.lessons.final_tests import FinalTestDialog
 from raftviz.ui.lessons.students import Students
@@ -63,6 +64,11 @@ COMMANDS: tuple[Command, ...] = (
         "final-test", "Final test…", "Lessons", ("Ctrl+Shift+T", "Ctrl+Alt+T"),
         "Answer ten questions to test what you have learned.",
         lambda c: c.open_dialog(FinalTestDialog(c)),
+    ),
+    Command(
+        "weekly-bug", "Bug of the week", "Lessons", ("Alt+Shift+U",),
+        "Find and repair a hidden bug. Each week has another bug, which is the same for all students.",
+        lambda c: c.get(LessonController).ask_to_open(weekly_bug.NAME),
     ),
     Command(
         "lesson-next", "Next step", "Lessons", ("Ctrl+PgDown",),
