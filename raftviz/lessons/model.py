@@ -54,6 +54,16 @@ class Task(Block):
 
 
 @attrs.frozen
+class MeasurementTask(Task):
+    """A task that is done when the student has measured the graph of election timeouts with this title.
+
+    The measurement does not use the lesson's cluster, so ``condition`` is never true.
+    """
+
+    graph: str
+
+
+@attrs.frozen
 class Option:
     """One answer to a multiple-choice question. It is the correct answer if ``condition`` is true."""
 

@@ -16,6 +16,7 @@ from itertools import groupby, pairwise
 import attrs
 from markdown_it.token import Token
 
+from raftviz.experiments.failover import GRAPHS
 from raftviz.lab.exercises import EXERCISES
 from raftviz.lessons import model
 from raftviz.lessons.challenge import read_rules
@@ -248,6 +249,13 @@ class _Reader:
         condition = self._condition(" ".join(directive.lines), directive.line + 1)
         return model.Task(directive.line, directive.sentence, condition)
 
+    def measure(self, directive: Directive) -> model.Block:
+        graph, titles = directive.text.strip(), [graph.title for graph in GRAPHS]
+        if graph not in titles:
+            raise directive.error(f"unknown graph “{graph}”; write “{'” or “'.join(titles)}”")
+        never = self._condition("time < 0", directive.line)
+        return model.MeasurementTask(directive.line, directive.sentence, never, graph)
+
     def do(self, directive: Directive) -> model.Block:
         word, _, text = directive.rest.partition(" ")
         if directive.rest and (word != "when" or not text):
@@ -400,6 +408,11 @@ _DIRECTIVES: dict[str, tuple[Callable[[_Reader, Directive], model.Block], str, s
         _Reader.until,
         "a sentence that tells the student what to do",
         "a condition, such as “crashed(S1)”",
+    ),
+    "measure": (
+        _Reader.measure,
+        "a sentence that tells the student what to do",
+        "the title of a graph, such as “More or less randomness”",
     ),
     "predict": (_Reader.predict, "the text of the question", ""),
     "write": (_Reader.write, "the name of a rule, such as “may_vote”", ""),

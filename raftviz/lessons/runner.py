@@ -450,6 +450,16 @@ class LessonRun:
             step.open_rules.difference_update(rules)
         return accepted
 
+    # Measure elections
+
+    def accept_measurement(self, graph: str) -> bool:
+        """Finish the current tasks that wait for the graph with this title. Return whether there were any."""
+        tasks = [at for at, title in self.current.open_measurements.items() if title == graph]
+        if tasks:
+            self.current.done_tasks |= dict.fromkeys(tasks, self.session.cursor)
+            self._advance()
+        return bool(tasks)
+
     # Show hints and solutions
 
     def hint(self) -> model.Hint | None:
@@ -512,8 +522,15 @@ class LessonRun:
                 yield from self._answering(delay_us)
 
     def _answering(self, delay_us: int) -> Iterator[None]:
-        """Answer the current questions correctly, and continue the simulation until the answers are visible."""
-        while (question := self.current.question) is not None:
+        """Answer the current questions correctly, and continue the simulation until the answers are visible.
+
+        Measurements count as finished, because they do not change the cluster.
+        """
+        while (question := self.current.question) is not None or self.current.open_measurements:
+            if question is None:
+                self.accept_measurement(min(self.current.open_measurements.values()))
+                yield
+                continue
             correct = self._correct_answer(question)
             self.answer(-1.0 if correct.value is None else correct.value, by_lesson=True)
             yield

@@ -3,7 +3,14 @@
 import attrs
 
 from raftviz.lessons.correct_answer import CorrectAnswer
-from raftviz.lessons.model import LessonAction, LessonStep, Question, Task, WritingTask
+from raftviz.lessons.model import (
+    LessonAction,
+    LessonStep,
+    MeasurementTask,
+    Question,
+    Task,
+    WritingTask,
+)
 from raftviz.raft.plurals import counted
 from raftviz.session.undo import Cursor
 from raftviz.sim.history import Branch
@@ -188,3 +195,12 @@ class StepProgress:
             if isinstance(block, Task):
                 found[at] = block
         return found
+
+    @property
+    def open_measurements(self) -> dict[int, str]:
+        """The titles of the graphs that the student must measure now, by the indexes of their tasks."""
+        return {
+            at: task.graph
+            for at, task in self.current_tasks.items()
+            if isinstance(task, MeasurementTask) and at not in self.done_tasks
+        }

@@ -354,7 +354,6 @@ _LESSONS: dict[str, tuple[str, ...]] = {
         "hand_over_too_early",
         "direct_switch",
         "several_changes_at_once",
-        "change_without_own_entry",
         "removed_too_early",
         "learner_votes_at_once",
     ),
@@ -364,5 +363,6 @@ _LESSONS: dict[str, tuple[str, ...]] = {
         "read_before_apply",
         "lease_never_ends",
     ),
+    "changing-members-and-leaders": ("change_without_own_entry",),
 }
 """The lessons about bugs, by id, each with its bugs."""

@@ -64,7 +64,10 @@ def test_a_lost_command_is_committed_after_the_client_sends_it_again() -> None:
         ("old-entries", "two-of-three-servers", "logs_agree and term == 2"),
         ("unwritten-entries", "a-program-with-a-bug", 'leader == S3 and copies("a=1") == 1'),
         ("four-servers", "two-leaders-in-the-same-term", "leaders == 2 and S1.term == S3.term"),
-        ("changing-members", "two-leaders-two-changes", "leader == S1 and S1.term == 3"),
+        ("changing-members", "two-commands-at-one-index", "term_at(S1, 3) != term_at(S3, 3)"),
+        ("changing-members-and-leaders", "two-leaders-two-changes", "leader == S1 and term == 3"),
+        ("changing-members-and-leaders", "remove-the-former-leader", 'S3.role == "follower"'),
+        ("why-agree", "three-servers-one-table", "leaders == 1 and not plays(count_next_index)"),
     ],
 )
 def test_the_cluster_has_the_state_that_the_text_of_the_step_describes(
@@ -98,6 +101,18 @@ def test_two_groups_of_members_have_different_leaders_and_commit_different_comma
     for _ in run.solving(run.current.step):
         pass
     assert holds(run, 'committed("x=1") and has(S1, "x=1") and not has(S3, "x=1")')
+
+
+def test_servers_without_consensus_store_different_values() -> None:
+    run = step_of("why-agree", "servers-that-decide-alone")
+    run.solve(run.current.step)
+    assert holds(run, 'value(S1, "x") == "7" and value(S2, "x") == "8" and waiting == 0')
+
+
+def test_a_direct_switch_leaves_different_values_after_the_logs_are_repaired() -> None:
+    run = step_of("changing-members", "two-commands-at-one-index")
+    run.solve(run.current.step)
+    assert holds(run, 'copies("x=3") == 0 and value(S1, "x") == "1" and value(S5, "x") == "3"')
 
 
 def test_an_entry_of_an_earlier_term_can_be_lost_although_a_majority_stored_it() -> None:

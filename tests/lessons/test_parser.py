@@ -428,3 +428,8 @@ def test_a_step_can_open_a_branch_with_the_name_of_a_branch_in_the_start() -> No
     head = '---\ntitle: A\nstart: |\n  at 9ms crash S5\n  branch "b" from "main" at 5ms\n---\n'
     read = lesson('# One\n\nText.\n\n```{do}\nbranch "b" from "main" at 3ms\n```\n', head)
     assert isinstance(read.steps[0].blocks[1], LessonAction)
+
+
+def test_a_measurement_needs_the_title_of_a_graph() -> None:
+    with pytest.raises(ScriptError, match="unknown graph “Fast”; write “More or less randomness”"):
+        lesson("\n# Measure\n\nText.\n\n```{measure} Press Start.\nFast\n```\n")

@@ -19,7 +19,7 @@ from raftviz.lessons.catalog import (
     read_file,
 )
 from raftviz.lessons.checker import find_warnings
-from raftviz.lessons.model import Task
+from raftviz.lessons.model import MeasurementTask, Task
 from raftviz.lessons.outline import shipped_summaries
 from raftviz.lessons.runner import LessonRun
 from raftviz.resources import asset_path
@@ -60,7 +60,9 @@ def test_a_solution_completes_a_step_only_after_its_events_were_shown(found: Les
     run = LessonRun(found.lesson)
     for step in found.lesson.steps:
         run.show_solution()
-        assert not (step.tasks and run.current.is_done)
+        # A measurement has no events in the lesson's cluster.
+        has_events = any(not isinstance(task, MeasurementTask) for task in step.tasks)
+        assert not (has_events and run.current.is_done)
         for _ in watching(run):
             pass
         assert run.current.is_done, step.title
@@ -92,7 +94,7 @@ def watching(run: LessonRun) -> Iterator[None]:
 
 
 def test_a_solution_reveals_the_answer_when_the_server_is_in_the_correct_term() -> None:
-    lesson = read_file(find_lesson("changing-members"))
+    lesson = read_file(find_lesson("changing-members-and-leaders"))
     run = LessonRun(lesson)
     run.go(lesson.ids.steps.index("replace-the-leader"))
     run.show_solution()

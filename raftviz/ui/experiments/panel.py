@@ -123,9 +123,12 @@ class FailoverView(JobPanel):
     open_wanted = Signal(object)
     """Emitted with a ``Trial``, a simulated election, when the user wants to watch this election.
     """
+    measured = Signal(str)
+    """Emitted with the title of a graph when all its elections have been simulated."""
 
     def __init__(self, job: BackgroundJob) -> None:
         super().__init__(job, "Progress of the measurement")
+        job.ended.connect(self._report_end)
         self.results = {timeouts: failover.Elections(timeouts) for timeouts in failover.RANGES}
         self.graphs = ComboBox(
             "Election timeouts", [(graph.title, graph) for graph in failover.GRAPHS]
@@ -225,6 +228,16 @@ class FailoverView(JobPanel):
         self.job.begin((ranges, trials))
         self._show_state()
         self._show_results()
+
+    def measure(self, title: str) -> None:
+        """Select the graph with this title, and start its measurement unless it is already running."""
+        if not self.job.runs or self.graph.title != title:
+            self.graphs.setCurrentText(title)
+            self.begin()
+
+    def _report_end(self, error: str) -> None:
+        if not error:
+            self.measured.emit(self.graph.title)
 
     def _show_progress(self, trials: list[Trial]) -> None:
         for timeouts in {trial.timeouts for trial in trials}:

@@ -251,6 +251,12 @@ class LessonController(QObject):
             self.progress.save(self.run)
             self.changed.emit()
 
+    def accept_measurement(self, graph: str) -> None:
+        """Finish the tasks that wait for the graph of election timeouts with this title."""
+        if self.run is not None and self.run.accept_measurement(graph):
+            self._after()
+            self._controller.refresh()
+
     # Watch another session during a lesson
 
     def _remember_lesson(self) -> None:
@@ -462,7 +468,13 @@ class LessonController(QObject):
         self._try(lambda run: run.reset())
 
     def show_me(self) -> None:
-        """Restart the current step of the lesson, and play the solution of this step."""
+        """Restart the current step of the lesson, and play the solution of this step.
+
+        If the step waits for a measurement, start this measurement instead.
+        """
+        if self.run is not None and (graphs := self.run.current.open_measurements):
+            self._context.open_panel("election-timeouts").measure(graphs[min(graphs)])
+            return
         self._try(lambda run: run.show_solution())
         if self.run is not None and not self.run.current.is_done:
             self._controller.play()

@@ -120,7 +120,7 @@ def test_the_welcome_page_shows_the_progress_in_the_lessons(qtbot: QtBot, tmp_pa
     qtbot.addWidget(way)
     assert way.chapters["How Raft works"].text() == "How Raft works: 1 of 2 lessons"
     assert lesson(way, "How Raft works", "a-leader-falls").text() == "3. Leader election ✓"
-    assert "1 of 7" in lesson(way, "How Raft works", "why-agree").text()
+    assert "1 of 8" in lesson(way, "How Raft works", "why-agree").text()
 
 
 def test_without_a_previous_session_the_page_offers_to_explore_first(welcome: Welcome) -> None:

@@ -98,7 +98,7 @@ class TestThePage:
     def test_it_asks_for_numbers_and_servers_as_well(self) -> None:
         read = shipped("repairing-a-follower")
         assert "Your answer: ___" in handout(read)
-        assert "Correct answer: 4." in handout(read, answers=True)
+        assert "Correct answer: 8." in handout(read, answers=True)
 
     def test_links_are_words_and_strangers_words_are_no_markup(self) -> None:
         read = lesson("\n# <b>S</b>\n\nA [word](word:leader) & <script>x</script>.\n")

@@ -4,14 +4,17 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 
+from raftviz.experiments.failover import Measurement
 from raftviz.lessons.model import Question
 from raftviz.lessons.runner import LessonRun
 from raftviz.raft.messages import AppendEntriesRequest, ClientResponse
 from raftviz.raft.server import Leader
+from raftviz.search.worker_pools import InlinePool
 from raftviz.session.selection import PickedMessage
 from raftviz.session.session import Session
 from raftviz.sim.network import HeldFlight
 from raftviz.sim.settings import Settings
+from raftviz.ui.experiments.panel import FailoverView
 from raftviz.ui.lessons.panel import LessonPanel
 from raftviz.ui.lessons.question_card import PredictCard
 from raftviz.ui.variants.panel import VariantsView
@@ -144,6 +147,8 @@ def responses(person: Person) -> list[int]:
 
 def test_why_agree_is_played_to_its_end(person: Person) -> None:
     student = Student(person, "why-agree")
+    assert student.answer(0) == 1
+    student.go_on()
     student.press("C")
     student.wait()
     student.go_on()
@@ -266,6 +271,32 @@ def test_a_task_can_be_done_with_these_keys(
     if not student.is_done:
         student.wait()
     assert student.is_done
+
+
+@pytest.mark.usefixtures("shared_plots")
+def test_next_waits_for_the_whole_measurement_of_the_right_graph(
+    person: Person, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    student = Student(person, "election-timeouts")
+    student.go_to("measure-many-elections")
+    panel = person.window.panels["election-timeouts"].view
+    assert isinstance(panel, FailoverView)
+    monkeypatch.setattr(panel.job, "_begin", lambda ask: Measurement((ask[0], 1), InlinePool()))
+
+    def finish() -> None:
+        while panel.job.runs:
+            panel.job.look()
+
+    panel.measure("Longer or shorter timeouts")
+    finish()
+    panel.measure("More or less randomness")
+    panel.cancel()
+    panel.job.ended.emit("no worker process")
+    student.press("Ctrl+J")  # Show me
+    assert panel.job.runs
+    assert not student.place.buttons.on.isEnabled()
+    finish()
+    student.go_on()
 
 
 def test_two_leaders_are_created_by_drawing_a_partition(person: Person) -> None:
