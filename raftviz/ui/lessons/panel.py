@@ -196,7 +196,7 @@ class LessonPanel(View):
         """If the current step has changed, replace the widgets that show the step."""
         step = run.current
         state = (
-            id(step.start),
+            (run.number, id(step.start)),  # Python can reuse the id for another step
             step.block_index,
             frozenset(step.done_tasks),
             step.hints,

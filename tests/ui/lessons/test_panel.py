@@ -825,3 +825,15 @@ def test_a_new_cluster_does_not_inherit_the_settings_and_highlights_of_a_lesson(
 
     assert person.session.history.settings.options == Options()
     assert not window.canvas.picture.highlighted
+
+
+def test_the_page_changes_with_the_step_even_if_python_reuses_an_id(
+    person: Person, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("raftviz.ui.lessons.panel.id", lambda _: 1, raising=False)
+    path = tmp_path / "two-texts.md"
+    path.write_text(f"{HEAD}\n# One\n\nFirst text.\n\n# Two\n\nSecond text.\n", encoding="utf-8")
+    assert person.window.lessons.open(str(path))
+    person.window.lessons.go(1)
+    QApplication.processEvents()
+    assert "Two" in words(person.window.panels["lessons"].view).splitlines()
