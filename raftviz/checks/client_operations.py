@@ -20,7 +20,7 @@ from raftviz.raft.messages import ClientResponse
 from raftviz.raft.state_machine import SESSION_EXPIRED, session_limit
 from raftviz.sim.client import Client, Operation
 from raftviz.sim.events import Delivered
-from raftviz.sim.history import History, Record
+from raftviz.sim.history import Branch, History, Record
 
 # Read client operations from event records
 
@@ -123,6 +123,27 @@ def _check_end(
 
 def _key_of(facts: BranchFacts, command: Command) -> tuple[str, str]:
     return "operations", key_of_command(facts.history.settings.options.machine, command.text)
+
+
+class ResponseReader:
+    """Checks the responses on a branch without a ``Checker``. It reads each event once."""
+
+    def __init__(self, history: History, branch: Branch) -> None:
+        self.branch = branch
+        self._facts = BranchFacts(history, branch, None, {}, history.start.network)
+        note_if_checkable(self._facts, -1)
+        self._read = 0
+        self._first: dict[Verdict, int] = {}
+        """For each verdict, the number of the first event with this verdict."""
+
+    def is_violated(self, count: int) -> bool:
+        """Return whether a response among the first ``count`` events violates linearizability."""
+        for number in range(self._read, count):
+            record = self.branch[number]
+            if record.part < 0 and (checked := check_operations(self._facts, number, record)):
+                self._first.setdefault(checked.verdict, number)
+        self._read = max(self._read, count)
+        return self._first.get(Verdict.BROKEN, count) < count
 
 
 # Test whether a history contains all data for the check

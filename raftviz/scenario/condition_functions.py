@@ -1,10 +1,12 @@
 """What a condition in a scenario can contain: names, fields of servers, and functions."""
 
 from collections.abc import Callable, Mapping
+from weakref import WeakKeyDictionary
 
 import attrs
 
 from raftviz.checks.checker import Checker
+from raftviz.checks.client_operations import ResponseReader
 from raftviz.checks.properties import PROPERTIES
 from raftviz.raft.cluster import READS
 from raftviz.raft.immutable import value
@@ -72,6 +74,22 @@ def _logs_agree(cache: BranchStatisticsCache, scene: StateView) -> bool:
     # the most entries.
     fullest = min(up, key=lambda host: host.server.log.snapshot_index, default=None)
     return fullest is None or all(cache.logs(scene).are_equal(host, fullest) for host in up)
+
+
+_RESPONSE_READERS = WeakKeyDictionary[BranchStatisticsCache, ResponseReader]()
+"""The reader that belongs to each cache. The cache cannot store it, because ``sim`` does not import ``checks``."""
+
+
+def _is_linearizable(cache: BranchStatisticsCache, scene: StateView) -> bool:
+    """Return False if the check finds a response that no order of the operations explains.
+
+    Unlike ``violated``, this also works in the temporary branch that answers a question.
+    """
+    branch, count = scene.place
+    reader = _RESPONSE_READERS.get(cache)
+    if reader is None or reader.branch is not branch:
+        reader = _RESPONSE_READERS[cache] = ResponseReader(scene.history, branch)
+    return not reader.is_violated(count)
 
 
 @value
@@ -163,6 +181,12 @@ NAMES: dict[str, Name] = {
         lambda scene: any(_violated(scene, one.name) for one in PROPERTIES),
         "whether any property was violated; in a lesson, since the step began",
         SWITCH,
+    ),
+    "linearizable": Name(
+        _is_linearizable,
+        "false if the check of linearizability has rejected a response on this branch, otherwise true",
+        SWITCH,
+        needs_cache=True,
     ),
     "lost_answers": Name(
         lambda cache, scene: len(cache.statistics(scene).lost_commands),

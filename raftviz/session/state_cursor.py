@@ -29,6 +29,7 @@ class StateCursor:
         """The index of an event. Conditions about earlier actions ignore the actions before this event."""
         self.watcher = watcher
         """The function that has checked the events of the history, or None."""
+        self.history = history
         self.settings = history.settings
         self._branch = branch
         self._count = count

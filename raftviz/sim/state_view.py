@@ -4,13 +4,17 @@ from collections.abc import Callable
 from typing import Protocol
 
 from raftviz.sim.actions.action import ActionContext
-from raftviz.sim.history import Branch
+from raftviz.sim.history import Branch, History
 from raftviz.sim.host import Host
 from raftviz.sim.settings import Settings
 
 
 class StateView(ActionContext, Protocol):
     """The state for which a condition is evaluated: the current state or an earlier one."""
+
+    @property
+    def history(self) -> History:
+        """The history that contains the events before this state."""
 
     @property
     def settings(self) -> Settings:

@@ -470,3 +470,21 @@ def test_the_error_for_the_syntax_of_another_language_shows_the_correct_form(
     with pytest.raises(ScriptError) as caught:
         parse_condition(typed, 3)
     assert f"“{correct}”" in caught.value.message
+
+
+@pytest.mark.parametrize(("server", "expected"), [("S1", False), ("S2", True)])
+def test_linearizable_is_false_from_the_response_to_a_stale_read_on(
+    server: str, expected: bool
+) -> None:
+    world = led_by(1, 3)
+    do(world, "option reads local", "partition S1 | S2 S3", "timeout S2")
+    wait(world, "leader == S2")
+    do(world, "request x=1 to S2")
+    wait(world, "answered == 1")
+    do(world, f"request get x to {server}")
+    wait(world, "answered == 2")
+    condition, count = parse_condition("linearizable", 3), len(world.branch)
+    scenes = StateCursor(world.history, world.branch, count)
+    assert condition.holds(world) is expected
+    assert condition.holds(scenes) is expected
+    assert condition.holds(scenes.at(count - 1))

@@ -18,6 +18,7 @@ WAITING = (
     "did(request) > N",
     "time_since(crash) == 1 or answered > N",
     "split_votes == 1 or answered > N",
+    "not linearizable or answered > N",
     "lost_answers or answered > N",
     "overwritten(3) or answered > N",
     "violated(election_safety) or answered > N",
