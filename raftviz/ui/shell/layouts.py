@@ -431,6 +431,7 @@ class Layouts:
         self._wear()
         if self._window.context.get(LessonController).run is not None:
             self.follow_lesson()
+        self._show_step()
 
 
 _ENLARGE_S = 1.0

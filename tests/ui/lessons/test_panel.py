@@ -20,6 +20,8 @@ from raftviz.ui.lessons.cards import CodeComparison, TaskCard
 from raftviz.ui.lessons.handout import handout
 from raftviz.ui.lessons.panel import LessonPanel
 from raftviz.ui.lessons.question_card import PredictCard
+from raftviz.ui.session.controller import SessionController
+from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.widgets.buttons import OptionButton
 from tests.lessons.sample_lessons import CRASH, HEAD, PREDICTION, complete_steps
 from tests.ui.user import Person, SharedWindow, open_window
@@ -837,3 +839,13 @@ def test_the_page_changes_with_the_step_even_if_python_reuses_an_id(
     person.window.lessons.go(1)
     QApplication.processEvents()
     assert "Two" in words(person.window.panels["lessons"].view).splitlines()
+
+
+def test_a_lesson_that_opens_before_the_window_shows_the_panel_of_its_step(qtbot: QtBot) -> None:
+    window = MainWindow(SessionController(Session.of_settings(Settings())))
+    qtbot.addWidget(window)
+    window.resize(1280, 720)
+    window.lessons.open("why-agree")
+    with qtbot.waitExposed(window):
+        window.show()
+    assert not window.docks["state-machines"].visibleRegion().isEmpty()
