@@ -129,6 +129,10 @@ def _entry_with_content(record: Record, found: re.Match[str]) -> str:
     return found[0]
 
 
+_SOON_US = 10_000_000
+"""Lessons in which only the student starts elections have longer timeouts."""
+
+
 def silence(moment: Moment) -> str:
     """If the leader has stopped, say that its heartbeats are missing, and whose timer expires next.
 
@@ -152,9 +156,9 @@ def silence(moment: Moment) -> str:
     voters = (h for h in running if cluster.configuration_of(h.server).has_vote(h.id))
     timers = [(host.timer_us, host.id) for host in voters if "timer" not in host.unknown]
     expires, first = min(timers, default=(NEVER, 0))
+    is_soon = expires - moment.time_us < _SOON_US
+    is_soon = is_soon and not moment.history.is_asking
     next_timer = (
-        f" {name(first)}'s timer runs out next."
-        if expires < NEVER and moment.history.shows_future
-        else ""
+        f" {name(first)}'s timer runs out next." if is_soon and moment.history.shows_future else ""
     )
     return f"No heartbeats from {name(leader)}.{next_timer}"

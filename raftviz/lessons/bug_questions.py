@@ -41,7 +41,7 @@ _CORRECT: Mapping[str, str] = {
     "may_answer": "If the entry is not committed yet, respond later, with the result of its execution.",
     "applied_after_failure": "If a command fails, try the same command again.",
     "accepts_leader": "In term 5, accept requests from term 5 or higher.",
-    "entry_term": "In term 5, a new entry gets term 5.",
+    "entry_term": "Use the term that the server received with its election.",
     "entries_match": "Accept if the previous entry exists and has the term that the request names.",
     "recovered": "If the disk cannot be read, stay crashed.",
     "replicated_index": "Find the last entry that three of four servers are known to store.",
@@ -67,7 +67,7 @@ _MISTAKES: Mapping[str, str] = {
     "ack_before_commit": "Respond as soon as the entry is in the leader's log.",
     "apply_error_skips": "If a command fails, continue with the next command.",
     "stale_term_accepted": "In term 5, accept requests from any term.",
-    "caller_supplies_term": "In term 5, a new entry gets term 1.",
+    "caller_supplies_term": "Use the term in which the log began.",
     "pipeline_unchecked": "Accept if the previous entry exists, whatever its term is.",
     "corrupt_state_ignored": "If the disk cannot be read, start in term 0 with an empty log.",
     "count_next_index": "Find the last entry that three of four servers store or were sent.",
@@ -255,12 +255,12 @@ def accepts_leader(current_term: int, leader_term: int) -> bool:
 
 
 @_described(
-    "In term 5, a new entry gets term 6.",
-    "A leader would never find an entry of its current term, so it could not commit its entries.",
+    "Use the term in which the server was before its election.",
+    "The previous leader could have created another entry with the same index and term.",
 )
 def entry_term(current_term: int, command: Command) -> int:  # noqa: ARG001 - same signature as the rule
-    """Give a new entry the next term."""
-    return current_term + 1
+    """Use a copy of the term that the election has outdated."""
+    return current_term - 1
 
 
 @_described(

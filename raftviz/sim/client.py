@@ -211,6 +211,10 @@ def receive_response(
             after = attrs.evolve(client, leader=asked, session=int(message.result))
             return send_request(after, client.waiting, asked, now_us, settings, REGISTERED_CLIENT)
         because = (Explanation(DONE, {"me": client.id, "command": operation.command.text}),)
+        if settings.options.reads != "log" and settings.options.blank.is_read(
+            operation.command.text
+        ):
+            because = (because[0].with_text("fact"),)  # This read was never in the log.
         if message.result == SESSION_EXPIRED:
             client = attrs.evolve(client, session=0)
             because = (Explanation(SESSION_LOST, {"me": client.id}),)

@@ -365,6 +365,8 @@ class History:
         """Whether students search for an enabled bug. Then new events say what happened, but not why."""
         self.shows_future = True
         """Whether the window shows and announces later events. On a slide, they would give the answer away."""
+        self.is_asking = False
+        """Whether a question waits for its answer. Then the diagram does not say which side can commit."""
         self._own_rules: Mapping[str, Callable[..., Any]] = {}
         self.needs_own_rules = False
         """Whether some events can depend on rules that the user wrote."""

@@ -158,7 +158,7 @@ def _static_parts(
     marks = [badge.box] if badge is not None else []
     known = [side.configuration for side in members.values()]
     key = voters_key(FreeSpace(plan, labels, walls, marks), known)
-    if plan.slots and sides:
+    if plan.slots and sides and not moment.history.is_asking:
         marks += [key.box] if key is not None else []
         labels += partition_labels(FreeSpace(plan, labels, walls, marks), sides)
     still = ClusterPicture(

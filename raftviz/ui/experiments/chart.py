@@ -100,7 +100,9 @@ class FailoverChart(pg.GraphicsLayoutWidget):
         self.box.setRange(xRange=model.axis_range(graph), yRange=_HEIGHT_RANGE, padding=0)
         colors = {one: self.curve_color(at) for at, one in enumerate(graph.ranges)}
         for curve in self._curves:
-            pen = pg.mkPen(colors[curve.timeouts], width=2 * theme.stroke)
+            # The fourth and later colors resemble earlier ones, so their curves are dashed.
+            dash = [4, 2] if graph.ranges.index(curve.timeouts) > 2 else None
+            pen = pg.mkPen(colors[curve.timeouts], width=2 * theme.stroke, dash=dash)
             line = pg.PlotDataItem(curve.x, curve.y, pen=pen)
             self.box.addItem(line)
             self._legend.addItem(line, curve.timeouts.numbers)

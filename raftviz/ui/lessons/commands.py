@@ -20,7 +20,7 @@ def _in_lesson(context: AppContext) -> bool:
     return context.get(LessonController).run is not None
 
 
-@requires("First open a lesson and finish its current step.")
+@requires("First finish the current step of a lesson, and wait until its answers are visible.")
 def _can_go_on(context: AppContext) -> bool:
     run = context.get(LessonController).run
     return run is not None and run.current.is_done and not run.is_finished

@@ -383,8 +383,9 @@ class LessonController(QObject):
         if was_found and not self._is_slide:
             self.progress.store.found_bug(lesson.name, lesson.hidden_variant)
         history.is_bug_hunt = bool(hidden)
-        if hidden != history.hidden_variants:
-            history.hidden_variants = hidden
+        is_asking = run.current.question is not None and not closes
+        if (hidden, is_asking) != (history.hidden_variants, history.is_asking):
+            history.hidden_variants, history.is_asking = hidden, is_asking
             self._controller.refresh()
 
     def _watch(self, watch: "ViewDirective") -> None:
