@@ -14,10 +14,11 @@ from raftviz.raft.variants.variant import replaces
     "applied_in_order",
 )
 def apply_error_skips(last_applied: int, index: int) -> int:  # noqa: ARG001 - same signature as the rule
-    """Correct: if a command fails, a server executes it again before it continues with the next command.
+    """Correct: after a temporary local error, a server tries the command again before the next command.
 
     Mistake: the code increases last_applied first and then executes the command. If the command
-    fails, the server does not try it again.
+    fails, the server does not try it again. This is right only for errors that all servers get, because
+    such an error is the result of the command.
 
     Effect: the property "Applied In Order" is violated. This server never executes the command. So
     its state machine differs from those of the other servers, although all logs are equal.

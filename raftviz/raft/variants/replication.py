@@ -76,8 +76,8 @@ def match_is_current_len(server: Server, match_index: int, response: AppendEntri
 def stale_term_accepted(current_term: int, leader_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
     """Correct: a follower rejects messages from the leader of an older term.
 
-    Mistake: the code does not compare the terms. As long as messages arrive quickly and in order, this
-    makes no difference.
+    Mistake: the code does not compare the terms. This matters whenever a message of an old leader
+    arrives.
 
     Effect: State Machine Safety is violated. If a message from the old leader arrives after an
     election, it can replace entries that the new leader has committed.
