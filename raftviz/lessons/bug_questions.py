@@ -283,6 +283,12 @@ def recovered(found: Persistent | None) -> Persistent | None:
 
 _FEWEST_RULES = 3
 
+_EASILY_CONFUSED = {
+    "apply_error_skips": ("corrupt_state_ignored", "compact_uncommitted"),
+    "corrupt_state_ignored": ("log_not_persisted",),
+}
+"""For some bugs, other bugs that could explain the same symptom. Their rules are good wrong answers."""
+
 
 def rule_options(candidates: Sequence[str], hidden: str, line: int) -> list[Option]:
     """Return the possible answers to the question which rule contains the bug.
@@ -309,6 +315,7 @@ def _effect(function: str) -> str:
 
 def _similar(candidates: Sequence[str]) -> Iterator[str]:
     """Yield variants that change other rules about the same topic, such as elections."""
+    yield from (name for one in candidates for name in _EASILY_CONFUSED.get(one, ()))
     known = {VARIANTS[name].rule for name in candidates}
     group = VARIANTS[candidates[0]].replacement.__module__
     for variant in VARIANTS.values():
@@ -316,21 +323,22 @@ def _similar(candidates: Sequence[str]) -> Iterator[str]:
             yield variant.name
 
 
-def code_options(hidden: str, line: int) -> list[Option]:
+def code_options(hidden: str, line: int, *, describes: bool = True) -> list[Option]:
     """Return three versions of a rule: the correct code, the code with the bug, and a wrong repair.
 
-    Raises SourceMissingError.
+    Raises SourceMissingError. If ``describes`` is False, the code has no comment that says what it does.
     """
+    code_of = _described_code if describes else short_code
     rule = VARIANTS[hidden].rule
     correct = getattr(RULES, rule)
     variants = sorted(VARIANTS.values(), key=lambda variant: variant.name != hidden)
     wrong = [variant.replacement for variant in variants if variant.rule == rule]
     wrong += [WRONG_REPAIRS[rule]] if rule in WRONG_REPAIRS else []
     return [
-        _option(_described_code(correct, rule), line, is_right=True),
+        _option(code_of(correct, rule), line, is_right=True),
         *(
             _option(
-                _described_code(function, rule),
+                code_of(function, rule),
                 line,
                 f"With the code that you chose: {_effect(function.__name__)}",
                 is_right=False,

@@ -139,8 +139,9 @@ class _QuestionParser:
         directive = self.directive
         kind, at = self.settings["answers"]
         kind = keyword(kind)
+        kind, describes = ("code", False) if kind == "bare code" else (kind, True)
         if kind not in ("rules", "code"):
-            raise directive.error("after “answers:”, write “rules” or “code”", at)
+            raise directive.error("after “answers:”, write “rules”, “code” or “bare code”", at)
         if not candidates:
             message = f"“answers: {kind}” needs the line “variant: hidden …” in the front matter"
             raise directive.error(message, at)
@@ -152,7 +153,8 @@ class _QuestionParser:
             if kind == "rules":
                 options, because = rule_options(candidates, hidden_variant, directive.line), mistake
             else:
-                options, because = code_options(hidden_variant, directive.line), correct
+                options = code_options(hidden_variant, directive.line, describes=describes)
+                because = correct
         except SourceMissingError as error:
             raise directive.error(str(error), at) from error
         return Question(

@@ -177,7 +177,7 @@ class TestFile:
     @pytest.mark.parametrize(
         ("old", "new", "message"),
         [
-            ("answers: rules", "answers: rule", "“rules” or “code”"),
+            ("answers: rules", "answers: rule", "“rules”, “code” or “bare code”"),
             ("answers: rules", "answers: rules\nwithin: 1 s", "can only have one more line"),
             ("{hint} if vote_not_persisted", "{hint} if no_sessions", "does not contain"),
         ],
@@ -314,8 +314,11 @@ def test_each_shipped_hunt_offers_three_versions_of_the_code(found: LessonFile) 
         questions = [question for step in lesson.steps for question in step.predictions]
         (code,) = (question for question in questions if question.about_bug == "code")
         assert len({option.text for option in code.options}) == 3
+        assert not any(lesson.hidden_variant in option.text for option in code.options)
+        if b"answers: bare code" in read_bytes(path):
+            assert not any(option.text.startswith("#") for option in code.options)
+            continue
         # Students who do not know Python can choose between the comments.
         comments = {option.text.splitlines()[0] for option in code.options}
         assert len(comments) == 3
         assert all(comment.startswith("# ") for comment in comments)
-        assert not any(lesson.hidden_variant in option.text for option in code.options)

@@ -99,6 +99,7 @@ def cluster_picture(
         tuple(sorted(broken.items())),
         planned,
         names_bugs=bool(moment.named_variants),
+        labels_sides=not moment.history.is_asking,
     )
     timers = [_timer(host, time_us, reduced_motion=reduced_motion) for host in hosts]
     placed = zip(still.servers, timers, strict=True)
@@ -139,6 +140,7 @@ def _static_parts(
     planned: PlannedPartition | None,
     *,
     names_bugs: bool,
+    labels_sides: bool,
 ) -> tuple[ClusterPicture, tuple[Host, ...], message_layout.Trajectories]:
     """Return the diagram without the parts that move between two events.
 
@@ -158,7 +160,7 @@ def _static_parts(
     marks = [badge.box] if badge is not None else []
     known = [side.configuration for side in members.values()]
     key = voters_key(FreeSpace(plan, labels, walls, marks), known)
-    if plan.slots and sides and not moment.history.is_asking:
+    if plan.slots and sides and labels_sides:
         marks += [key.box] if key is not None else []
         labels += partition_labels(FreeSpace(plan, labels, walls, marks), sides)
     still = ClusterPicture(

@@ -849,3 +849,20 @@ def test_a_lesson_that_opens_before_the_window_shows_the_panel_of_its_step(qtbot
     with qtbot.waitExposed(window):
         window.show()
     assert not window.docks["state-machines"].visibleRegion().isEmpty()
+
+
+def test_the_diagram_does_not_say_which_side_can_commit_while_a_question_is_open(
+    qtbot: QtBot,
+) -> None:
+    def labels() -> str:
+        return " ".join(label.text for label in person.window.canvas.picture.labels)
+
+    with open_window(qtbot, Session.of_settings(Settings())) as person:
+        lessons = person.window.lessons
+        lessons.ask_to_open("changing-members-and-leaders", "two-leaders-two-changes")
+        lessons.answer(0)
+        while not lessons.run.current.is_done:
+            person.wait(1)
+        assert "can commit" in labels()
+        lessons.next()
+        assert "commit" not in labels()
