@@ -99,7 +99,7 @@ class Demonstration:
         self.is_at_action = False
         while self.is_watched:
             at, state = self._states[0]
-            if self._session.count < at.count or self._session.time_us < at.time_us:
+            if self._session.count < at.count or self._session.cursor.time_us < at.time_us:
                 break
             self._states.pop(0)
             found.append(state)

@@ -420,6 +420,13 @@ class TestShowMe:
         assert not leads(run, 1)
         assert run.current.is_done
 
+    def test_the_solution_plays_if_the_step_began_between_two_microseconds(self) -> None:
+        run = start_lesson(CRASH)
+        run.session.advance_to(run.session.time_us + 0.5)
+        run.begin(0)
+        run.show_solution()
+        assert not run.current.is_done
+
     def test_the_answer_of_a_solution_is_revealed_only_when_the_event_is_shown(self) -> None:
         run = start_lesson(PREDICTION)
         run.session.dispatch(Crash(1))
