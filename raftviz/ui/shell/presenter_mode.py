@@ -158,7 +158,9 @@ class PresenterMode(QObject):
         self._lessons.set_polling(polling=teaches, enlarged=teaches)
         window.headline.setText(show.slide.title if show else "")
         window.headline.setVisible(show is not None and not teaches)
-        self.title_card.show_title(show.slide.title if show and show.is_only_title else "")
+        title = show.slide.title if show and show.is_only_title else ""
+        # The status bar is hidden, so say here why a slide has no cluster.
+        self.title_card.show_title(title, show.faults.get(show.slide.content, "") if show else "")
         # A lesson or a slide leaves no room for larger text in the *Why* band.
         before, self._reasons = self._reasons, 1.0 if teaches or show else _WHY_SCALE
         if before != self._reasons:
@@ -264,11 +266,13 @@ class _TitleCard(Overlay):
         self.setAutoFillBackground(True)
         self.words = text_label(scale=2, bold=True)
         self.words.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        column_layout(self, self.words, margins=80)
+        self.fault = text_label(tone="muted")
+        column_layout(self, (self.words, 1), self.fault, margins=80)
 
-    def show_title(self, title: str) -> None:
+    def show_title(self, title: str, fault: str) -> None:
         """Show a title. If it is empty, show the window again."""
         self.words.setText(title)
+        self.fault.setText(fault)
         (self.cover if title else self.hide)()
 
 

@@ -328,6 +328,15 @@ class TestScreens:
         press(person, "speaker-note")
         assert "SECRET" in projected(person)
 
+    @pytest.mark.usefixtures("one_screen")
+    def test_with_one_screen_a_missing_lesson_is_named(
+        self, person: Person, tmp_path: Path
+    ) -> None:
+        (tmp_path / "mine.md").unlink()
+        begin(person)
+        press(person, "present")
+        assert "“mine” not found" in projected(person)
+
     def test_unplugging_the_projector_keeps_the_slide_and_the_votes(
         self, person: Person, request: pytest.FixtureRequest
     ) -> None:
