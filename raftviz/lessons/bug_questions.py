@@ -284,7 +284,6 @@ def recovered(found: Persistent | None) -> Persistent | None:
 _FEWEST_RULES = 3
 
 _EASILY_CONFUSED = {
-    "apply_error_skips": ("commit_min_log_len", "no_sessions"),
     "corrupt_state_ignored": ("log_not_persisted",),
 }
 """For some bugs, other bugs that could explain the same symptom. Their rules are good wrong answers."""

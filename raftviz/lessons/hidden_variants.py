@@ -85,14 +85,14 @@ def hidden_variants(lesson: Lesson, steps: Mapping[int, StepProgress]) -> frozen
     """Return the bugs that the window must not name yet. ``steps`` are the steps that the student has begun.
 
     A bug is no longer hidden if the student has seen a link to its description, or the corrected
-    code. The answer to a question can also show this code.
+    code. The answer to a question can also show this code, or describe the repair.
     """
     end = _end_of_visible_text(lesson, steps)
     fixes = [
         block.line
         for step in lesson.steps
         for block in (*step.all(Bugfix), *step.predictions)
-        if not isinstance(block, Question) or block.about_bug == "code"
+        if not isinstance(block, Question) or block.about_bug in ("code", "repairs")
     ]
     explained_to = max((line for line in fixes if line < end), default=-1)
     return frozenset(

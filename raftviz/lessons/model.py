@@ -105,8 +105,8 @@ class Question(Block):
     lesson: str = ""
     """The name of another lesson that explains the answer, or an empty text."""
     about_bug: str = ""
-    """If the question is about the hidden bug, this says whether the answers are ``rules`` or ``code``.
-    For all other questions, it is empty.
+    """If the question is about the hidden bug, this says whether the answers are ``rules``,
+    ``repairs`` or ``code``. For all other questions, it is empty.
     """
 
     @property

@@ -140,11 +140,14 @@ class _QuestionParser:
         kind, at = self.settings["answers"]
         kind = keyword(kind)
         kind, describes = ("code", False) if kind == "bare code" else (kind, True)
-        if kind not in ("rules", "code"):
-            raise directive.error("after “answers:”, write “rules”, “code” or “bare code”", at)
+        if kind not in ("rules", "repairs", "code"):
+            message = "after “answers:”, write “repairs”, “rules”, “code” or “bare code”"
+            raise directive.error(message, at)
         if not candidates:
             message = f"“answers: {kind}” needs the line “variant: hidden …” in the front matter"
             raise directive.error(message, at)
+        if kind == "repairs" or (kind == "rules" and self.options):
+            return self._question_with_own_answers(kind, at)
         if self.options or not self.settings.keys() <= {"answers", "id"}:
             message = f"a question with “answers: {kind}” can only have one more line, such as “id: my-id”"
             raise directive.error(message, at)
@@ -159,6 +162,20 @@ class _QuestionParser:
             raise directive.error(str(error), at) from error
         return Question(
             directive.line, directive.sentence, self._id(), tuple(options), because, about_bug=kind
+        )
+
+    def _question_with_own_answers(self, kind: str, at: int) -> Question:
+        """Return a question about the hidden bug whose right answer the author has marked."""
+        directive = self.directive
+        if not self.settings.keys() <= {"answers", "id", "because"}:
+            message = "besides its answers, this question can only have the lines “id: …” and “because: …”"
+            raise directive.error(message, at)
+        if sum(bool((m := _OPTION.fullmatch(line)) and m["mark"]) for _, line in self.options) != 1:
+            raise directive.error("list the answers, and mark exactly one of them with [x]", at)
+        options = self._options(Condition("True", lambda _: True))
+        because = self.settings.get("because", ("", 0))[0]
+        return Question(
+            directive.line, directive.sentence, self._id(), options, because, about_bug=kind
         )
 
     def _id(self) -> str:

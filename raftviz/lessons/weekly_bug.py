@@ -1,8 +1,9 @@
 """The bug of the week: a lesson with a hidden bug that depends only on the ISO week.
 
 The files ``hunt-*.md`` in ``assets/weekly-bugs`` take turns in the order of their names. Each file
-has the settings of a lesson and the step in which the student makes the cluster fail. The other
-steps are in ``template.md``. Each week has its own lesson name, and therefore its own progress.
+has five parts, which lines with ``---`` separate: the settings, the task, the diagnosis, the repair
+and the summary. ``template.md`` puts them into steps, and keeps the panels of the task open.
+Each week has its own lesson name, and therefore its own progress.
 """
 
 import re
@@ -16,6 +17,8 @@ NAME = "bug-of-the-week"
 """The name that always stands for the lesson of the current week."""
 
 _FOLDER = "weekly-bugs"
+
+_PARTS = ("settings", "hunt", "diagnosis", "repair", "summary")
 
 
 def today() -> date:
@@ -48,8 +51,10 @@ def weekly_lesson(day: date) -> str:
     files = hunt_files()
     # Day 1 is a Monday. Unlike the number of the ISO week, this count continues at New Year.
     weeks = (day.toordinal() - 1) // 7
-    _, settings, hunt = files[weeks % len(files)].read_text(encoding="utf-8").split("---\n", 2)
+    text = files[weeks % len(files)].read_text(encoding="utf-8")
+    parts = dict(zip(_PARTS, map(str.strip, text.split("---\n")[1:]), strict=True))
+    panels = parts["hunt"].partition("panels: ")[2].partition("\n")[0]
     year, week, _ = day.isocalendar()
     return Template(asset_path(_FOLDER, "template.md").read_text(encoding="utf-8")).substitute(
-        title=f"Bug of week {week}, {year}", settings=settings.strip(), hunt=hunt.strip()
+        parts, title=f"Bug of week {week}, {year}", panels=panels
     )

@@ -8,7 +8,9 @@ from click.testing import CliRunner
 from raftviz.cli.lessons import lessons
 from raftviz.lessons import catalog, weekly_bug
 from raftviz.lessons.checker import find_warnings
-from raftviz.lessons.model import Lesson
+from raftviz.lessons.hidden_variants import hidden_variants
+from raftviz.lessons.model import Lesson, ViewDirective
+from raftviz.lessons.runner import LessonRun
 from raftviz.raft.variants import VARIANTS
 
 MONDAY = date(2026, 12, 7)
@@ -49,6 +51,29 @@ def test_neither_the_text_nor_another_lesson_names_the_bug(weeks: int) -> None:
     for path in catalog.lessons_in(catalog.shipped_folder()):
         lines = path.read_text(encoding="utf-8").splitlines()
         assert not any(bug in line and line.strip().startswith("variant") for line in lines)
+
+
+@pytest.mark.parametrize("weeks", range(CYCLE))
+def test_each_answer_is_explained_and_the_symptom_stays_visible(weeks: int) -> None:
+    steps = lesson_after(weeks).steps
+    symptom = set(steps[1].all(ViewDirective)[0].panels)
+    for step in steps[2:4]:
+        (question,) = step.predictions
+        assert question.because
+        assert [bool(option.because) for option in question.options] == [False, True, True, True]
+        assert symptom <= set(step.all(ViewDirective)[0].panels)
+
+
+def test_the_repair_ends_the_hiding() -> None:
+    lesson = lesson_after(0)
+    run, hidden = LessonRun(lesson), []
+    for step in lesson.steps[:4]:
+        hidden.append(bool(hidden_variants(lesson, run.steps)))
+        list(run.solving(step))
+        if step is not lesson.steps[3]:
+            run.next()
+    assert all(hidden)
+    assert not hidden_variants(lesson, run.steps)
 
 
 def test_the_name_without_a_week_means_the_current_week(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -26,7 +26,12 @@ _SERVERS_IN_A_ROW = 5
 
 _SHORT_ANSWER = 8
 
-_TITLES = {"": "Predict", "rules": "Find the bug", "code": "Repair the rule"}
+_TITLES = {
+    "": "Predict",
+    "rules": "Find the bug",
+    "repairs": "Repair the rule",
+    "code": "Repair the rule",
+}
 """The titles of the cards with questions. The keys are the values of ``Question.about_bug``."""
 
 
