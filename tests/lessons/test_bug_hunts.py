@@ -179,6 +179,8 @@ class TestFile:
         [
             ("answers: rules", "answers: rule", "“rules”, “code” or “bare code”"),
             ("answers: rules", "answers: rules\nwithin: 1 s", "can only have one more line"),
+            ("answers: rules", "answers: repairs", "mark exactly one"),
+            ("answers: rules", "answers: repairs\nwithin: 1 s", "besides its answers"),
             ("{hint} if vote_not_persisted", "{hint} if no_sessions", "does not contain"),
         ],
     )

@@ -204,6 +204,7 @@ ASK_SUCCESSOR = Reason(
     "{me} told {other} to start an election at once, because {other} now has all log entries of {me}. In this "
     "way, {me} hands the leadership to {other}.",
     rule="timeout-now",
+    fact="{me} told {other} to start an election at once.",
 )
 HOLD_COMMAND = Reason(
     "command_held",
