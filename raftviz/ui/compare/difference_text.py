@@ -271,7 +271,8 @@ def _change_difference(left: Record, right: Record, sides: Sides) -> str:
         *differing_fields(left.before, left.after),
         *differing_fields(right.before, right.after),
     )
-    for field in dict.fromkeys(changed):
+    # A leader's open requests and its batch only follow from other differences, such as a new entry.
+    for field in sorted(dict.fromkeys(changed), key=lambda one: one.name in ("flow", "batched")):
         was = [value_of(record.before, field) for record in (left, right)]
         became = [value_of(record.after, field) for record in (left, right)]
         if became[0] != became[1]:
