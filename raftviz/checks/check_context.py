@@ -31,7 +31,7 @@ class ChangeKind(IntEnum):
     """Entries were deleted from the log, in memory or on disk."""
     ELECTED = 2
     COMMITTED = 3
-    """The commit index increased."""
+    """The commit index of a leader increased."""
     APPLIED = 4
     MISAPPLIED = 5
     """The server may have applied entries incorrectly, or its last_applied decreased."""
@@ -54,6 +54,10 @@ class ChangeKind(IntEnum):
     """The cluster configurations (lists of members) in the log changed."""
     TASKS = 14
     """A task of a leader, such as a leadership transfer, started, changed or ended."""
+    FIRST_COMMIT = 15
+    """The server is the first one that knows that an entry is committed."""
+    UNCOMMITTED = 16
+    """The commit index decreased."""
 
 
 @value
@@ -76,7 +80,6 @@ Check = Callable[["CheckContext"], Breach | None]
 """The type of a check. A check returns a description of the violation, or None."""
 
 
-@attrs.define(eq=False)
 class CheckContext:
     """The input of a check: the record of an event, and facts about earlier events.
 
@@ -84,37 +87,32 @@ class CheckContext:
     ``old`` and ``new`` are only the state of the Raft algorithm on this server.
     """
 
-    facts: BranchFacts
-    number: int
-    record: Record
-    before: Host
-    after: Host
-    old: Server = attrs.field(init=False)
-    new: Server = attrs.field(init=False)
-    unknown: frozenset[str] = attrs.field(init=False)
-    runs: bool = attrs.field(init=False)
-    """Whether the server was running or paused, both before and after the event."""
-    last_common_index: int = attrs.field(default=0, init=False)
+    def __init__(
+        self, facts: BranchFacts, number: int, record: Record, before: Host, after: Host
+    ) -> None:
+        self.facts, self.number, self.record = facts, number, record
+        self.before, self.after = before, after
+        self.old, self.new = before.server, after.server
+        self.unknown = after.unknown
+        self.runs = before.status is not CRASHED and after.status is not CRASHED
+        """Whether the server was running or paused, both before and after the event."""
+
+    last_common_index = 0
     """The old and the new log are equal up to this index. If the event did not change the log,
     this is 0.
     """
-    conflict: Fact | None = attrs.field(default=None, init=False)
+    conflict: Fact | None = None
     """The fact about an earlier event in which a server applied a different entry at the same
     index. If there was no such event, this is None.
     """
-    replayed: Fact | None = attrs.field(default=None, init=False)
+    replayed: Fact | None = None
     """The correct state of the state machine after the entries that the server applied in this
     event. If it applied no entries, this is None.
     """
-    deviates: bool = attrs.field(default=False, init=False)
+    deviates = False
     """Whether the server's state machine or its results for clients differ from ``replayed``."""
-    contradicted: bool = attrs.field(default=False, init=False)
+    contradicted = False
     """Whether this event made the state of the server's state machine wrong."""
-
-    def __attrs_post_init__(self) -> None:
-        self.old, self.new = self.before.server, self.after.server
-        self.unknown = self.after.unknown
-        self.runs = self.before.status is not CRASHED and self.after.status is not CRASHED
 
     def first(self, key: Hashable, value: Hashable) -> Fact | None:
         """If a fact with this key exists, return it.

@@ -127,9 +127,7 @@ class Checker:
                 self._run_checks(ChangeKind.MEMBERS, context)
         if new.commit_index != old.commit_index:
             moved = True
-            if new.commit_index > old.commit_index:
-                note_commits(context)
-                self._run_checks(ChangeKind.COMMITTED, context)
+            self._check_commit(context)
         if new.role is not old.role and isinstance(new.role, Leader):
             self._check_leader(context, new.role)
         if new.replica is not old.replica or new.last_applied != old.last_applied:
@@ -139,6 +137,17 @@ class Checker:
         if moved:
             self._run_checks(ChangeKind.MARKS, context)
         return lost, voted
+
+    def _check_commit(self, context: CheckContext) -> None:
+        new = context.new
+        if new.commit_index < context.old.commit_index:
+            self._run_checks(ChangeKind.UNCOMMITTED, context)
+            return
+        if new.commit_index > context.facts.committed():
+            note_commits(context)
+            self._run_checks(ChangeKind.FIRST_COMMIT, context)
+        if isinstance(new.role, Leader):
+            self._run_checks(ChangeKind.COMMITTED, context)
 
     def _check_leader(self, context: CheckContext, role: Leader) -> None:
         if not isinstance(context.old.role, Leader):

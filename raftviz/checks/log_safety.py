@@ -120,7 +120,7 @@ def state_machine_safety(context: CheckContext) -> Breach | None:
     new, first = context.new, context.facts.first
     for entry in new.log.slice_with_compacted(context.old.last_applied + 1, new.last_applied):
         known = first(("applied", entry.index), entry, new.id, context.number)
-        if known is not None and known.value != entry:
+        if known is not None and known.value is not entry and known.value != entry:
             context.conflict = known
             # After a restart, a server applies its entries again. So a single server can apply two
             # different entries at the same index.

@@ -108,22 +108,17 @@ class Log:
             if entry.index != index:
                 raise ValueError(f"expected entry {index}, but found entry {entry.index}")
         last_term = array[-1].term if array else snapshot_term
-        self._set(array, snapshot_index, snapshot_index + len(array), last_term)
+        self._array, self._base = array, snapshot_index
+        self.last_index, self.last_term = snapshot_index + len(array), last_term
         self.snapshot_index = snapshot_index
         self.snapshot_term = snapshot_term
         in_snapshot = [(snapshot_index, configuration)] if configuration is not None else []
         in_entries = [(e.index, e.configuration) for e in array if e.configuration is not None]
         self.configurations = (*in_snapshot, *in_entries)
 
-    def _set(self, array: list[Entry], base: int, last_index: int, last_term: int) -> None:
-        self._array = array
-        self._base = base
-        self.last_index = last_index
-        self.last_term = last_term
-
     def _view(self, array: list[Entry], base: int, last_index: int, last_term: int) -> "Log":
         log = Log.__new__(Log)
-        log._set(array, base, last_index, last_term)
+        log._array, log._base, log.last_index, log.last_term = array, base, last_index, last_term
         log.snapshot_index = self.snapshot_index
         log.snapshot_term = self.snapshot_term
         log.configurations = self.configurations

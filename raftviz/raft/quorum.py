@@ -74,11 +74,11 @@ def is_quorum(servers: Collection[int], configuration: Configuration) -> bool:
     While the members of the cluster change, this must be a majority of the old voters and a majority of
     the new voters.
     """
-    return all(
-        sum(voter in servers for voter in voters) >= majority(len(voters))
-        for voters in (configuration.voters, configuration.outgoing)
-        if voters
-    )
+    present = set(servers)
+    for voters in (configuration.voters, configuration.outgoing):
+        if voters and len(present.intersection(voters)) < majority(len(voters)):
+            return False
+    return True
 
 
 def majorities_overlap(one: Configuration, other: Configuration) -> bool:
@@ -115,9 +115,9 @@ def quorum_index(match_index: Mapping[int, int], configuration: Configuration) -
     cluster change, a majority of the old voters and a majority of the new voters must store the entry.
     Return None if the configuration has no voters.
     """
-    limits = [
-        sorted([match_index.get(voter, 0) for voter in voters])[(len(voters) - 1) // 2]
-        for voters in (configuration.voters, configuration.outgoing)
-        if voters
-    ]
-    return min(limits) if limits else None
+    index = None
+    for voters in (configuration.voters, configuration.outgoing):
+        if voters:
+            limit = sorted([match_index.get(voter, 0) for voter in voters])[(len(voters) - 1) // 2]
+            index = limit if index is None else min(index, limit)
+    return index

@@ -39,13 +39,11 @@ _Commits = list[_Commit]
 class CommitHistory:
     """The commits in the events of a branch.
 
-    ``read`` is the number of events that were read so far. ``hosts`` are the servers before the first
-    event.
+    ``hosts`` are the servers before the first event. ``logs`` are earlier commits.
     """
 
-    def __init__(self, hosts: Iterable[Host] = ()) -> None:
-        self.read = 0
-        self.logs: list[_Commits] = []
+    def __init__(self, hosts: Iterable[Host] = (), logs: Iterable[_Commits] = ()) -> None:
+        self.logs = list(logs)
         """The commits. The list has only one item, unless a bug makes a leader replace committed entries.
 
         Then each log with different committed entries has its own item.
@@ -53,31 +51,21 @@ class CommitHistory:
         self._commands: dict[str, int] = {}
         self._searched: list[int] = []
         """For each item of ``logs``, the number of commits whose commands are in ``_commands``."""
+        self._highest = max((commits[-1].index for commits in self.logs), default=0)
         for host in hosts:
-            self._note(-1, host, is_leader=False)
+            self.note(-1, host)
 
-    def read_next(self, before: object, after: object) -> None:
-        """Read the next event of the branch.
-
-        ``before`` and ``after`` are the changed part of the cluster before and after the event.
-        """
-        if (
-            isinstance(after, Host)
-            and isinstance(before, Host)
-            and after.server.commit_index > before.server.commit_index
-        ):
-            self._note(self.read, after, is_leader=isinstance(after.server.role, Leader))
-        self.read += 1
-
-    def _note(self, event: int, host: Host, *, is_leader: bool) -> None:
+    def note(self, event: int, host: Host) -> None:
+        """Store that the commit index of a server has increased in an event."""
         log, index = host.server.log, host.server.commit_index
-        if "log" not in host.unknown:
-            index = min(index, log.last_index)
-        highest = max((commits[-1].index for commits in self.logs), default=0)
         # A follower learns from a leader which entries are committed. So the follower's commit_index
         # is only needed if a recording does not contain the commit of the leader.
-        if index <= (0 if is_leader else highest):
+        known = 0 if event >= 0 and isinstance(host.server.role, Leader) else self._highest
+        if index > log.last_index and "log" not in host.unknown:
+            index = log.last_index
+        if index <= known:
             return
+        self._highest = max(self._highest, index)
         for commits in self.logs:
             last = commits[-1].index
             if _is_same(commits, log, min(index, last)):
@@ -88,10 +76,9 @@ class CommitHistory:
 
     def until(self, count: int) -> "CommitHistory":
         """Return a copy that contains only the first ``count`` events."""
-        copy = CommitHistory()
-        copy.read = count
-        copy.logs = [commits[:known] for commits, known in Committed(self, count).logs]
-        return copy
+        return CommitHistory(
+            logs=(commits[:known] for commits, known in Committed(self, count).logs)
+        )
 
     def event_of_command(self, command: str) -> int | None:
         """Return the event in which a command was committed for the first time, or None."""
@@ -140,10 +127,8 @@ class Committed:
 
     def before_start(self) -> CommitHistory:
         """Return the commits for a new history that begins at this time."""
-        commits = CommitHistory()
         last = (commits[known - 1] for commits, known in self.logs)
-        commits.logs = [[_Commit(-1, one.index, one.log)] for one in last]
-        return commits
+        return CommitHistory(logs=([_Commit(-1, one.index, one.log)] for one in last))
 
     def has_command(self, command: str) -> bool:
         """Return whether an entry with this command is committed."""

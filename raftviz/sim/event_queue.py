@@ -64,10 +64,18 @@ class EventQueue:
 
     def pop(self, until_us: int = NEVER) -> QueuedEvent | None:
         """Remove the next event and return it. If there is no event up to ``until_us``, return None."""
+        events = self._events
+        if events and events[0][1] is ARRIVAL:
+            # Nine of ten events are messages that arrive as planned.
+            due_us, _, number = events[0]
+            flight = self._flights.get(number)
+            is_planned = flight and flight.arrives_us == due_us and flight.lost_us is None
+            if is_planned and due_us <= until_us and due_us < NEVER:
+                return heappop(events)
         due_us = self.next_us()
         if due_us > until_us or due_us >= NEVER:
             return None
-        event = heappop(self._events)
+        event = heappop(events)
         if event[1] is TIMER:
             self._timers.pop(event[2], None)
         return event

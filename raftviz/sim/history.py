@@ -150,7 +150,13 @@ class Branch:
         self._by_part[record.part].append(local)
         if type(record.event) is Acted:
             self._acts.append(local)
-        self._all_commits.read_next(record.before, record.after)
+        before, after = record.before, record.after
+        if (
+            isinstance(after, Host)
+            and isinstance(before, Host)
+            and after.server.commit_index > before.server.commit_index
+        ):
+            self._all_commits.note(self.fork + local, after)
         if local >= self._note_at:
             # Regularly store which messages are in flight. If there are many messages, store them
             # less often to save memory.

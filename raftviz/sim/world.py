@@ -259,7 +259,12 @@ class World:
             )
         except VARIANT_ERRORS as error:
             return self.panic(Delivered(flight), flight.cause, host, error)
-        return self.apply_transition(Delivered(flight), flight.cause, host, transition)
+        event = Delivered(flight)
+        is_idle = transition.server is host.server and transition.timer is KEEP
+        if is_idle and not transition.messages and not self._is_single:
+            # Most responses to heartbeats change nothing, so the history can share the host.
+            return self.record(event, flight.cause, flight.target, host, transition.because)
+        return self.apply_transition(event, flight.cause, host, transition)
 
     def heard_recently(self, host: Host) -> bool:
         """Return whether a working leader set the timer less than the shortest election timeout ago."""
