@@ -242,7 +242,7 @@ def test_a_step_hides_the_outcome_until_the_reader_has_answered(browser, tmp_pat
     browser.press(Keys.END, Keys.RIGHT, "+" * 12)
     assert browser.time_ms == asked_ms
     assert "won" not in browser.text(".chapters li")
-    browser.click(".choices button", "No, because")
+    browser.click(".choices button", "No")
     browser.wait_until(lambda: browser.text(".verdict"))
     assert "Correct answer: Yes" in browser.text(".verdict")
     assert "S5: leader, term 5" in browser.texts(".unseen li")
