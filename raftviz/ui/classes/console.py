@@ -122,7 +122,7 @@ class Console(QWidget):
     def _fitted(self, picture: QPixmap) -> QPixmap:
         ratio = self.devicePixelRatioF()
         smooth = Qt.TransformationMode.SmoothTransformation
-        fitted = picture.scaledToHeight(round(0.27 * self.height() * ratio), smooth)
+        fitted = picture.scaledToHeight(round(0.22 * self.screen().size().height() * ratio), smooth)
         fitted.setDevicePixelRatio(ratio)
         return fitted
 

@@ -275,3 +275,10 @@ def test_a_page_loads_no_image_from_a_file(
     assert document.size().height() < 40
     if isinstance(shown, PageBrowser):
         qtbot.addWidget(shown)
+
+
+def test_the_lesson_editor_does_not_interpret_text_as_html(person: Person) -> None:
+    person.window.lessons.open("mine")
+    person.window.command_actions[REPLACES_SESSION].trigger()
+    assert any(dialog.isVisible() for dialog in person.window.findChildren(QDialog))
+    assert_plain()
