@@ -12,13 +12,13 @@ from collections.abc import Hashable
 from operator import attrgetter, itemgetter
 from typing import Any
 
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value
 from raftviz.sim.history import Branch, History
 from raftviz.sim.host import Host
 from raftviz.sim.network import Network
 
 
-@value
+@frequent_value
 class Fact:
     """A fact about a server, and the number of the event that shows this fact."""
 

@@ -1,9 +1,9 @@
 """The input of a property check: an event that changed a server, and facts about earlier events."""
 
 from collections.abc import Callable, Hashable, Sequence
-from enum import IntEnum
 
 import attrs
+import msgspec
 
 from raftviz.checks.branch_facts import BranchFacts, Fact
 from raftviz.raft.immutable import value
@@ -20,44 +20,6 @@ STATE_FIELDS = frozenset({"machine", "language", "last_applied", "log"})
 """The fields of a server that the checks of its state machine need. Some recordings do not contain
 these fields.
 """
-
-
-class ChangeKind(IntEnum):
-    """The kinds of changes in an event. A check runs only for changes that can violate its property."""
-
-    LOG = 0
-    """The log changed: it became longer, shorter or was compacted."""
-    LOST = 1
-    """Entries were deleted from the log, in memory or on disk."""
-    ELECTED = 2
-    COMMITTED = 3
-    """The commit index of a leader increased."""
-    APPLIED = 4
-    MISAPPLIED = 5
-    """The server may have applied entries incorrectly, or its last_applied decreased."""
-    SNAPSHOT = 6
-    PROGRESS = 7
-    """The next_index or match_index of a leader changed."""
-    MARKS = 8
-    """One of these values changed: current term, last log index, commit index, last_applied or
-    snapshot index.
-    """
-    VOTE = 9
-    """The term or the vote changed, in memory or on disk."""
-    SENT = 10
-    """The server sent a message that may confirm data which is not on its disk yet."""
-    STOPPED = 11
-    """The server crashed, or stopped because of an error in the algorithm."""
-    HEARTBEAT = 12
-    """The heartbeat timer of a leader fired."""
-    MEMBERS = 13
-    """The cluster configurations (lists of members) in the log changed."""
-    TASKS = 14
-    """A task of a leader, such as a leadership transfer, started, changed or ended."""
-    FIRST_COMMIT = 15
-    """The server is the first one that knows that an entry is committed."""
-    UNCOMMITTED = 16
-    """The commit index decreased."""
 
 
 @value
@@ -80,24 +42,24 @@ Check = Callable[["CheckContext"], Breach | None]
 """The type of a check. A check returns a description of the violation, or None."""
 
 
-class CheckContext:
+class CheckContext(msgspec.Struct, gc=False):
     """The input of a check: the record of an event, and facts about earlier events.
 
     ``before`` and ``after`` are the server before and after the event, with its disk and timer.
-    ``old`` and ``new`` are only the state of the Raft algorithm on this server.
+    ``old`` and ``new`` are only the state of the Raft algorithm on this server. ``unknown`` are the fields of
+    the server that a recording does not contain.
     """
 
-    def __init__(
-        self, facts: BranchFacts, number: int, record: Record, before: Host, after: Host
-    ) -> None:
-        self.facts, self.number, self.record = facts, number, record
-        self.before, self.after = before, after
-        self.old, self.new = before.server, after.server
-        self.unknown = after.unknown
-        self.runs = before.status is not CRASHED and after.status is not CRASHED
-        """Whether the server was running or paused, both before and after the event."""
+    facts: BranchFacts
+    number: int
+    record: Record
+    before: Host
+    after: Host
+    old: Server
+    new: Server
+    unknown: frozenset[str]
 
-    last_common_index = 0
+    last_common_index: int = 0
     """The old and the new log are equal up to this index. If the event did not change the log,
     this is 0.
     """
@@ -109,10 +71,15 @@ class CheckContext:
     """The correct state of the state machine after the entries that the server applied in this
     event. If it applied no entries, this is None.
     """
-    deviates = False
+    deviates: bool = False
     """Whether the server's state machine or its results for clients differ from ``replayed``."""
-    contradicted = False
+    contradicted: bool = False
     """Whether this event made the state of the server's state machine wrong."""
+
+    @property
+    def runs(self) -> bool:
+        """Whether the server was running or paused, both before and after the event."""
+        return self.before.status is not CRASHED and self.after.status is not CRASHED
 
     def first(self, key: Hashable, value: Hashable) -> Fact | None:
         """If a fact with this key exists, return it.
@@ -126,13 +93,13 @@ class CheckContext:
         return self.facts.find(key)
 
     @property
-    def flights(self) -> tuple[Flight, ...]:
+    def flights(self) -> list[Flight]:
         """The messages that the server sent in this event.
 
         If a recording does not contain all fields of a message, this message is left out.
         """
         sender = self.after.server.id
-        return tuple(f for f in self.record.flights if f.source == sender and not f.unknown)
+        return [f for f in self.record.flights if f.source == sender and not f.unknown]
 
     def configuration_of(self, server: Server) -> Configuration:
         """Return the latest cluster configuration in the log of a server (§6)."""
@@ -250,9 +217,9 @@ def note_replay(context: CheckContext) -> None:
     old, new = context.old, context.new
     index = new.last_applied
     term = new.log.term_at(index)
-    if term is None:
+    if term is None or (context.unknown and context.unknown & STATE_FIELDS):
         return
-    context.replayed = context.find(("replica", index, term))
+    context.replayed = context.facts.find(("replica", index, term))
     if context.replayed is None:
         _replay(context)
     known = context.replayed

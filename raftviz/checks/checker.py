@@ -5,28 +5,18 @@ only a few comparisons.
 """
 
 from bisect import bisect_left
+from collections.abc import Sequence
 
 from raftviz.checks.branch_facts import BranchFacts
-from raftviz.checks.check_context import (
-    STATE_FIELDS,
-    Breach,
-    ChangeKind,
-    CheckContext,
-    note_commits,
-    note_initial_facts,
-    note_replay,
-)
-from raftviz.checks.check_table import CHECKS, CLIENT_CHECKS
+from raftviz.checks.changes import changes_in
+from raftviz.checks.check_context import Breach, CheckContext, note_initial_facts
+from raftviz.checks.check_table import CLIENT_CHECKS, checks_for
 from raftviz.checks.client_operations import note_if_checkable
 from raftviz.checks.clients import note_request
-from raftviz.checks.durability import messages_covered_by_disk
 from raftviz.checks.properties import FIGURE_3, Property, Violation
-from raftviz.raft.extensions.leader_tasks import NO_TASKS
-from raftviz.raft.server import Leader
 from raftviz.sim.client import Client
-from raftviz.sim.events import TimedOut
 from raftviz.sim.history import Branch, History, Record
-from raftviz.sim.host import CRASHED, Host
+from raftviz.sim.host import Host
 from raftviz.sim.network import Network
 
 
@@ -52,36 +42,28 @@ class Checker:
         if not any(part < 0 for part in root.parts(len(root))):
             note_if_checkable(self._facts, len(root) - 1)
 
-    def __call__(self, branch: Branch, number: int, record: Record) -> None:
-        """Check event number ``number``, which is the newest event of ``branch``."""
-        after, before = record.after, record.before
+    def __call__(self, branch: Branch, first: int, records: Sequence[Record]) -> None:
+        """Check the newest events of ``branch``. The first of the ``records`` has the number ``first``."""
         facts = self._facts
         if facts.branch is not branch:
-            facts = self._facts = self._facts_of(branch, number)
-        if isinstance(after, Host):
-            assert isinstance(before, Host)
-            facts.hosts[record.part] = after
-            has_changed = after.server is not before.server or (
-                after.disk is not before.disk and after.disk.durable is not before.disk.durable
-            )
-            if has_changed:
-                self._check_changes(CheckContext(facts, number, record, before, after))
-            if after.status is CRASHED and before.status is not CRASHED:
-                self._run_checks(
-                    ChangeKind.STOPPED, CheckContext(facts, number, record, before, after)
-                )
-            if type(record.event) is TimedOut and isinstance(after.server.role, Leader):
-                self._run_checks(
-                    ChangeKind.HEARTBEAT, CheckContext(facts, number, record, before, after)
-                )
-            if record.flights and not messages_covered_by_disk(after.disk.durable, record.flights):
-                self._run_checks(
-                    ChangeKind.SENT, CheckContext(facts, number, record, before, after)
-                )
-        elif isinstance(after, Client):
-            self._check_client(facts, number, record, after)
-        elif isinstance(before, Network) and after.options != before.options:
-            facts.note_options(after, number)
+            facts = self._facts = self._facts_of(branch, first)
+        for number, record in enumerate(records, first):
+            before, after = record.before, record.after
+            if after is before and not record.flights:
+                continue
+            if isinstance(after, Host):
+                assert isinstance(before, Host)
+                facts.hosts[record.part] = after
+                old, new, unknown = before.server, after.server, after.unknown
+                context = CheckContext(facts, number, record, before, after, old, new, unknown)
+                if changes := changes_in(context):
+                    for one, check in checks_for(changes, unknown):
+                        if (broken := check(context)) is not None:
+                            self._report(one, facts, number, record, broken)
+            elif isinstance(after, Client):
+                self._check_client(facts, number, record, after)
+            elif isinstance(before, Network) and after.options != before.options:
+                facts.note_options(after, number)
 
     def _check_client(self, facts: BranchFacts, number: int, record: Record, after: Client) -> None:
         before = record.before if isinstance(record.before, Client) else None
@@ -93,85 +75,6 @@ class Checker:
             broken = check(facts, number, record)
             if broken is not None:
                 self._report(one, facts, number, record, broken)
-
-    def _check_changes(self, context: CheckContext) -> None:
-        """Run the checks for all changes to a server's memory and disk."""
-        lost, voted = (
-            (False, False) if context.new is context.old else self._check_server_changes(context)
-        )
-        was, durable = context.before.disk.durable, context.after.disk.durable
-        if durable is not was:
-            lost = lost or was.log.last_common_index(durable.log) < was.log.last_index
-            voted = voted or (
-                durable.current_term != was.current_term or durable.voted_for != was.voted_for
-            )
-        if lost:
-            self._run_checks(ChangeKind.LOST, context)
-        if voted:
-            self._run_checks(ChangeKind.VOTE, context)
-
-    def _check_server_changes(self, context: CheckContext) -> tuple[bool, bool]:
-        """Run the checks for the changes to a server's memory.
-
-        Return whether log entries were lost, and whether the term or the vote changed.
-        """
-        old, new = context.old, context.new
-        lost = False
-        voted = new.current_term != old.current_term or new.voted_for != old.voted_for
-        moved = voted or new.last_applied != old.last_applied
-        if new.log is not old.log:
-            context.last_common_index = old.log.last_common_index(new.log)
-            lost, moved = context.last_common_index < old.log.last_index, True
-            self._run_checks(ChangeKind.LOG, context)
-            if new.log.configurations is not old.log.configurations:
-                self._run_checks(ChangeKind.MEMBERS, context)
-        if new.commit_index != old.commit_index:
-            moved = True
-            self._check_commit(context)
-        if new.role is not old.role and isinstance(new.role, Leader):
-            self._check_leader(context, new.role)
-        if new.replica is not old.replica or new.last_applied != old.last_applied:
-            self._check_applied(context)
-        if new.snapshot is not old.snapshot:
-            self._run_checks(ChangeKind.SNAPSHOT, context)
-        if moved:
-            self._run_checks(ChangeKind.MARKS, context)
-        return lost, voted
-
-    def _check_commit(self, context: CheckContext) -> None:
-        new = context.new
-        if new.commit_index < context.old.commit_index:
-            self._run_checks(ChangeKind.UNCOMMITTED, context)
-            return
-        if new.commit_index > context.facts.committed():
-            note_commits(context)
-            self._run_checks(ChangeKind.FIRST_COMMIT, context)
-        if isinstance(new.role, Leader):
-            self._run_checks(ChangeKind.COMMITTED, context)
-
-    def _check_leader(self, context: CheckContext, role: Leader) -> None:
-        if not isinstance(context.old.role, Leader):
-            self._run_checks(ChangeKind.ELECTED, context)
-        self._run_checks(ChangeKind.PROGRESS, context)
-        if role.tasks is not NO_TASKS:
-            self._run_checks(ChangeKind.TASKS, context)
-
-    def _check_applied(self, context: CheckContext) -> None:
-        if not context.unknown & STATE_FIELDS:
-            note_replay(context)
-        self._run_checks(ChangeKind.APPLIED, context)
-        back = context.new.last_applied < context.old.last_applied
-        if back or context.deviates or context.conflict is not None:
-            self._run_checks(ChangeKind.MISAPPLIED, context)
-
-    def _run_checks(self, on: ChangeKind, context: CheckContext) -> None:
-        unknown = context.unknown
-        for one, check, _, needs in CHECKS[on]:
-            if unknown and unknown & needs:
-                continue
-            broken = check(context)
-            if broken is not None:
-                self._report(one, context.facts, context.number, context.record, broken)
 
     def _report(
         self, one: Property, facts: BranchFacts, number: int, record: Record, broken: Breach

@@ -16,7 +16,6 @@ from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import Configuration, is_quorum, majority, majority_text
 from raftviz.raft.server import Leader, Persistent, Server
 from raftviz.sim.host import Host
-from raftviz.sim.network import Flight
 
 _NOTHING: Mapping[int, int] = {}
 
@@ -194,8 +193,8 @@ def _agree(one: Log, other: Log, index: int) -> bool:
 
     If one of the logs has compacted the entry, return True.
     """
-    terms = one.term_at(index), other.term_at(index)
-    return None in terms or terms[0] == terms[1]
+    mine, theirs = one.term_at(index), other.term_at(index)
+    return mine == theirs or mine is None or theirs is None
 
 
 def _progress_breach(
@@ -208,28 +207,6 @@ def _progress_breach(
         context.last_change(other, "disk.durable" if other == follower else "server"),
         match,
     )
-
-
-def messages_covered_by_disk(durable: Persistent, flights: tuple[Flight, ...]) -> bool:
-    """Return whether the disk certainly has all terms and entries that these messages confirm.
-
-    This test is fast. If the result is False, ``write_before_sending`` checks the messages in
-    detail.
-    """
-    term, last_index = durable.current_term, durable.log.last_index
-    said: messages.Message | None = None
-    for flight in flights:
-        message = flight.message
-        if message is said:
-            continue
-        said = message
-        kind = type(message)
-        if kind is messages.AppendEntriesResponse:
-            if message.term > term or message.match_index > last_index:  # type: ignore[union-attr]
-                return False
-        elif kind is not messages.AppendEntriesRequest or message.term > term:  # type: ignore[union-attr]
-            return False
-    return True
 
 
 def write_before_sending(context: CheckContext) -> Breach | None:

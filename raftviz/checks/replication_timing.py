@@ -166,17 +166,14 @@ def bounded_messages(context: CheckContext) -> Breach | None:
     If the leader's match index increases between two equal responses, or if the members change, the
     second response may cause a new request.
     """
+    if not context.record.flights and context.after.disk is context.before.disk:
+        return None
     event = context.record.event
-    if not isinstance(event, Delivered) or not isinstance(event.flight.message, _ANSWERS):
-        return None
-    if event.flight.unknown:
-        return None
-    if not context.record.flights and context.after.disk.writes is context.before.disk.writes:
+    if type(event) is not Delivered or not isinstance(event.flight.message, _ANSWERS):
         return None
     leader, follower, answer = context.new.id, event.flight.source, event.flight.message
-    sent = (message for message in _sent_to(context, follower) if isinstance(message, _REQUESTS))
-    place = next(map(_place, sent), None)
-    if place is None:
+    place = _place_of_request(context, follower)
+    if place is None or event.flight.unknown:
         return None
     recent, key, heartbeat = context.facts.recent, ("answers", leader), context.after.timer_cause
     since, acted_on = recent.get(key, (-1, {}))
@@ -199,30 +196,30 @@ def bounded_messages(context: CheckContext) -> Breach | None:
     )
 
 
-_ANSWERS = messages.AppendEntriesResponse | messages.InstallSnapshotResponse
-_REQUESTS = messages.AppendEntriesRequest | messages.InstallSnapshotRequest
+_ANSWERS = messages.AppendEntriesResponse, messages.InstallSnapshotResponse
 
 
-def _sent_to(context: CheckContext, server: int) -> Iterator[messages.Message]:
-    """Yield the messages to ``server`` in this event, including those that wait for a disk write."""
-    for flight in context.flights:
-        if flight.target == server:
-            yield flight.message
+def _place_of_request(context: CheckContext, server: int) -> tuple[int, int] | None:
+    """Return the position in the log or snapshot at which the first request to ``server`` in this event starts.
+
+    The request may still wait for a disk write. Return None if there is no request.
+    """
+    sent = [flight.message for flight in context.flights if flight.target == server]
     before, after = context.before.disk.writes, context.after.disk.writes
     if after is not before:
-        old = _waiting(before)
-        yield from (message for target, message in _waiting(after)[len(old) :] if target == server)
+        sent += [
+            message
+            for target, message in _waiting(after)[len(_waiting(before)) :]
+            if target == server
+        ]
+    for message in sent:
+        if isinstance(message, messages.InstallSnapshotRequest):
+            return message.last_included_index, message.offset
+        if isinstance(message, messages.AppendEntriesRequest):
+            return message.prev_log_index, -1
+    return None
 
 
 def _waiting(writes: tuple[Write, ...]) -> tuple[tuple[Address, messages.Message], ...]:
     """Return the messages that are sent when these disk writes have finished."""
     return tuple(message for write in writes for message in write.messages)
-
-
-def _place(
-    message: messages.AppendEntriesRequest | messages.InstallSnapshotRequest,
-) -> tuple[int, int]:
-    """Return the position in the log or snapshot at which the data of a request starts."""
-    if isinstance(message, messages.InstallSnapshotRequest):
-        return message.last_included_index, message.offset
-    return message.prev_log_index, -1

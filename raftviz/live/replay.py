@@ -353,10 +353,10 @@ class LiveWorld(World):
         """Return a copy of a message that arrived, although the clocks say that it was lost before."""
         self.corrected += 1
         copy = attrs.evolve(lost, id=self.new_flight_id())
-        self._new_flights.append(copy)
+        self.schedule_flight(copy)
         sender = self.hosts[lost.source]
         self.record(Noted(sender.id, _NOT_LOST), -1, sender.id, sender, ())
-        return copy
+        return self.flights.pop(copy.id)
 
     def _was_lost(self, server: int, target: int, number: int, why: str) -> None:
         link = server, target
@@ -510,7 +510,12 @@ class LiveWorld(World):
     def _end_of_write(self, host: Host) -> int:  # noqa: ARG002 - same signature as in World
         return NEVER
 
-    def send(self, source: Address, target: Address, message: Message, salt: int = 0) -> None:  # noqa: ARG002 - same signature as in World
+    def send_all(self, source: Address, messages: Outgoing) -> None:
+        """Add messages to the messages in flight."""
+        for target, message in messages:
+            self.send(source, target, message)
+
+    def send(self, source: Address, target: Address, message: Message) -> None:
         """Add a message to the messages in flight. The recorded events say when it arrives."""
         if target < 0 and not self._waits_for(target, message):
             return
@@ -528,8 +533,7 @@ class LiveWorld(World):
             number = numbers[target]
             numbers[target] = number + 1
             self._on_link[source, target].append((number, flight_id, self._recorded_us))
-        self._new_flights.append(flight)
-        self.flights[flight_id] = flight
+        self.schedule_flight(flight)
 
     def _waits_for(self, client: Address, message: Message) -> bool:
         """Return whether a client is still waiting for this response.

@@ -21,8 +21,6 @@ A message from another server passes these steps, in this order:
 
 from collections.abc import Callable, Iterator, Sequence
 
-import attrs
-
 from raftviz.raft import inputs, messages
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
@@ -33,6 +31,7 @@ from raftviz.raft.extensions import check_quorum, leadership_transfer, membershi
 from raftviz.raft.extensions.leader_tasks import NO_TASKS, LeaderTasks
 from raftviz.raft.extensions.reasons import IGNORE_VOTE_REQUEST
 from raftviz.raft.follower import handle_append_entries, step_down
+from raftviz.raft.immutable import replace
 from raftviz.raft.leader import (
     accept_command,
     handle_append_entries_response,
@@ -48,7 +47,7 @@ from raftviz.raft.snapshots import handle_install_snapshot
 from raftviz.raft.state_machine import session_limit
 from raftviz.raft.transition import KEEP, Transition, without_messages
 
-_APPEND_ENTRIES = (messages.AppendEntriesRequest, messages.AppendEntriesResponse)
+_APPEND_ENTRIES = (messages.AppendEntriesResponse, messages.AppendEntriesRequest)
 
 _REQUESTS: dict[type, Callable[..., Transition]] = {
     messages.AppendEntriesRequest: handle_append_entries,
@@ -114,7 +113,7 @@ def _finished(cluster: Cluster, before: Server, transition: Transition) -> Trans
     A leader also continues tasks such as a membership change.
     """
     role = transition.server.role
-    if isinstance(role, Leader):
+    if type(role) is Leader:
         if role.tasks is not NO_TASKS or transition.server.log.configurations:
             transition = _with_leader_tasks(cluster, transition, role.tasks)
     elif isinstance(role, Follower) and role.reads:
@@ -127,14 +126,8 @@ def _finished(cluster: Cluster, before: Server, transition: Transition) -> Trans
     persists = cluster.rules.must_persist(before, after)
     if not persists and after is transition.server:
         return transition
-    return Transition(
-        after,
-        because,
-        transition.messages,
-        transition.timer,
-        after.persistent if persists else None,
-        transition.batch,
-    )
+    persist = after.persistent if persists else None
+    return replace(transition, server=after, because=because, persist=persist)
 
 
 def _with_leader_tasks(cluster: Cluster, transition: Transition, tasks: LeaderTasks) -> Transition:
@@ -291,7 +284,7 @@ def _handle(
         stepped = step_down(cluster, server, sender, message.term)
         then = _handle(cluster, stepped.server, sender, message)
         timer = stepped.timer if then.timer is KEEP else then.timer
-        return attrs.evolve(then, because=stepped.because + then.because, timer=timer)
+        return replace(then, because=stepped.because + then.because, timer=timer)
     handle_request = _REQUESTS.get(type(message))
     if handle_request is not None:
         return handle_request(cluster, server, message)

@@ -5,6 +5,7 @@ import attrs
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.immutable import replace
 from raftviz.raft.messages import ClientResponse, Outgoing
 from raftviz.raft.reasons import explain
 from raftviz.raft.server import Leader, Server, Snapshot
@@ -20,7 +21,7 @@ def apply_committed(cluster: Cluster, server: Server, commit_index: int) -> tupl
     """
     replica, applied = server.replica, server.last_applied
     answers: list[tuple[Address, ClientResponse]] = []
-    leads = isinstance(server.role, Leader)
+    leads = type(server.role) is Leader
     for entry in server.log.slice(applied + 1, commit_index):
         command = entry.command
         if command is not None:
@@ -34,7 +35,8 @@ def apply_committed(cluster: Cluster, server: Server, commit_index: int) -> tupl
                 answers.append((command.client, ClientResponse(command.serial, result)))
         applied = entry.index
     # Only the leader answers clients. Otherwise, each client would receive one response per server.
-    return server.with_applied(commit_index, applied, replica), tuple(answers)
+    after = replace(server, commit_index=commit_index, last_applied=applied, replica=replica)
+    return after, tuple(answers)
 
 
 def compact(cluster: Cluster, server: Server, through: int | None) -> Transition:

@@ -1,6 +1,7 @@
 """Settings that are the same for all servers of a cluster: its first members, options and rules."""
 
 from collections.abc import Callable
+from functools import lru_cache
 
 import attrs
 
@@ -118,7 +119,8 @@ class Cluster:
 
     def configuration_of(self, server: Server) -> Configuration:
         """Return the members of the cluster, according to the last configuration in the server's log (§6)."""
-        return server.log.configuration or self.configuration
+        changes = server.log.configurations
+        return changes[-1][1] if changes else self.configuration
 
     def protects_leader(self, server: Server) -> bool:
         """Return whether a server ignores vote requests while it believes that a leader is working (§6).
@@ -135,5 +137,9 @@ class Cluster:
 
     def others(self, server: Server) -> tuple[int, ...]:
         """Return the other members of the cluster, according to the last configuration in the server's log."""
-        members = self.configuration_of(server).members
-        return tuple([member for member in members if member != server.id])
+        return _without(self.configuration_of(server).members, server.id)
+
+
+@lru_cache(maxsize=256)
+def _without(members: tuple[int, ...], server: int) -> tuple[int, ...]:
+    return tuple(member for member in members if member != server)

@@ -27,7 +27,7 @@ def handle_append_entries(
     if not rules.accepts_leader(server.current_term, request.term):
         return _reject_leader(server, request, why.REJECT_STALE_LEADER)
     # A term has at most one leader, so this can happen only if a bug is enabled (§5.2).
-    if isinstance(server.role, Leader):
+    if type(server.role) is Leader:
         return _reject_leader(server, request, why.REJECT_SECOND_LEADER)
     because: tuple[Explanation, ...] = ()
     # Only the winner of the election sends these requests. So other candidates give up (§5.2).
@@ -48,16 +48,15 @@ def handle_append_entries(
         because += stored
     # 5. Apply the entries that the leader has committed, but only up to the last entry of this request.
     # Later entries in this log may still conflict with the leader's log (§5.3).
-    answers: Outgoing = ()
     commit_index = rules.commit_index_from(request, server.log, server.commit_index)
     if commit_index > server.last_applied or commit_index < server.commit_index:
         if commit_index > server.commit_index:
             because += explain(why.FOLLOWER_COMMITS, server.id, leader=leader, index=commit_index)
-        server, answers = apply_committed(cluster, server, commit_index)
-    answer = _acknowledgement(server.current_term, request.last_new_index, request.round)
+        server, _ = apply_committed(cluster, server, commit_index)
+    answer = _acknowledgement(leader, server.current_term, request.last_new_index, request.round)
     because = because or _heartbeat_reason(server.id, leader, request.term)
     # A message from the current leader resets the election timer (Figure 2, Followers).
-    return Transition(server, because, (*answers, (leader, answer)), FOLLOW)
+    return Transition(server, because, answer, FOLLOW)
 
 
 def _followed(cluster: Cluster, server: Server, leader: int) -> Server:
@@ -73,12 +72,14 @@ def _followed(cluster: Cluster, server: Server, leader: int) -> Server:
 
 
 @lru_cache(maxsize=4096)
-def _acknowledgement(term: int, match_index: int, number: int) -> AppendEntriesResponse:
+def _acknowledgement(leader: int, term: int, match_index: int, number: int) -> Outgoing:
     """Return the response to a successful AppendEntries request.
 
     Heartbeats cause many equal responses, so the responses are cached.
     """
-    return AppendEntriesResponse(term, success=True, match_index=match_index, round=number)
+    return (
+        (leader, AppendEntriesResponse(term, success=True, match_index=match_index, round=number)),
+    )
 
 
 @lru_cache(maxsize=4096)

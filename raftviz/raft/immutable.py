@@ -1,8 +1,7 @@
-"""Define immutable classes with ``value``, a fast replacement for ``attrs.frozen``.
+"""Define immutable classes with ``value`` and ``frequent_value``, fast replacements for ``attrs.frozen``.
 
-mypy treats ``value`` like ``attrs.frozen`` and reports assignments to fields. At run time, such
-assignments are possible. Preventing them would make it four times as slow to create an instance, and a
-simulation creates ten instances per event.
+mypy treats both like ``attrs.frozen`` and reports assignments to fields. At run time, ``value`` allows such
+assignments, because preventing them would make it four times as slow to create an instance.
 
 All classes share one implementation of comparison, hash and ``repr``. attrs would generate separate
 code for each class, so that the app would start 20 % slower.
@@ -11,19 +10,22 @@ code for each class, so that the app would start 20 % slower.
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from attrs import evolve as replace
+    from attrs import frozen as frequent_value
     from attrs import frozen as value
 else:
     from functools import partial
     from operator import attrgetter
 
     import attrs
+    import msgspec
+    from msgspec.structs import replace
 
     def value(cls=None, /, *, eq=True):
         """Define an immutable class. With ``eq=False``, each instance is only equal to itself."""
         if cls is None:
             return partial(value, eq=eq)
-        # Do not support weak references. This saves 8 bytes for each instance, and a history has
-        # millions of instances.
+        # Do not support weak references. This saves 8 bytes for each instance.
         made = attrs.define(cls, eq=False, repr=False, weakref_slot=False)
         fields = attrs.fields(made)
         if "__repr__" not in vars(cls):
@@ -35,6 +37,34 @@ else:
             if vars(cls).get("__hash__") is None:
                 made.__hash__ = lambda self: hash(read(self))
         return made
+
+    def frequent_value(cls):
+        """Define an immutable class of which a simulation creates instances at nearly every event.
+
+        The class becomes a ``msgspec.Struct``, whose instances are created more than twice as fast. The functions
+        of attrs still work with it, and ``replace`` is a much faster ``attrs.evolve``. All fields are compared.
+        A default can be an ``attrs.Factory``.
+
+        The garbage collector ignores the instances, so they must not be part of a reference cycle.
+        """
+        if not issubclass(cls, msgspec.Struct):
+            body = {name: _for_msgspec(it) for name, it in vars(cls).items()}
+            del body["__dict__"], body["__weakref__"]
+            cls = type(msgspec.Struct)(cls.__name__, (msgspec.Struct,), body, frozen=True, gc=False)
+        fields = {field.name: _for_attrs(field) for field in msgspec.structs.fields(cls)}
+        described = attrs.make_class(cls.__name__, fields, init=False, eq=False, repr=False)
+        cls.__attrs_attrs__ = attrs.fields(described)
+        return cls
+
+    def _for_msgspec(it):
+        return msgspec.field(default_factory=it.factory) if isinstance(it, attrs.Factory) else it
+
+    def _for_attrs(field):
+        if field.default_factory is not msgspec.NODEFAULT:
+            return attrs.field(factory=field.default_factory, type=field.type)
+        return attrs.field(
+            default=attrs.NOTHING if field.required else field.default, type=field.type
+        )
 
     def _reading(fields):
         if not fields:
@@ -63,7 +93,7 @@ else:
         return show
 
 
-__all__ = ["NOTHING", "value"]
+__all__ = ["NOTHING", "frequent_value", "replace", "value"]
 
 NOTHING: frozenset[str] = frozenset()
 """An empty set of field names.

@@ -8,6 +8,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.apply import apply_committed
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions.reasons import IGNORE_REMOVED
+from raftviz.raft.immutable import replace
 from raftviz.raft.inputs import Persisted
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import (
@@ -20,7 +21,7 @@ from raftviz.raft.messages import (
 )
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.reasons import Explanation, explain
-from raftviz.raft.replication_requests import chunk_of, send_to
+from raftviz.raft.replication_requests import chunk_of, next_requests, send_to
 from raftviz.raft.server import IDLE, PROBING, Candidate, Leader, ReplicationWindow, Server
 from raftviz.raft.state_machine import session_limit
 from raftviz.raft.transition import HEARTBEAT, Transition, without_messages
@@ -76,8 +77,7 @@ def _with_all_batched(server: Server) -> Server:
     role = server.as_leader
     if role.batched == server.log.last_index:
         return server
-    last = server.log.last_index
-    return server.with_role(Leader(role.next_index, role.match_index, role.flow, last, role.tasks))
+    return server.with_role(replace(role, batched=server.log.last_index))
 
 
 def accept_command(cluster: Cluster, server: Server, request: ClientRequest) -> Transition:
@@ -108,8 +108,7 @@ def accept_command(cluster: Cluster, server: Server, request: ClientRequest) -> 
         batch = cluster.options.batch
         because = explain(why.GATHER, server.id, index=index, term=term, batch=batch)
         return Transition(server, because, answers, batch=True)
-    role = Leader(role.next_index, role.match_index, role.flow, index, role.tasks)
-    server = server.with_log(log).with_role(role)
+    server = replace(server, log=log, role=replace(role, batched=index))
     followers = cluster.others(server)
     server, messages = send_to(cluster, server, followers)
     # If no follower has responded to its last request, the entry waits for the responses.
@@ -151,8 +150,7 @@ def note_durable(cluster: Cluster, server: Server, done: Persisted) -> Transitio
     ):
         return Transition(server, because)
     match_index = {**role.match_index, server.id: done.last_index}
-    leader = Leader(role.next_index, match_index, role.flow, role.batched, role.tasks)
-    return _commit(cluster, server.with_role(leader), because)
+    return _commit(cluster, server.with_role(replace(role, match_index=match_index)), because)
 
 
 @lru_cache(maxsize=256)
@@ -197,27 +195,29 @@ def _count_copy(
     """
     known, flow = role.match_index[follower], role.flow[follower]
     following = cluster.rules.next_index_after_success(role.next_index[follower], match)
-    oldest = flow.in_flight[0] if flow.in_flight else 0
-    nothing_answered = not oldest or answered < oldest
+    nothing_answered = not flow.in_flight or answered < flow.in_flight[0]
     if match == known and following == role.next_index[follower] and nothing_answered:
         return Transition(server, _nothing_new(server.id, follower))
-    role = Leader(
-        {**role.next_index, follower: following},
-        {**role.match_index, follower: match} if match != known else role.match_index,
-        {**role.flow, follower: _without_answered(flow, match, answered)},
-        role.batched,
-        role.tasks,
+    flow = _without_answered(flow, match, answered)
+    requests, following, flow = next_requests(
+        cluster, server, role, following, flow, heartbeat=False
     )
-    server, messages = send_to(cluster, server.with_role(role), (follower,))
+    role = replace(
+        role,
+        next_index={**role.next_index, follower: following},
+        match_index={**role.match_index, follower: match} if match != known else role.match_index,
+        flow={**role.flow, follower: flow},
+    )
+    messages = tuple([(follower, request) for request in requests]) if requests else ()
     because = explain(why.COUNT_COPY, server.id, other=follower, index=match)
-    return _commit(cluster, server, because, messages)
+    return _commit(cluster, replace(server, role=role), because, messages)
 
 
 def _without_answered(flow: ReplicationWindow, match: int, answered: int) -> ReplicationWindow:
     """Remove the requests that a follower has answered: all requests up to index ``answered``."""
     if flow.transfer is not None:
         return flow if match < flow.transfer.last_included_index else IDLE
-    left = tuple(last for last in flow.in_flight if last > answered)
+    left = tuple([last for last in flow.in_flight if last > answered])
     # Some requests still have no response. So do not change ``probing``, which says whether the
     # leader sends only one request at a time.
     return ReplicationWindow(left, answered + 1, probing=flow.probing) if left else IDLE
@@ -235,13 +235,8 @@ def _backtrack_next_index(
         if response.conflict_index and _is_late(server.log, match, response):
             return without_messages(server, why.IGNORE_REJECTION, other=follower, index=match)
         return Transition(server, _nothing_new(server.id, follower))
-    role = Leader(
-        {**role.next_index, follower: first},
-        role.match_index,
-        {**role.flow, follower: PROBING},
-        role.batched,
-        role.tasks,
-    )
+    next_index = {**role.next_index, follower: first}
+    role = replace(role, next_index=next_index, flow={**role.flow, follower: PROBING})
     server, messages = send_to(cluster, server.with_role(role), (follower,), heartbeat=True)
     because = explain(why.BACK_OFF, server.id, other=follower, index=first)
     return Transition(server, because, messages)
@@ -325,7 +320,7 @@ def _commit(
     if commit_index > known:
         server, answers = apply_committed(cluster, server, commit_index)
         messages += answers
-        holders = frozenset(s for s, match in role.match_index.items() if match >= commit_index)
+        holders = frozenset([s for s, match in role.match_index.items() if match >= commit_index])
         entry_term = log.term_at(commit_index) or 0
         values = {"index": commit_index, "term": term, "holders": holders}
         # If a bug is enabled, the leader can commit entries that are not safe.

@@ -285,7 +285,7 @@ class Log:
 
     def last_common_index(self, other: "Log") -> int:
         """Return the highest index up to which this log and the other log have the same entries."""
-        high = min(self.last_index, other.last_index)
+        high = self.last_index if self.last_index < other.last_index else other.last_index
         if self._array is other._array and self._base == other._base:
             return high
         low = max(self.snapshot_index, other.snapshot_index)

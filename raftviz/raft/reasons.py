@@ -8,7 +8,7 @@ are displayed.
 from collections.abc import Mapping
 
 from raftviz.raft.addresses import name, names
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.phrases import PHRASES, members_words
 
 
@@ -48,40 +48,22 @@ EXCEPTION = {"exception": 1}
 """Add this to the values of an ``Explanation`` to show ``Reason.exception``."""
 
 
+@frequent_value
 class Explanation:
-    """The reason for an event, with the values that belong to the event, such as the servers and the term.
-
-    A history has an explanation for nearly every event. If each explanation contained a dictionary, the
-    history would need twice the memory. So the names of the values are stored in tuples that many
-    explanations share.
-    """
-
-    __slots__ = ("_names", "_values", "reason")
+    """The reason for an event, with the values that belong to the event, such as the servers and the term."""
 
     reason: Reason
-    _names: tuple[str, ...]
-    _values: tuple[object, ...]
-
-    def __init__(self, reason: Reason, values: Mapping[str, object]) -> None:
-        value_names = tuple(values)
-        self.reason = reason
-        self._names = _SHARED_NAMES.setdefault(value_names, value_names)
-        self._values = tuple(values.values())
-
-    @property
-    def values(self) -> Mapping[str, object]:
-        """The values that belong to the event, such as the servers and the term, by their names."""
-        return dict(zip(self._names, self._values, strict=True))
+    values: Mapping[str, object]
 
     @property
     def template(self) -> str:
         """The text of the reason that is true for this event, with fields such as ``{me}``."""
         reason = self.reason
-        if "fact" in self._names:
+        if "fact" in self.values:
             return reason.fact
-        if "exception" in self._names:
+        if "exception" in self.values:
             return reason.exception
-        return reason.alone if "alone" in self._names else reason.sentence
+        return reason.alone if "alone" in self.values else reason.sentence
 
     @property
     def sentence(self) -> str:
@@ -103,19 +85,11 @@ class Explanation:
             return self
         return Explanation(self.reason, {**self.values, text: 1})
 
-    def __eq__(self, other: object) -> bool:
-        if not isinstance(other, Explanation):
-            return NotImplemented
-        return self.reason == other.reason and self.values == other.values
-
     def __hash__(self) -> int:
-        return hash((self.reason, frozenset(self._names)))
+        return hash((self.reason, frozenset(self.values)))
 
     def __repr__(self) -> str:
         return f"Explanation({self.reason.id}, {dict(self.values)})"
-
-
-_SHARED_NAMES: dict[tuple[str, ...], tuple[str, ...]] = {}
 
 
 def explain(

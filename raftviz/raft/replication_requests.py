@@ -21,8 +21,9 @@ import attrs
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster, Options
+from raftviz.raft.immutable import replace
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, Message, Outgoing
-from raftviz.raft.server import Leader, ReplicationWindow, Server, Snapshot, Transfer
+from raftviz.raft.server import IDLE, Leader, ReplicationWindow, Server, Snapshot, Transfer
 
 
 def send_to(
@@ -36,27 +37,67 @@ def send_to(
     role = server.as_leader
     messages: list[tuple[Address, Message]] = []
     next_index, flow = role.next_index, role.flow
+    requests: tuple[Message, ...] = ()
+    previous, following, window = None, 0, IDLE
     for follower in followers:
-        first, under_way = role.next_index[follower], role.flow[follower]
-        if heartbeat and under_way.in_flight:
-            first, under_way = _repeat_unanswered(first, under_way)
-        sent = len(messages)
-        if under_way.transfer is not None or first <= server.log.snapshot_index:
-            # If the follower has not responded to the last request yet, wait for the next heartbeat.
-            if heartbeat or not (under_way.in_flight or under_way.transfer):
-                under_way = _send_snapshot(cluster.options, server, follower, under_way, messages)
-        else:
-            first, under_way = _send_appends(cluster, server, follower, first, under_way, messages)
-            if heartbeat and len(messages) == sent:
-                messages.append((follower, _request(cluster, server, role, first, first - 1)))
-        if first != role.next_index[follower]:
-            next_index = {**next_index, follower: first}
-        if under_way is not role.flow[follower]:
-            flow = {**flow, follower: under_way}
+        known = first, under_way = role.next_index[follower], role.flow[follower]
+        # Usually, all followers are in the same state. Then they share the same requests.
+        if known != previous:
+            previous = known
+            requests, following, window = next_requests(
+                cluster, server, role, first, under_way, heartbeat=heartbeat
+            )
+        for request in requests:
+            messages.append((follower, request))  # noqa: PERF401 - faster for one request
+        if following != first:
+            next_index = {**next_index, follower: following}
+        if window != under_way:
+            flow = {**flow, follower: window}
     if next_index is not role.next_index or flow is not role.flow:
-        leader = Leader(next_index, role.match_index, flow, role.batched, role.tasks)
-        server = server.with_role(leader)
+        server = replace(server, role=replace(role, next_index=next_index, flow=flow))
     return server, tuple(messages)
+
+
+def next_requests(
+    cluster: Cluster,
+    server: Server,
+    role: Leader,
+    first: int,
+    under_way: ReplicationWindow,
+    *,
+    heartbeat: bool,
+) -> tuple[tuple[Message, ...], int, ReplicationWindow]:
+    """Create the next requests to a follower whose next index is ``first``.
+
+    Also return the follower's next index and its requests without a response, after these requests are sent.
+    """
+    options = cluster.options
+    if heartbeat and under_way.in_flight:
+        first, under_way = _repeat_unanswered(first, under_way)
+    if under_way.transfer is not None or first <= server.log.snapshot_index:
+        # If the follower has not responded to the last request yet, wait for the next heartbeat.
+        if not heartbeat and (under_way.in_flight or under_way.transfer):
+            return (), first, under_way
+        transfer = _next_transfer(server.snapshot, under_way.transfer)
+        return (chunk_of(options, server, transfer),), first, ReplicationWindow(transfer=transfer)
+    requests: tuple[Message, ...] = ()
+    while first <= role.batched and _has_room(options, under_way):
+        last = min(role.batched, first + options.max_entries - 1)
+        requests += (_request(cluster, server, role, first, last),)
+        start = under_way.start if under_way.in_flight else first
+        under_way = replace(under_way, in_flight=(*under_way.in_flight, last), start=start)
+        # Assume that this request will arrive. So the next request begins with the next entry.
+        if options.pipeline > 1 and not under_way.probing:
+            first = last + 1
+    if heartbeat and not requests:
+        requests = (_request(cluster, server, role, first, first - 1),)
+    return requests, first, under_way
+
+
+def _has_room(options: Options, under_way: ReplicationWindow) -> bool:
+    """Return whether the leader can send another request without waiting for a response."""
+    in_flight = under_way.in_flight
+    return not in_flight or (not under_way.probing and len(in_flight) < options.pipeline)
 
 
 def heartbeats_to(cluster: Cluster, server: Server, followers: tuple[int, ...]) -> Outgoing:
@@ -78,42 +119,11 @@ def _repeat_unanswered(first: int, under_way: ReplicationWindow) -> tuple[int, R
     """
     oldest = under_way.in_flight[0]
     if under_way.overdue != oldest:
-        return first, ReplicationWindow(
-            under_way.in_flight, under_way.start, oldest, under_way.probing
-        )
+        return first, replace(under_way, overdue=oldest)
     # Until the follower receives the lost request, it rejects all later requests. So send the
     # entries of the lost request and of all later requests again.
     back = under_way.start or first
     return min(first, back), ReplicationWindow(probing=under_way.probing)
-
-
-def _send_appends(
-    cluster: Cluster,
-    server: Server,
-    follower: int,
-    first: int,
-    under_way: ReplicationWindow,
-    messages: list[tuple[Address, Message]],
-) -> tuple[int, ReplicationWindow]:
-    """Create AppendEntries requests, beginning with entry ``first``, and add them to ``messages``.
-
-    The option ``pipeline`` limits the number of requests.
-    """
-    role, options = server.as_leader, cluster.options
-    runs_ahead = options.pipeline > 1 and not under_way.probing
-    window = options.pipeline if runs_ahead else 1
-    in_flight = under_way.in_flight
-    start = under_way.start if in_flight else first
-    while first <= role.batched and len(in_flight) < window:
-        last = min(role.batched, first + options.max_entries - 1)
-        messages.append((follower, _request(cluster, server, role, first, last)))
-        in_flight = (*in_flight, last)
-        # Assume that this request will arrive. So the next request begins with the next entry.
-        if runs_ahead:
-            first = last + 1
-    if in_flight is not under_way.in_flight:
-        under_way = ReplicationWindow(in_flight, start, under_way.overdue, under_way.probing)
-    return first, under_way
 
 
 def _request(
@@ -144,24 +154,10 @@ def _heartbeat(
     )
 
 
-def _send_snapshot(
-    options: Options,
-    server: Server,
-    follower: int,
-    under_way: ReplicationWindow,
-    messages: list[tuple[Address, Message]],
-) -> ReplicationWindow:
-    """Create a request with the next part of the snapshot, and add it to ``messages`` (§7)."""
-    transfer = under_way.transfer
-    if transfer is None:
-        transfer = _begin_transfer(server.snapshot)
-    elif transfer.reported < transfer.offset:
-        transfer = attrs.evolve(transfer, offset=transfer.reported)
-    messages.append((follower, chunk_of(options, server, transfer)))
-    return ReplicationWindow(transfer=transfer)
-
-
-def _begin_transfer(snapshot: Snapshot | None) -> Transfer:
+def _next_transfer(snapshot: Snapshot | None, transfer: Transfer | None) -> Transfer:
+    """Begin to send a snapshot, or continue with the first part that the follower may lack (§7)."""
+    if transfer is not None:
+        return attrs.evolve(transfer, offset=min(transfer.offset, transfer.reported))
     if snapshot is None:
         raise ValueError(
             "a follower needs an entry that is neither in the leader's log nor in a snapshot"

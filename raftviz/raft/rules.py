@@ -166,7 +166,7 @@ def merge_entries(log: Log, entries: tuple[Entry, ...]) -> Log:
     conflict = first_conflict(log, entries)
     if conflict is not None:
         log = log.truncate_from(conflict)
-    return log.append(tuple(entry for entry in entries if entry.index > log.last_index))
+    return log.append([entry for entry in entries if entry.index > log.last_index])
 
 
 def keeps_committed(conflict: int | None, commit_index: int) -> bool:

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 import attrs
 
 from raftviz.raft.extensions.leader_tasks import NO_TASKS, LeaderTasks
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value, replace, value
 from raftviz.raft.log import Command, Log
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.state_machine import Replica
@@ -110,7 +110,7 @@ class Transfer:
     configuration: Configuration | None = None
 
 
-@value
+@frequent_value
 class ReplicationWindow:
     """The requests that a leader has sent to one follower and that have no response yet.
 
@@ -136,7 +136,7 @@ PROBING = ReplicationWindow(probing=True)
 """The ``ReplicationWindow`` of a follower whose log may differ from the leader's log."""
 
 
-@value
+@frequent_value
 class Leader:
     """The role of a leader, and what a leader remembers about its followers (Figure 2).
 
@@ -158,28 +158,28 @@ class Leader:
 Role = Follower | PreCandidate | Candidate | Leader
 
 
-@value
+@frequent_value
 class Persistent:
     """The state that a server stores on its disk, because it needs this state after a crash (Figure 2)."""
 
     current_term: int = 0
     voted_for: int = 0
-    log: Log = attrs.field(factory=Log)
+    log: Log = attrs.Factory(Log)
     snapshot: Snapshot | None = None
 
 
-@value
+@frequent_value
 class Server:
     """The state of one server. ``voted_for`` is 0 if the server has not voted in ``current_term``."""
 
     id: int
     current_term: int = 0
     voted_for: int = 0
-    log: Log = attrs.field(factory=Log)
-    role: Role = attrs.field(factory=Follower)
+    log: Log = attrs.Factory(Log)
+    role: Role = attrs.Factory(Follower)
     commit_index: int = 0
     last_applied: int = 0
-    replica: Replica = attrs.field(factory=Replica)
+    replica: Replica = attrs.Factory(Replica)
     snapshot: Snapshot | None = None
 
     @property
@@ -193,57 +193,17 @@ class Server:
         assert isinstance(self.role, Leader)
         return self.role
 
-    # The next four methods are called at nearly every event. They do not use ``attrs.evolve``,
-    # because it is four times as slow.
-
     def with_role(self, role: Role) -> "Server":
         """Return a copy of this server that has another role."""
-        return Server(
-            self.id,
-            self.current_term,
-            self.voted_for,
-            self.log,
-            role,
-            self.commit_index,
-            self.last_applied,
-            self.replica,
-            self.snapshot,
-        )
+        return replace(self, role=role)
 
     def with_tasks(self, tasks: LeaderTasks) -> "Server":
         """Return a copy of this leader with other ``tasks``, the extra state for options such as leases."""
-        role = self.as_leader
-        return self.with_role(
-            Leader(role.next_index, role.match_index, role.flow, role.batched, tasks)
-        )
+        return replace(self, role=replace(self.as_leader, tasks=tasks))
 
     def with_log(self, log: Log) -> "Server":
         """Return a copy of this server that has another log."""
-        return Server(
-            self.id,
-            self.current_term,
-            self.voted_for,
-            log,
-            self.role,
-            self.commit_index,
-            self.last_applied,
-            self.replica,
-            self.snapshot,
-        )
-
-    def with_applied(self, commit_index: int, last_applied: int, replica: Replica) -> "Server":
-        """Return a copy of this server after it has applied entries to its state machine."""
-        return Server(
-            self.id,
-            self.current_term,
-            self.voted_for,
-            self.log,
-            self.role,
-            commit_index,
-            last_applied,
-            replica,
-            self.snapshot,
-        )
+        return replace(self, log=log)
 
     @property
     def leader_id(self) -> int:

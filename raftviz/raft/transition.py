@@ -7,7 +7,7 @@ import attrs
 
 from raftviz.raft import messages as message_types
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value
 from raftviz.raft.messages import AppendEntriesRequest, Message, Outgoing
 from raftviz.raft.reasons import Explanation, Reason, explain
 from raftviz.raft.server import Persistent, Server
@@ -39,7 +39,7 @@ KEEP, ELECTION, HEARTBEAT = Timer.KEEP, Timer.ELECTION, Timer.HEARTBEAT
 FOLLOW, SAME = Timer.FOLLOW, Timer.SAME
 
 
-@value
+@frequent_value
 class Transition:
     """How a server reacts to an input: its new state, and what the simulator must do.
 

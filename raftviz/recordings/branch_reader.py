@@ -88,7 +88,7 @@ class Track:
         self.next_number = number + 1
         place = self.branch.append(record, self.flying)
         if self.watcher is not None:
-            self.watcher(self.branch, place, record)
+            self.watcher(self.branch, place, (record,))
 
     # Add and remove messages in flight
 

@@ -1,9 +1,7 @@
 """Simulate clients, which send requests to the leader and repeat them if no response arrives (§8)."""
 
-import attrs
-
 from raftviz.raft.addresses import Address, name
-from raftviz.raft.immutable import NOTHING, value
+from raftviz.raft.immutable import NOTHING, frequent_value, replace
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse, Message, NotLeader
 from raftviz.raft.reasons import Explanation, Reason
@@ -12,7 +10,7 @@ from raftviz.sim.settings import Settings
 from raftviz.sim.units import NEVER, ms
 
 
-@value
+@frequent_value
 class Operation:
     """A client request that has no response yet.
 
@@ -26,7 +24,7 @@ class Operation:
     attempts: int = 1
 
 
-@value
+@frequent_value
 class Client:
     """A simulated client. It sends its requests to the last leader that it knows.
 
@@ -51,10 +49,8 @@ class Client:
     session: int = 0
     waiting: str = ""
 
-    @property
-    def unknown(self) -> frozenset[str]:
-        """The names of fields whose values are unknown: none, because this client is simulated."""
-        return NOTHING
+    unknown = NOTHING
+    """The names of fields whose values are unknown: none, because this client is simulated."""
 
     @property
     def alarm_us(self) -> int:
@@ -149,7 +145,7 @@ def send_request(
     if limit and not session:
         text, waiting = registration(limit), text
     serial = client.serial + 1
-    after = attrs.evolve(
+    after = replace(
         client,
         serial=serial,
         operation=Operation(Command(text, client.id, serial, session), now_us, server),
@@ -178,7 +174,7 @@ def send_next_request(
 
     If the client is still waiting for a response, send nothing.
     """
-    client = attrs.evolve(client, next_us=now_us + client.every_us)
+    client = replace(client, next_us=now_us + client.every_us)
     if client.operation is not None:
         return client, (Explanation(SKIP, {"me": client.id}),)
     return send_request(client, text, server, now_us, settings)
@@ -208,7 +204,7 @@ def receive_response(
     if isinstance(message, ClientResponse):
         if client.waiting:
             asked = operation.asked
-            after = attrs.evolve(client, leader=asked, session=int(message.result))
+            after = replace(client, leader=asked, session=int(message.result))
             return send_request(after, client.waiting, asked, now_us, settings, REGISTERED_CLIENT)
         because = (Explanation(DONE, {"me": client.id, "command": operation.command.text}),)
         if settings.options.reads != "log" and settings.options.blank.is_read(
@@ -216,9 +212,9 @@ def receive_response(
         ):
             because = (because[0].with_text("fact"),)  # This read was never in the log.
         if message.result == SESSION_EXPIRED:
-            client = attrs.evolve(client, session=0)
+            client = replace(client, session=0)
             because = (Explanation(SESSION_LOST, {"me": client.id}),)
-        done = attrs.evolve(
+        done = replace(
             client,
             operation=None,
             leader=operation.asked,
@@ -230,13 +226,13 @@ def receive_response(
     assert isinstance(message, NotLeader)
     if message.leader_id and message.leader_id != operation.asked:
         return _send_again(
-            attrs.evolve(client, leader=message.leader_id),
+            replace(client, leader=message.leader_id),
             message.leader_id,
             FOLLOW_HINT,
             now_us,
             settings.client_timeout_us,
         )
-    waiting = attrs.evolve(client, leader=0, wake_us=now_us + _RETRY_DELAY_US)
+    waiting = replace(client, leader=0, wake_us=now_us + _RETRY_DELAY_US)
     return waiting, (Explanation(WAIT_FOR_LEADER, {"me": client.id}),)
 
 
@@ -245,9 +241,9 @@ def _send_again(
 ) -> tuple[Client, tuple[Explanation, ...]]:
     operation = client.operation
     assert operation is not None
-    after = attrs.evolve(
+    after = replace(
         client,
-        operation=attrs.evolve(operation, asked=server, attempts=operation.attempts + 1),
+        operation=replace(operation, asked=server, attempts=operation.attempts + 1),
         # If the known leader has not responded, ask it only once more. After that, try all servers
         # in order.
         leader=0 if reason is RETRY else client.leader,

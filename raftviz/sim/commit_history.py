@@ -60,7 +60,7 @@ class CommitHistory:
         log, index = host.server.log, host.server.commit_index
         # A follower learns from a leader which entries are committed. So the follower's commit_index
         # is only needed if a recording does not contain the commit of the leader.
-        known = 0 if event >= 0 and isinstance(host.server.role, Leader) else self._highest
+        known = 0 if event >= 0 and type(host.server.role) is Leader else self._highest
         if index > log.last_index and "log" not in host.unknown:
             index = log.last_index
         if index <= known:

@@ -4,7 +4,7 @@ Events at the same time happen in a fixed order: disk writes, then messages in t
 they were sent, then timers, batches and clients. Within each group, lower numbers come first.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from heapq import heappop, heappush
 
 from raftviz.raft.addresses import Address
@@ -31,7 +31,7 @@ class EventQueue:
     def __init__(
         self,
         hosts: Mapping[int, Host],
-        flights: Mapping[int, Flight],
+        flights: dict[int, Flight],
         clients: Mapping[Address, Client],
     ) -> None:
         self._hosts = hosts
@@ -40,8 +40,7 @@ class EventQueue:
         self._events: list[QueuedEvent] = []
         self._timers: dict[int, int] = {}
         """The earliest time in the queue for the timer of each server."""
-        for flight in flights.values():
-            self.add_flight(flight)
+        self.add_flights(flights.values())
         for host in hosts.values():
             self.add_timer(host)
             self.add_batch(host)
@@ -57,38 +56,43 @@ class EventQueue:
             if self._is_due(due_us, kind, number):
                 return due_us
             heappop(events)
-            if kind is TIMER and self._timers.get(number) == due_us:
-                del self._timers[number]
-                self.add_timer(self._hosts[number])
+            self._forget(due_us, kind, number)
         return NEVER
 
     def pop(self, until_us: int = NEVER) -> QueuedEvent | None:
         """Remove the next event and return it. If there is no event up to ``until_us``, return None."""
         events = self._events
-        if events and events[0][1] is ARRIVAL:
+        while events and events[0][0] <= until_us:
+            event = due_us, kind, number = heappop(events)
             # Nine of ten events are messages that arrive as planned.
-            due_us, _, number = events[0]
-            flight = self._flights.get(number)
-            is_planned = flight and flight.arrives_us == due_us and flight.lost_us is None
-            if is_planned and due_us <= until_us and due_us < NEVER:
-                return heappop(events)
-        due_us = self.next_us()
-        if due_us > until_us or due_us >= NEVER:
-            return None
-        event = heappop(events)
-        if event[1] is TIMER:
-            self._timers.pop(event[2], None)
-        return event
+            flight = self._flights.get(number) if kind is ARRIVAL else None
+            if flight is not None and flight.arrives_us == due_us and flight.lost_us is None:
+                return event
+            if self._is_due(due_us, kind, number):
+                if kind is TIMER:
+                    self._timers.pop(number, None)
+                return event
+            self._forget(due_us, kind, number)
+        return None
+
+    def _forget(self, due_us: int, kind: PendingEventKind, number: int) -> None:
+        """Forget an event that was postponed or canceled. If it is a timer, add its new time."""
+        if kind is TIMER and self._timers.get(number) == due_us:
+            del self._timers[number]
+            self.add_timer(self._hosts[number])
 
     def clear(self) -> None:
         """Remove all events."""
         self._events.clear()
         self._timers.clear()
 
-    def add_flight(self, flight: Flight) -> None:
-        """Add the arrival or the loss of a message."""
-        due_us = flight.arrives_us if flight.lost_us is None else flight.lost_us
-        heappush(self._events, (due_us, ARRIVAL, flight.id))
+    def add_flights(self, flights: Iterable[Flight]) -> None:
+        """Store new or changed messages in ``flights``, and add their arrivals or losses."""
+        for flight in flights:
+            self._flights[flight.id] = flight
+            due_us = flight.arrives_us if flight.lost_us is None else flight.lost_us
+            if due_us < NEVER:  # otherwise, a user holds the message
+                heappush(self._events, (due_us, ARRIVAL, flight.id))
 
     def add_timer(self, host: Host) -> None:
         """Add the time at which the timer of a server expires.
@@ -104,7 +108,7 @@ class EventQueue:
 
     def add_write(self, host: Host) -> None:
         """Add the end of the current disk write of a server."""
-        if host.disk.writes:
+        if host.disk.writes and host.disk.writes[0].done_us < NEVER:
             heappush(self._events, (host.disk.writes[0].done_us, WRITE, host.id))
 
     def add_batch(self, host: Host) -> None:
@@ -114,7 +118,8 @@ class EventQueue:
 
     def add_client(self, client: Client) -> None:
         """Add the time at which a client sends or repeats a request."""
-        heappush(self._events, (client.alarm_us, CLIENT, -client.id))
+        if (alarm_us := client.alarm_us) < NEVER:
+            heappush(self._events, (alarm_us, CLIENT, -client.id))
 
     def _is_due(self, due_us: int, kind: PendingEventKind, number: int) -> bool:
         """Return False if an event of the queue was postponed or canceled, otherwise True."""

@@ -1,12 +1,12 @@
 """The types of events in the history, such as ``Delivered``, ``Lost`` and ``TimedOut``."""
 
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value, value
 from raftviz.sim.actions.action import Action
 from raftviz.sim.network import Flight
 
 
-@value
+@frequent_value
 class Delivered:
     """A message arrived.
 

@@ -11,14 +11,14 @@ a *count*: the number of events before this position.
 from array import array
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any
 
 import attrs
 
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.reasons import Explanation
 from raftviz.sim.client import Client
 from raftviz.sim.commit_history import CommitHistory, Committed
@@ -39,14 +39,14 @@ The id of a message is the number of the event that sent it, times this constant
 NETWORK = 0
 """The address that stands for the network in records. Hosts and clients have other addresses."""
 
-_CHECKPOINT = 64
+GROUP_SIZE = 64
 """After this many events or more, the list of all messages in flight is stored again.
 
 With these lists, ``Branch.flights`` needs to read only a few events.
 """
 
 
-@value
+@frequent_value
 class Record:
     """One event in the history. ``cause`` is the number of the event that caused this event, or -1.
 
@@ -120,7 +120,7 @@ class Branch:
         self._by_part: dict[Address, array[int]] = defaultdict(partial(array, "q"))
         self._acts: list[int] = []
         self._checkpoints: list[tuple[int, dict[int, Flight]]] = []
-        self._note_at = _CHECKPOINT
+        self._note_at = GROUP_SIZE
         self._latest: tuple[int, dict[int, Flight]] = (0, {})
         self._commits = commits or CommitHistory() if parent is None else None
 
@@ -140,29 +140,33 @@ class Branch:
         return f"Branch({self.number}, {self.name!r}, {len(self)} events)"
 
     def append(self, record: Record, flights: Mapping[int, Flight]) -> int:
-        """Append an event and return its number.
+        """Append an event and return its number. ``flights`` are the messages in flight after this event."""
+        self.extend((record,), flights)
+        return len(self) - 1
 
-        ``flights`` are the messages in flight after this event.
-        """
-        local = len(self._records)
-        self._records.append(record)
-        self._times.append(record.time_us)
-        self._by_part[record.part].append(local)
-        if type(record.event) is Acted:
-            self._acts.append(local)
-        before, after = record.before, record.after
-        if (
-            isinstance(after, Host)
-            and isinstance(before, Host)
-            and after.server.commit_index > before.server.commit_index
-        ):
-            self._all_commits.note(self.fork + local, after)
+    def extend(self, records: Sequence[Record], flights: Mapping[int, Flight]) -> None:
+        """Append at most ``GROUP_SIZE`` events. ``flights`` are the messages in flight after the last one."""
+        local, times, by_part = len(self._records), self._times, self._by_part
+        self._records += records
+        for record in records:
+            times.append(record.time_us)
+            by_part[record.part].append(local)
+            if type(record.event) is Acted:
+                self._acts.append(local)
+            before, after = record.before, record.after
+            if (
+                after is not before
+                and isinstance(after, Host)
+                and isinstance(before, Host)
+                and after.server.commit_index > before.server.commit_index
+            ):
+                self._all_commits.note(self.fork + local, after)
+            local += 1
         if local >= self._note_at:
             # Regularly store which messages are in flight. If there are many messages, store them
             # less often to save memory.
-            self._checkpoints.append((self.fork + local + 1, dict(flights)))
-            self._note_at = local + max(_CHECKPOINT, len(flights))
-        return self.fork + local
+            self._checkpoints.append((self.fork + local, dict(flights)))
+            self._note_at = local + max(GROUP_SIZE, len(flights))
 
     def shared_with(self, other: "Branch") -> int:
         """Return the number of events that this branch has in common with ``other``."""

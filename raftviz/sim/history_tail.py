@@ -53,7 +53,7 @@ class HistoryTail:
         for record in self._old.records(self._read, last):
             copied = self._copy_of(record)
             number = branch.append(copied, self._flights)
-            watcher(branch, number, copied)
+            watcher(branch, number, (copied,))
         self._read = last
         return last == len(self._old)
 
@@ -117,7 +117,7 @@ class HistoryTail:
 
     def _disk(self, disk: Disk) -> Disk:
         writes = tuple(attrs.evolve(one, cause=self.event(one.cause)) for one in disk.writes)
-        return disk.with_writes(writes) if writes else disk
+        return attrs.evolve(disk, writes=writes) if writes else disk
 
     def client(self, client: Client) -> Client:
         """Return a copy of a client in which no time is before the start of the new history."""

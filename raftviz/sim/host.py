@@ -1,11 +1,10 @@
 """The simulated machine of a server: its status, timer and disk."""
 
 from enum import Enum
-
-import attrs
+from typing import Any
 
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import NOTHING, value
+from raftviz.raft.immutable import NOTHING, frequent_value, replace
 from raftviz.raft.messages import Message
 from raftviz.raft.server import Persistent, Server, server_after_restart
 from raftviz.raft.state_machine import Replica
@@ -25,7 +24,7 @@ class Status(Enum):
 UP, CRASHED, PAUSED = Status.UP, Status.CRASHED, Status.PAUSED
 
 
-@value
+@frequent_value
 class Write:
     """A disk write in progress, and the messages that the server sends after this write."""
 
@@ -35,7 +34,7 @@ class Write:
     messages: tuple[tuple[Address, Message], ...] = ()
 
 
-@value
+@frequent_value
 class Disk:
     """A disk: ``durable`` is the written data, and ``writes`` are the pending writes in order.
 
@@ -52,24 +51,8 @@ class Disk:
     full: bool = False
     fails: bool = False
 
-    # This method and ``Host.with_disk`` are called at nearly every event. They do not use
-    # ``attrs.evolve``, because it is slower.
-    def with_writes(self, writes: tuple[Write, ...], durable: Persistent | None = None) -> "Disk":
-        """Return a copy of this disk with ``writes`` as its pending writes.
 
-        If ``durable`` is given, it replaces the written data.
-        """
-        return Disk(
-            self.durable if durable is None else durable,
-            writes,
-            self.torn,
-            self.bad_bits,
-            self.full,
-            self.fails,
-        )
-
-
-@value
+@frequent_value
 class Host:
     """A server with its disk and timer. The timer runs from ``timer_from_us`` to ``timer_us``.
 
@@ -90,32 +73,19 @@ class Host:
     backlog: tuple[Flight, ...] = ()
     batch_us: int = NEVER
     refuses: str = ""
-    timer_by_leader: bool = attrs.field(default=False, eq=False)
+    timer_by_leader: bool = False
 
-    def with_disk(self, disk: Disk) -> "Host":
-        """Return a copy of this host with ``disk`` as its disk."""
-        return Host(
-            self.server,
-            disk,
-            self.status,
-            self.timer_us,
-            self.timer_from_us,
-            self.timer_cause,
-            self.backlog,
-            self.batch_us,
-            self.refuses,
-            self.timer_by_leader,
-        )
+    def with_disk(self, **changes: Any) -> "Host":
+        """Return a copy of this host in which these fields of the disk have other values."""
+        return replace(self, disk=replace(self.disk, **changes))
 
     @property
     def id(self) -> int:
         """The number of the server."""
         return self.server.id
 
-    @property
-    def unknown(self) -> frozenset[str]:
-        """The names of fields whose values are unknown: none, because this server is simulated."""
-        return NOTHING
+    unknown = NOTHING
+    """The names of fields whose values are unknown: none, because this server is simulated."""
 
     @property
     def can_write(self) -> bool:

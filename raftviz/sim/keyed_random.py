@@ -8,6 +8,11 @@ The key contains the time and not a counter. With a counter, one missing message
 later random numbers of the same link.
 """
 
+from collections.abc import Callable
+
+Series = Callable[[int, int], int]
+"""A function that returns the random number for a time and a salt."""
+
 _MASK = (1 << 64) - 1
 
 # Odd 64-bit constants. The first three belong to SplitMix64 (Steele, Lea and Flood, 2014). Each of
@@ -67,12 +72,27 @@ class KeyedRandom:
         key = purpose * _GOLDEN + source * _SOURCE + target * _TARGET + time_us * _TIME
         if salt:
             key += salt * _SALT
-        # These lines repeat the code of ``mix``, because a function call for each message would be
-        # slow.
-        key = ((self._seed ^ key) + _GOLDEN) & _MASK
-        key = ((key ^ (key >> 30)) * _MIX_1) & _MASK
-        key = ((key ^ (key >> 27)) * _MIX_2) & _MASK
-        return key ^ (key >> 31)
+        return mix(self._seed ^ key)
+
+    def series(self, low: int, high: int, purpose: int, source: int, target: int) -> Series:
+        """Return a function of the time and the salt, which has the same results as ``between``.
+
+        This function is faster, because it does not repeat the work that is equal for all times.
+        """
+        seed, size = self._seed, high - low + 1
+        start = purpose * _GOLDEN + source * _SOURCE + target * _TARGET
+
+        def draw(time_us: int, salt: int) -> int:
+            key = start + time_us * _TIME
+            if salt:
+                key += salt * _SALT
+            # These lines repeat the code of ``mix``, because a function call for each message would be slow.
+            key = ((seed ^ key) + _GOLDEN) & _MASK
+            key = ((key ^ (key >> 30)) * _MIX_1) & _MASK
+            key = ((key ^ (key >> 27)) * _MIX_2) & _MASK
+            return low + (key ^ (key >> 31)) % size
+
+        return draw
 
     def between(
         self,

@@ -8,7 +8,7 @@ import attrs
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Options
-from raftviz.raft.immutable import NOTHING, value
+from raftviz.raft.immutable import NOTHING, frequent_value, value
 from raftviz.raft.messages import Message
 from raftviz.sim.units import NEVER
 
@@ -59,10 +59,8 @@ class Network:
     variants: tuple[str, ...] = ()
     options: Mapping[str, bool | int | str] = attrs.field(factory=dict)
 
-    @property
-    def unknown(self) -> frozenset[str]:
-        """The names of fields that a recording does not contain. A simulation has all fields."""
-        return NOTHING
+    unknown = NOTHING
+    """The names of fields that a recording does not contain. A simulation has all fields."""
 
     def current_options(self, initial: Options) -> Options:
         """Return the current options of the cluster. ``initial`` are the options at the start."""
@@ -100,7 +98,7 @@ class Network:
         return not any(source in group and target in group for group in self.groups)
 
 
-@value
+@frequent_value
 class Flight:
     """A message in flight, with the time when it was sent, and the time when it arrives or is lost.
 
@@ -122,10 +120,8 @@ class Flight:
     since_us: int = -1
     progress: float = 0.0
 
-    @property
-    def unknown(self) -> frozenset[str]:
-        """The names of fields that a recording does not contain. A simulation has all fields."""
-        return NOTHING
+    unknown = NOTHING
+    """The names of fields that a recording does not contain. A simulation has all fields."""
 
     @property
     def due_us(self) -> int:
@@ -173,7 +169,7 @@ class Flight:
         return self
 
 
-@value
+@frequent_value
 class HeldFlight(Flight):
     """A message that a user holds: it does not move or arrive.
 

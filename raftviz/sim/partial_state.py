@@ -5,7 +5,7 @@ field must first check ``unknown``. Simulations use ``Host``, ``Client`` and oth
 this check, which are faster.
 """
 
-from raftviz.raft.immutable import NOTHING, value
+from raftviz.raft.immutable import NOTHING, frequent_value, value
 from raftviz.raft.log import Command
 from raftviz.sim.client import Client
 from raftviz.sim.host import Host
@@ -52,14 +52,14 @@ OF_CLIENT = ("operation", "leader", "answered")
 """The fields of a client that can be unknown."""
 
 
-@value
+@frequent_value
 class PartlyKnownHost(Host):
     """A host from a recording that does not contain all fields of the host."""
 
     unknown: frozenset[str] = NOTHING
 
 
-@value
+@frequent_value
 class PartlyKnownClient(Client):
     """A client from a recording that does not contain all fields of the client."""
 
@@ -73,7 +73,7 @@ class PartlyKnownNetwork(Network):
     unknown: frozenset[str] = NOTHING
 
 
-@value
+@frequent_value
 class PartlyKnownFlight(Flight):
     """A message from a recording that does not contain all fields of the message."""
 

@@ -17,14 +17,17 @@ class Timeouts:
         servers = range(1, settings.servers + 1)
         self.heartbeat_us = {n: self._with_drift(n, settings.heartbeat_us) for n in servers}
         """The time between two heartbeats of each server, if the server is the leader."""
-        shortest_us = settings.election_timeout_us[0]
+        shortest_us, longest_us = settings.election_timeout_us
         self.shortest_us = {n: self._with_drift(n, shortest_us) for n in servers}
         """The shortest election timeout of each server."""
+        self._election_us = {
+            n: chance.series(shortest_us, longest_us, Purpose.ELECTION_TIMEOUT, n, 0)
+            for n in servers
+        }
 
     def draw(self, server: int, now_us: int) -> int:
         """Return a random election timeout for a timer that ``server`` sets now (§5.2)."""
-        low, high = self._settings.election_timeout_us
-        drawn = self._chance.between(low, high, Purpose.ELECTION_TIMEOUT, server, 0, now_us)
+        drawn = self._election_us[server](now_us, 0)
         return self._with_drift(server, drawn) if self._settings.drift else drawn
 
     def _with_drift(self, server: int, duration_us: int) -> int:

@@ -4,13 +4,14 @@ A ``World`` contains the latest state of one branch. ``World.at`` creates a worl
 of the history, for example to start a branch in the past.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 import attrs
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import receive, step
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.immutable import replace
 from raftviz.raft.inputs import BatchDue, Input, Persisted, TimerFired
 from raftviz.raft.messages import (
     VOTE_REQUESTS,
@@ -33,33 +34,34 @@ from raftviz.raft.transition import (
 )
 from raftviz.sim import client as clients
 from raftviz.sim.client import Client
-from raftviz.sim.event_queue import EventQueue
+from raftviz.sim.event_queue import EventQueue, QueuedEvent
 from raftviz.sim.events import Acted, Delivered, Event, Lost, TimedOut, Woke, Wrote
 from raftviz.sim.fault_reasons import LOST, PANIC, WRITE_FAILED
-from raftviz.sim.history import FLIGHTS_PER_EVENT, NETWORK, Branch, History, Part, Record, State
-from raftviz.sim.host import CRASHED, PAUSED, Disk, Host, Write, host_after_crash
+from raftviz.sim.history import (
+    FLIGHTS_PER_EVENT,
+    GROUP_SIZE,
+    NETWORK,
+    Branch,
+    History,
+    Part,
+    Record,
+    State,
+)
+from raftviz.sim.host import CRASHED, UP, Disk, Host, Write, host_after_crash
 from raftviz.sim.keyed_random import KeyedRandom, Purpose
-from raftviz.sim.network import REORDER_FACTOR, Flight, Network
+from raftviz.sim.network import Flight, Link, Network
 from raftviz.sim.own_rules import OwnRules
-from raftviz.sim.pending_events import ARRIVAL, BATCH, TIMER, WRITE, PendingEventKind
+from raftviz.sim.pending_events import ARRIVAL, BATCH, TIMER, WRITE
+from raftviz.sim.routes import Route
 from raftviz.sim.settings import Settings
 from raftviz.sim.timeouts import Timeouts
 from raftviz.sim.units import NEVER
 
-CUT_PLACE = 0.5
-"""The position on a cut link at which messages are lost. The diagram shows the cut there."""
-
-_LOSS_PLACES = (20, 80)
-"""The range of positions on a link, in percent, at which messages are lost at random.
-
-At these positions, the user can see the loss in the diagram.
-"""
-
 VARIANT_ERRORS = (ValueError,)
 """The types of exceptions that a deliberate bug or a rule of the user can cause in the algorithm."""
 
-Watcher = Callable[[Branch, int, Record], None]
-"""A function that is called after each event with the branch, the event number and the record."""
+Watcher = Callable[[Branch, int, Sequence[Record]], None]
+"""A function that receives the newest events of a branch: the branch, the number of the first event, and the records."""
 
 
 def new_history(settings: Settings) -> History:
@@ -109,10 +111,14 @@ class World:
             self.update_rules()
         self.flights = dict(state.flights)
         self._chance = KeyedRandom(self.settings.seed)
+        self._routes: dict[Link, Route] = {}
         self.timeouts = Timeouts(self.settings, self._chance)
         self._is_single = self.settings.servers == 1
         self._count = len(branch)
         self._new_flights: list[Flight] = []
+        self._new_records: list[Record] = []
+        """The records that are not in the branch yet. The list is empty between two calls of the methods."""
+        self._is_in_group = False
         self.queue = EventQueue(self.hosts, self.flights, self.clients)
 
     @classmethod
@@ -189,12 +195,12 @@ class World:
     def step(self) -> Record | None:
         """Execute the next event and return its record. If no event is pending, return None."""
         event = self.queue.pop()
-        return None if event is None else self._execute_event(*event)
+        return None if event is None else self._execute_event(event)
 
     def run_until(self, time_us: int) -> None:
         """Execute all events up to ``time_us``, and move to this time."""
-        while (event := self.queue.pop(time_us)) is not None:
-            self._execute_event(*event)
+        while self._run_group(time_us, GROUP_SIZE):
+            pass
         self.time_us = max(self.time_us, time_us)
 
     def run_events(self, time_us: int, events: int) -> bool:
@@ -203,12 +209,26 @@ class World:
         Return whether no event up to ``time_us`` is left. The world stays at the time of the last
         event, so that the caller can perform an action at this time.
         """
-        while (event := self.queue.pop(time_us)) is not None:
-            self._execute_event(*event)
-            events -= 1
-            if not events:
-                return False
-        return True
+        sizes = (min(left, GROUP_SIZE) for left in range(events, 0, -GROUP_SIZE))
+        return not all(self._run_group(time_us, size) for size in sizes)
+
+    def _run_group(self, time_us: int, size: int) -> bool:
+        """Execute ``size`` events and return True. If fewer events happen up to ``time_us``, return False.
+
+        The branch and the watcher receive the records at the end. This saves a fifth of the time, because the
+        processor is faster if it runs the same code several times in a row.
+        """
+        self._is_in_group = True
+        try:
+            for _ in range(size):
+                event = self.queue.pop(time_us)
+                if event is None:
+                    return False
+                self._execute_event(event)
+            return True
+        finally:
+            self._is_in_group = False
+            self._publish_records()
 
     def run_until_before(self, time_us: int) -> None:
         """Execute all events before ``time_us``, and move to this time.
@@ -218,15 +238,15 @@ class World:
         self.run_until(time_us - 1)
         self.time_us = max(self.time_us, time_us)
 
-    def _execute_event(self, due_us: int, kind: PendingEventKind, number: int) -> Record:
-        self.time_us = due_us
-        if kind is WRITE:
-            return self.finish_write(number)
+    def _execute_event(self, event: QueuedEvent) -> Record:
+        self.time_us, kind, number = event
         if kind is ARRIVAL:
             flight = self.flights.pop(number)
             if flight.lost_us is not None:
                 return self.lose_message(flight, flight.lost_why)
             return self.deliver_message(flight)
+        if kind is WRITE:
+            return self.finish_write(number)
         if kind is TIMER:
             return self.fire_timer(number)
         if kind is BATCH:
@@ -244,27 +264,25 @@ class World:
         """Deliver a message to its receiver."""
         if flight.target < 0:
             return self._client_receives(flight)
-        host = self.hosts[flight.target]
-        if host.status is CRASHED:
-            return self.lose_message(flight, "crashed")
-        if host.status is PAUSED:
-            waiting = attrs.evolve(host, backlog=(*host.backlog, flight))
-            event = Delivered(flight, waits=True)
-            return self.record(event, flight.cause, host.id, waiting, ())
-        message = flight.message
-        heard = isinstance(message, VOTE_REQUESTS) and self.heard_recently(host)
+        host, message = self.hosts[flight.target], flight.message
+        if host.status is not UP:
+            return self._keep_or_lose(flight, host)
+        event = Delivered(flight)
+        heard = type(message) in VOTE_REQUESTS and self.heard_recently(host)
         try:
             transition = receive(
                 self.cluster, host.server, flight.source, message, heard_recently=heard
             )
         except VARIANT_ERRORS as error:
-            return self.panic(Delivered(flight), flight.cause, host, error)
-        event = Delivered(flight)
-        is_idle = transition.server is host.server and transition.timer is KEEP
-        if is_idle and not transition.messages and not self._is_single:
-            # Most responses to heartbeats change nothing, so the history can share the host.
-            return self.record(event, flight.cause, flight.target, host, transition.because)
+            return self.panic(event, flight.cause, host, error)
         return self.apply_transition(event, flight.cause, host, transition)
+
+    def _keep_or_lose(self, flight: Flight, host: Host) -> Record:
+        """Keep a message for a paused server, or lose a message to a crashed server."""
+        if host.status is CRASHED:
+            return self.lose_message(flight, "crashed")
+        waiting = replace(host, backlog=(*host.backlog, flight))
+        return self.record(Delivered(flight, waits=True), flight.cause, host.id, waiting, ())
 
     def heard_recently(self, host: Host) -> bool:
         """Return whether a working leader set the timer less than the shortest election timeout ago."""
@@ -288,15 +306,14 @@ class World:
         write, *waiting = host.disk.writes
         if host.disk.fails:
             return self._write_fails(host, write, tuple(waiting))
-        host = host.with_disk(host.disk.with_writes(tuple(waiting), write.persistent))
+        host = host.with_disk(durable=write.persistent, writes=tuple(waiting))
         self.queue.add_write(host)
         try:
             transition = self._note_durable(host.server, write.persistent)
         except VARIANT_ERRORS as error:
             return self.panic(Wrote(server), write.cause, host, error)
-        return self.apply_transition(
-            Wrote(server), write.cause, host, transition, released=write.messages
-        )
+        self.send_all(server, write.messages)
+        return self.apply_transition(Wrote(server), write.cause, host, transition)
 
     def _write_fails(self, host: Host, write: Write, waiting: tuple[Write, ...]) -> Record:
         """Repeat a failed disk write. The repetition delays all later writes."""
@@ -340,68 +357,54 @@ class World:
         return self.record(event, cause, host.id, after, (because,))
 
     def apply_transition(
-        self,
-        event: Event,
-        cause: int,
-        host: Host,
-        transition: Transition,
-        *,
-        released: Outgoing = (),
+        self, event: Event, cause: int, host: Host, transition: Transition
     ) -> Record:
         """Apply a result of the algorithm: write to disk, send messages and set the timer.
 
-        Some messages wait until the disk writes have finished (see ``must_wait``). ``released`` are
-        messages that waited for a disk write which has just finished.
+        Some messages wait until the disk writes have finished (see ``must_wait``).
         """
-        now, number, server = self.time_us, self._count, host.server.id
-        if released:
-            self._send_all(server, released)
-        disk = host.disk
-        if transition.persist is not None or (disk.writes and transition.messages):
+        server = host.server.id
+        if transition.persist is not None or (host.disk.writes and transition.messages):
             try:
-                disk, transition = self._write(host, transition, number)
+                disk, transition = self._write(host, transition)
             # An enabled bug caused this error after the server had written its data. So keep the
             # data on the disk.
             except VARIANT_ERRORS as error:
-                durable = transition.persist or disk.durable
-                written = attrs.evolve(host, disk=attrs.evolve(disk, durable=durable))
+                written = host.with_disk(durable=transition.persist or host.disk.durable)
                 return self.panic(event, cause, written, error)
+            host = replace(host, disk=disk)
         elif transition.messages:
-            self._send_all(server, transition.messages)
-        timer_us, timer_from_us, timer_cause = host.timer_us, host.timer_from_us, host.timer_cause
-        timer, timer_by_leader = transition.timer, host.timer_by_leader
-        if timer is not KEEP:
-            timer_cause = number
-            timer_from_us = now
-            timer_by_leader = timer is FOLLOW or timer is HEARTBEAT
-            timer_us = now + (
-                self.timeouts.heartbeat_us[server]
-                if timer is HEARTBEAT
-                else host.timer_us - host.timer_from_us
-                if timer is SAME
-                else self.timeouts.draw(server, now)
-            )
-        batch_us = host.batch_us
-        if transition.batch and batch_us == NEVER:
-            batch_us = now + self.settings.batch_us
-        after = Host(
-            transition.server,
-            disk,
-            host.status,
-            timer_us,
-            timer_from_us,
-            timer_cause,
-            host.backlog,
-            batch_us,
-            host.refuses,
-            timer_by_leader,
-        )
-        if batch_us != host.batch_us:
-            self.queue.add_batch(after)
+            self.send_all(server, transition.messages)
+        # Many events change nothing, such as most responses to heartbeats. Their records share the host.
+        if transition.timer is not KEEP:
+            host = self._with_new_timer(host, transition)
+        elif transition.server is not host.server:
+            host = replace(host, server=transition.server)
+        if transition.batch and host.batch_us == NEVER:
+            host = replace(host, batch_us=self.time_us + self.settings.batch_us)
+            self.queue.add_batch(host)
         because = transition.because
         if self._is_single:
             because = tuple(one.with_text("alone") for one in because)
-        return self.record(event, cause, server, after, because)
+        return self.record(event, cause, server, host, because)
+
+    def _with_new_timer(self, host: Host, transition: Transition) -> Host:
+        """Return the host after a transition that restarts its timer."""
+        server, timer, now = transition.server, transition.timer, self.time_us
+        if timer is HEARTBEAT:
+            takes_us = self.timeouts.heartbeat_us[server.id]
+        elif timer is SAME:
+            takes_us = host.timer_us - host.timer_from_us
+        else:
+            takes_us = self.timeouts.draw(server.id, now)
+        return replace(
+            host,
+            server=server,
+            timer_us=now + takes_us,
+            timer_from_us=now,
+            timer_cause=self._count,
+            timer_by_leader=timer is FOLLOW or timer is HEARTBEAT,
+        )
 
     def draw_bit(self, server: int) -> int:
         """Return a random number that determines which bit on a server's disk is damaged."""
@@ -412,7 +415,7 @@ class World:
         size = self.settings.servers
         return self._chance.between(1, size, Purpose.CLIENT_CHOICE, client, 0, self.time_us)
 
-    def _write(self, host: Host, transition: Transition, number: int) -> tuple[Disk, Transition]:
+    def _write(self, host: Host, transition: Transition) -> tuple[Disk, Transition]:
         """Start a disk write, if the state has changed, and send the messages that need not wait for it.
 
         If the disk has no latency, write at once.
@@ -422,7 +425,7 @@ class World:
         if persist is not None and at_once and host.can_write and not disk.fails:
             return self._write_at_once(host, transition, persist)
         now, messages = self._split_messages(transition, disk)
-        self._send_all(host.id, now)
+        self.send_all(host.id, now)
         if persist is None or len(disk.writes) > self._started_writes():
             if persist is None and not messages:
                 return disk, transition
@@ -432,11 +435,11 @@ class World:
             gathered = Write(
                 persist or last.persistent, last.done_us, last.cause, last.messages + messages
             )
-            return disk.with_writes((*disk.writes[:-1], gathered)), transition
-        write = Write(persist, self._end_of_write(host), number, messages)
-        longer = disk.with_writes((*disk.writes, write))
+            return replace(disk, writes=(*disk.writes[:-1], gathered)), transition
+        write = Write(persist, self._end_of_write(host), self._count, messages)
+        longer = replace(disk, writes=(*disk.writes, write))
         if not disk.writes:
-            self.queue.add_write(host.with_disk(longer))
+            self.queue.add_write(replace(host, disk=longer))
         return longer, transition
 
     def _split_messages(self, transition: Transition, disk: Disk) -> tuple[Outgoing, Outgoing]:
@@ -465,12 +468,12 @@ class World:
         self, host: Host, transition: Transition, persist: Persistent
     ) -> tuple[Disk, Transition]:
         """Write to a disk without latency and send the messages, all in one event."""
-        self._send_all(host.id, transition.messages)
+        self.send_all(host.id, transition.messages)
         while not isinstance(transition.server.role, Follower):
             durable = self._note_durable(transition.server, persist)
             if durable.server is transition.server:
                 break
-            self._send_all(host.id, durable.messages)
+            self.send_all(host.id, durable.messages)
             # The disk write is part of this event. So do not say separately that the write has
             # finished.
             told = tuple(b for b in durable.because if b.reason is not ALREADY_DURABLE)
@@ -483,64 +486,41 @@ class World:
             if durable.persist is None:
                 break
             persist = durable.persist
-        disk = host.disk
-        return Disk(persist, disk.writes, disk.torn, disk.bad_bits, disk.full), transition
+        return replace(host.disk, durable=persist), transition
 
-    def _send_all(self, source: Address, messages: Outgoing) -> None:
-        previous, salt = 0, 0
+    def send(self, source: Address, target: Address, message: Message) -> None:
+        """Send a message, as soon as the current event is recorded."""
+        self.send_all(source, ((target, message),))
+
+    def send_all(self, source: Address, messages: Outgoing) -> None:
+        """Send messages, each to its receiver, as soon as the current event is recorded."""
+        now, cause, flights = self.time_us, self._count, self._new_flights
+        previous = salt = 0
         for target, message in messages:
             # If a server sends two messages to the same receiver at the same time, they need
             # different random numbers.
             salt = salt + 1 if target == previous else 0
             previous = target
-            self.send(source, target, message, salt)
+            route = self._routes.get((source, target)) or self._new_route((source, target))
+            flight_id = cause * FLIGHTS_PER_EVENT + len(flights)
+            arrives_us = now + route.latency_us(now, salt)
+            flight = Flight(flight_id, source, target, message, cause, now, arrives_us)
+            if route.has_faults:
+                flights += route.with_faults(flight, salt)
+            else:
+                flights.append(flight)
 
-    def send(self, source: Address, target: Address, message: Message, salt: int = 0) -> None:
-        """Send a message. The record of the current event will contain this message."""
-        network, chance, now = self.network, self._chance, self.time_us
-        quality = network.quality_of(source, target)
-        low, high = quality.latency_us
-        key = (source, target, now, salt)
-        takes = chance.between(low, high, Purpose.LATENCY, source, target, now, salt)
-        if quality.reorder and chance.happens(quality.reorder, Purpose.REORDER, *key):
-            takes += REORDER_FACTOR * high
-        lost_us, why = None, ""
-        if (network.cuts or network.groups) and network.is_cut(source, target):
-            lost_us, why = now + round(takes * CUT_PLACE), "cut"
-        elif quality.loss and chance.happens(quality.loss, Purpose.LOSS, *key):
-            place = chance.between(*_LOSS_PLACES, Purpose.LOSS_PLACE, *key)
-            lost_us, why = now + takes * place // 100, "loss"
-        self.schedule_flight(
-            Flight(
-                self._count * FLIGHTS_PER_EVENT + len(self._new_flights),
-                source,
-                target,
-                message,
-                self._count,
-                now,
-                now + takes,
-                lost_us,
-                why,
-            )
-        )
-        if quality.duplicate and chance.happens(quality.duplicate, Purpose.DUPLICATE, *key):
-            again = chance.between(low, high, Purpose.LATENCY, source, target, now, salt + 1000)
-            first = self._new_flights[-1]
-            late = attrs.evolve(first, id=self.new_flight_id(), arrives_us=now + takes + again)
-            self.schedule_flight(late)
+    def _new_route(self, link: Link) -> Route:
+        route = self._routes[link] = Route(self.network, link, self._chance)
+        return route
 
     def new_flight_id(self) -> int:
         """Return the id for the next message of the current event."""
         return self._count * FLIGHTS_PER_EVENT + len(self._new_flights)
 
     def schedule_flight(self, flight: Flight) -> None:
-        """Add or change a message in flight.
-
-        The record of the current event will contain this message.
-        """
+        """Add or change a message in flight, as soon as the current event is recorded."""
         self._new_flights.append(flight)
-        self.flights[flight.id] = flight
-        self.queue.add_flight(flight)
 
     def record(
         self,
@@ -554,33 +534,55 @@ class World:
         before: Part | None
         if isinstance(after, Host):
             before = self.hosts[part]
-            self.hosts[part] = after
-            if after.timer_us != before.timer_us or after.status is not before.status:
-                self.queue.add_timer(after)
+            if after is not before:
+                self.hosts[part] = after
+                if after.timer_us != before.timer_us or after.status is not before.status:
+                    self.queue.add_timer(after)
         elif isinstance(after, Network):
-            before = self.network
-            self.network = after
-            if after.variants != before.variants or after.options != before.options:
-                self.update_rules()
+            before = self._change_network(after)
         else:
             before = self.clients.get(part)
             self.clients[part] = after
             self.queue.add_client(after)
+        if self.cluster is not self._whole:
+            because = self._with_changed_rules(part, because)
+        flights: tuple[Flight, ...] = ()
+        if self._new_flights:
+            flights = tuple(self._new_flights)
+            self._new_flights.clear()
+            self.queue.add_flights(flights)
+        record = Record(self.time_us, event, cause, part, before, after, because, flights)
+        self._count += 1
+        self._new_records.append(record)
+        if not self._is_in_group:
+            self._publish_records()
+        return record
+
+    def _publish_records(self) -> None:
+        """Add the new records to the branch, and show them to the watcher."""
+        branch, records, self._new_records = self.branch, self._new_records, []
+        branch.extend(records, self.flights)
+        if self.watcher is not None and records:
+            self.watcher(branch, self._count - len(records), records)
+
+    def _change_network(self, after: Network) -> Network:
+        """Use another network for the next events, and return the previous network."""
+        before, self.network = self.network, after
+        if after is not before:
+            self._routes.clear()
+            if after.variants != before.variants or after.options != before.options:
+                self.update_rules()
+        return before
+
+    def _with_changed_rules(
+        self, part: Address, because: tuple[Explanation, ...]
+    ) -> tuple[Explanation, ...]:
+        """Return explanations that neither defend a wrong rule of the user nor reveal a hidden bug."""
         if self.history.own_rules:
             because = self._own_rules.explain(part, because)
         if self.history.is_bug_hunt and self.network.variants:
             because = tuple(one.with_text("fact") for one in because)
-        flights = self._new_flights
-        record = Record(self.time_us, event, cause, part, before, after, because, tuple(flights))
-        if flights:
-            flights.clear()
-        number = self._count
-        self._count = number + 1
-        branch = self.branch
-        branch.append(record, self.flights)
-        if self.watcher is not None:
-            self.watcher(branch, number, record)
-        return record
+        return because
 
     # Perform the actions of clients
 

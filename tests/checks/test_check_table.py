@@ -2,8 +2,8 @@
 
 import pytest
 
-from raftviz.checks.check_context import ChangeKind
-from raftviz.checks.check_table import CHECK_TABLE, CHECKS, CLIENT_CHECKS
+from raftviz.checks.changes import KINDS
+from raftviz.checks.check_table import CHECK_TABLE, CLIENT_CHECKS, checks_for
 from raftviz.checks.checker import Checker
 from raftviz.checks.liveness import check_liveness
 from raftviz.checks.properties import FIGURE_3, LIVENESS, PROPERTIES, Property
@@ -36,7 +36,7 @@ def test_each_property_has_a_check_with_its_name_and_a_definition(one: Property)
 
 
 def test_each_kind_of_change_has_a_check() -> None:
-    assert all(CHECKS[on] for on in ChangeKind)
+    assert all(checks_for(kind, frozenset()) for kind in KINDS)
 
 
 def test_a_checker_can_start_at_any_state() -> None:

@@ -49,7 +49,7 @@ class PropertyChecker:
         """Check one transition."""
         after = transition.server
         for because in transition.because:
-            kind = because.reason.id, because._names
+            kind = because.reason.id, tuple(because.values)
             if kind not in self.explained:
                 self.explained.add(kind)
                 _demand(bool(because.sentence), "a decision without an explanation")

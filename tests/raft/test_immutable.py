@@ -1,4 +1,4 @@
-"""Tests that ``value`` works like ``attrs.frozen``, except that it does not prevent assignments."""
+"""Tests that ``value`` and ``frequent_value`` work like ``attrs.frozen``."""
 
 import copy
 import pickle
@@ -6,7 +6,7 @@ import pickle
 import attrs
 import pytest
 
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value, replace, value
 
 
 @value
@@ -120,3 +120,43 @@ def test_instances_support_evolve_copy_pickle_and_pattern_matching() -> None:
 def test_an_instance_accepts_no_further_attributes() -> None:
     with pytest.raises(AttributeError):
         Point(1).z = 3
+
+
+@frequent_value
+class Letter:
+    number: int
+    text: str = ""
+    seen: list[int] = attrs.Factory(list)
+
+    @property
+    def twice(self) -> int:
+        return 2 * self.number
+
+
+@frequent_value
+class Reply(Letter):
+    to: int = 0
+
+
+def test_a_frequent_value_keeps_its_defaults_and_methods() -> None:
+    assert (Letter(2).text, Letter(2).twice, Reply(3).twice) == ("", 4, 6)
+    assert Letter(1).seen == []
+    assert Letter(1).seen is not Letter(1).seen
+
+
+def test_attrs_describes_the_fields_of_a_frequent_value() -> None:
+    assert [(field.name, field.type) for field in attrs.fields(Reply)] == [
+        ("number", int),
+        ("text", str),
+        ("seen", list[int]),
+        ("to", int),
+    ]
+
+
+def test_replace_and_evolve_make_the_same_copy_of_a_frequent_value() -> None:
+    reply = Reply(1, "a", [2], 3)
+    assert replace(reply, text="b") == attrs.evolve(reply, text="b") == Reply(1, "b", [2], 3)
+
+
+def test_a_frequent_value_can_be_sent_to_another_process() -> None:
+    assert pickle.loads(pickle.dumps(Reply(1, "a", [2], 3))) == Reply(1, "a", [2], 3)

@@ -112,8 +112,19 @@ def assert_same_histories(one: History, other: History) -> None:
     assert [_shape(branch) for branch in one.branches] == [_shape(b) for b in other.branches]
     for ours, theirs in zip(one.branches, other.branches, strict=True):
         for number in range(ours.fork, len(ours)):
-            assert ours[number] == theirs[number], f"{ours.name}: event {number} differs"
+            mine, its = (_as_recorded(branch[number]) for branch in (ours, theirs))
+            assert mine == its, f"{ours.name}: event {number} differs"
     assert trace_hash(one) == trace_hash(other)
+
+
+def _as_recorded(record):
+    """Leave out ``timer_by_leader``, the only field that recordings do not contain."""
+    if not isinstance(record.after, Host):
+        return record
+    before, after = (
+        attrs.evolve(it, timer_by_leader=False) for it in (record.before, record.after)
+    )
+    return attrs.evolve(record, before=before, after=after)
 
 
 def _shape(branch: Any) -> tuple[Any, ...]:

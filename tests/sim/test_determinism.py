@@ -78,6 +78,7 @@ def test_every_process_has_the_same_trace(
         hashes_of_this_file.index(text) for text in ("def hashes()", "@cache\ndef _pythons()")
     )
     program.write_text(
+        f"{'' if python == sys.executable else 'import tests.sim.without_msgspec'}\n"
         "import json\n"
         "from tests.search.random_run import run_random\n"
         "from raftviz.files.scenario_files import read_scenario, shipped_scenarios\n"

@@ -7,7 +7,7 @@ import pytest
 from raftviz.raft.cluster import Cluster
 from raftviz.search.random.campaign import random_settings
 from raftviz.search.random.random_user import RandomUser
-from raftviz.sim.history import Branch, History, Moment, Record, State
+from raftviz.sim.history import Branch, History, Moment, State
 from raftviz.sim.keyed_random import KeyedRandom
 from raftviz.sim.network import Flight
 from raftviz.sim.world import World, new_history
@@ -72,15 +72,17 @@ def branches(seed: int) -> Iterator[Branch]:
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_history_contains_the_state_after_each_event(seed: int) -> None:
-    world = World.at(new_history(random_settings(seed)))
-    states: dict[int, State] = {0: live(world)}
+    class NotingWorld(World):
+        def record(self, *parts):
+            record = super().record(*parts)
+            states.append(live(self))
+            return record
 
-    def note(branch: Branch, number: int, record: Record) -> None:
-        states[number + 1] = live(world)
-
-    world.watcher = note
+    world = NotingWorld.at(new_history(random_settings(seed)))
+    states = [live(world)]
     RandomUser(world).visit(40)
-    for count, state in states.items():
+    assert len(states) == len(world.branch) + 1
+    for count, state in enumerate(states):
         assert world.history.state_at(world.branch, count) == state
 
 
@@ -266,12 +268,18 @@ def test_an_entry_in_one_branch_does_not_change_the_logs_of_another() -> None:
     assert other.hosts[1].server.log[2].command.text == "b=1"
 
 
-def test_a_watcher_sees_each_record_once_as_it_is_appended() -> None:
-    seen: list[tuple[Branch, int, Record]] = []
-    world = a_world(3, watcher=lambda branch, number, record: seen.append((branch, number, record)))
+def test_a_watcher_sees_each_record_once_after_it_is_appended() -> None:
+    seen = []
+
+    def watch(branch, first, records):
+        assert first + len(records) == len(branch)
+        seen.extend(enumerate(records, first))
+
+    world = a_world(3, watcher=watch)
     run(world, 1_000)
-    assert [number for _, number, _ in seen] == list(range(len(world.branch)))
-    assert all(branch[number] is record for branch, number, record in seen)
+    world.step()
+    run(world, 3_000)
+    assert seen == list(enumerate(world.branch.records()))
 
 
 def test_the_name_of_a_branch_does_not_change_its_random_numbers() -> None:

@@ -10,8 +10,9 @@ from raftviz.sim.actions.apply import perform
 from raftviz.sim.actions.types import Crash, Cut, Drop, MessageSelector, Partition, Request, SetLoss
 from raftviz.sim.events import Delivered, Lost
 from raftviz.sim.network import Flight
+from raftviz.sim.routes import CUT_PLACE
 from raftviz.sim.units import ms
-from raftviz.sim.world import CUT_PLACE, World
+from raftviz.sim.world import World
 from tests.sim.worlds import do, events_of_kind, flights, led_by, note_of, run, sent_messages, wait
 
 TEN_MS = (ms(10), ms(10))

@@ -4,7 +4,7 @@ from raftviz.raft import rules
 from raftviz.raft.election import handle_request_vote
 from raftviz.raft.follower import handle_append_entries
 from raftviz.raft.leader import handle_install_snapshot_response
-from raftviz.raft.replication_requests import send_to
+from raftviz.raft.replication_requests import next_requests
 from raftviz.raft.snapshots import handle_install_snapshot
 from raftviz.reference.rulebook.rule import Chapter, Rule
 
@@ -95,13 +95,13 @@ INSTALL_SNAPSHOT = Chapter(
             "send-chunks",
             "If a follower needs entries that the leader has already replaced with a snapshot, the leader "
             "sends the snapshot in parts. After each response, it sends the next part.",
-            (handle_install_snapshot_response, send_to),
+            (handle_install_snapshot_response, next_requests),
         ),
         Rule(
             "repeat-chunk",
             "If a part of the snapshot is lost, the leader sends this part again when it sends its next "
             "heartbeats.",
-            (handle_install_snapshot_response, send_to),
+            (handle_install_snapshot_response, next_requests),
             section="§5.5, §7",
         ),
         Rule(

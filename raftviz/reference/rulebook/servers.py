@@ -6,7 +6,7 @@ from raftviz.raft.apply import apply_committed
 from raftviz.raft.election import count_vote, start_election
 from raftviz.raft.follower import handle_append_entries, step_down
 from raftviz.raft.messages import AppendEntriesRequest
-from raftviz.raft.replication_requests import send_to
+from raftviz.raft.replication_requests import next_requests
 from raftviz.reference.rulebook.rule import Chapter, Rule, changes
 
 ALL_SERVERS = Chapter(
@@ -110,7 +110,7 @@ LEADERS = Chapter(
             "send-entries",
             "Send each follower all log entries from the index next_index on. Also send the index and the term of "
             "the entry before them.",
-            (send_to, rules.prev_log_term),
+            (next_requests, rules.prev_log_term),
             seen_in=lambda record: any(
                 isinstance(flight.message, AppendEntriesRequest) and flight.message.entries
                 for flight in record.flights

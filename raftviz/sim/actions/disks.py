@@ -1,7 +1,5 @@
 """The actions on disks, logs and state machines, such as damaging or filling a disk."""
 
-from typing import Any
-
 import attrs
 
 from raftviz.raft.addresses import name
@@ -15,10 +13,6 @@ from raftviz.sim.host import Host, Status, host_after_crash
 from raftviz.sim.world import World
 
 _ANY = tuple(Status)
-
-
-def _with_disk(host: Host, **changes: Any) -> Host:
-    return attrs.evolve(host, disk=attrs.evolve(host.disk, **changes))
 
 
 @value
@@ -71,7 +65,7 @@ class Damage(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         bit = world.draw_bit(host.id) % (len(platter.image_of(host.disk)) * 8)
-        self._record(world, _with_disk(host, bad_bits=(*host.disk.bad_bits, bit)), faults.DAMAGE)
+        self._record(world, host.with_disk(bad_bits=(*host.disk.bad_bits, bit)), faults.DAMAGE)
 
 
 @value
@@ -87,7 +81,7 @@ class FillDisk(ServerAction):
         return f"the disk of {name(host.id)} is already full" if host.disk.full else ""
 
     def _change(self, world: World, host: Host) -> None:
-        self._record(world, _with_disk(host, full=True), faults.FULL)
+        self._record(world, host.with_disk(full=True), faults.FULL)
 
 
 @value
@@ -103,7 +97,7 @@ class FreeDisk(ServerAction):
         return "" if host.disk.full else f"the disk of {name(host.id)} is not full"
 
     def _change(self, world: World, host: Host) -> None:
-        after = _with_disk(host, full=False, writes=resume_writes(host, world.time_us))
+        after = host.with_disk(full=False, writes=resume_writes(host, world.time_us))
         self._record(world, after, faults.FREED)
         world.queue.add_write(after)
 
@@ -117,7 +111,7 @@ class FailWrite(ServerAction):
     activity = "make disk writes fail"
 
     def _change(self, world: World, host: Host) -> None:
-        self._record(world, _with_disk(host, fails=True), faults.FAIL_WRITE)
+        self._record(world, host.with_disk(fails=True), faults.FAIL_WRITE)
 
 
 @value
@@ -135,7 +129,7 @@ class FinishWrite(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         oldest, *later = host.disk.writes
-        after = _with_disk(host, writes=(attrs.evolve(oldest, done_us=world.time_us), *later))
+        after = host.with_disk(writes=(attrs.evolve(oldest, done_us=world.time_us), *later))
         world.record(Acted(self), -1, host.id, after, ())
         world.finish_write(host.id)
 

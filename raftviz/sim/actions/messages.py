@@ -14,7 +14,8 @@ from raftviz.sim.actions.targets import KIND_WORDS, is_of_kind, resolve, selecto
 from raftviz.sim.events import Acted
 from raftviz.sim.history import NETWORK
 from raftviz.sim.network import Flight, HeldFlight
-from raftviz.sim.world import CUT_PLACE, World
+from raftviz.sim.routes import CUT_PLACE
+from raftviz.sim.world import World
 
 
 @value

@@ -6,6 +6,7 @@ import pytest
 
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.messages import TimeoutNowRequest
+from raftviz.sim.events import Woke
 from tests.raft.builders import THREE, receive, server
 from tests.raft.extensions.clusters import cluster_with, leaders, reasons, violations
 from tests.sim.worlds import commands, do, flights, note_of, run, wait
@@ -122,10 +123,15 @@ def test_the_leader_can_choose_another_successor() -> None:
     assert leaders(world) == [2]
 
 
+def _send_timeout_now(world):
+    world.send(1, 3, TimeoutNowRequest(1, 1))
+    world.record(Woke(1), -1, 1, world.hosts[1], ())
+
+
 def test_a_server_without_a_vote_ignores_a_timeout_now_request() -> None:
     """etcd: TestTransferNonMember, TestLearnerCampaign."""
     world = cluster_with(3, members=2)
-    world.send(1, 3, TimeoutNowRequest(1, 1))
+    _send_timeout_now(world)
     run(world, 100)
     assert leaders(world) == [1]
     assert world.hosts[3].server.current_term <= 1
@@ -136,7 +142,7 @@ def test_a_late_timeout_now_request_only_causes_another_election() -> None:
     world = cluster_with()
     do(world, "request x=1 to S1")
     run(world, 100)
-    world.send(1, 3, TimeoutNowRequest(1, 1))
+    _send_timeout_now(world)
     run(world, 100)
     assert leaders(world) == [3]
     assert commands(world.hosts[3])[1] == "x=1"
