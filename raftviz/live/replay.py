@@ -313,6 +313,15 @@ class LiveWorld(World):
     def _was_killed(self, _: int, server: int, process: int) -> None:
         if self._process[server] == process and self.hosts[server].status is not CRASHED:
             self._crashes(server)
+        elif self.hosts[server].status is PAUSED:
+            # The pause belonged to the killed process, but the clocks say that the next one had already started.
+            self._resumes(server)
+
+    def _resumes(self, server: int) -> None:
+        """End a pause. Unlike a simulated server, a real one notices only by its clock that it was paused."""
+        host = self.hosts[server]
+        after = attrs.evolve(host, status=UP)
+        self.record(Acted(Resume(server)), -1, server, after, server_reason(faults.RESUME, host))
 
     def _crashes(self, server: int) -> None:
         host = self.hosts[server]
@@ -460,10 +469,7 @@ class LiveWorld(World):
             self._timer_us = timer_us - self._begins_us
             self.deliver_input(Acted(act), -1, self.hosts[server], input_of(act))
         elif isinstance(act, Resume) and self.hosts[int(act.target)].status is PAUSED:
-            # Unlike a simulated server, a real one notices only by its clock that it was paused.
-            host = self.hosts[int(act.target)]
-            after = attrs.evolve(host, status=UP)
-            self.record(Acted(act), -1, host.id, after, server_reason(faults.RESUME, host))
+            self._resumes(int(act.target))
         else:
             perform(self, act)
 
