@@ -26,7 +26,7 @@ import raftviz
 from raftviz.benchmarks import MissingLibraryError
 from raftviz.benchmarks.workload import Figures, seconds
 from raftviz.live import message_format
-from raftviz.live.admin import BlockingConnection
+from raftviz.live.admin import BlockingConnection, ask
 from raftviz.live.cluster import LiveCluster
 from raftviz.live.connections import HOST, BufferedConnection, connect
 from raftviz.live.folder import Folder, create_or_open
@@ -49,6 +49,9 @@ _WARM_UP_S = 0.3
 _ROUNDS = 5
 _REPETITIONS = 200
 """How often each round measures the disk and the network."""
+
+_REQUEST_SERIES = 5
+"""Single requests are measured in this number of series. In a short time, the processor time would be inexact."""
 
 _FIRST_WRITES = 2_000
 """The number of disk writes before the measurement begins."""
@@ -88,11 +91,12 @@ def _round() -> dict[str, float]:
         own, other = _raftviz_per_second(durable=durable), _pysyncobj_per_second(durable=durable)
         result |= {f"raftviz_{name}": own, f"pysyncobj_{name}": other, f"ratio_{name}": own / other}
     with _running_cluster(durable=True) as (folder, leader):
-        latency_s = _request_s(folder, leader)
+        latency_s, processor_s = _request_s(folder, leader)
         minimum_s = _disk_write_s(folder.path) + 2 * _round_trip_s()
     return {
         **result,
         "latency_ms": latency_s * 1000,
+        "processor_ms": processor_s * 1000,
         "minimum_ms": minimum_s * 1000,
         "latency_ratio": latency_s / minimum_s,
     }
@@ -173,8 +177,8 @@ async def _committed_per_second(folder: Folder, leader: int) -> float:
     return committed / took_s
 
 
-def _request_s(folder: Folder, leader: int) -> float:
-    """Return the median time of a request while the cluster has no other requests."""
+def _request_s(folder: Folder, leader: int) -> tuple[float, float]:
+    """Return the median time of a request while the cluster has no other requests, and its mean processor time."""
     (client,) = folder.new_client_addresses(1)
     serials = count(2)
     with BlockingConnection(folder, leader) as connection:
@@ -186,7 +190,18 @@ def _request_s(folder: Folder, leader: int) -> float:
             connection.exchange(message_format.COMMANDS, [command])
 
         _median_s(request)  # the first requests take longer
-        return _median_s(request)
+        before_s = _processor_s(folder)
+        medians_s = [_median_s(request) for _ in range(_REQUEST_SERIES)]
+        processor_s = (_processor_s(folder) - before_s) / (_REQUEST_SERIES * _REPETITIONS)
+        return statistics.median(medians_s), processor_s
+
+
+def _processor_s(folder: Folder) -> float:
+    """Return the processor time that this process and all servers have used so far."""
+    servers_s = (
+        float(ask(folder, server, "processor time")["seconds"]) for server in folder.servers
+    )
+    return time.process_time() + sum(servers_s)
 
 
 # Measure PySyncObj
@@ -284,3 +299,4 @@ def lines(figures: Figures) -> Iterator[str]:
         f"  a single request takes {figures['latency_ms']:.1f} ms, {figures['latency_ratio']:.1f} times "
         "as long as one durable write and two messages to another process and back"
     )
+    yield f"  the client and the servers need {figures['processor_ms']:.2f} ms of processor time for it"

@@ -14,7 +14,7 @@ import socket
 from abc import ABC, abstractmethod
 from collections import deque
 from collections.abc import Callable
-from typing import Any
+from typing import Any, cast
 
 from raftviz.live import message_format
 from raftviz.live.folder import Folder, LinkState
@@ -69,8 +69,7 @@ class Connection(asyncio.BaseProtocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         """Store the connection. asyncio calls this method when the connection can be used."""
-        assert isinstance(transport, asyncio.Transport)
-        self.transport = transport
+        self.transport = cast("asyncio.Transport", transport)
 
     def connection_lost(self, _: Exception | None) -> None:
         """Forget the connection. asyncio calls this method when the connection is closed."""
@@ -105,7 +104,7 @@ class BufferedConnection(Connection, asyncio.BufferedProtocol, ABC):
         """Handle received data. It is valid only until this method returns."""
 
 
-class IncomingConnection(BufferedConnection):
+class IncomingConnection(Connection, asyncio.Protocol):
     """A connection that another server or a client has opened.
 
     For each frame, the connection calls ``handle`` with itself, the kind and the content. After all frames that
@@ -123,7 +122,6 @@ class IncomingConnection(BufferedConnection):
         finish: Callable[[], None],
         ended: "Callable[[IncomingConnection, str], None]",
     ) -> None:
-        super().__init__()
         self.sender: int | None = None
         """The server at the other end, 0 for a client, or None before the greeting."""
         self.last_number = 0
@@ -152,7 +150,7 @@ class IncomingConnection(BufferedConnection):
         super().connection_lost(error)
         self._ended(self, self._error)
 
-    def data_received(self, data: memoryview) -> None:
+    def data_received(self, data: bytes) -> None:
         """Handle all complete frames. Close the connection if the data is invalid.
 
         After any other exception, the state of the server may be wrong. asyncio passes it to the server, which

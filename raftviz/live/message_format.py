@@ -151,6 +151,7 @@ GREETING, COMMANDS, COMMAND_RESPONSES, ADMIN_REQUEST, ADMIN_RESPONSE, FIRST_MESS
 """The kinds of frames. All kinds from ``FIRST_MESSAGE`` on are messages between servers."""
 
 _HEADER = struct.Struct(">IB")
+_HEADER_SIZE = _HEADER.size
 _DECODERS = [msgspec.msgpack.Decoder(content) for content in _CONTENTS]
 _ENCODE = msgspec.msgpack.Encoder().encode
 _KINDS: dict[type, int] = {
@@ -171,7 +172,7 @@ def frame(kind: int, content: object) -> bytes:
 
 def message_frame(number: int, message: messages.ServerMessage) -> bytes:
     """Return a frame with a message from one server to another. ``number`` is its number on the link."""
-    if isinstance(message, messages.AppendEntriesRequest):
+    if type(message) is messages.AppendEntriesRequest:
         entries = ENTRIES.to_bytes(message.entries)
         return frame(FIRST_MESSAGE, (number, *_FIELDS(message), entries))
     return frame(_KINDS[type(message)], (number, message))
@@ -196,26 +197,22 @@ class FrameReader:
         """Yield the kind and the content of each complete frame. Raises InvalidDataError for invalid data."""
         received = self._received
         received += data
-        start = 0
-        try:
-            while len(received) >= start + _HEADER.size:
-                length, kind = _HEADER.unpack_from(received, start)
-                if length > self.limit or kind >= len(_DECODERS):
-                    raise InvalidDataError("the header of the frame is invalid")
-                end = start + _HEADER.size + length
-                if len(received) < end:
-                    return
-                body = received[start + _HEADER.size : end]
-                start = end
-                try:
-                    content = _DECODERS[kind].decode(body)
-                    if kind == FIRST_MESSAGE:
-                        content = _append_entries(content)
-                except (msgspec.MsgspecError, ValueError, RecursionError) as error:
-                    raise InvalidDataError(str(error)) from None
-                yield kind, content
-        finally:
-            del received[:start]
+        while len(received) >= _HEADER_SIZE:
+            length, kind = _HEADER.unpack_from(received)
+            if length > self.limit or kind >= len(_DECODERS):
+                raise InvalidDataError("the header of the frame is invalid")
+            end = _HEADER_SIZE + length
+            if len(received) < end:
+                return
+            body = received[_HEADER_SIZE:end]
+            del received[:end]  # a bytearray does not move its data for this
+            try:
+                content = _DECODERS[kind].decode(body)
+                if kind == FIRST_MESSAGE:
+                    content = _append_entries(content)
+            except (msgspec.MsgspecError, ValueError, RecursionError) as error:
+                raise InvalidDataError(str(error)) from None
+            yield kind, content
 
 
 # A compact form of log entries, with one list for each field instead of one object for each entry. msgspec encodes
@@ -236,16 +233,18 @@ _NO_COMMAND = Command(None)  # type: ignore[arg-type]
 
 def pack(entries: Sequence[Entry]) -> PackedEntries:
     """Return the compact form of successive entries."""
-    commands = [entry.command or _NO_COMMAND for entry in entries]
-    return (
-        entries[0].index if entries else 0,
-        [entry.term for entry in entries],
-        [command.text for command in commands],
-        [command.client for command in commands],
-        [command.serial for command in commands],
-        [command.session for command in commands],
-        {e.index: e.configuration for e in entries if e.configuration is not None},
-    )
+    packed: PackedEntries = entries[0].index if entries else 0, [], [], [], [], [], {}
+    _, terms, texts, clients, serials, sessions, configurations = packed
+    for entry in entries:
+        command = entry.command or _NO_COMMAND
+        terms.append(entry.term)
+        texts.append(command.text)
+        clients.append(command.client)
+        serials.append(command.serial)
+        sessions.append(command.session)
+        if entry.configuration is not None:
+            configurations[entry.index] = entry.configuration
+    return packed
 
 
 def unpack(packed: PackedEntries) -> tuple[Entry, ...]:

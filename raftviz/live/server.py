@@ -28,7 +28,7 @@ from raftviz.raft.messages import (
     ServerMessage,
 )
 from raftviz.raft.rules import RULES
-from raftviz.raft.server import Leader, Persistent, Server, server_after_restart
+from raftviz.raft.server import Follower, Leader, Persistent, Server, server_after_restart
 from raftviz.raft.state_machine import Replica
 from raftviz.raft.transition import (
     ELECTION,
@@ -125,7 +125,6 @@ class LiveServer:
             if self._ready:
                 # The batch is full. Send it now, so that the followers can store it while the leader handles
                 # the next commands.
-                self._event_writer.flush()
                 self._send_ready()
 
     def time_out(self) -> None:
@@ -175,21 +174,24 @@ class LiveServer:
             now = now_us()
             self._apply(step(self.cluster, self.server, BatchDue()), now)
             self._event_writer.add((events.BATCH, now))
-        self._event_writer.flush()
         self._send_ready()
         while self._unsaved is not None:
             state, self._unsaved = self._unsaved, None
             self._database.save(state)
             self._ready, self._waiting = self._waiting, []
-            done = Persisted(state.current_term, state.log.last_index)
             now = now_us()
-            self._apply(step(self.cluster, self.server, done), now)
+            if (
+                type(self.server.role) is not Follower
+            ):  # followers do not count their own votes or entries
+                done = Persisted(state.current_term, state.log.last_index)
+                self._apply(step(self.cluster, self.server, done), now)
             self._event_writer.add((events.WROTE, now, self.timer_us))
-            self._event_writer.flush()
             self._send_ready()
         self._release_memory()
 
     def _send_ready(self) -> None:
+        """Record the inputs so far, and then send the messages that need not wait."""
+        self._event_writer.flush()
         if self._ready:
             messages, self._ready = self._ready, []
             self._send(messages)
@@ -224,7 +226,7 @@ class LiveServer:
         elif timer is SAME:
             takes = self.timer_us - self._timer_from_us
         else:
-            takes = self._random.randint(*self._settings.election_timeout_us)
+            takes = int(self._random.uniform(*self._settings.election_timeout_us))
         self.timer_us = now + takes
         self._timer_from_us = now
         self._timer_by_leader = timer is FOLLOW or timer is HEARTBEAT

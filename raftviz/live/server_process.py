@@ -5,10 +5,11 @@ The class ``LiveCluster`` starts this process.
 
 import asyncio
 import contextlib
+import math
 import os
-import selectors
 import sys
 import threading
+import time
 from collections import defaultdict
 from collections.abc import Callable
 from pathlib import Path
@@ -35,34 +36,20 @@ from raftviz.live.replacement import begin_again
 from raftviz.live.server import LiveServer
 from raftviz.raft.addresses import Address
 from raftviz.raft.messages import ClientResponse, Message, NotLeader
-from raftviz.raft.server import role_name
+from raftviz.raft.server import Leader, role_name
 from raftviz.scenario.action_grammar import act_from_text
+
+try:
+    # With the event loop of asyncio, a request needs a tenth more processor time.
+    from uvloop import new_event_loop
+except ImportError:  # uvloop does not run on Windows
+    new_event_loop = asyncio.SelectorEventLoop  # type: ignore[assignment]
 
 FAILED = 3
 """The exit code if the server cannot use its disk. The last line of the error output says why."""
 
 DATA_LOST = 4
 """The exit code if the data of the server is missing or damaged, and the server is still a member."""
-
-
-class _Selector(selectors.DefaultSelector):
-    """Waits for new data. ``ready`` is the number of connections that have new data now."""
-
-    ready = 0
-
-    def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
-        """Wait until a connection has new data. asyncio calls this method once in each of its rounds."""
-        found = super().select(timeout)
-        self.ready = len(found)
-        return found
-
-
-class _EventLoop(asyncio.SelectorEventLoop):
-    """The event loop of a server. It knows how many connections have new data."""
-
-    def __init__(self) -> None:
-        self.selector = _Selector()
-        super().__init__(self.selector)
 
 
 class ServerProcess:
@@ -116,6 +103,7 @@ class ServerProcess:
             "read links": self._read_links,
             "act": self._act,
             "record state": self._record_state,
+            "processor time": lambda: {"seconds": time.process_time()},
         }
 
     async def run(self) -> None:
@@ -211,11 +199,11 @@ class ServerProcess:
                 raise InvalidDataError("the command is too long")
 
     def _finish_inputs(self) -> None:
-        """Finish the round now if no other connection has new data. Otherwise, handle this data first."""
-        if isinstance(self._loop, _EventLoop) and self._loop.selector.ready == 1:
-            self._finish_round()
-        else:
+        """Finish the round. A leader first handles the data that has arrived on its other connections."""
+        if type(self._live_server.server.role) is Leader:
             self._plan_round()
+        else:
+            self._finish_round()
 
     def _plan_round(self) -> None:
         if not self._round_is_planned:
@@ -259,7 +247,8 @@ class ServerProcess:
             self._plan_round()
             left_us = max(0, self._live_server.timer_us - now_us())
         self._wakes_us = self._live_server.timer_us
-        self._timer = self._loop.call_later(left_us / 1e6, self._plan_timer)
+        # uvloop rounds to milliseconds. If it rounded down, the server would check the timer without a pause.
+        self._timer = self._loop.call_later(math.ceil(left_us / 1000) / 1000, self._plan_timer)
 
     # Send messages
 
@@ -375,7 +364,7 @@ def main(arguments: list[str]) -> None:
     def run(folder: Folder) -> ServerProcess:
         recording_path = Path(recording) if recording else None
         running = _run(folder, int(server_id), recording_path, synchronous=sync == "sync")
-        with asyncio.Runner(loop_factory=_EventLoop) as runner:
+        with asyncio.Runner(loop_factory=new_event_loop) as runner:
             return runner.run(running)
 
     try:

@@ -47,8 +47,6 @@ from raftviz.raft.snapshots import handle_install_snapshot
 from raftviz.raft.state_machine import session_limit
 from raftviz.raft.transition import KEEP, Transition, without_messages
 
-_APPEND_ENTRIES = (messages.AppendEntriesResponse, messages.AppendEntriesRequest)
-
 _REQUESTS: dict[type, Callable[..., Transition]] = {
     messages.AppendEntriesRequest: handle_append_entries,
     messages.RequestVoteRequest: handle_request_vote,
@@ -168,7 +166,10 @@ def receive(
     Raises TypeError for a message that only clients receive.
     """
     # Test for AppendEntries first, because most messages are AppendEntries requests or responses.
-    if isinstance(message, _APPEND_ENTRIES):
+    if (
+        type(message) is messages.AppendEntriesResponse
+        or type(message) is messages.AppendEntriesRequest
+    ):
         transition = _handle(cluster, server, sender, message)
     else:
         transition = _handle_other(cluster, server, sender, message, heard_recently=heard_recently)

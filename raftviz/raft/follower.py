@@ -8,7 +8,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.apply import apply_committed
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, Outgoing
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.reasons import Explanation, explain
 from raftviz.raft.rules import entries_match, first_conflict
 from raftviz.raft.server import Follower, Leader, Server
@@ -53,10 +53,12 @@ def handle_append_entries(
         if commit_index > server.commit_index:
             because += explain(why.FOLLOWER_COMMITS, server.id, leader=leader, index=commit_index)
         server, _ = apply_committed(cluster, server, commit_index)
-    answer = _acknowledgement(leader, server.current_term, request.last_new_index, request.round)
+    answer = AppendEntriesResponse(
+        server.current_term, success=True, match_index=request.last_new_index, round=request.round
+    )
     because = because or _heartbeat_reason(server.id, leader, request.term)
     # A message from the current leader resets the election timer (Figure 2, Followers).
-    return Transition(server, because, answer, FOLLOW)
+    return Transition(server, because, ((leader, answer),), FOLLOW)
 
 
 def _followed(cluster: Cluster, server: Server, leader: int) -> Server:
@@ -69,17 +71,6 @@ def _followed(cluster: Cluster, server: Server, leader: int) -> Server:
     if vote != server.voted_for:
         server = attrs.evolve(server, voted_for=vote)
     return server.with_role(Follower(leader))
-
-
-@lru_cache(maxsize=4096)
-def _acknowledgement(leader: int, term: int, match_index: int, number: int) -> Outgoing:
-    """Return the response to a successful AppendEntries request.
-
-    Heartbeats cause many equal responses, so the responses are cached.
-    """
-    return (
-        (leader, AppendEntriesResponse(term, success=True, match_index=match_index, round=number)),
-    )
 
 
 @lru_cache(maxsize=4096)

@@ -1,7 +1,7 @@
 """The inputs of the Raft algorithm: received messages, expired timers and finished disk writes."""
 
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.messages import Message
 
 
@@ -28,7 +28,7 @@ class TimerFired:
     early: bool = False
 
 
-@value
+@frequent_value
 class Persisted:
     """A disk write has finished. The log up to ``last_index`` is now on disk.
 

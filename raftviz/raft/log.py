@@ -8,14 +8,14 @@ logs still need the entries at the end.
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value
 from raftviz.raft.quorum import Configuration
 
 _MOST_TERMS = 20
 """The maximum number of terms in the ``repr`` of a log."""
 
 
-@value
+@frequent_value
 class Command:
     """A command that a client sends to the state machine, such as ``x=1``.
 
@@ -35,7 +35,7 @@ class Command:
         return self.session or self.client
 
 
-@value
+@frequent_value
 class Entry:
     """A log entry: its index (from 1), the term of the leader that created it, and a command.
 

@@ -7,7 +7,7 @@ The simulated network stores the sender and the receiver of each message: see ``
 from typing import get_args
 
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
 
@@ -59,7 +59,7 @@ class PreVoteResponse:
     vote_granted: bool
 
 
-@value
+@frequent_value
 class AppendEntriesRequest:
     """A leader sends log entries to a follower (Figure 2, AppendEntries RPC).
 
@@ -84,7 +84,7 @@ class AppendEntriesRequest:
         return self.prev_log_index + len(self.entries)
 
 
-@value
+@frequent_value
 class AppendEntriesResponse:
     """The response to an AppendEntries request.
 
@@ -178,7 +178,7 @@ class ClientRequest:
     command: Command
 
 
-@value
+@frequent_value
 class ClientResponse:
     """The response to a client after the cluster has committed and executed the command."""
 

@@ -139,18 +139,20 @@ def must_wait(server: Server, target: Address, message: Message, durable: Persis
     if message.term != durable.current_term:
         return message.term > durable.current_term
     match message:
+        case message_types.AppendEntriesResponse() if message.success:
+            return not _has_entries(durable, server, message.match_index)
+        case message_types.InstallSnapshotResponse() if message.installed:
+            return not _has_entries(durable, server, message.last_included_index)
         case message_types.RequestVoteRequest():
             return durable.voted_for != server.id
-        case message_types.RequestVoteResponse(vote_granted=True):
-            return durable.voted_for != target
-        case (
-            message_types.AppendEntriesResponse(success=True, match_index=index)
-            | message_types.InstallSnapshotResponse(installed=True, last_included_index=index)
-        ):
-            # If the terms at this index are equal, the disk has the same entries up to this index.
-            term = durable.log.term_at(index)
-            return term is None or term != server.log.term_at(index)
-    return False
+    is_vote = isinstance(message, message_types.RequestVoteResponse) and message.vote_granted
+    return is_vote and durable.voted_for != target
+
+
+def _has_entries(durable: Persistent, server: Server, index: int) -> bool:
+    """Return whether the disk has the server's entries up to ``index``. It is enough to compare the last term."""
+    term = durable.log.term_at(index)
+    return term is not None and term == server.log.term_at(index)
 
 
 _WITHOUT_TERM = (

@@ -26,6 +26,7 @@ def test_the_table_contains_both_speeds_and_their_ratio() -> None:
         "ratio_disk": 2.0,
         "latency_ms": 3.0,
         "latency_ratio": 1.5,
+        "processor_ms": 0.8,
     }
     rows = [line.split()[-3:] for line in lines(figures)]
     assert ["100,000", "40,000", "2.5"] in rows
