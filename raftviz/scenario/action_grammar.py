@@ -6,6 +6,7 @@ same syntax.
 """
 
 from collections.abc import Callable, Iterable, Sequence
+from functools import cache
 from types import NoneType
 from typing import Any, get_args
 
@@ -284,6 +285,11 @@ class ActionPart:
 
 def parts_of(kind: type[Action]) -> tuple[ActionPart, ...]:
     """Return the parts of an action, in the order in which people write them."""
+    return _parts_of(kind)  # type: ignore[arg-type]  # mypy believes that classes have no hash
+
+
+@cache
+def _parts_of(kind: type[Action]) -> tuple[ActionPart, ...]:
     left, parts = list(attrs.fields(kind)), []
     while left:
         types = [_type_without_none(field.type) for field in left]
