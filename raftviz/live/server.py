@@ -180,9 +180,8 @@ class LiveServer:
             self._database.save(state)
             self._ready, self._waiting = self._waiting, []
             now = now_us()
-            if (
-                type(self.server.role) is not Follower
-            ):  # followers do not count their own votes or entries
+            # Only candidates and leaders count their own votes or entries.
+            if not isinstance(self.server.role, Follower):
                 done = Persisted(state.current_term, state.log.last_index)
                 self._apply(step(self.cluster, self.server, done), now)
             self._event_writer.add((events.WROTE, now, self.timer_us))

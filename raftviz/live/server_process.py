@@ -10,7 +10,6 @@ import os
 import sys
 import threading
 import time
-from collections import defaultdict
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -36,7 +35,7 @@ from raftviz.live.replacement import begin_again
 from raftviz.live.server import LiveServer
 from raftviz.raft.addresses import Address
 from raftviz.raft.messages import ClientResponse, Message, NotLeader
-from raftviz.raft.server import Leader, role_name
+from raftviz.raft.server import role_name
 from raftviz.scenario.action_grammar import act_from_text
 
 try:
@@ -199,8 +198,8 @@ class ServerProcess:
                 raise InvalidDataError("the command is too long")
 
     def _finish_inputs(self) -> None:
-        """Finish the round. A leader first handles the data that has arrived on its other connections."""
-        if type(self._live_server.server.role) is Leader:
+        """Finish the round. If several clients are connected, first handle the data that the others have sent."""
+        if len(self._incoming) > len(self._links) + 1:
             self._plan_round()
         else:
             self._finish_round()
@@ -253,20 +252,14 @@ class ServerProcess:
     # Send messages
 
     def _send(self, messages: list[tuple[Address, Message]]) -> None:
-        responses: defaultdict[IncomingConnection, list[CommandResponse]] = defaultdict(list)
+        responses: dict[IncomingConnection, list[CommandResponse]] = {}
         for target, message in messages:
             if target > 0:
                 self._links[target].send(message)
-                continue
-            connection = self._clients.get(target)
-            if connection is None:
-                continue
-            if isinstance(message, ClientResponse):
-                responses[connection].append((target, message.serial, message.result, 0))
-            elif isinstance(message, NotLeader):
-                responses[connection].append((target, message.serial, None, message.leader_id))
-        size = self._folder.settings.options.max_entries
+            elif (connection := self._clients.get(target)) is not None:
+                responses.setdefault(connection, []).append(_response(target, message))
         for connection, waiting in responses.items():
+            size = self._folder.settings.options.max_entries
             for start in range(0, len(waiting), size):
                 connection.send(
                     frame(message_format.COMMAND_RESPONSES, waiting[start : start + size])
@@ -334,6 +327,13 @@ class ServerProcess:
         state = fingerprint(self._live_server.server)
         self._event_writer.add((events.CHECKED, now_us(), state))
         return state
+
+
+def _response(client: Address, message: Message) -> CommandResponse:
+    if isinstance(message, ClientResponse):
+        return client, message.serial, message.result, 0
+    assert isinstance(message, NotLeader)
+    return client, message.serial, None, message.leader_id
 
 
 async def _run(

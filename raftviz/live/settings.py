@@ -2,7 +2,7 @@
 
 import attrs
 
-from raftviz.raft.cluster import Options, snapshot_is_due
+from raftviz.raft.cluster import Options
 from raftviz.raft.server import Leader, Server
 from raftviz.scenario.cluster_grammar import SETTINGS, read_settings
 from raftviz.scenario.errors import ScriptError
@@ -91,9 +91,9 @@ def live_snapshot_is_due(snapshot_every: int, server: Server) -> bool:
     A leader also waits while a follower needs entries that the snapshot would remove. The follower may have
     crashed, so this time is limited.
     """
-    if not snapshot_is_due(snapshot_every, server):
-        return False
     replica, applied = server.replica, server.last_applied - server.log.snapshot_index
+    if applied < snapshot_every:
+        return False
     interval = max(snapshot_every, len(replica.values) + len(replica.sessions))
     if applied < interval:
         return False

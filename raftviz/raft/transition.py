@@ -138,15 +138,13 @@ def must_wait(server: Server, target: Address, message: Message, durable: Persis
         return False
     if message.term != durable.current_term:
         return message.term > durable.current_term
-    match message:
-        case message_types.AppendEntriesResponse() if message.success:
-            return not _has_entries(durable, server, message.match_index)
-        case message_types.InstallSnapshotResponse() if message.installed:
-            return not _has_entries(durable, server, message.last_included_index)
-        case message_types.RequestVoteRequest():
-            return durable.voted_for != server.id
-    is_vote = isinstance(message, message_types.RequestVoteResponse) and message.vote_granted
-    return is_vote and durable.voted_for != target
+    if type(message) is message_types.AppendEntriesResponse:
+        return message.success and not _has_entries(durable, server, message.match_index)
+    if type(message) is message_types.InstallSnapshotResponse:
+        return message.installed and not _has_entries(durable, server, message.last_included_index)
+    if type(message) is message_types.RequestVoteResponse:
+        return message.vote_granted and durable.voted_for != target
+    return type(message) is message_types.RequestVoteRequest and durable.voted_for != server.id
 
 
 def _has_entries(durable: Persistent, server: Server, index: int) -> bool:
