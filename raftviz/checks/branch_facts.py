@@ -53,6 +53,7 @@ class BranchFacts:
         self._facts: dict[Hashable, Fact] = {}
         self._latest: dict[Hashable, list[tuple[int, Any]]] = {}
         self._changes: dict[tuple[int, str], tuple[int, int]] = {}
+        self._committed: int = self.latest("committed") or 0
 
     def find(self, key: Hashable) -> Fact | None:
         """Return the fact with this key, or None. Also search the parent branches."""
@@ -107,10 +108,11 @@ class BranchFacts:
     def note_commit(self, index: int, event: int) -> None:
         """Store that event number ``event`` committed the entries up to ``index``."""
         self.note_latest("committed", index, event)
+        self._committed = index
 
     def committed(self) -> int:
         """Return the highest index that is known to be committed in this branch."""
-        return self.latest("committed") or 0
+        return self._committed
 
     def note_latest(self, key: Hashable, value: Any, event: int) -> None:
         """Store a new value for this key. ``latest`` then returns this value."""

@@ -123,7 +123,7 @@ def _changes_on_disk(old: Persistent, new: Persistent) -> int:
 
 
 def _changes_by_messages(flights: tuple[Flight, ...], durable: Persistent) -> int:
-    """Most messages are AppendEntries requests or responses. They need no check if the disk has what they say."""
+    """Return the kinds of sent messages. AppendEntries needs no check if the disk has its term and entries."""
     changes = 0
     for flight in flights:
         message = flight.message

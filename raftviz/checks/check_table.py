@@ -23,7 +23,9 @@ from raftviz.sim.history import Record
 class CheckRow:
     """A check of a property.
 
-    ``on`` contains the kinds of changes after which the check runs. ``needs`` contains the fields that the check reads from the changed server. If a recording does not
+    ``on`` contains the kinds of changes after which the check runs.
+
+    ``needs`` contains the fields that the check reads from the changed server. If a recording does not
     contain one of them, the check is skipped. If a check also needs other data, such as fields of other
     servers, the check itself tests whether the data is known.
     """

@@ -15,6 +15,7 @@ from raftviz.checks.client_operations import note_if_checkable
 from raftviz.checks.clients import note_request
 from raftviz.checks.properties import FIGURE_3, Property, Violation
 from raftviz.sim.client import Client
+from raftviz.sim.events import Delivered
 from raftviz.sim.history import Branch, History, Record
 from raftviz.sim.host import Host
 from raftviz.sim.network import Network
@@ -49,8 +50,8 @@ class Checker:
             facts = self._facts = self._facts_of(branch, first)
         for number, record in enumerate(records, first):
             before, after = record.before, record.after
-            if after is before and not record.flights:
-                continue
+            if after is before and type(record.event) is Delivered and not record.flights:
+                continue  # most responses to heartbeats change nothing
             if isinstance(after, Host):
                 assert isinstance(before, Host)
                 facts.hosts[record.part] = after

@@ -46,8 +46,9 @@ def commit_quorum(context: CheckContext) -> Breach | None:
         )
     holders = context.holders(index, term)
     used = context.configurations()
-    if any(is_quorum(holders, configuration) for configuration in used):
-        return None
+    for configuration in used:
+        if is_quorum(holders, configuration):
+            return None
     return Breach(
         f"{name(leader.id)} committed entry {index}, but {_copies_text(holders)}. A majority is "
         f"{_majority_words(used[0])}.",
@@ -124,8 +125,9 @@ def correct_match_index(context: CheckContext) -> Breach | None:
     )
     if role.match_index is known and role.next_index is following:
         return None
+    next_indexes = role.next_index
     for follower, match in role.match_index.items():
-        next_index = role.next_index.get(follower)
+        next_index = next_indexes.get(follower)
         if match == known.get(follower) and next_index == following.get(follower):
             continue
         if next_index is not None and next_index <= match:

@@ -31,7 +31,7 @@ def log_matching(context: CheckContext) -> Breach | None:
     the logs are then equal up to this entry. Only a new entry can violate the property. So each new
     entry is compared with the first entry that had the same index and term.
     """
-    log, first = context.new.log, context.facts.first
+    log, facts = context.new.log, context.facts
     previous = log.term_at(context.last_common_index)
     for entry in log.slice_with_compacted(context.last_common_index + 1, log.last_index):
         if previous is None:  # the term of the previous entry is unknown
@@ -40,7 +40,9 @@ def log_matching(context: CheckContext) -> Breach | None:
             previous = entry.term
             continue
         shown = (previous, entry.content)
-        known = first(("entry", entry.index, entry.term), shown, context.new.id, context.number)
+        known = facts.first(
+            ("entry", entry.index, entry.term), shown, context.new.id, context.number
+        )
         if known is not None and known.value != shown:
             differs = (
                 "the commands of these entries differ"
@@ -82,8 +84,8 @@ def leader_completeness(context: CheckContext) -> Breach | None:
         # The entry was committed in an earlier event. All leaders were already checked after that
         # event.
         return None
-    for host in context.leaders():
-        if host.server.current_term > context.new.current_term:
+    for host in context.facts.hosts.values():
+        if host.server.current_term > context.new.current_term and host in context.leaders():
             broken = _lacks(context, host.server, index)
             if broken is not None:
                 return broken
@@ -117,9 +119,9 @@ def _lacks(context: CheckContext, leader: Server, index: int) -> Breach | None:
 
 def state_machine_safety(context: CheckContext) -> Breach | None:
     """No two servers ever apply different entries at the same index."""
-    new, first = context.new, context.facts.first
+    new, facts = context.new, context.facts
     for entry in new.log.slice_with_compacted(context.old.last_applied + 1, new.last_applied):
-        known = first(("applied", entry.index), entry, new.id, context.number)
+        known = facts.first(("applied", entry.index), entry, new.id, context.number)
         if known is not None and known.value is not entry and known.value != entry:
             context.conflict = known
             # After a restart, a server applies its entries again. So a single server can apply two

@@ -31,7 +31,7 @@ def handle_append_entries(
         return _reject_leader(server, request, why.REJECT_SECOND_LEADER)
     because: tuple[Explanation, ...] = ()
     # Only the winner of the election sends these requests. So other candidates give up (§5.2).
-    if server.leader_id != leader:
+    if not isinstance(server.role, Follower) or server.role.leader_id != leader:
         because = explain(why.FOLLOW_LEADER, server.id, leader=leader, term=request.term)
         server = _followed(cluster, server, leader)
     # 2. Accept entries only if the logs match up to them. By induction, they then match completely

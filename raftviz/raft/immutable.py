@@ -45,7 +45,8 @@ else:
         of attrs still work with it, and ``replace`` is a much faster ``attrs.evolve``. All fields are compared.
         A default can be an ``attrs.Factory``.
 
-        The garbage collector ignores the instances, so they must not be part of a reference cycle.
+        The garbage collector ignores the instances, so they must not be part of a reference cycle. ``isinstance``
+        is slow for these classes if its result is False. So frequently used code tests ``type(role) is Leader``.
         """
         if not issubclass(cls, msgspec.Struct):
             body = {name: _for_msgspec(it) for name, it in vars(cls).items()}

@@ -208,7 +208,7 @@ def _count_copy(
         match_index={**role.match_index, follower: match} if match != known else role.match_index,
         flow={**role.flow, follower: flow},
     )
-    messages = tuple([(follower, request) for request in requests]) if requests else ()
+    messages = tuple([(follower, request) for request in requests])
     because = explain(why.COUNT_COPY, server.id, other=follower, index=match)
     return _commit(cluster, replace(server, role=role), because, messages)
 

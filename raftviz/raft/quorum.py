@@ -115,9 +115,15 @@ def quorum_index(match_index: Mapping[int, int], configuration: Configuration) -
     cluster change, a majority of the old voters and a majority of the new voters must store the entry.
     Return None if the configuration has no voters.
     """
-    index = None
-    for voters in (configuration.voters, configuration.outgoing):
-        if voters:
-            limit = sorted([match_index.get(voter, 0) for voter in voters])[(len(voters) - 1) // 2]
-            index = limit if index is None else min(index, limit)
-    return index
+    voters, outgoing = configuration.voters, configuration.outgoing
+    if not voters:
+        return _majority_index(match_index, outgoing) if outgoing else None
+    index = _majority_index(match_index, voters)
+    return min(index, _majority_index(match_index, outgoing)) if outgoing else index
+
+
+def _majority_index(match_index: Mapping[int, int], voters: tuple[int, ...]) -> int:
+    """Return the highest index that more than half of these voters have reached."""
+    has_only_voters = tuple(match_index) == voters
+    indexes = match_index.values() if has_only_voters else [match_index.get(s, 0) for s in voters]
+    return sorted(indexes)[(len(voters) - 1) // 2]

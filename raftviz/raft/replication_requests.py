@@ -16,6 +16,7 @@ repeated request changes nothing (§5.5).
 """
 
 from functools import lru_cache
+from itertools import groupby, product
 
 import attrs
 
@@ -23,7 +24,7 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.immutable import replace
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, Message, Outgoing
-from raftviz.raft.server import IDLE, Leader, ReplicationWindow, Server, Snapshot, Transfer
+from raftviz.raft.server import Leader, ReplicationWindow, Server, Snapshot, Transfer
 
 
 def send_to(
@@ -37,22 +38,18 @@ def send_to(
     role = server.as_leader
     messages: list[tuple[Address, Message]] = []
     next_index, flow = role.next_index, role.flow
-    requests: tuple[Message, ...] = ()
-    previous, following, window = None, 0, IDLE
-    for follower in followers:
-        known = first, under_way = role.next_index[follower], role.flow[follower]
-        # Usually, all followers are in the same state. Then they share the same requests.
-        if known != previous:
-            previous = known
-            requests, following, window = next_requests(
-                cluster, server, role, first, under_way, heartbeat=heartbeat
-            )
-        for request in requests:
-            messages.append((follower, request))  # noqa: PERF401 - faster for one request
+    # Usually, all followers are in the same state. Then they share the same requests.
+    groups = groupby(followers, lambda follower: (role.next_index[follower], role.flow[follower]))
+    for (first, under_way), group in groups:
+        requests, following, window = next_requests(
+            cluster, server, role, first, under_way, heartbeat=heartbeat
+        )
+        same = tuple(group)
+        messages += product(same, requests)
         if following != first:
-            next_index = {**next_index, follower: following}
-        if window != under_way:
-            flow = {**flow, follower: window}
+            next_index = {**next_index, **dict.fromkeys(same, following)}
+        if window is not under_way:
+            flow = {**flow, **dict.fromkeys(same, window)}
     if next_index is not role.next_index or flow is not role.flow:
         server = replace(server, role=replace(role, next_index=next_index, flow=flow))
     return server, tuple(messages)

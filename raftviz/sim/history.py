@@ -40,9 +40,10 @@ NETWORK = 0
 """The address that stands for the network in records. Hosts and clients have other addresses."""
 
 GROUP_SIZE = 64
-"""After this many events or more, the list of all messages in flight is stored again.
+"""The maximum number of events that are appended at once.
 
-With these lists, ``Branch.flights`` needs to read only a few events.
+After this many events or more, the list of all messages in flight is stored again. With these lists,
+``Branch.flights`` needs to read only a few events.
 """
 
 
@@ -68,7 +69,7 @@ class Record:
     def ended(self) -> int | None:
         """The id of the message that was delivered or lost in this event, or None."""
         event = self.event
-        return event.flight.id if isinstance(event, Delivered | Lost) else None
+        return event.flight.id if type(event) is Delivered or type(event) is Lost else None
 
 
 @value
@@ -144,8 +145,11 @@ class Branch:
         self.extend((record,), flights)
         return len(self) - 1
 
-    def extend(self, records: Sequence[Record], flights: Mapping[int, Flight]) -> None:
-        """Append at most ``GROUP_SIZE`` events. ``flights`` are the messages in flight after the last one."""
+    def extend(self, records: Sequence[Record], flights: Mapping[int, Flight] | None) -> None:
+        """Append at most ``GROUP_SIZE`` events.
+
+        ``flights`` are the messages in flight after the last event, or None if they are unknown.
+        """
         local, times, by_part = len(self._records), self._times, self._by_part
         self._records += records
         for record in records:
@@ -162,7 +166,7 @@ class Branch:
             ):
                 self._all_commits.note(self.fork + local, after)
             local += 1
-        if local >= self._note_at:
+        if local >= self._note_at and flights is not None:
             # Regularly store which messages are in flight. If there are many messages, store them
             # less often to save memory.
             self._checkpoints.append((self.fork + local, dict(flights)))
@@ -303,8 +307,8 @@ class Branch:
         for record in branch.records(start, count):
             for flight in record.flights:
                 flying[flight.id] = flight
-            if record.ended is not None:
-                flying.pop(record.ended, None)
+            if (ended := record.ended) is not None:
+                flying.pop(ended, None)
         if count <= len(branch):
             branch._latest = (count, flying)
         return flying

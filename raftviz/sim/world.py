@@ -57,6 +57,9 @@ from raftviz.sim.settings import Settings
 from raftviz.sim.timeouts import Timeouts
 from raftviz.sim.units import NEVER
 
+_AT_ONCE = 1024
+"""``run_until`` shows this number of events to the watcher at once. More do not fit into the processor's cache."""
+
 VARIANT_ERRORS = (ValueError,)
 """The types of exceptions that a deliberate bug or a rule of the user can cause in the algorithm."""
 
@@ -107,8 +110,9 @@ class World:
         self.clients = dict(state.clients)
         self.network = state.network
         self._own_rules = OwnRules()
-        if self.network.variants or self.network.options or history.own_rules:
-            self.update_rules()
+        self.current_settings = self.settings
+        """The settings of the simulation, with the options that were changed after the start."""
+        self.update_rules()
         self.flights = dict(state.flights)
         self._chance = KeyedRandom(self.settings.seed)
         self._routes: dict[Link, Route] = {}
@@ -117,8 +121,8 @@ class World:
         self._count = len(branch)
         self._new_flights: list[Flight] = []
         self._new_records: list[Record] = []
-        """The records that are not in the branch yet. The list is empty between two calls of the methods."""
-        self._is_in_group = False
+        """The records that are not in the branch yet. The list is empty except during ``run_events``."""
+        self._is_running = False
         self.queue = EventQueue(self.hosts, self.flights, self.clients)
 
     @classmethod
@@ -180,6 +184,8 @@ class World:
         if self.network.options:
             options = self.network.current_options(self.cluster.options)
             self.cluster = attrs.evolve(self.cluster, options=options)
+        if self.cluster.options is not self.current_settings.options:
+            self.current_settings = attrs.evolve(self.settings, options=self.cluster.options)
 
     @property
     def place(self) -> tuple[Branch, int]:
@@ -199,7 +205,7 @@ class World:
 
     def run_until(self, time_us: int) -> None:
         """Execute all events up to ``time_us``, and move to this time."""
-        while self._run_group(time_us, GROUP_SIZE):
+        while not self.run_events(time_us, _AT_ONCE):
             pass
         self.time_us = max(self.time_us, time_us)
 
@@ -208,27 +214,33 @@ class World:
 
         Return whether no event up to ``time_us`` is left. The world stays at the time of the last
         event, so that the caller can perform an action at this time.
-        """
-        sizes = (min(left, GROUP_SIZE) for left in range(events, 0, -GROUP_SIZE))
-        return not all(self._run_group(time_us, size) for size in sizes)
 
-    def _run_group(self, time_us: int, size: int) -> bool:
-        """Execute ``size`` events and return True. If fewer events happen up to ``time_us``, return False.
-
-        The branch and the watcher receive the records at the end. This saves a fifth of the time, because the
-        processor is faster if it runs the same code several times in a row.
+        The branch receives the records in groups, and the watcher receives them at the end. This saves a sixth of
+        the time, because a processor is faster if it runs the same code many times in a row.
         """
-        self._is_in_group = True
+        first, self._is_running = self._count, True
         try:
-            for _ in range(size):
-                event = self.queue.pop(time_us)
-                if event is None:
-                    return False
-                self._execute_event(event)
-            return True
+            for left in range(events, 0, -GROUP_SIZE):
+                for _ in range(min(left, GROUP_SIZE)):
+                    event = self.queue.pop(time_us)
+                    if event is None:
+                        self._store_records(self.flights)
+                        return True
+                    self._execute_event(event)
+                self._store_records(self.flights)
+            return False
         finally:
-            self._is_in_group = False
-            self._publish_records()
+            self._is_running = False
+            if (
+                self._new_records
+            ):  # an exception has interrupted an event, so a message may be missing
+                self._store_records(None)
+            if self.watcher is not None and first < self._count:
+                self.watcher(self.branch, first, list(self.branch.records(first)))
+
+    def _store_records(self, flights: dict[int, Flight] | None) -> None:
+        self.branch.extend(self._new_records, flights)
+        self._new_records.clear()
 
     def run_until_before(self, time_us: int) -> None:
         """Execute all events before ``time_us``, and move to this time.
@@ -530,7 +542,7 @@ class World:
         after: Part,
         because: tuple[Explanation, ...],
     ) -> Record:
-        """Add the record of an event to the branch, update the state, and call the watcher."""
+        """Update the state, and add the record of an event to the branch. The watcher receives the record, too."""
         before: Part | None
         if isinstance(after, Host):
             before = self.hosts[part]
@@ -553,17 +565,13 @@ class World:
             self.queue.add_flights(flights)
         record = Record(self.time_us, event, cause, part, before, after, because, flights)
         self._count += 1
-        self._new_records.append(record)
-        if not self._is_in_group:
-            self._publish_records()
+        if self._is_running:
+            self._new_records.append(record)
+        else:
+            self.branch.extend((record,), self.flights)
+            if self.watcher is not None:
+                self.watcher(self.branch, self._count - 1, (record,))
         return record
-
-    def _publish_records(self) -> None:
-        """Add the new records to the branch, and show them to the watcher."""
-        branch, records, self._new_records = self.branch, self._new_records, []
-        branch.extend(records, self.flights)
-        if self.watcher is not None and records:
-            self.watcher(branch, self._count - len(records), records)
 
     def _change_network(self, after: Network) -> Network:
         """Use another network for the next events, and return the previous network."""
@@ -585,14 +593,6 @@ class World:
         return because
 
     # Perform the actions of clients
-
-    @property
-    def current_settings(self) -> Settings:
-        """The settings of the simulation, with the options that were changed after the start."""
-        options = self.cluster.options
-        if options is self.settings.options:
-            return self.settings
-        return attrs.evolve(self.settings, options=options)
 
     def wake_client(self, address: Address) -> Record:
         """Let a client repeat its request after a timeout, or send its next regular request."""

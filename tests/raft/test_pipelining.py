@@ -309,3 +309,10 @@ def test_figure_7_with_terms_skipped_and_one_by_one(row: str, pipeline: int) -> 
     )
     assert rejections[False] == len(LEADER) - matching
     assert rejections[True] <= rejections[False]
+
+
+def test_only_followers_in_the_same_state_share_a_request():
+    before = leader(1, [1, 1], of=5, next_index={4: 1})
+    requests = dict(sent(receive(Cluster.of_size(5), before, -1, request()), AppendEntriesRequest))
+    assert requests[2] is requests[3]
+    assert {to: one.prev_log_index for to, one in requests.items()} == {2: 2, 3: 2, 4: 0, 5: 2}

@@ -7,9 +7,10 @@ import pytest
 from raftviz.raft.cluster import Cluster
 from raftviz.search.random.campaign import random_settings
 from raftviz.search.random.random_user import RandomUser
-from raftviz.sim.history import Branch, History, Moment, State
+from raftviz.sim.history import GROUP_SIZE, Branch, History, Moment, State
 from raftviz.sim.keyed_random import KeyedRandom
 from raftviz.sim.network import Flight
+from raftviz.sim.units import NEVER
 from raftviz.sim.world import World, new_history
 from tests.sim.worlds import a_world, do, led_by, run, wait
 
@@ -307,3 +308,33 @@ def test_a_long_history_has_a_checkpoint_at_least_every_300_events() -> None:
     noted = [count for count, _ in branch._checkpoints]
     gaps = [b - a for a, b in zip([0, *noted], [*noted, len(branch)], strict=True)]
     assert max(gaps) < 300
+
+
+@pytest.mark.parametrize("events", [1, GROUP_SIZE, GROUP_SIZE + 1, 5 * GROUP_SIZE - 3])
+def test_events_in_groups_are_the_same_as_single_steps(events):
+    grouped, stepped = (a_world(3, loss=0.1, requests_us=20_000) for _ in range(2))
+    assert not grouped.run_events(NEVER, events)
+    for _ in range(events):
+        stepped.step()
+    assert list(grouped.branch.records()) == list(stepped.branch.records())
+
+
+def test_an_error_during_an_event_keeps_the_earlier_events_and_messages():
+    class FailingWorld(World):
+        def deliver_message(self, flight):
+            if self.place[1] >= GROUP_SIZE + 10:
+                raise RuntimeError
+            return super().deliver_message(flight)
+
+    expected, seen = a_world(3), []
+    world = FailingWorld.at(
+        new_history(expected.settings), watcher=lambda *new: seen.extend(new[2])
+    )
+    world.run_events(NEVER, GROUP_SIZE - 1)
+    with pytest.raises(RuntimeError):
+        run(world, 10_000)
+    count = len(world.branch)
+    expected.run_events(NEVER, count)
+    assert count >= GROUP_SIZE + 10
+    assert seen == list(expected.branch.records())
+    assert world.branch.flights(count) == expected.flights

@@ -168,3 +168,11 @@ def _touched(began: int, calm: World, struck: World) -> dict[int, int]:
                 first[flight.target] = flight.arrives_us
                 changed = True
     return first
+
+
+@pytest.mark.parametrize("salt", [0, 3])
+def test_a_series_has_the_same_numbers_as_single_draws(salt):
+    chance, times = KeyedRandom(7), range(0, 10**10, 10**8 + 1)
+    series = chance.series(10, 5000, Purpose.LATENCY, -1, 2)
+    drawn = [chance.between(10, 5000, Purpose.LATENCY, -1, 2, when, salt) for when in times]
+    assert [series(when, salt) for when in times] == drawn
