@@ -48,12 +48,9 @@ SENT = 1 << 16
 ANSWERED = 1 << 17
 """The server sent a result to a client."""
 
-KINDS = tuple(1 << bit for bit in range(ANSWERED.bit_length()))
-"""All kinds of changes."""
 
-
-def changes_in(context: CheckContext) -> int:
-    """Return the kinds of changes in an event. Also store the facts about new commits and applied entries."""
+def note_changes(context: CheckContext) -> int:
+    """Store the facts about the commits and applied entries of an event, and return its kinds of changes."""
     before, after, record = context.before, context.after, context.record
     changes = 0
     if context.new is not context.old:

@@ -110,5 +110,6 @@ CLIENT_CHECKS: tuple[tuple[Property, ClientCheck], ...] = (
 def checks_for(changed: int, unknown: frozenset[str]) -> tuple[tuple[Property, Check], ...]:
     """Return the checks for an event with these kinds of changes, except those that need ``unknown`` fields."""
     possible = [row for row in CHECK_TABLE if not row.needs & unknown]
-    rows = (row for kind in changes.KINDS for row in possible if row.on & changed & kind)
+    kinds = (1 << bit for bit in range(changed.bit_length()))
+    rows = (row for kind in kinds for row in possible if row.on & changed & kind)
     return tuple((row.property, row.check) for row in rows)

@@ -8,7 +8,7 @@ from bisect import bisect_left
 from collections.abc import Sequence
 
 from raftviz.checks.branch_facts import BranchFacts
-from raftviz.checks.changes import changes_in
+from raftviz.checks.changes import note_changes
 from raftviz.checks.check_context import Breach, CheckContext, note_initial_facts
 from raftviz.checks.check_table import CLIENT_CHECKS, checks_for
 from raftviz.checks.client_operations import note_if_checkable
@@ -57,7 +57,7 @@ class Checker:
                 facts.hosts[record.part] = after
                 old, new, unknown = before.server, after.server, after.unknown
                 context = CheckContext(facts, number, record, before, after, old, new, unknown)
-                if changes := changes_in(context):
+                if changes := note_changes(context):
                     for one, check in checks_for(changes, unknown):
                         if (broken := check(context)) is not None:
                             self._report(one, facts, number, record, broken)

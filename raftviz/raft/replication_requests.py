@@ -16,7 +16,7 @@ repeated request changes nothing (§5.5).
 """
 
 from functools import lru_cache
-from itertools import groupby, product
+from itertools import groupby
 
 import attrs
 
@@ -41,15 +41,15 @@ def send_to(
     # Usually, all followers are in the same state. Then they share the same requests.
     groups = groupby(followers, lambda follower: (role.next_index[follower], role.flow[follower]))
     for (first, under_way), group in groups:
-        requests, following, window = next_requests(
+        requests, new_first, new_under_way = next_requests(
             cluster, server, role, first, under_way, heartbeat=heartbeat
         )
-        same = tuple(group)
-        messages += product(same, requests)
-        if following != first:
-            next_index = {**next_index, **dict.fromkeys(same, following)}
-        if window is not under_way:
-            flow = {**flow, **dict.fromkeys(same, window)}
+        for follower in group:
+            messages += [(follower, request) for request in requests]
+            if new_first != first:
+                next_index = {**next_index, follower: new_first}
+            if new_under_way is not under_way:
+                flow = {**flow, follower: new_under_way}
     if next_index is not role.next_index or flow is not role.flow:
         server = replace(server, role=replace(role, next_index=next_index, flow=flow))
     return server, tuple(messages)

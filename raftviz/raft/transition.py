@@ -127,9 +127,9 @@ def must_wait(server: Server, target: Address, message: Message, durable: Persis
     - a vote, such as the vote of a candidate for itself. The server could vote twice in a term.
     - entries or a snapshot. Leaders count these copies, so committed entries could be lost.
 
-    All other messages can be sent during a disk write. For example, a leader sends heartbeats and new
-    entries while it writes these entries to its own disk (dissertation §10.2.1). A response to a client
-    is about committed entries, which a majority already has on disk. A pre-vote is not binding.
+    All other messages can be sent during a disk write. For example, a leader may send new entries while
+    it writes them to its own disk (dissertation §10.2.1), although simulated leaders wait. A response to a
+    client is about committed entries, which a majority already has on disk. A pre-vote is not binding.
     """
     if isinstance(message, _WITHOUT_TERM) or (
         # The response to a successful request contains the term of the request, not of the sender.

@@ -121,8 +121,9 @@ class World:
         self._count = len(branch)
         self._new_flights: list[Flight] = []
         self._new_records: list[Record] = []
-        """The records that are not in the branch yet. The list is empty except during ``run_events``."""
-        self._is_running = False
+        """The records that are not in the branch yet."""
+        self._collects_records = False
+        """Whether ``run_events`` is collecting records in ``_new_records``."""
         self.queue = EventQueue(self.hosts, self.flights, self.clients)
 
     @classmethod
@@ -218,7 +219,7 @@ class World:
         The branch receives the records in groups, and the watcher receives them at the end. This saves a sixth of
         the time, because a processor is faster if it runs the same code many times in a row.
         """
-        first, self._is_running = self._count, True
+        first, self._collects_records = self._count, True
         try:
             for left in range(events, 0, -GROUP_SIZE):
                 for _ in range(min(left, GROUP_SIZE)):
@@ -230,7 +231,7 @@ class World:
                 self._store_records(self.flights)
             return False
         finally:
-            self._is_running = False
+            self._collects_records = False
             if (
                 self._new_records
             ):  # an exception has interrupted an event, so a message may be missing
@@ -239,6 +240,7 @@ class World:
                 self.watcher(self.branch, first, list(self.branch.records(first)))
 
     def _store_records(self, flights: dict[int, Flight] | None) -> None:
+        """Move the collected records to the branch. ``flights`` are the messages in flight, or None if unknown."""
         self.branch.extend(self._new_records, flights)
         self._new_records.clear()
 
@@ -542,7 +544,10 @@ class World:
         after: Part,
         because: tuple[Explanation, ...],
     ) -> Record:
-        """Update the state, and add the record of an event to the branch. The watcher receives the record, too."""
+        """Update the state, and return the record of an event.
+
+        The branch and the watcher receive the record at once, except during ``run_events``.
+        """
         before: Part | None
         if isinstance(after, Host):
             before = self.hosts[part]
@@ -565,7 +570,7 @@ class World:
             self.queue.add_flights(flights)
         record = Record(self.time_us, event, cause, part, before, after, because, flights)
         self._count += 1
-        if self._is_running:
+        if self._collects_records:
             self._new_records.append(record)
         else:
             self.branch.extend((record,), self.flights)
