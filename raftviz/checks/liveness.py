@@ -94,8 +94,7 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
     If the disks and the network are slow compared with the election timeouts, split votes are
     frequent (dissertation §9.2). The time limit is then longer.
     """
-    running = [host.server for host in world.hosts.values() if host.is_up]
-    if not any(can_lead(server, running, world.cluster.configuration) for server in running):
+    if not _has_majority(world):
         return None
     began = len(world.branch) - 1
     client = 1 - min(world.clients, default=0)
@@ -107,7 +106,8 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
             _write(world, client)
         world.run_until(min(limit, world.time_us + world.settings.heartbeat_us))
         missing = _missing_progress(world)
-    if missing is None:
+    # In the meantime, the members may have changed, so that the cluster needs a server with a damaged disk.
+    if missing is None or not _has_majority(world):
         return None
     explanation, servers = missing
     return Violation(
@@ -119,6 +119,12 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
         frozenset(servers),
         began,
     )
+
+
+def _has_majority(world: World) -> bool:
+    """Return whether enough members are running to elect a leader."""
+    running = [host.server for host in world.hosts.values() if host.is_up]
+    return any(can_lead(server, running, world.cluster.configuration) for server in running)
 
 
 def _write(world: World, client: int) -> None:

@@ -102,6 +102,15 @@ def test_liveness_is_not_violated_without_a_majority_of_running_servers() -> Non
     assert check_liveness(it.world) is None
 
 
+def test_liveness_is_not_violated_if_a_pending_change_needs_a_server_that_cannot_restart():
+    world = watched_with_leader(5).world
+    do(world, "members S1 S2 S4 S5")
+    run(world, 300)
+    do(world, "crash S2", "damage S2", "members S2 S3")
+    heal_all(world)
+    assert check_liveness(world) is None
+
+
 def test_a_cluster_that_cannot_elect_a_leader_is_not_live() -> None:
     it = watched(3, rules_with(quorum=lambda voters, configuration: False))
     began = len(it.world.branch)
