@@ -94,7 +94,8 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
     If the disks and the network are slow compared with the election timeouts, split votes are
     frequent (dissertation §9.2). The time limit is then longer.
     """
-    if not _has_majority(world):
+    running = [host.id for host in world.hosts.values() if host.is_up]
+    if not _has_majority(world, running):
         return None
     began = len(world.branch) - 1
     client = 1 - min(world.clients, default=0)
@@ -107,7 +108,8 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
         world.run_until(min(limit, world.time_us + world.settings.heartbeat_us))
         missing = _missing_progress(world)
     # In the meantime, the members may have changed, so that the cluster needs a server with a damaged disk.
-    if missing is None or not _has_majority(world):
+    # A server that a bug has crashed since then is no excuse, so it still counts as running.
+    if missing is None or not _has_majority(world, running):
         return None
     explanation, servers = missing
     return Violation(
@@ -121,10 +123,10 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
     )
 
 
-def _has_majority(world: World) -> bool:
-    """Return whether enough members are running to elect a leader."""
-    running = [host.server for host in world.hosts.values() if host.is_up]
-    return any(can_lead(server, running, world.cluster.configuration) for server in running)
+def _has_majority(world: World, running: list[int]) -> bool:
+    """Return whether the ``running`` servers are enough to elect a leader, with the current members."""
+    servers = [world.hosts[server].server for server in running]
+    return any(can_lead(server, servers, world.cluster.configuration) for server in servers)
 
 
 def _write(world: World, client: int) -> None:

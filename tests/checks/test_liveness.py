@@ -10,7 +10,7 @@ from raftviz.raft.log import Command, Entry
 from raftviz.sim.host import Status
 from raftviz.sim.world import World
 from tests.checks.forged_records import rules_with, watched, watched_with_leader
-from tests.sim.worlds import do, run, wait
+from tests.sim.worlds import a_world, do, run, wait
 
 EVERY_FAULT = (
     "loss 0.3",
@@ -109,6 +109,13 @@ def test_liveness_is_not_violated_if_a_pending_change_needs_a_server_that_cannot
     do(world, "crash S2", "damage S2", "members S2 S3")
     heal_all(world)
     assert check_liveness(world) is None
+
+
+def test_a_cluster_whose_servers_crash_because_of_a_bug_is_not_live():
+    world = a_world(3, variants=("next_index_is_len",))
+    violation = check_liveness(world)
+    assert sum(host.is_up for host in world.hosts.values()) < 2
+    assert violation is not None
 
 
 def test_a_cluster_that_cannot_elect_a_leader_is_not_live() -> None:
