@@ -29,23 +29,21 @@ TASKS = 1 << 7
 """A task of a leader, such as a leadership transfer, started, changed or ended."""
 APPLIED = 1 << 8
 """The state machine or last_applied changed."""
-MISAPPLIED = 1 << 9
-"""The server may have applied entries incorrectly, or its last_applied decreased."""
-SNAPSHOT = 1 << 10
+SNAPSHOT = 1 << 9
 """The server has another snapshot."""
-MARKS = 1 << 11
+MARKS = 1 << 10
 """One of these values changed: current term, log, commit index or last_applied."""
-LOST = 1 << 12
+LOST = 1 << 11
 """Entries were deleted from the log, in memory or on disk."""
-VOTE = 1 << 13
+VOTE = 1 << 12
 """The term or the vote changed, in memory or on disk."""
-STOPPED = 1 << 14
+STOPPED = 1 << 13
 """The server crashed, or stopped because of an error in the algorithm."""
-HEARTBEAT = 1 << 15
+HEARTBEAT = 1 << 14
 """The heartbeat timer of a leader fired."""
-SENT = 1 << 16
+SENT = 1 << 15
 """The server sent a vote, or a message that may confirm data which is not on its disk yet."""
-ANSWERED = 1 << 17
+ANSWERED = 1 << 16
 """The server sent a result to a client."""
 
 
@@ -81,10 +79,7 @@ def _changes_in_memory(context: CheckContext) -> int:
             changes |= TASKS
     if new.replica is not old.replica or new.last_applied != old.last_applied:
         note_replay(context)
-        is_wrong = context.deviates or new.last_applied < old.last_applied
-        changes |= APPLIED | (MISAPPLIED if is_wrong else 0)
-        if new.last_applied != old.last_applied:
-            changes |= MARKS
+        changes |= APPLIED if new.last_applied == old.last_applied else APPLIED | MARKS
     if new.snapshot is not old.snapshot:
         changes |= SNAPSHOT
     return changes

@@ -66,8 +66,8 @@ CHECK_TABLE = (
     _row(step.disclosed_votes, changes.SENT, of=properties.VOTE_ONCE),
     _row(step.committed_entries_kept, changes.LOST, needs="log"),
     _row(disk.write_before_sending, changes.SENT, needs="durable"),
-    _row(machines.applied_in_order, changes.MISAPPLIED, needs="last_applied"),
-    _row(machines.exactly_once_execution, changes.MISAPPLIED, needs=" ".join(STATE_FIELDS)),
+    _row(machines.applied_in_order, changes.APPLIED, needs="last_applied"),
+    _row(machines.exactly_once_execution, changes.APPLIED, needs=" ".join(STATE_FIELDS)),
     _row(client.correct_responses, changes.ANSWERED),
     _row(
         client.stays_acknowledged,

@@ -48,7 +48,7 @@ def exactly_once_execution(context: CheckContext) -> Breach | None:
     can contain a command twice (§8). A server has executed the second entry if this made its state
     wrong, or if it had not stored the result of the first entry.
     """
-    repeated = _repeated(context)
+    repeated = _repeated(context) if context.deviates or context.conflict else None
     if repeated is None:
         return None
     entry, command, first_index = repeated
