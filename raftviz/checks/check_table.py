@@ -3,12 +3,13 @@
 from collections.abc import Callable
 from functools import cache
 
-from raftviz.checks import changes, properties
 from raftviz.checks import clients as client
 from raftviz.checks import durability as disk
+from raftviz.checks import event_changes as changes
 from raftviz.checks import extensions as extension
 from raftviz.checks import log_safety as state
 from raftviz.checks import monotonicity as step
+from raftviz.checks import properties
 from raftviz.checks import replication_timing as replication
 from raftviz.checks import state_machines as machines
 from raftviz.checks.branch_facts import BranchFacts

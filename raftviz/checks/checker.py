@@ -8,11 +8,11 @@ from bisect import bisect_left
 from collections.abc import Sequence
 
 from raftviz.checks.branch_facts import BranchFacts
-from raftviz.checks.changes import note_changes
 from raftviz.checks.check_context import Breach, CheckContext, note_initial_facts
 from raftviz.checks.check_table import CLIENT_CHECKS, checks_for
 from raftviz.checks.client_operations import note_if_checkable
 from raftviz.checks.clients import note_request
+from raftviz.checks.event_changes import note_changes
 from raftviz.checks.properties import FIGURE_3, Property, Violation
 from raftviz.sim.client import Client
 from raftviz.sim.events import Delivered

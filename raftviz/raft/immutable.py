@@ -39,7 +39,7 @@ else:
         return made
 
     def frequent_value(cls):
-        """Define an immutable class of which a simulation creates instances at nearly every event.
+        """Define an immutable class for objects that a simulation creates at nearly every event.
 
         The class becomes a ``msgspec.Struct``, whose instances are created more than twice as fast. The functions
         of attrs still work with it, and ``replace`` is a much faster ``attrs.evolve``. All fields are compared.

@@ -31,7 +31,7 @@ class Route:
         self.has_faults = bool(self._is_cut or quality.loss or quality.duplicate or quality.reorder)
 
     def with_faults(self, flight: Flight, salt: int) -> Iterator[Flight]:
-        """Yield a new message after it may have been delayed or lost. If it is duplicated, also yield the copy."""
+        """Yield the message, which may now be delayed or marked as lost. If it is duplicated, also yield the copy."""
         chance, quality, now = self._chance, self._quality, flight.sent_us
         key = (flight.source, flight.target, now, salt)
         if quality.reorder and chance.happens(quality.reorder, Purpose.REORDER, *key):

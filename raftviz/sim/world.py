@@ -58,7 +58,7 @@ from raftviz.sim.timeouts import Timeouts
 from raftviz.sim.units import NEVER
 
 _AT_ONCE = 1024
-"""``run_until`` shows this number of events to the watcher at once. More do not fit into the processor's cache."""
+"""``run_until`` passes at most this number of events to the watcher at once."""
 
 VARIANT_ERRORS = (ValueError,)
 """The types of exceptions that a deliberate bug or a rule of the user can cause in the algorithm."""
@@ -216,8 +216,8 @@ class World:
         Return whether no event up to ``time_us`` is left. The world stays at the time of the last
         event, so that the caller can perform an action at this time.
 
-        The branch receives the records in groups, and the watcher receives them at the end. This saves a sixth of
-        the time, because a processor is faster if it runs the same code many times in a row.
+        This method adds the records to the branch in groups. Before it returns, it passes all of them to the
+        watcher. This saves an eighth of the time, because a processor is faster if it repeats the same code.
         """
         first, self._collects_records = self._count, True
         try:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.checks import changes
+from raftviz.checks import event_changes
 from raftviz.checks.check_table import CHECK_TABLE, CLIENT_CHECKS, checks_for
 from raftviz.checks.checker import Checker
 from raftviz.checks.liveness import check_liveness
@@ -36,7 +36,7 @@ def test_each_property_has_a_check_with_its_name_and_a_definition(one: Property)
 
 
 def test_each_kind_of_change_has_a_check() -> None:
-    kinds = [kind for kind in vars(changes).values() if isinstance(kind, int)]
+    kinds = [kind for kind in vars(event_changes).values() if isinstance(kind, int)]
     assert sorted(kinds) == [1 << bit for bit in range(len(kinds))]
     assert all(checks_for(kind, frozenset()) for kind in kinds)
 

@@ -123,7 +123,7 @@ def test_an_instance_accepts_no_further_attributes() -> None:
 
 
 @frequent_value
-class Letter:
+class Note:
     number: int
     text: str = ""
     seen: list[int] = attrs.Factory(list)
@@ -134,14 +134,14 @@ class Letter:
 
 
 @frequent_value
-class Reply(Letter):
+class Reply(Note):
     to: int = 0
 
 
 def test_a_frequent_value_keeps_its_defaults_and_methods() -> None:
-    assert (Letter(2).text, Letter(2).twice, Reply(3).twice) == ("", 4, 6)
-    assert Letter(1).seen == []
-    assert Letter(1).seen is not Letter(1).seen
+    assert (Note(2).text, Note(2).twice, Reply(3).twice) == ("", 4, 6)
+    assert Note(1).seen == []
+    assert Note(1).seen is not Note(1).seen
 
 
 def test_attrs_describes_the_fields_of_a_frequent_value() -> None:

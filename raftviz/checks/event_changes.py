@@ -30,7 +30,7 @@ TASKS = 1 << 7
 APPLIED = 1 << 8
 """The state machine or last_applied changed."""
 SNAPSHOT = 1 << 9
-"""The server has another snapshot."""
+"""The server's snapshot changed."""
 MARKS = 1 << 10
 """One of these values changed: current term, log, commit index or last_applied."""
 LOST = 1 << 11
@@ -42,13 +42,13 @@ STOPPED = 1 << 13
 HEARTBEAT = 1 << 14
 """The heartbeat timer of a leader fired."""
 SENT = 1 << 15
-"""The server sent a vote, or a message that may confirm data which is not on its disk yet."""
+"""The server sent a message that may confirm a term, a vote or entries before they are on its disk."""
 ANSWERED = 1 << 16
 """The server sent a result to a client."""
 
 
 def note_changes(context: CheckContext) -> int:
-    """Store the facts about the commits and applied entries of an event, and return its kinds of changes."""
+    """Store which entries an event committed or applied. Return the bits for everything that it changed."""
     before, after, record = context.before, context.after, context.record
     changes = 0
     if context.new is not context.old:
