@@ -27,6 +27,9 @@ _LABEL_MARGIN = 4.0
 A small distance is enough, because the height of a text line already includes some space.
 """
 
+LABEL_GAP = 0.5
+"""The minimum vertical distance between the labels of two servers, as a multiple of their text size."""
+
 _WIDTHS = (1.3, 1.15, 1.0)
 """The possible ratios of the ring's width to its height.
 
@@ -464,7 +467,8 @@ def _is_free(
     if len(plan.servers) > 2 and hypot(x / ring.a, y / ring.b) < 1:
         # Do not place labels inside the ring of servers, because messages cross this area.
         return False
-    if any(box.touches(other) for other in taken):
+    # Without a gap, the labels of two servers would look like one text.
+    if any(box.grown(plan.font, LABEL_GAP * plan.font).touches(other) for other in taken):
         return False
     reach = plan.radius + arc_room(plan.radius) - 3
     if any(hypot(*box.distances(spot.x, spot.y)) < reach for spot in plan.servers.values()):

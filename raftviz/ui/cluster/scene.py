@@ -322,10 +322,12 @@ def _labels(
         if not is_broken or plan.lines > 2:
             lines = (*lines[1:], lines[0])
     for words in lines:
-        wide = min(slot.box.w, text_width(words.text, plan.font, bold=words.bold))
+        size = plan.font
+        while (wide := text_width(words.text, size, bold=words.bold)) > slot.box.w:
+            size -= 0.5
         x = slot.box.x + (slot.box.w - wide) * (slot.align + 1) / 2
         box, of = Box(x, y, wide, step), PickedServer(server)
-        labels.append(Label(words.text, box, plan.font, words.bold, slot.align, words.tone, of))
+        labels.append(Label(words.text, box, size, words.bold, slot.align, words.tone, of))
         y += step
     return tuple(labels)
 

@@ -629,6 +629,21 @@ def test_the_name_of_each_property_fits_beside_each_server(
         assert not any(a.box.touches(b.box) for a, b in pairs), one.title
 
 
+@pytest.mark.parametrize("servers", range(2, 10))
+def test_the_labels_of_two_servers_keep_a_distance_in_a_shared_page(servers: int) -> None:
+    broken = dict.fromkeys(range(1, servers + 1), "State Machine Safety")
+    shown = cluster_picture(now(world(servers)), 0, (520.0, 330.0), broken=broken, text_scale=1.2)
+    assert shown.labels
+    for one, other in combinations(shown.labels, 2):
+        assert one.of == other.of or not one.box.grown(4, 4).touches(other.box)
+
+
+def test_a_long_label_becomes_smaller_instead_of_leaving_its_place() -> None:
+    shown = picture(quiet_world(), broken={3: "Averyveryverylongnameofaproperty"})
+    for label in shown.labels:
+        assert text_width(label.text, label.size, bold=label.bold) <= label.box.w
+
+
 def test_large_text_leaves_room_for_the_servers() -> None:
     usual = ring.layout((480, 220), (1, 2, 3, 4, 5))
     large = ring.layout((480, 220), (1, 2, 3, 4, 5), text_scale=1.5)
