@@ -7,8 +7,10 @@ from typing import Any
 
 import attrs
 
-from raftviz.lessons.database_file import FINISHED, REMOVED, DatabaseFile, give_ids
+from raftviz.lessons.database_file import DatabaseFile
+from raftviz.lessons.final_test.numbers import number_of_test
 from raftviz.lessons.outline import LessonIds
+from raftviz.lessons.progress_tables import FINISHED, REMOVED, give_ids, id_of
 from raftviz.text_rules import name_fault
 
 _FOUND = "found "
@@ -35,6 +37,9 @@ _REPLACED_QUESTIONS: dict[str, tuple[str, ...]] = {
     ),
 }
 """The ids of questions that a lesson no longer asks, but whose answers still count in the score."""
+
+_IN_ORDER = "ORDER BY id LIKE '#%', rowid"
+"""Sorts rows by their age. As in ``give_ids``, a row with an id wins against a row with a position."""
 
 _FORMULA = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
 """If a cell begins with one of these characters, a spreadsheet can treat the cell as a formula."""
@@ -76,13 +81,12 @@ class StudentAnswer:
 class ProgressStore:
     """Loads and saves the progress of students in lessons. The current student is ``student``.
 
-    If ``path`` is None, the progress is lost when the window closes.
+    The methods that read progress never change it. If ``path`` is None, the progress is lost when the window closes.
     """
 
     def __init__(self, path: Path | None = None, student: str = "") -> None:
         self.student = student
         self._file = DatabaseFile(path)
-        self._with_positions: set[str] | None = None
 
     @property
     def problem(self) -> str:
@@ -99,6 +103,17 @@ class ProgressStore:
     def step_done(self, lesson: str, step: str) -> None:
         """Store that the student has finished the step with this id."""
         self._insert("step", self.student, lesson, step)
+
+    def settle(self, lesson: LessonIds) -> None:
+        """Store the progress in a lesson so that it stays correct if the steps of the lesson change.
+
+        Call this method when the student works on the lesson. It replaces the positions that older
+        versions of raftviz stored by ids, and stores whether the student has finished the lesson.
+        """
+        give_ids(self._file.execute, lesson)
+        done = self._stored("step", lesson, self.student).keys()
+        if lesson.steps and FINISHED not in done and done >= {*lesson.steps}:
+            self._insert("step", self.student, lesson.name, FINISHED)
 
     def found_bug(self, lesson: str, variant: str) -> None:
         """Store that the student has found the bug that a lesson hid."""
@@ -125,6 +140,8 @@ class ProgressStore:
 
     def forget(self, lesson: LessonIds | None = None) -> None:
         """Delete the student's progress in one lesson, or in all lessons."""
+        if lesson is not None:
+            give_ids(self._file.execute, lesson)
         for table in ("step", "answer", "challenge"):
             delete = f"DELETE FROM {table} WHERE student = ?"
             if lesson is None:
@@ -146,47 +163,48 @@ class ProgressStore:
         Ignore steps that no longer exist. A lesson that the student has finished once stays finished,
         even if it now has other steps.
         """
-        self._give_ids(lesson)
         student = self.student if student is None else student
-        where, of = _where(lesson, student)
-        stored: dict[str, dict[str, int]] = {"step": {}, "answer": {}, "challenge": {}}
-        for table, id_, value, _ in self._file.execute(
-            f"SELECT 'step', id, 1, rowid FROM step {where} "
-            f"UNION ALL SELECT 'answer', id, right, rowid FROM answer {where} "
-            f"UNION ALL SELECT 'challenge', '', MIN(acts), 0 FROM challenge {where} ORDER BY 4",
-            *(of * 3),
-        ):
-            stored[table].setdefault(id_, value)  # only the first answer to a question counts
         replaced = _REPLACED_QUESTIONS.get(lesson.name, ())
         answers = [
             right
-            for id_, right in stored["answer"].items()
+            for id_, right in self._stored("answer", lesson, student).items()
             if id_ in lesson.questions or id_ in replaced or id_.startswith(REMOVED)
         ]
-        steps = frozenset(lesson.steps)
-        if FINISHED not in stored["step"]:
-            steps &= stored["step"].keys()
-            if steps and len(steps) == len(lesson.steps):
-                self._insert("step", student, lesson.name, FINISHED)
-        return LessonProgress(steps, sum(answers), len(answers), stored["challenge"][""] or 0)
+        steps, done = frozenset(lesson.steps), self._stored("step", lesson, student)
+        # The steps of a final test never change, and files can mark an unfinished test as finished.
+        if FINISHED not in done or number_of_test(lesson.name):
+            steps &= done.keys()
+        where, of = _where(lesson, student)
+        ((best,),) = self._file.execute(f"SELECT MIN(acts) FROM challenge {where}", *of)
+        return LessonProgress(steps, sum(answers), len(answers), best or 0)
 
     def answers(self, lesson: LessonIds) -> dict[str, bool]:
         """Return the ids of the answered questions, and whether the first answer to each was correct."""
-        rows = self._select("id, right FROM answer", lesson, "ORDER BY rowid DESC")
-        return {id_: bool(right) for id_, right in rows}
+        return self._stored("answer", lesson, self.student)
+
+    def _stored(self, table: str, lesson: LessonIds, student: str) -> dict[str, bool]:
+        """Return the ids of finished steps or of answered questions, and whether the first row is correct."""
+        where, of = _where(lesson, student)
+        columns = "id, right" if table == "answer" else "id, 1"
+        found: dict[str, bool] = {}
+        for stored, right in self._file.execute(
+            f"SELECT {columns} FROM {table} {where} {_IN_ORDER}", *of
+        ):
+            if (id_ := id_of(lesson, table, str(stored))) is not None:
+                found.setdefault(id_, bool(right))
+        return found
 
     def class_answers(self, lesson: LessonIds) -> list[StudentAnswer]:
         """Return the first answer of each student to each question of a lesson."""
-        self._give_ids(lesson)
         names = (lesson.name, *lesson.former_names)
         rows = self._file.execute(
-            f"SELECT student, id, right, chosen FROM answer WHERE lesson IN {_marks(names)} "
-            "ORDER BY rowid",
+            f"SELECT student, id, right, chosen FROM answer WHERE lesson IN {_marks(names)} {_IN_ORDER}",
             *names,
         )
         found: dict[tuple[str, str], StudentAnswer] = {}
-        for student, question, right, chosen in rows:
-            if question in lesson.questions:
+        for student, stored, right, chosen in rows:
+            question = id_of(lesson, "answer", str(stored))
+            if question is not None and question in lesson.questions:
                 answer = StudentAnswer(student, question, bool(right), chosen)
                 found.setdefault((student, question), answer)
         return [*found.values()]
@@ -205,18 +223,6 @@ class ProgressStore:
         """Return the rows of a table about the current student's progress in a lesson."""
         where, of = _where(lesson, self.student)
         return self._file.execute(f"SELECT {columns} {where} {order}", *of)
-
-    def _give_ids(self, lesson: LessonIds) -> None:
-        """Replace the positions of steps and questions, which older versions of raftviz stored, by ids."""
-        if self._with_positions is None:
-            rows = self._file.execute(
-                "SELECT lesson FROM step WHERE id LIKE '#%' UNION "
-                "SELECT lesson FROM answer WHERE id LIKE '#%'"
-            )
-            self._with_positions = {name for (name,) in rows}
-        if not self._with_positions.isdisjoint((lesson.name, *lesson.former_names)):
-            give_ids(self._file.execute, lesson)
-            self._with_positions -= {lesson.name, *lesson.former_names}
 
     # Add, remove and list students
 
@@ -279,7 +285,8 @@ class ProgressStore:
         )
         for name in {lesson for _, lesson, _ in rows} - known:
             ids = [(table, id_) for table, lesson, id_ in rows if lesson == name]
-            steps = tuple(id_ for table, id_ in ids if table == "step" and id_ != FINISHED)
+            # Only the marks for finished lessons and found bugs contain a space.
+            steps = tuple(id_ for table, id_ in ids if table == "step" and " " not in id_)
             questions = {id_: (0, 0) for table, id_ in ids if table == "answer"}
             yield LessonIds(name, steps=steps, questions=questions)
 

@@ -9,7 +9,9 @@ from pathlib import Path
 import pytest
 
 from raftviz.lessons.catalog import all_lessons
+from raftviz.lessons.final_test.numbers import ids_of_test
 from raftviz.lessons.outline import LessonIds
+from raftviz.lessons.progress_tables import FINISHED
 from raftviz.lessons.student_progress import ProgressStore, StudentNameError
 from raftviz.resources import asset_path
 from tests.test_text_rules import NAMES
@@ -111,14 +113,14 @@ class TestEditedLessons:
         progress = ProgressStore(path)
         for step in VOTES.steps:
             progress.step_done("votes", step)
-        progress.standing(VOTES)
+        progress.settle(VOTES)
         assert progress.standing(LessonIds("votes", (), ("new", "two"))).steps == {"new", "two"}
 
     def test_a_finished_lesson_can_be_reset(self, path: Path) -> None:
         progress = ProgressStore(path)
         for step in VOTES.steps:
             progress.step_done("votes", step)
-        progress.standing(VOTES)
+        progress.settle(VOTES)
         progress.forget(VOTES)
         assert not progress.standing(VOTES).steps
 
@@ -217,6 +219,7 @@ class TestOlderFiles:
         questions = {"a": (1, 12), "b": (1, 18)}
         mine = LessonIds("my-lesson", (), ("one", "two"), questions)
         assert ProgressStore(old).standing(mine).steps == {"two"}
+        ProgressStore(old).settle(mine)
         turned = LessonIds("my-lesson", (), ("two", "one"), {"b": (0, 5)})
         standing = ProgressStore(old).standing(turned)
         assert standing.steps == {"two"}
@@ -237,6 +240,70 @@ class TestOlderFiles:
         ProgressStore(path).answered("terms", "second", right=False, chosen="No")
         answers = ProgressStore(path).class_answers(TERMS)
         assert [(one.question, one.chosen) for one in answers] == [("first", ""), ("second", "No")]
+
+
+def read_everything(progress: ProgressStore, lessons: list[LessonIds]) -> list[object]:
+    readers = (
+        progress.standing,
+        progress.answers,
+        progress.class_answers,
+        progress.found_bugs,
+        progress.best_session,
+    )
+    found = [read(lesson) for lesson in lessons for read in readers]
+    return [progress.check(), progress.students(), progress.as_csv(lessons), *found]
+
+
+class TestReadingChangesNothing:
+    MINE = LessonIds("my-lesson", (), ("one", "two"), {"a": (1, 12), "b": (1, 18)})
+
+    def test_the_export_does_not_finish_a_final_test(self, path: Path) -> None:
+        progress, test = ProgressStore(path), ids_of_test(7)
+        progress.step_done(test.name, test.steps[0])
+        for step in VOTES.steps:
+            progress.step_done("votes", step)
+        before = path.read_bytes()
+        read_everything(progress, [VOTES])
+        assert path.read_bytes() == before
+
+    def test_a_final_test_that_is_wrongly_marked_as_finished_shows_its_steps(
+        self, path: Path
+    ) -> None:
+        progress, test = ProgressStore(path), ids_of_test(7)
+        for step in (test.steps[0], FINISHED):
+            progress.step_done(test.name, step)
+        assert progress.standing(test).steps == {test.steps[0]}
+
+    def test_reading_does_not_create_the_file(self, path: Path) -> None:
+        assert read_everything(ProgressStore(path), [TERMS])[0] == ""
+        assert not path.parent.exists()
+
+    @pytest.mark.parametrize("lessons", [[], [MINE, *LESSONS]])
+    def test_reading_does_not_convert_an_old_file(self, old: Path, lessons: list) -> None:
+        before = old.read_bytes()
+        read_everything(ProgressStore(old, "Ada"), lessons)
+        assert old.read_bytes() == before
+
+    def test_an_old_file_reads_the_same_after_its_conversion(self, old: Path) -> None:
+        progress, lessons = ProgressStore(old), [self.MINE, *LESSONS]
+        before = read_everything(progress, lessons)
+        for lesson in lessons:
+            progress.settle(lesson)
+        assert read_everything(progress, lessons) == before
+
+    def test_a_reader_of_an_old_file_sees_the_changes_of_another_window(self, old: Path) -> None:
+        reader = ProgressStore(old)
+        assert not reader.standing(TERMS).steps
+        ProgressStore(old).step_done("terms", "one")
+        assert reader.standing(TERMS).steps == {"one"}
+
+    def test_the_database_of_another_program_gets_no_tables(self, tmp_path: Path) -> None:
+        path = tmp_path / "books.sqlite"
+        with closing(sqlite3.connect(path)) as base:
+            base.execute("CREATE TABLE book (title)")
+        before, progress = path.read_bytes(), ProgressStore(path)
+        assert str(path) in progress.check()
+        assert path.read_bytes() == before
 
 
 class TestStudents:

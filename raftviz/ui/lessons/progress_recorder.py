@@ -68,12 +68,11 @@ class ProgressRecorder:
             self._save_solution(run)
         elif run.current.is_complete:
             self.store.step_done(name, step.id)
-            # After the last step, this stores that the lesson is finished.
-            self.store.standing(run.lesson.ids)
         for answer in run.current.answers.values():
             if answer.is_revealed and answer.is_own:
                 chosen = answer_words(answer.question, answer.value)
                 self.store.answered(name, answer.question.id, right=answer.is_right, chosen=chosen)
+        self.store.settle(run.lesson.ids)
         self.show_problem()
 
     def show_problem(self) -> None:
