@@ -34,8 +34,11 @@ DEFAULT_WITHIN_US = 2 * US_PER_S
 MAX_WITHIN_US = 60 * US_PER_S
 
 _SETTINGS = {"check", "answer", "answers", "until", "within", "because", "id", "shuffle", "lesson"}
+# The text cannot end with a space, and the number of settings is limited. Otherwise, a long line would
+# take quadratic time.
 _OPTION = re.compile(
-    r"-\s*(?:\[\s?(?P<mark>[xXхХ✓✔√]?)\s?\]\s*(?=\S))?(?P<text>.*?)(?P<settings>(?:\s+`(?:if|believes:|because:) [^`]+`)*)\s*"
+    r"-\s*(?:\[\s?(?P<mark>[xXхХ✓✔√]?)\s?\]\s*(?=\S))?(?P<text>(?:.*?\S)??)"
+    r"(?P<settings>(?:\s+`(?:if|believes:|because:) [^`]+`){0,9})\s*"
 )
 _OPTION_START = re.compile(r"-(?:\s|\[|$)")
 _SETTING_START = re.compile(

@@ -3,6 +3,7 @@
 import bz2
 import gzip
 import lzma
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -10,6 +11,7 @@ import pytest
 from raftviz.imports.log_file import read_log
 from raftviz.imports.log_pattern import shipped_patterns
 from tests.imports.sample_logs import etcd_lines, report, write_etcd_logs
+from tests.work_counter import work_of
 
 
 def elections(*paths: Path) -> list[tuple[int, str | None]]:
@@ -114,10 +116,20 @@ def test_the_logs_of_other_programs_show_elections(tmp_path: Path, text: str) ->
     assert (election["term"], bool(election["leader"])) == (7, True)
 
 
-def test_a_long_line_without_spaces_is_read_quickly(tmp_path: Path) -> None:
-    long = f"{'x' * 60_000}{{}}"
-    path = write(tmp_path, "x.log", f"{long}\n{OTHERS['etcd, old text']} {{}}\n")
-    assert elections(path) == [(7, "a1")]
+def log_with_a_long_word(folder: Path, length: int) -> Path:
+    return write(folder, "x.log", f"{'x' * length}{{}}\n{OTHERS['etcd, old text']} {{}}\n")
+
+
+def test_a_long_line_without_spaces_is_skipped(tmp_path: Path) -> None:
+    assert elections(log_with_a_long_word(tmp_path, 60_000)) == [(7, "a1")]
+
+
+def test_the_work_grows_linearly_with_the_length_of_a_word(tmp_path: Path) -> None:
+    short, medium, long = (
+        work_of(partial(elections, log_with_a_long_word(tmp_path, length)))
+        for length in (200, 400, 600)
+    )
+    assert long - medium <= 1.2 * (medium - short)
 
 
 def test_a_log_without_recognized_lines_is_read_in_small_steps(tmp_path: Path) -> None:

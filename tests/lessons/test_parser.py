@@ -1,5 +1,6 @@
 """Tests that the parser reads lessons and reports errors with their line."""
 
+from contextlib import suppress
 from fractions import Fraction
 
 import pytest
@@ -20,6 +21,7 @@ from raftviz.lessons.model import (
 from raftviz.lessons.parser import MAX_SIZE, decode_lesson, read_lesson
 from raftviz.scenario.errors import ScriptError
 from tests.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
+from tests.work_counter import work_of
 
 
 def test_the_parser_finds_the_steps_of_a_lesson_and_their_directives() -> None:
@@ -247,12 +249,40 @@ def test_files_that_are_not_lessons_are_rejected(data: bytes) -> None:
         decode_lesson(data, "x")
 
 
-@pytest.mark.parametrize(
-    "part", ["](word:" + " " * 50_000, "- a" + " " * 50_000 + "`if ", "[" * 9_000]
-)
-def test_the_parser_reads_long_lines_quickly(part: str) -> None:
-    """With an inefficient regular expression, each of these lines took minutes."""
-    lesson(f"\n# A step\n\nx {part}\n")
+LONG_LINES = {
+    "spaces in a link": ("x ](word:", " ", ""),
+    "links without an end": ("x ", "](word: ", ""),
+    "brackets": ("x ", "[", ""),
+    "spaces in a text": ("x - a", " ", "`if "),
+    "spaces in a heading": ("# a", " ", "b"),
+    "spaces in an option": ("```{predict} W?\n- a", " ", "`if \n- b\n```"),
+    "settings in an option": ("```{predict} W?\n- a", " `if a`", " b\n- b\n```"),
+    "spaces in a setting": ("```{predict} W?\nanswer: term\nbecause: a", " ", "b\n```"),
+    "spaces in a directive": ("```{hint} a", " ", "b\n```"),
+}
+
+
+def work_to_read(text: str) -> int:
+    def read() -> None:
+        with suppress(ScriptError):
+            lesson(f"\n# A step\n\nText.\n\n{text}\n")
+
+    return work_of(read)
+
+
+@pytest.mark.parametrize(("start", "repeated", "end"), LONG_LINES.values(), ids=LONG_LINES)
+def test_the_work_grows_linearly_with_the_length_of_a_line(
+    start: str, repeated: str, end: str
+) -> None:
+    short, medium, long = (
+        work_to_read(start + repeated * (length // len(repeated)) + end)
+        for length in (336, 672, 1_008)
+    )
+    assert long - medium <= 1.2 * (medium - short)
+
+
+def test_the_work_to_read_a_short_lesson_is_small() -> None:
+    assert work_of(lambda: lesson(CRASH + PREDICTION)) < 100_000
 
 
 def test_the_parser_reads_deeply_nested_quotes() -> None:

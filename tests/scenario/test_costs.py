@@ -1,7 +1,5 @@
 """Tests that the time to evaluate the conditions of a scenario grows with the length of the scenario."""
 
-import sys
-from types import FrameType
 from typing import Any
 
 import pytest
@@ -9,6 +7,7 @@ import pytest
 from raftviz.checks.checker import Checker
 from raftviz.scenario.condition_parser import Condition
 from tests.sim.worlds import played
+from tests.work_counter import StepCounter
 
 WAITING = (
     "committed x=N",
@@ -30,21 +29,12 @@ def steps_of_conditions(monkeypatch: pytest.MonkeyPatch, requests: int, conditio
 
     A step is a line of code, a call or a return.
     """
-    count = 0
+    counter = StepCounter()
     holds = Condition.holds
 
-    def trace(_frame: FrameType, _event: str, _: Any) -> Any:
-        nonlocal count
-        count += 1
-        return trace
-
     def traced(self: Condition, scene: Any) -> bool:
-        before = sys.gettrace()
-        sys.settrace(trace)
-        try:
+        with counter.counting():
             return holds(self, scene)
-        finally:
-            sys.settrace(before)
 
     lines = [
         f"request x={number} to leader\nuntil {condition.replace('N', str(number))}\n"
@@ -57,7 +47,7 @@ def steps_of_conditions(monkeypatch: pytest.MonkeyPatch, requests: int, conditio
             lambda player: Checker(player.history),
         )
     assert not found.failures
-    return count
+    return counter.steps
 
 
 @pytest.mark.parametrize("condition", WAITING)
