@@ -6,6 +6,7 @@ import re
 from pathlib import Path
 
 import attrs
+import numpy as np
 import pytest
 from PySide6.QtCore import QPointF
 from PySide6.QtGui import QGuiApplication, QImage
@@ -312,7 +313,9 @@ class TestWindow:
         image: QImage = QGuiApplication.clipboard().image()
         QGuiApplication.clipboard().clear()
         assert (image.width(), image.height()) == (1600, 1000)
-        assert len({image.pixel(x, 400) for x in range(1600)}) > 5
+        # In an image that was only enlarged, both halves of a logical pixel would be equal.
+        pixels = np.frombuffer(image.constBits(), np.uint32).reshape(1000, 1600)
+        assert (pixels[:, 0::2] != pixels[:, 1::2]).sum() > 1000
 
     def test_copy_as_animation_copies_a_gif_file(self, person, tmp_path, monkeypatch):
         monkeypatch.setattr(animation_dialog, "_copies_folder", lambda: tmp_path)

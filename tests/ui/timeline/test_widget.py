@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
-from PySide6.QtGui import QColor, QImage, QMouseEvent, QWheelEvent
+from PySide6.QtGui import QImage, QMouseEvent, QWheelEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
@@ -64,6 +64,13 @@ def place(view: TimelineView, time_us: float, lane: int = 0) -> QPoint:
 
 def grabbed(view: TimelineView) -> QImage:
     return view.grab().toImage()
+
+
+def colors_at(view: TimelineView, time_us: int) -> set[str]:
+    """Return the colors along the lanes at one time. The font decides which parts labels cover."""
+    image, top, bottom = grabbed(view), place(view, time_us, 1), place(view, time_us, 5)
+    columns, rows = range(top.x() - 1, top.x() + 2), range(top.y(), bottom.y())
+    return {image.pixelColor(x, y).name().upper() for x in columns for y in rows}
 
 
 def turn(view: TimelineView, x: float, notches: float, *, shift: bool = False) -> None:
@@ -333,15 +340,10 @@ def test_another_branch_can_be_shown(view: TimelineView, world: World) -> None:
 
 
 def test_a_violation_is_red(view: TimelineView) -> None:
-    red = QColor(LIGHT.broken)
-    spot = place(view, ms(350), 1)
-    before = grabbed(view).pixelColor(spot.x(), spot.y() - 12)
+    assert LIGHT.broken not in colors_at(view, ms(350))
     view.set_violations([(ms(350), (1, 2), "election_safety")])
-    after = grabbed(view).pixelColor(spot.x(), spot.y() - 12)
 
-    assert before != after
-    assert after.red() > 150 > after.green()
-    assert abs(after.hue() - red.hue()) < 20
+    assert LIGHT.broken in colors_at(view, ms(350))
 
 
 @pytest.mark.parametrize("theme", [LIGHT, DARK], ids=lambda theme: theme.name)
@@ -389,10 +391,8 @@ def test_violations_set_before_the_branch_is_shown_are_kept(view: TimelineView) 
     fresh.run_until(ms(400))
     view.set_violations([(ms(350), (1, 2), "election_safety")])
     view.show_moment(now(fresh))
-    spot = place(view, ms(350), 1)
-    color = grabbed(view).pixelColor(spot.x(), spot.y() - 12)
 
-    assert color.red() > 150 > color.green()
+    assert LIGHT.broken in colors_at(view, ms(350))
 
 
 def test_an_empty_branch_shows_enough_time_for_an_election(view: TimelineView) -> None:
