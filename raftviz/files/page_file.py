@@ -147,8 +147,10 @@ class RunsOpening:
     notice = ""
     """A sentence that says why the events are not those that the text describes, or an empty text."""
 
-    def __init__(self, name: str, runs: Sequence[tuple[str, list[int]]] = ()) -> None:
-        self.name, self._runs = name, runs
+    def __init__(
+        self, name: str, runs: Sequence[tuple[str, list[int]]] = (), *, keeps_times: bool = False
+    ) -> None:
+        self.name, self._runs, self._keeps_times = name, runs, keeps_times
         self._opening: SessionLoader | RecordingOpening | None = None
 
     @property
@@ -162,7 +164,11 @@ class RunsOpening:
         for text, shown in self._runs:
             if not shown and len(text) > MAX_SIZE:
                 raise UnreadableError(f"{self.name}: the session is too large")
-            self._opening = RecordingOpening(self.name, text) if shown else SessionLoader(text)
+            self._opening = (
+                RecordingOpening(self.name, text, keeps_times=self._keeps_times)
+                if shown
+                else SessionLoader(text)
+            )
             try:
                 yield from self._opening.working()
             except ScriptError as error:

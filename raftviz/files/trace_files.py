@@ -87,13 +87,14 @@ class RecordingOpening:
 
     session: Session
 
-    def __init__(self, name: str, text: str = "") -> None:
+    def __init__(self, name: str, text: str = "", *, keeps_times: bool = False) -> None:
         """Open the file ``name``.
 
-        If ``text`` is not empty, read the recording from ``text`` instead.
+        If ``text`` is not empty, read the recording from ``text`` instead. ``RecordingReader``
+        describes ``keeps_times``.
         """
         self.name = name
-        self._text = text
+        self._text, self._keeps_times = text, keeps_times
         self.progress = 0.0
         """How much of the recording is already read, from 0 to 1."""
 
@@ -110,7 +111,9 @@ class RecordingOpening:
 
         data = self._text.encode()
         reader = RecordingReader(
-            lambda: data.splitlines(keepends=True) if data else encoded_lines(path, MAX_LINE), watch
+            lambda: data.splitlines(keepends=True) if data else encoded_lines(path, MAX_LINE),
+            watch,
+            keeps_times=self._keeps_times,
         )
         try:
             size = len(data) or max(1, path.stat().st_size)

@@ -5,7 +5,7 @@ question.
 """
 
 import re
-from collections.abc import Generator, Iterable, Mapping, Sequence
+from collections.abc import Generator, Mapping, Sequence
 from fractions import Fraction
 from pathlib import Path
 from typing import get_args
@@ -18,16 +18,17 @@ from raftviz.lessons.model import Question
 from raftviz.lessons.question_parser import parse_question
 from raftviz.lessons.shared_run import Prediction, ShareError, predicted, sides_of, yes_or_no
 from raftviz.reference.panel_titles import PANEL_TITLES, panel_id
-from raftviz.scenario.condition_parser import parse_condition
-from raftviz.scenario.typed_text import TypedTextError, duration_us, keyword
+from raftviz.scenario.condition_parser import Condition, parse_condition
+from raftviz.scenario.typed_text import TypedTextError, duration_us, keyword, whole_number
 from raftviz.session.history_cursor import HistoryCursor
 from raftviz.session.selection import Picked, PickedServer, has_servers_of
 from raftviz.session.session import Session
+from raftviz.session.state_cursor import StateCursor
 from raftviz.session.stretch import Stretch
 from raftviz.session.undo import Cursor
-from raftviz.sim.units import US_PER_S
+from raftviz.sim.units import US_PER_S, instant_text
 
-SETTINGS = ("scenario", "at", "to", "until", "play", "panels", "select")
+SETTINGS = ("scenario", "at", "event", "to", "until", "play", "panels", "select")
 RUNS = ("session", "recording")
 
 SPEEDS = {"steps": None, "auto": None, "slowly": Fraction(1, 50)}
@@ -65,21 +66,27 @@ def reading_moment(
     settings = moment.settings(SETTINGS)
     session = yield from _opening(directives, moment, folder)
 
-    if "at" in settings:
-        session.seek(session.simulate_until(_time_us(moment, *settings["at"])))
+    _seek_start(session, moment)
     start, branch = session.cursor, session.branch
-    to_us = _time_us(moment, *settings["to"]) if "to" in settings else session.end_of(branch)
+    to_us = (
+        _time_us(session, moment, *settings["to"]) if "to" in settings else session.end_of(branch)
+    )
     end_us = max(start.time_us, session.simulate_until(to_us))
-    end = start if end_us == start.time_us else Cursor(branch, branch.count_at(end_us), end_us)
+    is_still = end_us == start.time_us and "to" in settings
+    end = start if is_still else Cursor(branch, branch.count_at(end_us), end_us)
     servers, prediction, asking = len(session.history.start.hosts), None, moment
     try:
         if "until" in settings:
             text, at = settings["until"]
-            until = yes_or_no("", parse_condition(text, servers, moment.line_at(at), 1))
-            reached = predicted(session, start, attrs.evolve(until, within_us=LONGEST_US))
-            if reached.correct:
+            until = parse_condition(text, servers, moment.line_at(at), 1)
+            if until.holds(
+                StateCursor(session.history, branch, start.count, start.count, session.checker)
+            ):
+                raise moment.error(f"“{text}” is already true when the slide begins", at)
+            reached = first_position(session, until)
+            if reached is None:
                 raise moment.error(f"“{text}” does not become true in this run", at)
-            end = reached.known
+            end = reached
         if "predict" in named:
             asking = named["predict"]
             prediction = predicted(session, start, parse_question(asking, servers, (), "", {}))
@@ -96,6 +103,31 @@ def reading_moment(
     return ShownMoment(session, end, prediction, keyword(play), panels, selected, comparison)
 
 
+def first_position(session: Session, until: Condition) -> Cursor | None:
+    """Return the first later position at which a condition is true, or None. Raises ShareError."""
+    question = attrs.evolve(yes_or_no("", until), within_us=LONGEST_US)
+    reached = predicted(session, session.cursor, question)
+    return None if reached.correct else reached.known
+
+
+def _seek_start(session: Session, moment: Directive) -> None:
+    """Move to the position that the settings ``at`` and ``event`` describe."""
+    settings = moment.settings(SETTINGS)
+    if "at" in settings:
+        session.seek(session.simulate_until(_time_us(session, moment, *settings["at"])))
+    if "event" not in settings:
+        return
+    text, at = settings["event"]
+    branch, time_us, place = session.branch, session.time_us, whole_number(text)
+    first = branch.count_at(time_us - 1)
+    most = branch.count_at(time_us) - first
+    if place is None or not 0 <= place <= most:
+        raise moment.error(
+            f"expected a number from 0 to {most}, the number of events at this time", at
+        )
+    session.restore_cursor(Cursor(branch, first + place, time_us))
+
+
 def _opening(
     directives: Sequence[Directive], moment: Directive, folder: Path | None
 ) -> Generator[None, None, Session]:
@@ -106,7 +138,7 @@ def _opening(
             runs = [(scenario_files.read_text(str(_scenario_path(name, folder))), [])]
         if not runs:
             raise moment.error("a moment needs the line “scenario: NAME”, or a “{session}”")
-        opening = page_file.RunsOpening(name or "the run of this slide", runs[:2])
+        opening = page_file.RunsOpening(name or "the run of this slide", runs[:2], keeps_times=True)
         yield from opening.working()
     except scenario_files.UnreadableError as error:
         raise moment.error(str(error), at) from error
@@ -127,14 +159,16 @@ def _scenario_path(name: str, folder: Path | None) -> Path:
     return shipped[stem]
 
 
-def _time_us(moment: Directive, text: str, at: int) -> int:
+def _time_us(session: Session, moment: Directive, text: str, at: int) -> int:
+    """Read a time. If the recording begins after this time, count from the recording's start."""
     try:
         found = duration_us(text)
     except TypedTextError as error:
         raise moment.error(str(error), at) from None
     if found is None:
         raise moment.error("expected a time, such as 350 ms", at)
-    return found
+    begins_us = session.branch.begins_us
+    return found if found >= begins_us else begins_us + found
 
 
 def _panels(moment: Directive, text: str, at: int) -> tuple[str, ...]:
@@ -171,20 +205,29 @@ def run_directives(session: Session) -> Generator[None, None, list[Directive]]:
 
     If raftviz cannot repeat the events, the directives contain the recorded events around the moment.
     """
-    sides: Iterable[HistoryCursor] = sides_of(session)
-    now = session.time_us
-    stretches = [
-        Stretch.of_times(
-            side,
-            max(side.branch.begins_us, now - US_PER_S),
-            min(side.end_of(side.branch), now + LONGEST_US),
-        )
-        for side in sides
-    ]
+    stretches = [_around(side, session.time_us) for side in sides_of(session)]
     is_whole = all(one.history.is_repeatable for one in stretches)
     whole, parts = page_file.whole_runs(stretches), page_file.excerpts(stretches, session.title)
     runs = yield from (whole if is_whole else parts)
     return [Directive(RUNS[not is_whole], "", run["text"].splitlines(), 0) for run in runs]
+
+
+def _around(side: HistoryCursor, time_us: int) -> Stretch:
+    """Return the events around a time. They include the next event, because a recording ends with an event."""
+    branch = side.branch
+    if side.at_end and not side.history.is_repeatable:
+        side.simulate_next()
+    next_us = branch.time_at(min(len(branch), branch.count_at(time_us) + 1))
+    end_us = max(next_us, min(side.end_of(branch), time_us + LONGEST_US))
+    return Stretch.of_times(side, max(branch.begins_us, min(time_us, end_us) - US_PER_S), end_us)
+
+
+def position_settings(session: Session) -> dict[str, str]:
+    """Return the settings that lead to the displayed position of a recording."""
+    side = sides_of(session)[0]
+    place = side.count - side.branch.count_at(side.time_us - 1)
+    is_between = side.count < side.branch.count_at(side.time_us)
+    return {"at": instant_text(side.time_us), "event": str(place) if is_between else ""}
 
 
 def moment_directive(settings: Mapping[str, str]) -> Directive:

@@ -82,20 +82,23 @@ class Clock:
     """Converts the times in a recording to times since the start of the recording.
 
     The times in a recording can have any origin, such as the start of another program.
-    ``origin_us`` is the time at which the recording starts.
+    ``origin_us`` is the time at which the recording starts. If ``keeps_times`` is true, the times stay as
+    they are, unless they are too large for raftviz.
     """
 
-    def __init__(self, origin_us: int = 0) -> None:
+    def __init__(self, origin_us: int = 0, *, keeps_times: bool = False) -> None:
         self._origin_us = origin_us
+        self.start_us = origin_us if keeps_times and 0 < origin_us < MAX_TIME_US else 0
+        """The converted time at which the recording starts."""
 
     def instant(self, value: Json) -> int:
-        """Read a time from a recording. Return the number of µs since the start of the recording."""
+        """Read a time from a recording. Return the converted time in µs."""
         found = integer(value)
         if found < self._origin_us:
             raise InvalidValue(
                 "this time is before the start of the recording (“origin_us” in the first line)"
             )
-        return duration(found - self._origin_us)
+        return duration(found - self._origin_us + self.start_us)
 
     def alarm(self, value: Json) -> int:
         """Read the time at which a future event happens, or ``"never"``."""

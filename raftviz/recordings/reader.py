@@ -58,8 +58,16 @@ class RecordingReader:
 
     history: History
 
-    def __init__(self, lines: Lines, watch: Callable[[History], Watcher] | None = None) -> None:
+    def __init__(
+        self,
+        lines: Lines,
+        watch: Callable[[History], Watcher] | None = None,
+        *,
+        keeps_times: bool = False,
+    ) -> None:
+        """Create the reader. With ``keeps_times``, the history begins at ``origin_us`` and not at 0."""
         self.title = ""
+        self._keeps_times = keeps_times
         self._lines = lines
         self._watch = watch
         self._prescan = PrescanIndex()
@@ -174,7 +182,7 @@ class RecordingReader:
         complete = get(told, "complete", valid.truth, default=False)
         self.title = without_control_characters(get(told, "title", valid.text, ""))
         self._expected = get(told, "events", valid.integer, None)
-        self._clock = Clock(get(told, "origin_us", valid.integer, 0))
+        self._clock = Clock(get(told, "origin_us", valid.integer, 0), keeps_times=self._keeps_times)
         size = len(names.servers)
         read = get(told, "settings", lambda it: decode_settings(it, size), None)
         settings, untold = read or (Settings(servers=size), SETTINGS)
@@ -210,7 +218,7 @@ class RecordingReader:
         assert isinstance(network, Network)
         hosts = {server: host for server, host in parts if isinstance(host, Host)}
         clients = {address: client for address, client in parts if isinstance(client, Client)}
-        start = State(0, hosts, clients, network, {})
+        start = State(self._clock.start_us, hosts, clients, network, {})
         self.history = History(self._settings, start, self._recording)
         track = self._tracks[0] = Track(self.history, self.history.root, None)
         track.watcher = self._watch(self.history) if self._watch is not None else None

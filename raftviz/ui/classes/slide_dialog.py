@@ -12,6 +12,8 @@ from raftviz.lessons.model import Question
 from raftviz.lessons.shared_run import ShareError
 from raftviz.lessons.slides import SlideError, preparing
 from raftviz.reference.panel_titles import panel_id, panel_title
+from raftviz.scenario.condition_parser import parse_condition
+from raftviz.scenario.errors import ScriptError
 from raftviz.session.session import Session
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.units import instant_text, ms_text
@@ -203,6 +205,8 @@ def _ends(session: Session) -> dict[str, str]:
     rest = {} if session.at_end else rest
     is_replicating = server is not None and server.commit_index < server.log.last_index
     first = elected if server is None else committed if is_replicating else rest
+    if session.is_recording and first is not rest and not _is_reached(session, *first.values()):
+        first = rest
     return (
         first
         | ends
@@ -211,6 +215,15 @@ def _ends(session: Session) -> dict[str, str]:
         | rest
         | {"Until a property is violated": "until: any_violation"}
     )
+
+
+def _is_reached(session: Session, setting: str) -> bool:
+    """Return whether a setting such as ``until: any_leader`` ends a slide that begins at the cursor."""
+    until = parse_condition(setting.removeprefix("until: "), len(session.history.start.hosts))
+    try:
+        return moments.first_position(session, until) is not None
+    except ShareError:
+        return False
 
 
 def add_moment(context: AppContext, plans: ClassPlans) -> None:
@@ -231,13 +244,20 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
         others["This step of the lesson"] = Slide(2, step.title, lesson=f"{lesson.name}#{step.id}")
         others["The whole lesson"] = Slide(lesson.minutes, lesson.title, lesson=lesson.name)
 
+    title = f"{session.title or 'The cluster'} at {ms_text(session.time_us, 0)} ms"
+    position = moments.position_settings(session)
+
     def writing() -> Generator[None, None, None]:
+        nonlocal session
         runs.extend((yield from moments.run_directives(session)))
+        if runs[0].name == "recording":
+            # Offer only the ends that fit the part of the recording that the slide keeps.
+            settings.update(position)
+            stored = moments.moment_directive(position), *runs
+            session = (yield from moments.reading_moment(stored, None)).session
 
     def ask() -> None:
-        at = {"at": instant_text(session.time_us)} if runs[0].name == "recording" else {}
-        title = f"{session.title or 'The cluster'} at {ms_text(session.time_us, 0)} ms"
-        slide = Slide(2, title, directives=(moments.moment_directive(settings | at), *runs))
+        slide = Slide(2, title, directives=(moments.moment_directive(settings), *runs))
         if plans.is_presenting:  # The class must not see the dialog with the note.
             dialog = SlideDialog(context, slide, plans.add, session)
             dialog.end.setCurrentIndex(dialog.end.findText(_STILL))
@@ -251,7 +271,7 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
         writing(),
         done=ask,
         failed=lambda error: controller.show_status(f"The moment was not added: {error}."),
-        failures=(UnwritableError, OSError),
+        failures=(UnwritableError, OSError, ScriptError),
     )
 
 
