@@ -157,8 +157,6 @@ def silence(moment: Moment) -> str:
     timers = [(host.timer_us, host.id) for host in voters if "timer" not in host.unknown]
     expires, first = min(timers, default=(NEVER, 0))
     is_soon = expires - moment.time_us < _SOON_US
-    is_soon = is_soon and not moment.history.is_asking
-    next_timer = (
-        f" {name(first)}'s timer runs out next." if is_soon and moment.history.shows_future else ""
-    )
+    is_secret = moment.secrecy.hides_conclusions or moment.secrecy.hides_later_events
+    next_timer = f" {name(first)}'s timer runs out next." if is_soon and not is_secret else ""
     return f"No heartbeats from {name(leader)}.{next_timer}"

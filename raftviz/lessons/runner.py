@@ -14,6 +14,7 @@ from raftviz.lessons import model
 from raftviz.lessons.challenge import ActionCount, Part, is_in
 from raftviz.lessons.correct_answer import CorrectAnswer, find_correct_answer
 from raftviz.lessons.hidden_variants import hidden_variants
+from raftviz.lessons.open_questions import secrecy_of
 from raftviz.lessons.replays import Demonstration, repeat_without_bug
 from raftviz.lessons.step_progress import Answer, Poll, StepProgress
 from raftviz.scenario.runner import Failure
@@ -23,6 +24,7 @@ from raftviz.session.state_cursor import StateCursor
 from raftviz.session.undo import Cursor
 from raftviz.sim.events import Acted
 from raftviz.sim.history import Branch
+from raftviz.sim.secrecy import Secrecy
 
 
 @attrs.frozen
@@ -90,11 +92,17 @@ class LessonRun:
             session.history.hidden_variants = frozenset({lesson.hidden_variant})
         self.start_failures = session.run_statements(lesson.start)
         self.begin(0)
+        session.spoilers.of_lesson = lambda: self.secrecy
 
     @property
     def current(self) -> StepProgress:
         """The student's progress in the current step of the lesson."""
         return self.steps[self.number]
+
+    @property
+    def secrecy(self) -> Secrecy:
+        """What must not be shown, because it would answer an open question."""
+        return secrecy_of(self.current, len(self.session.history.start.hosts))
 
     @property
     def is_finished(self) -> bool:
@@ -417,7 +425,15 @@ class LessonRun:
             return False
         session = self.session
         is_known = waiting.is_known_at(session.count, session.time_us)
-        if not is_known and session.branch is waiting.branch:
+        if waiting.by_lesson:
+            # The class has not answered yet, so an experiment of the teacher must reveal nothing.
+            shared = session.branch.shared_with(waiting.branch)
+            is_experiment = shared < waiting.count and any(
+                session.branch.acts(shared, session.count)
+            )
+            if is_experiment or not is_known:
+                return False
+        elif not is_known and session.branch is waiting.branch:
             return False
         waiting.is_revealed = True
         self._advance()

@@ -19,7 +19,7 @@ from raftviz.lessons.shared_run import SharedRun, shared_step, sides_of
 from raftviz.lessons.step_progress import Answer
 from raftviz.scenario.errors import ScriptError
 from raftviz.session.notability import important_counts
-from raftviz.session.selection import Picked
+from raftviz.session.selection import Picked, server_of
 from raftviz.session.session import Session
 from raftviz.session.stretch import Stretch
 from raftviz.session.undo import Cursor
@@ -62,8 +62,10 @@ class PreparedSlide:
 
     @property
     def selected(self) -> Picked | None:
-        """The object that is selected when the slide opens."""
-        return self.moment.selected if self.moment else None
+        """The object that the slide selects. If this could answer the question, it waits for the answer."""
+        selected = self.moment.selected if self.moment else None
+        unmarked = self.session.spoilers.secrecy.unmarked_servers
+        return None if unmarked and server_of(selected) in (None, *unmarked) else selected
 
     @property
     def speed(self) -> Fraction | None:
@@ -204,6 +206,8 @@ def _stops_of(session: Session, passed: Sequence[Stop]) -> list[Stop]:
 def _moment(title: str, moment: ShownMoment) -> PreparedSlide:
     session, prediction = moment.session, moment.prediction
     start, end, branch = session.cursor, moment.end, session.branch
+    for side in sides_of(session):
+        side.spoilers = session.spoilers
     positions = {end, prediction.known if prediction else end}
     for side in sides_of(session) if moment.play == "steps" else ():
         line = side.branch

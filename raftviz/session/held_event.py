@@ -1,5 +1,7 @@
 """Choose the event that the *Why* panel explains. This panel shows why an event happened."""
 
+import attrs
+
 from raftviz.session.notability import Notability, notability
 from raftviz.session.session import Session
 from raftviz.sim.history import Branch, Moment
@@ -76,7 +78,7 @@ class HeldEvent:
         count = self._shown[1]
         if count == session.count:
             return session.moment
-        return Moment(session.history, session.branch, count, session.branch.time_at(count))
+        return attrs.evolve(session.moment, count=count, time_us=session.branch.time_at(count))
 
 
 def _rated_event(session: Session, count: int) -> _RatedEvent:

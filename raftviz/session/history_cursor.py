@@ -12,6 +12,7 @@ import attrs
 
 from raftviz.checks.checker import Checker
 from raftviz.checks.properties import Violation
+from raftviz.session.spoiler_guard import SpoilerGuard
 from raftviz.session.undo import Cursor
 from raftviz.sim.history import Branch, History, Moment, Record
 from raftviz.sim.units import NEVER
@@ -55,6 +56,7 @@ class HistoryCursor:
         self.checker = checker
         self.branch = history.root
         self.count = 0
+        self.spoilers = SpoilerGuard()
         self.replacement_branches: dict[int, Branch] = {}
         """The branches that have replaced other branches after an undo. The keys are the old branch numbers.
         """
@@ -66,6 +68,7 @@ class HistoryCursor:
         """Return a new cursor at the same position of the same history. It can move independently."""
         second = HistoryCursor(self.history, self.checker)
         second.replacement_branches, second._worlds = self.replacement_branches, self._worlds
+        second.spoilers = self.spoilers
         second.restore_cursor(self.cursor)
         return second
 
@@ -79,7 +82,7 @@ class HistoryCursor:
     @property
     def moment(self) -> Moment:
         """The state of the cluster at the displayed time."""
-        return Moment(self.history, self.branch, self.count, self.time_us)
+        return Moment(self.history, self.branch, self.count, self.time_us, self.spoilers.secrecy)
 
     @property
     def cursor(self) -> Cursor:

@@ -25,6 +25,7 @@ from raftviz.sim.commit_history import CommitHistory, Committed
 from raftviz.sim.events import Acted, Delivered, Event, Lost
 from raftviz.sim.host import Host
 from raftviz.sim.network import Flight, Network
+from raftviz.sim.secrecy import NO_SECRETS, Secrecy
 from raftviz.sim.settings import Settings
 
 Part = Host | Client | Network
@@ -377,10 +378,6 @@ class History:
         """The bugs that a lesson enables, but has not explained yet. The window does not name them."""
         self.is_bug_hunt: bool = False
         """Whether students search for an enabled bug. Then new events say what happened, but not why."""
-        self.shows_future = True
-        """Whether the window shows and announces later events. On a slide, they would give the answer away."""
-        self.is_asking = False
-        """Whether a question waits for its answer. Then the diagram does not say which side can commit."""
         self._own_rules: Mapping[str, Callable[..., Any]] = {}
         self.needs_own_rules = False
         """Whether some events can depend on rules that the user wrote."""
@@ -493,6 +490,21 @@ class Moment:
     branch: Branch
     count: int
     time_us: int
+    secrecy: Secrecy = NO_SECRETS
+    """What a description of this moment must omit, because it would answer an open question."""
+
+    @property
+    def known_count(self) -> int:
+        """The number of events of the branch that can be shown. Later events would reveal an answer."""
+        if not self.secrecy.hides_later_events:
+            return len(self.branch)
+        known = min(self.secrecy.known_count, self.branch.count_at(self.secrecy.known_us))
+        return max(self.count, known)
+
+    @property
+    def known_us(self) -> int:
+        """The time up to which events can be shown, or ``NEVER``."""
+        return max(self.time_us, self.secrecy.known_us)
 
     @property
     def state(self) -> State:

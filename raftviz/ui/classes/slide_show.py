@@ -93,7 +93,8 @@ class SlideShow(QObject):
         for connection in self._connections:
             QObject.disconnect(connection)
         if self.shown is not None:
-            self.shown.session.history.shows_future = True
+            self.shown.session.spoilers.is_slide = False
+            self._session.refresh()
         self.ended.emit()
         self.deleteLater()
 
@@ -225,7 +226,7 @@ class SlideShow(QObject):
         self._index = (
             len(prepared.stops) - 1 if index == _LAST else min(index, len(prepared.stops) - 1)
         )
-        prepared.session.history.shows_future = False
+        prepared.session.spoilers.is_slide = True
         prepared.restore(prepared.stops[self._index])
         if prepared.session is not self._filing.session and prepared.run is None:
             self._filing.take(SessionFile(prepared.session))
@@ -349,8 +350,11 @@ class SlideShow(QObject):
     def _arrive(self, shown: PreparedSlide, index: int) -> None:
         self._stop_playing()
         self._index = index
+        selected = shown.selected
         shown.restore(shown.stops[index])
         self._refresh(shown)
+        if shown.selected != selected:
+            self._session.select(shown.selected)
 
 
 def _position(

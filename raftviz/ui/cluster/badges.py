@@ -9,6 +9,7 @@ from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import Configuration, is_quorum, majority
 from raftviz.sim.partition import PartitionSide
+from raftviz.sim.secrecy import Secrecy
 from raftviz.ui.cluster.layout import line_height
 from raftviz.ui.cluster.layout_types import Layout, arc_room
 from raftviz.ui.cluster.symbol_data import TIMER_REACH, Label, RulesMark, Tone, VoterSets, VotersKey
@@ -148,7 +149,9 @@ def voters_key(space: FreeSpace, sides: Iterable[Configuration]) -> VotersKey | 
     return None
 
 
-def partition_labels(space: FreeSpace, sides: tuple[PartitionSide, ...]) -> tuple[Label, ...]:
+def partition_labels(
+    space: FreeSpace, sides: tuple[PartitionSide, ...], secrecy: Secrecy
+) -> tuple[Label, ...]:
     """Return the labels that describe the sides of a partition. Each label consists of two lines.
 
     Each label uses the list of members that its side of the partition knows. In a small diagram, the
@@ -156,20 +159,25 @@ def partition_labels(space: FreeSpace, sides: tuple[PartitionSide, ...]) -> tupl
     """
     found: tuple[Label, ...] = ()
     for font, taken in space.sizes(1.08):
-        found = tuple(_labels(space, sides, taken, font))
-        if len(found) == 2 * len(sides):
+        found = tuple(_labels(space, sides, taken, font, secrecy))
+        if len(found) == (1 if secrecy.hides_conclusions else 2) * len(sides):
             break
     return found
 
 
 def _labels(
-    space: FreeSpace, sides: tuple[PartitionSide, ...], taken: list[Box], font: float
+    space: FreeSpace,
+    sides: tuple[PartitionSide, ...],
+    taken: list[Box],
+    font: float,
+    secrecy: Secrecy,
 ) -> Iterator[Label]:
     plan, ring, step = space.plan, space.plan.ring, line_height(font)
     all_vote = all(side.members.has_vote(server) for side in sides for server in plan.servers)
     for side in sides:
-        count = _count(side, "servers" if all_vote else "members")
+        count = _count(side, "servers" if all_vote else "members", secrecy)
         verdict = "can commit" if side.can_commit else "cannot commit"
+        verdict = "" if secrecy.hides_conclusions else verdict
         wide = max(text_width(words, font, bold=True) for words in (count, verdict))
         spots = [plan.servers[server] for server in side.servers]
         x = sum(spot.x - ring.x for spot in spots) / len(spots)
@@ -182,10 +190,11 @@ def _labels(
             above, below = Box(box.x, box.y, wide, step), Box(box.x, box.y + step, wide, step)
             yield Label(count, above, font, bold=True, align=align)
             tone: Tone = "good" if side.can_commit else "broken"
-            yield Label(verdict, below, font, bold=True, align=align, tone=tone)
+            if verdict:
+                yield Label(verdict, below, font, bold=True, align=align, tone=tone)
 
 
-def _count(side: PartitionSide, noun: str) -> str:
+def _count(side: PartitionSide, noun: str, secrecy: Secrecy) -> str:
     """Return how many voting members are on a side, such as “2 of 3 members”.
 
     During joint consensus, a side without a majority of the old members cannot commit. For such a
@@ -193,6 +202,6 @@ def _count(side: PartitionSide, noun: str) -> str:
     """
     old = side.members.outgoing
     voters = {*side.members.voters, *old}
-    if not is_quorum(side.servers, Configuration(old)):
+    if not secrecy.hides_conclusions and not is_quorum(side.servers, Configuration(old)):
         voters, noun = {*old}, "old members"
     return f"{len(voters.intersection(side.servers))} of {len(voters)} {noun}"

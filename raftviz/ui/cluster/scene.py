@@ -99,7 +99,6 @@ def cluster_picture(
         tuple(sorted(broken.items())),
         planned,
         names_bugs=bool(moment.named_variants),
-        labels_sides=not moment.history.is_asking,
     )
     timers = [_timer(host, time_us, reduced_motion=reduced_motion) for host in hosts]
     placed = zip(still.servers, timers, strict=True)
@@ -140,7 +139,6 @@ def _static_parts(
     planned: PlannedPartition | None,
     *,
     names_bugs: bool,
-    labels_sides: bool,
 ) -> tuple[ClusterPicture, tuple[Host, ...], message_layout.Trajectories]:
     """Return the diagram without the parts that move between two events.
 
@@ -160,9 +158,9 @@ def _static_parts(
     marks = [badge.box] if badge is not None else []
     known = [side.configuration for side in members.values()]
     key = voters_key(FreeSpace(plan, labels, walls, marks), known)
-    if plan.slots and sides and labels_sides:
+    if plan.slots and sides:
         marks += [key.box] if key is not None else []
-        labels += partition_labels(FreeSpace(plan, labels, walls, marks), sides)
+        labels += partition_labels(FreeSpace(plan, labels, walls, marks), sides, moment.secrecy)
     still = ClusterPicture(
         plan.width,
         plan.height,

@@ -22,7 +22,8 @@ def inspect_cluster(moment: Moment, marked: Sequence[Bookmark]) -> Inspection:
     up = [host for host in hosts if host.is_up and "status" not in host.unknown]
     leaders = [host for host in up if isinstance(host.server.role, Leader)]
     no_leader = UNKNOWN if any("role" in host.unknown for host in hosts) else "none"
-    if no_leader != UNKNOWN and not is_quorum([h.id for h in up], members_at(moment).configuration):
+    says_why = no_leader != UNKNOWN and not moment.secrecy.hides_conclusions
+    if says_why and not is_quorum([h.id for h in up], members_at(moment).configuration):
         no_leader = "none, because no majority is running"
     terms = [h.server.current_term for h in hosts if "current_term" not in h.unknown]
     untold = recording is not None and "seed" in recording.untold

@@ -212,6 +212,7 @@ class LessonController(QObject):
         self._file_watcher.watch(path)
         self._filing.lesson_session = run.session
         run.session.stops_at = run.stops_at
+        run.session.spoilers.of_lesson = lambda: run.secrecy
         self.own_cluster.open_lesson(lambda: self._controller.open(run.session), keeps=not returns)
         self.opened.emit()
         self._forget_view()
@@ -228,6 +229,7 @@ class LessonController(QObject):
         self.changed.emit()
         if run is not None:
             run.session.stops_at = lambda _: True
+            run.session.spoilers.of_lesson = None
             self._hide_variants(run, closes=True)
             if self._controller.session is run.session:
                 self._controller.suggest_speed(None)
@@ -383,9 +385,8 @@ class LessonController(QObject):
         if was_found and not self._is_slide:
             self.progress.store.found_bug(lesson.name, lesson.hidden_variant)
         history.is_bug_hunt = bool(hidden)
-        is_asking = run.current.question is not None and not closes
-        if (hidden, is_asking) != (history.hidden_variants, history.is_asking):
-            history.hidden_variants, history.is_asking = hidden, is_asking
+        if hidden != history.hidden_variants or self._controller.is_outdated:
+            history.hidden_variants = hidden
             self._controller.refresh()
 
     def _watch(self, watch: "ViewDirective") -> None:
@@ -398,7 +399,9 @@ class LessonController(QObject):
         known = {f"S{number}": number for number in hosts}
         if leader is not None:
             known["leader"] = leader.id
-        servers = [PickedServer(known[word]) for word in watch.highlight if word in known]
+        unmarked = self._controller.session.spoilers.secrecy.unmarked_servers
+        named = (known[word] for word in watch.highlight if word in known)
+        servers = [PickedServer(server) for server in named if server not in unmarked]
         self.view_directed.emit(watch.panels, servers)
 
     # Handle actions of the student and the teacher

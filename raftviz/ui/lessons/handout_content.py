@@ -25,6 +25,7 @@ from raftviz.scenario.action_grammar import act_to_text
 from raftviz.scenario.syntax_tree import ActionStatement
 from raftviz.session.stretch import Stretch
 from raftviz.sim.history import Moment
+from raftviz.sim.secrecy import OPEN_QUESTION
 from raftviz.ui.common.theme import LIGHT
 from raftviz.ui.lessons.handout_picture import picture_html
 from raftviz.ui.widgets.code_comparison import comparison_html
@@ -189,10 +190,13 @@ class _Composer:
             yield
 
     def _new_picture(self, moments: Sequence[Moment]) -> str:
-        """Return a picture of each branch, or a sentence if the previous picture is the same."""
+        """Return a picture of each branch, or a sentence if the previous picture is the same.
+
+        Students can turn back to each picture, so it must not answer a later question either.
+        """
         picture = "".join(
             (f"<p><i>Branch: {escape(moment.branch.name)}</i></p>" if len(moments) > 1 else "")
-            + f"<p>{picture_html(moment)}</p>"
+            + f"<p>{picture_html(attrs.evolve(moment, secrecy=OPEN_QUESTION))}</p>"
             for moment in moments
         )
         if picture and picture == self._picture:

@@ -11,7 +11,6 @@ from raftviz.sim.history import Moment, hosts_at
 from raftviz.ui.cluster.painter import Painter
 from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.cluster.screen_reader_text import summary
-from raftviz.ui.cluster.symbol_data import ClusterPicture
 from raftviz.ui.common.chart_style import Style
 from raftviz.ui.common.theme import LIGHT
 from raftviz.ui.logs.layout import LogGrid, skipped_indexes
@@ -56,7 +55,9 @@ def _image(moment: Moment) -> QImage:
     image.fill(LIGHT.surface)
     with QPainter(image) as painter:
         painter.save()
-        diagram = diagram_of(moment, (_DIAGRAM_WIDTH if is_beside else width, height))
+        diagram = cluster_picture(
+            moment, moment.time_us, (_DIAGRAM_WIDTH if is_beside else width, height)
+        )
         Painter(LIGHT, font.family(), _PIXEL_RATIO).paint(painter, diagram)
         painter.restore()
         if table.last_index:
@@ -64,16 +65,6 @@ def _image(moment: Moment) -> QImage:
             painter.translate(*corner)
             paint_logs(painter, table, grid, style, 0, PixmapCache())
     return image
-
-
-def diagram_of(moment: Moment, size: tuple[int, int]) -> ClusterPicture:
-    """Return the diagram without the labels that say which side of a partition can commit.
-
-    Questions about partitions ask exactly this.
-    """
-    diagram = cluster_picture(moment, moment.time_us, size)
-    labels = tuple(label for label in diagram.labels if not label.text.endswith(" commit"))
-    return attrs.evolve(diagram, labels=labels)
 
 
 def _grid(table: LogsTable, style: Style) -> LogGrid:

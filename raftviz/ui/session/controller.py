@@ -91,7 +91,13 @@ class SessionController(SessionPlayer):
 
         If only the displayed time changes, this value stays the same.
         """
-        return self.session.branch, self.session.count, *self.comparing.state
+        session = self.session
+        return session.branch, session.count, session.spoilers.secrecy, *self.comparing.state
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the session has changed since the panels were updated."""
+        return self._state != self._shown_state
 
     def refresh(self) -> None:
         """Update all panels after a change of the displayed time, the branch or the state."""

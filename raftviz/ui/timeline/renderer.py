@@ -12,6 +12,7 @@ from raftviz.raft.addresses import name
 from raftviz.session.bookmarks import bookmarks_text
 from raftviz.sim.actions.types import Crash
 from raftviz.sim.events import Acted
+from raftviz.sim.history import Moment
 from raftviz.ui.common.chart_style import Style, colored, paint_selection, pen
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.common.time_axis import Lanes, TimeScale
@@ -159,14 +160,14 @@ class TimelineRenderer:
         return picture
 
     def paint(
-        self, painter: QPainter, cursor_us: int, hovered: Found | None, pull: Pull | None = None
+        self, painter: QPainter, moment: Moment, hovered: Found | None, pull: Pull | None = None
     ) -> None:
         """Paint the whole timeline.
 
         ``hovered`` is the item under the mouse pointer. ``pull`` is the branch that the user is
         creating by dragging.
         """
-        style, picture = self.style, self.picture
+        style, picture, cursor_us = self.style, self.picture, moment.time_us
         painter.save()
         self._enter_chart(painter)
         painter.drawPixmap(0, 0, self._chart.pixmap)
@@ -179,8 +180,8 @@ class TimelineRenderer:
         marker_painter.paint_strips(painter, picture, style)
         marker_painter.paint_terms(painter, self.pills, style, self._kept)
         words = self.words
-        if not self.index.history.shows_future and cursor_us < self.head_us:
-            x = self.scale.x(cursor_us)
+        if moment.known_us < self.head_us:
+            x = self.scale.x(moment.known_us)
             later = QRectF(x, 0, self.scale.width - x, picture.lanes.foot)
             painter.fillRect(later, QColor(style.theme.raised))
             words = tuple(word for word in words if word.box.x + word.box.w <= x)

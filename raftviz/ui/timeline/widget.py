@@ -283,7 +283,7 @@ class TimelineView(TimeChart):
             self._first_painted.emit()
             return
         pull = self._drag.pull if self._drag is not None else None
-        sheet.paint(painter, self._moment.time_us, self._hovered, pull)
+        sheet.paint(painter, self._moment, self._hovered, pull)
         sheet.paint_lit(painter, self._lit)
         if self._selected:
             sheet.paint_selected(painter, self._selected)

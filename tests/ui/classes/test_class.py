@@ -295,7 +295,9 @@ class TestShowing:
         show.open(0)
         timeline = person.window.timeline
         hidden = timeline.grab().toImage()
-        person.session.history.shows_future = True
+        person.window.lessons.close()
+        person.session.spoilers.is_slide = False
+        person.window.controller.refresh()
         assert timeline.grab().toImage() != hidden
 
     def test_the_class_goes_on_after_a_lesson_that_is_gone(

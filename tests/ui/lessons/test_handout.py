@@ -16,17 +16,16 @@ from raftviz.explain.tooltips import HIDDEN_BUG
 from raftviz.lab.exercises import EXERCISES
 from raftviz.lessons.catalog import find_lesson, read_file, read_with_pictures
 from raftviz.lessons.model import Lesson
-from raftviz.lessons.runner import LessonRun
 from raftviz.lessons.shared_run import SharedRun, shared_step
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
+from raftviz.ui.cluster.painter import Painter
 from raftviz.ui.lessons.handout import (
     HandoutPart,
     ask_for_class_handout,
     handout,
     write_class_handout,
 )
-from raftviz.ui.lessons.handout_picture import diagram_of
 from tests.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
 from tests.ui.files.test_save_and_open import choose_file, file_dialog
 from tests.ui.user import Person, SharedWindow
@@ -179,10 +178,13 @@ class TestPictures:
         head = HEAD.replace("start: leader S1 in term 2", "start: variant-on commit_any_term")
         assert escape(HIDDEN_BUG) in handout(lesson(f"\n# S\n{question()}", head))
 
-    def test_the_diagram_does_not_say_which_side_can_commit(self) -> None:
-        run = LessonRun(shipped("partitions"))
-        run.go(2)
-        texts = " ".join(label.text for label in diagram_of(run.session.moment, (900, 360)).labels)
+    def test_the_diagram_does_not_say_which_side_can_commit(
+        self, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        labels = []
+        monkeypatch.setattr(Painter, "paint", lambda _, __, shown: labels.extend(shown.labels))
+        handout(shipped("partitions"))
+        texts = " ".join(label.text for label in labels)
         assert "3 of 5 servers" in texts
         assert "commit" not in texts
 

@@ -1,0 +1,49 @@
+"""What must stay secret while the questions of a step are open."""
+
+import re
+from functools import lru_cache
+
+from raftviz.lessons.model import Question
+from raftviz.lessons.step_progress import StepProgress
+from raftviz.sim.secrecy import NO_SECRETS, Secrecy
+
+
+def secrecy_of(progress: StepProgress, servers: int) -> Secrecy:
+    """Return what must not be shown. A question is open until the lesson shows its correct answer.
+
+    This includes the time in which the student still works on the tasks before the question.
+    """
+    questions = {
+        at: block
+        for at, block in enumerate(progress.step.blocks)
+        if isinstance(block, Question) and not progress.is_revealed(at)
+    }
+    if not questions:
+        return NO_SECRETS
+    unmarked = frozenset[int]().union(*(_servers_of(one, servers) for one in questions.values()))
+    asked = questions.get(progress.block_index)
+    # To find a bug, students experiment and move freely in time.
+    if asked is None or asked.about_bug:
+        return Secrecy(hides_conclusions=True, unmarked_servers=unmarked)
+    position = progress.position
+    return Secrecy(
+        hides_conclusions=True,
+        known_count=position.count,
+        known_us=int(position.time_us),
+        unmarked_servers=unmarked,
+    )
+
+
+def _servers_of(question: Question, servers: int) -> frozenset[int]:
+    """Return the servers between which a question lets students choose, unless its own text names them."""
+    if question.kind == "point":
+        return frozenset(range(1, servers + 1)) - _named_in(question.question)
+    named = [_named_in(option.text) for option in question.options]
+    if len({*filter(None, named)}) < 2:
+        return frozenset()
+    return frozenset[int]().union(*named) - _named_in(question.question)
+
+
+@lru_cache(maxsize=64)
+def _named_in(text: str) -> frozenset[int]:
+    return frozenset(map(int, re.findall(r"\bS(\d)\b", text)))
