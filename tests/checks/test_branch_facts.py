@@ -1,9 +1,12 @@
 """Tests that a branch includes the commits from before its start."""
 
-from raftviz.checks.branch_facts import BranchFacts
+import pytest
+
+from raftviz.checks.branch_facts import BranchFacts, Fact
 from raftviz.sim.history import Branch
 from raftviz.sim.settings import Settings
 from raftviz.sim.world import new_history
+from tests.sim.worlds import a_world, do
 
 HISTORY = new_history(Settings())
 NETWORK = HISTORY.start.network
@@ -37,3 +40,27 @@ def test_a_nested_branch_ignores_commits_after_the_start_of_its_parent() -> None
         NETWORK,
     )
     assert child.committed() == 1
+
+
+@pytest.mark.parametrize(("fork", "is_found"), [(10, False), (11, True)])
+def test_a_branch_knows_only_the_facts_from_before_its_start(fork: int, is_found: bool) -> None:
+    root = Branch(0, "main", None, 0, 0)
+    parent = BranchFacts(HISTORY, root, None, {}, NETWORK)
+    parent.first("leader", 1, server=1, event=10)
+    child = BranchFacts(HISTORY, Branch(1, "other", root, fork, 0), parent, {}, NETWORK)
+    assert (child.find("leader") is not None) is is_found
+
+
+def test_a_branch_keeps_its_own_first_fact() -> None:
+    root = Branch(0, "main", None, 0, 0)
+    parent = BranchFacts(HISTORY, root, None, {}, NETWORK)
+    child = BranchFacts(HISTORY, Branch(1, "other", root, 5, 0), parent, {}, NETWORK)
+    child.first("leader", 1, server=1, event=10)
+    assert child.first("leader", 2, server=2, event=11) == child.find("leader") == Fact(1, 1, 10)
+
+
+def test_a_change_in_the_first_event_is_found() -> None:
+    world = a_world(3)
+    do(world, "timeout S1")
+    facts = BranchFacts(world.history, world.branch, None, {}, NETWORK)
+    assert facts.last_change(1, "server.current_term", 1) == 0

@@ -12,7 +12,7 @@ from raftviz.checks.properties import (
     WRITE_BEFORE_SENDING,
 )
 from raftviz.raft.cluster import Options
-from raftviz.raft.log import Log
+from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
@@ -22,6 +22,7 @@ from raftviz.raft.messages import (
     RequestVoteRequest,
     RequestVoteResponse,
 )
+from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Leader, Persistent
 from raftviz.raft.variants.persistence import log_not_persisted
 from raftviz.sim.history import Branch, Record
@@ -103,6 +104,20 @@ def test_the_disks_of_crashed_servers_count_even_if_they_are_damaged() -> None:
     _delete_log(it, 5)
 
     assert DURABLE_COMMITS.name not in it.violated
+
+
+@pytest.mark.parametrize(("voters", "is_violated"), [((1, 2, 3), False), ((1, 2, 3, 4), True)])
+def test_a_majority_in_the_configuration_of_one_holder_is_enough(
+    voters: tuple[int, ...], is_violated: bool
+) -> None:
+    """Only S1 and S2 keep the entry. S2 still uses the configuration with five servers."""
+    it = watched_with_leader(5)
+    change = Entry(3, 1, configuration=Configuration(voters))
+    it.forge(1, log=it.world.hosts[1].server.log.append((change,)))
+    for server in (5, 4, 3):
+        _delete_log(it, server)
+
+    assert (DURABLE_COMMITS.name in it.violated) is is_violated
 
 
 # The match indexes of a leader
@@ -195,6 +210,7 @@ ON_DISK: dict[str, Message] = {
     "entries": AppendEntriesResponse(1, success=True, match_index=2),
     "replaced entries of an earlier term": AppendEntriesResponse(0, True, 9),
     "rejected entries": AppendEntriesResponse(1, success=False, conflict_index=9),
+    "installed snapshot": InstallSnapshotResponse(1, 2, 9, installed=True),
     "a part of a snapshot": InstallSnapshotResponse(1, 9, 40, installed=False),
 }
 

@@ -7,6 +7,7 @@ from hypothesis import strategies as st
 from raftviz.raft import reasons as why
 from raftviz.raft.algorithm import receive_commands, step
 from raftviz.raft.cluster import Cluster, Options
+from raftviz.raft.extensions.leader_tasks import LeadershipTransfer, LeaderTasks
 from raftviz.raft.inputs import Persisted
 from raftviz.raft.log import Command
 from raftviz.raft.messages import AppendEntriesRequest, ClientRequest, ClientResponse
@@ -206,3 +207,19 @@ def test_commands_received_together_have_the_same_effect_as_separate_commands(
     assert messages_together == messages_single
     assert together.persist == single.persist
     assert together.batch == single.batch
+
+
+def test_commands_that_fit_into_the_batch_need_one_transition() -> None:
+    (gathered,) = receive_commands(BATCHES, READY, [Command("x=1", -1, 1), Command("x=2", -2, 1)])
+    assert gathered.server.log.last_index == READY.log.last_index + 2
+
+
+def test_reads_are_collected_like_writes_if_they_are_stored_in_the_log() -> None:
+    reads = [Command("get x", -1, 1), Command("get y", -2, 1)]
+    assert len(list(receive_commands(BATCHES, READY, reads))) == 1
+
+
+def test_a_leader_collects_no_commands_during_a_leadership_transfer() -> None:
+    leaving = READY.with_tasks(LeaderTasks(transfer=LeadershipTransfer(2, until=9, is_asked=True)))
+    (held,) = receive_commands(BATCHES, leaving, [Command("x=1", -1, 1)])
+    assert held.server.log == READY.log

@@ -5,6 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from raftviz.raft.log import Command, Entry, Log
+from raftviz.raft.quorum import Configuration
 from tests.raft.builders import entries, entry, terms
 
 
@@ -169,3 +170,29 @@ def test_a_separate_log_is_equal_but_lacks_replaced_entries_in_memory() -> None:
     assert terms(separate) == [2, 2]
     assert log.slice_with_compacted(1, 4) != separate.slice_with_compacted(1, 4)
     assert separate.append(entries(5, [3])) == log.append(entries(5, [3]))
+
+
+CHANGED = Log.of_terms(1).append((Entry(2, 1, configuration=Configuration((1, 2))),))
+
+
+def test_a_configuration_applies_from_its_own_entry_on() -> None:
+    assert [CHANGED.configuration_at(index) for index in (1, 2)] == [None, CHANGED.configuration]
+
+
+def test_a_snapshot_that_ends_with_a_configuration_contains_it_once() -> None:
+    assert CHANGED.compact(2).configurations == CHANGED.configurations
+
+
+def test_no_entry_is_from_term_0() -> None:
+    assert Log.of_terms(1).last_index_of_term(0) is None
+
+
+def test_a_slice_with_compacted_entries_skips_the_entries_that_left_the_memory() -> None:
+    log = Log.of_terms(1, 1, 1).compact(1).without_shared_memory()
+    assert log.slice_with_compacted(1, 3) == entries(2, (1, 1))
+
+
+def test_only_a_log_without_a_snapshot_is_shown_as_the_call_that_creates_it() -> None:
+    log = Log.of_terms(1, 2)
+    assert repr(log) == "Log.of_terms(1, 2)"
+    assert "of_terms" not in repr(log.compact(1))

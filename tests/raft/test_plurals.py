@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.raft.plurals import counted
+from raftviz.raft.plurals import counted, ordinal
 
 
 @pytest.mark.parametrize(
@@ -20,3 +20,8 @@ from raftviz.raft.plurals import counted
 )
 def test_a_noun_is_singular_only_after_the_number_1(number: int, noun: str, words: str) -> None:
     assert counted(number, noun) == words
+
+
+@pytest.mark.parametrize("text", ["1st", "2nd", "3rd", "4th", "11th", "13th", "21st", "112th"])
+def test_an_ordinal_number_has_the_ending_of_its_last_digits(text: str) -> None:
+    assert ordinal(int(text[:-2])) == text

@@ -1,10 +1,17 @@
 """Tests that the state machine is deterministic, immutable and executes each command at most once."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from raftviz.raft.log import Command
-from raftviz.raft.state_machine import MACHINES, Replica
+from raftviz.raft.state_machine import (
+    MACHINES,
+    Replica,
+    command_words,
+    session_limit,
+    standard_command,
+)
 
 
 def _run(*texts: str, machine: str = "map") -> tuple[Replica, list[str]]:
@@ -116,3 +123,28 @@ def test_a_private_replica_has_the_same_results_and_leaves_shared_states_unchang
         assert result == expected
         assert private.to_text() == replica.to_text()
         assert shared.to_text() == before.to_text()
+
+
+@pytest.mark.parametrize(
+    ("text", "is_known"),
+    [("get", True), ("+1", True), ("-" + "9" * 18, True), ("-" + "9" * 19, False), ("x=1", False)],
+)
+def test_a_counter_knows_get_and_changes_of_at_most_18_digits(text: str, is_known: bool) -> None:
+    assert MACHINES["counter"].knows(text) is is_known
+
+
+@pytest.mark.parametrize("limit", ["", "x", "²", "9" * 20])
+def test_a_command_with_an_invalid_limit_opens_no_session(limit: str) -> None:
+    assert session_limit(f"register {limit}") == 0
+
+
+@pytest.mark.parametrize(
+    ("typed", "command"), [("GET  x", "get x"), ("Hello  World", "Hello  World"), ("", "")]
+)
+def test_only_known_commands_are_written_in_their_usual_form(typed: str, command: str) -> None:
+    assert standard_command(typed) == command
+
+
+def test_an_assignment_without_a_key_is_not_described_as_a_deletion() -> None:
+    assert command_words("x=") == command_words("del x")
+    assert command_words("=") == "="

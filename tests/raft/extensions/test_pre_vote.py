@@ -126,6 +126,13 @@ def test_a_late_pre_vote_does_not_count_as_a_vote() -> None:
     assert late.server is candidate
 
 
+@pytest.mark.parametrize("term", [1, 2, 4])
+def test_a_pre_vote_for_another_term_than_the_next_one_is_not_counted(term: int) -> None:
+    """The voter has answered the question about another election."""
+    asking = server(2, role=PreCandidate(frozenset({1, 2})))
+    assert receive(FIVE, asking, 3, PreVoteResponse(term, vote_granted=True)).server is asking
+
+
 def test_a_server_that_asks_for_pre_votes_forgets_its_leader() -> None:
     """§6.2: otherwise, it could send clients to a crashed leader forever."""
     assert fire(FIVE, server(1, role=Follower(2))).server.leader_id == 0

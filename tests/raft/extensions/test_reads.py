@@ -4,18 +4,20 @@ import pytest
 
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.extensions import reasons as why
-from raftviz.raft.extensions.reads import with_new_round
-from raftviz.raft.extensions.rules import read_index
-from raftviz.raft.log import Entry, Log
+from raftviz.raft.extensions.leader_tasks import LeaderTasks
+from raftviz.raft.extensions.reads import with_new_round, without_lease
+from raftviz.raft.extensions.rules import lease_is_valid, read_index
+from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
     ClientResponse,
+    NotLeader,
     ReadIndexRequest,
     ReadIndexResponse,
 )
 from raftviz.raft.quorum import Configuration
-from raftviz.raft.server import Follower
+from raftviz.raft.server import Candidate, Follower, Role
 from raftviz.raft.state_machine import CounterMachine, Replica, registration
 from raftviz.raft.transition import Transition
 from raftviz.sim.world import World
@@ -225,3 +227,39 @@ def test_a_registration_is_not_a_read() -> None:
     """It starts a session, so it must be in the log."""
     assert not Replica(CounterMachine()).is_read(registration(1))
     assert Replica(CounterMachine()).is_read("get")
+
+
+@pytest.mark.parametrize("role", [Follower(2), Candidate(frozenset({1}))])
+def test_a_read_index_for_which_the_server_does_not_wait_is_ignored(role: Role) -> None:
+    ignored = receive(THREE, server(1, role=role), 2, ReadIndexResponse(1, Command("get x"), 0))
+    assert [because.reason for because in ignored.because] == [why.READ_FORGOTTEN]
+
+
+def test_a_read_without_a_client_is_not_taken_for_the_read_of_a_follower() -> None:
+    waiting = receive(THREE, leader(1, (1,), commit=1), 0, request("get x", client=0)).server
+    assert answered(receive(THREE, waiting, 2, confirmation(1))) == [0]
+
+
+@pytest.mark.parametrize(("reads", "leader_id"), [("lease", 2), ("index", 0)])
+def test_a_follower_that_cannot_ask_for_a_read_index_rejects_the_read(
+    reads: str, leader_id: int
+) -> None:
+    cluster = Cluster.of_size(3, Options(reads=reads))
+    rejected = receive(cluster, server(1, role=Follower(leader_id)), -1, request("get x"))
+    assert rejected.messages == ((-1, NotLeader(1, leader_id)),)
+
+
+def test_a_lease_ends_at_its_last_heartbeat() -> None:
+    assert [lease_is_valid(beats, lease_until=3) for beats in (2, 3)] == [True, False]
+
+
+@pytest.mark.parametrize("tasks", [LeaderTasks(lease_until=5), LeaderTasks(rounds=((1, 0),))])
+def test_ending_a_lease_also_forgets_the_rounds_that_would_renew_it(tasks: LeaderTasks) -> None:
+    assert leader_role(without_lease(leader().with_tasks(tasks))).tasks == LeaderTasks()
+
+
+def test_a_read_that_waits_for_a_commit_starts_no_second_round() -> None:
+    cluster, new = Cluster.of_size(3, Options(reads="lease")), leader(1, (1,))
+    waiting = receive(cluster, new, -1, request("get x")).server
+    confirmed = receive(cluster, waiting, 2, confirmation(1, match_index=0)).server
+    assert leader_role(confirmed).tasks.round == 1
