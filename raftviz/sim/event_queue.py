@@ -42,9 +42,7 @@ class EventQueue:
         """The earliest time in the queue for the timer of each server."""
         self.add_flights(flights.values())
         for host in hosts.values():
-            self.add_timer(host)
-            self.add_batch(host)
-            self.add_write(host)
+            self.add_host(host)
         for client in clients.values():
             self.add_client(client)
 
@@ -93,6 +91,12 @@ class EventQueue:
             due_us = flight.arrives_us if flight.lost_us is None else flight.lost_us
             if due_us < NEVER:  # otherwise, a user holds the message
                 heappush(self._events, (due_us, ARRIVAL, flight.id))
+
+    def add_host(self, host: Host) -> None:
+        """Add all pending events of a server."""
+        self.add_timer(host)
+        self.add_batch(host)
+        self.add_write(host)
 
     def add_timer(self, host: Host) -> None:
         """Add the time at which the timer of a server expires.

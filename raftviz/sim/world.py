@@ -34,6 +34,7 @@ from raftviz.raft.transition import (
 )
 from raftviz.sim import client as clients
 from raftviz.sim.client import Client
+from raftviz.sim.client_index import ClientIndex
 from raftviz.sim.event_queue import EventQueue, QueuedEvent
 from raftviz.sim.events import Acted, Delivered, Event, Lost, TimedOut, Woke, Wrote
 from raftviz.sim.fault_reasons import LOST, PANIC, WRITE_FAILED
@@ -125,6 +126,7 @@ class World:
         self._collects_records = False
         """Whether ``run_events`` is collecting records in ``_new_records``."""
         self.queue = EventQueue(self.hosts, self.flights, self.clients)
+        self._client_index: ClientIndex | None = None
 
     @classmethod
     def at(
@@ -561,6 +563,8 @@ class World:
             before = self.clients.get(part)
             self.clients[part] = after
             self.queue.add_client(after)
+            if self._client_index is not None:
+                self._client_index.note(before, after)
         if self.cluster is not self._whole:
             because = self._with_changed_rules(part, because)
         flights: tuple[Flight, ...] = ()
@@ -598,6 +602,12 @@ class World:
         return because
 
     # Perform the actions of clients
+
+    @property
+    def client_index(self) -> ClientIndex:
+        """The index of the clients. It is created at its first use, because many worlds never need it."""
+        self._client_index = self._client_index or ClientIndex(self.clients)
+        return self._client_index
 
     def wake_client(self, address: Address) -> Record:
         """Let a client repeat its request after a timeout, or send its next regular request."""

@@ -2,8 +2,8 @@
 
 import attrs
 
-from raftviz.raft.addresses import Address, name
-from raftviz.raft.immutable import value
+from raftviz.raft.addresses import name
+from raftviz.raft.immutable import replace, value
 from raftviz.sim import client
 from raftviz.sim.actions import action
 from raftviz.sim.actions.action import Action, ActionContext, NoEffect, Target
@@ -28,16 +28,17 @@ class Request(Action):
 
     def check(self, scene: ActionContext) -> None:
         """Raise NoEffect if the client is still waiting for a response."""
-        _idle_client(scene, self.client)
+        if self.client is not None:
+            _idle_client(scene, self.client)
 
     def perform(self, world: World) -> None:
         """Send the request."""
-        asker = _idle_client(world, self.client)
+        index = world.client_index
+        asker = index.idle_client() if self.client is None else _idle_client(world, self.client)
         if self.target is not None:
             server = resolve(world, self.target)
         else:
-            known = [c.leader for c in (asker, *world.clients.values()) if c.leader]
-            knowing = attrs.evolve(asker, leader=known[0]) if known else asker
+            knowing = replace(asker, leader=asker.leader or index.known_leader())
             server = world.server_for(knowing, self.command)
         after, because = client.send_request(
             asker, self.command, server, world.time_us, world.current_settings
@@ -45,22 +46,12 @@ class Request(Action):
         world.apply_client_change(Acted(self), -1, asker, after, because)
 
 
-def _idle_client(scene: ActionContext, number: int | None) -> Client:
-    """Return the client with this number.
-
-    If ``number`` is None, return any client that is not waiting for a response.
-    """
-    if number is not None:
-        asker = scene.clients.get(-number, Client(-number))
-        if asker.operation is not None:
-            raise NoEffect(f"{name(asker.id)} is still waiting for a response")
-        return asker
-    address: Address = -1
-    while True:
-        asker = scene.clients.get(address, Client(address))
-        if asker.operation is None and not asker.every_us:
-            return asker
-        address -= 1
+def _idle_client(scene: ActionContext, number: int) -> Client:
+    """Return the client with this number. Raises NoEffect if it is waiting for a response."""
+    asker = scene.clients.get(-number, Client(-number))
+    if asker.operation is not None:
+        raise NoEffect(f"{name(asker.id)} is still waiting for a response")
+    return asker
 
 
 @value
@@ -111,7 +102,7 @@ class SetRequests(Action):
         self.check(world)
         regular = next((c for c in world.clients.values() if c.every_us), None)
         after = attrs.evolve(
-            regular or _idle_client(world, None),
+            regular or world.client_index.idle_client(),
             every_us=self.every_us,
             next_us=world.time_us + self.every_us if self.every_us else NEVER,
         )
