@@ -122,6 +122,8 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
         self._check_timer: asyncio.TimerHandle | None = None
         self._leader = 0
         """The server that another server has named as the leader, or 0."""
+        self._followed: set[int] = set()
+        """The servers to which the client was redirected since it last chose a server itself."""
         self._cause = ""
         """Why the client could not connect to a server that runs. After a result, this text is empty."""
         self._next_servers = itertools.cycle(self._folder.servers)
@@ -258,7 +260,7 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
             elif call.attempts and now_s - call.sent_s > _RETRY_S:
                 late.append(call)
         if late and self._connection is not None:
-            if now_s - self._connection.heard_s > _RETRY_S:
+            if now_s - self._connection.worked_s > _RETRY_S:
                 self._disconnect()
                 self._connect()
             else:
@@ -287,6 +289,8 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
     async def _find_server(self) -> None:
         """Connect to the leader. If it is unknown, try one server after the other."""
         while self._connection is None and self._calls:
+            if not self._leader:
+                self._followed.clear()
             server, self._leader = self._leader or next(self._next_servers), 0
             connection = _Connection(self)
             try:
@@ -318,14 +322,22 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
         if result is not None:
             self._cause = ""
             call = self._calls.pop((client, serial), None)
+            if call is not None and not self._is_local_read(call):
+                connection.worked_s = asyncio.get_running_loop().time()
+                self._followed.clear()
             if call is not None and not call.result.done():
                 call.result.set_result(result)
         elif connection is self._connection:
-            # This server is not the leader.
-            self._leader = leader_id
+            # This server is not the leader. If servers name each other, try the next one in turn.
+            self._leader = 0 if leader_id in self._followed else leader_id
+            self._followed.add(leader_id)
             self._disconnect()
             loop = asyncio.get_running_loop()
-            loop.call_later(0 if leader_id else _RECONNECT_S, self._connect)
+            loop.call_later(0 if self._leader else _RECONNECT_S, self._connect)
+
+    def _is_local_read(self, call: _Call) -> bool:
+        """Return whether a server can answer this command even without a majority."""
+        return self._options.reads == "local" and self._options.blank.is_read(call.command[0])
 
     def _disconnect(self) -> None:
         if self._connection is not None:
@@ -348,14 +360,14 @@ class LiveClient(AbstractAsyncContextManager["LiveClient"]):
 
 
 class _Connection(BufferedConnection):
-    """A connection to one server. ``heard_s`` is the time of its last response."""
+    """A connection to one server. ``worked_s`` is the time of its last result that needed a majority."""
 
     def __init__(self, client: LiveClient) -> None:
         super().__init__()
         self._client = client
         self._reader = FrameReader()
         self._reader.limit = message_format.MAX_FRAME
-        self.heard_s = asyncio.get_running_loop().time()
+        self.worked_s = asyncio.get_running_loop().time()
 
     def connection_lost(self, error: Exception | None) -> None:
         """Tell the client that the connection is closed. asyncio calls this method."""
@@ -364,7 +376,6 @@ class _Connection(BufferedConnection):
 
     def data_received(self, data: memoryview) -> None:
         """Pass the responses of the server to the client. asyncio calls this method."""
-        self.heard_s = asyncio.get_running_loop().time()
         try:
             for kind, content in self._reader.read(data):
                 for response in content if kind == message_format.COMMAND_RESPONSES else ():

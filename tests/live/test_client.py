@@ -2,6 +2,8 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from contextlib import AsyncExitStack
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -205,6 +207,52 @@ def test_a_command_without_an_answer_is_sent_again(tmp_path: Path) -> None:
 
     assert len(seen) == 3
     assert set(seen) == {Command("x=1", -1, 2, 7)}
+
+
+def with_scripted_cluster(
+    folder: Folder,
+    answer: Callable[[int, Command], CommandResponse | None],
+    test: Callable[[LiveClient], Awaitable[None]],
+) -> None:
+    async def main() -> None:
+        async with AsyncExitStack() as stack:
+            for server in folder.servers:
+                scripted = partial(ScriptedServer, folder.token, partial(answer, server))
+                listener = await asyncio.get_running_loop().create_server(scripted, HOST, 0)
+                folder.write_address(server, listener.sockets[0].getsockname()[1])
+                await stack.enter_async_context(listener)
+            await test(await stack.enter_async_context(LiveClient(folder)))
+        await asyncio.sleep(0.001)  # asyncio closes the sockets in its next rounds
+
+    asyncio.run(main())
+
+
+@pytest.mark.parametrize("hints", [{2: 1}, {1: 2, 2: 1}, {1: 1, 2: 2}])
+def test_a_client_finds_the_leader_despite_wrong_hints(
+    tmp_path: Path, hints: dict[int, int]
+) -> None:
+    def answer(server: int, command: Command) -> CommandResponse | None:
+        if server == 3:
+            return answer_to(command, "7")
+        return (command.client, command.serial, None, hints[server]) if server in hints else None
+
+    async def test(client: LiveClient) -> None:
+        assert await client.execute("x=1") == "7"
+
+    with_scripted_cluster(new_folder(tmp_path / "cluster", servers=3), answer, test)
+
+
+def test_a_client_leaves_a_server_that_answers_only_local_reads(tmp_path: Path) -> None:
+    def answer(server: int, command: Command) -> CommandResponse | None:
+        return answer_to(command, "7") if server == 3 or command.text == "get x" else None
+
+    async def test(client: LiveClient) -> None:
+        write = asyncio.ensure_future(client.execute("x=1"))
+        while not write.done():
+            await client.execute("get x")
+        assert await write == "7"
+
+    with_scripted_cluster(new_folder(tmp_path / "cluster", "reads=local", 3), answer, test)
 
 
 def test_a_repeated_command_is_not_executed_in_a_new_session(tmp_path: Path) -> None:
