@@ -16,7 +16,6 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.raft.cluster import Cluster
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
 from raftviz.scenario.action_grammar import act_from_text, act_to_text
@@ -25,7 +24,7 @@ from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.fingerprint import Fingerprint
 from raftviz.scenario.parser import VERSION, parse_scenario
 from raftviz.scenario.runner import MAX_EVENTS
-from raftviz.scenario.statement_grammar import MAX_BRANCHES
+from raftviz.scenario.statement_grammar import FIRST_BRANCH, MAX_BRANCHES
 from raftviz.scenario.text_file import MAX_SIZE
 from raftviz.scenario.tokens import MAX_LINE
 from raftviz.scenario.variant_codes import with_codes
@@ -37,8 +36,8 @@ from raftviz.sim.actions import types as acts
 from raftviz.sim.events import Acted
 from raftviz.sim.history import Branch, BranchLabel, History, Record
 from raftviz.sim.lineage import lineage_of
+from raftviz.sim.next_event_time import NextEventTime
 from raftviz.sim.units import instant_text
-from raftviz.sim.world import World
 from raftviz.text_rules import LONGEST_NAME, without_control_characters
 
 
@@ -154,7 +153,7 @@ class SessionWriter:
 
     def __init__(self, history: History) -> None:
         self._history = history
-        self._cluster = Cluster.of_size(history.settings.servers, history.settings.options)
+        self._next_event = NextEventTime(history)
         self._head: list[str] = []
         self._acts: dict[int, str] = {}
         """The line of each action, by the id of its record. The history never deletes a record."""
@@ -234,8 +233,9 @@ class SessionWriter:
     def _cluster_lines(self) -> list[str]:
         settings = self._history.settings
         lines = list(cluster_lines(settings))
+        empty_session = (f"raft {VERSION}", f'look "{FIRST_BRANCH}" at 0ms', *lines, "end")
         try:
-            same = parse_scenario("\n".join((f"raft {VERSION}", *lines))).settings == settings
+            same = parse_scenario("\n".join(empty_session)).settings == settings
         except ScriptError:
             same = False
         if not same:
@@ -297,11 +297,8 @@ class SessionWriter:
         If the next event has the same time, add ``after`` and the number of events with this time
         that happen before the position.
         """
-        state = self._history.state_at(branch, count, time_us)
-        # Simulate on a copy of the cluster to find the time of the next event. The history does not
-        # change.
-        world = World(self._history, branch, state, self._cluster, None)
-        return _time_text(branch, count, time_us, is_last=world.next_us() > time_us)
+        is_last = self._next_event.after(branch, count) > time_us
+        return _time_text(branch, count, time_us, is_last=is_last)
 
     def _fingerprint(self, line: BranchOutline) -> Fingerprint:
         key = line.branch.number, line.start

@@ -132,7 +132,7 @@ def start_of(session: Session) -> str:
         return ""
     actions = RecordedActions(session)
     actions.start = Cursor(session.branch, 0, 0)
-    cluster, *start = cluster_lines(history.settings)
+    cluster, *start = cluster_lines(history.settings, is_saved=False)
     try:
         start += actions.lines([], to_the_end=True)
     except RecordError:

@@ -37,11 +37,14 @@ def _write(table: Table, state: Any, before: Any, context: DecodeContext) -> Tol
 
 # Read and write clients
 
-OPERATION = frozenset({"command", "serial", "session", "invoked_us", "asked", "attempts"})
+OPERATION = frozenset(
+    {"command", "serial", "session", "invoked_us", "asked", "attempts", "turn", "followed"}
+)
 
 
 def _write_operation(operation: Operation, _: object, context: DecodeContext) -> Told:
     command = operation.command
+    followed: list[Json] = [context.names.of(server) for server in operation.followed]
     return {
         "command": command.text,
         "serial": command.serial,
@@ -49,6 +52,8 @@ def _write_operation(operation: Operation, _: object, context: DecodeContext) ->
         "invoked_us": operation.invoked_us,
         "asked": context.names.of(operation.asked),
         "attempts": operation.attempts,
+        **({"turn": context.names.of(operation.turn)} if operation.turn else {}),
+        **({"followed": followed} if followed else {}),
     }
 
 
@@ -64,6 +69,8 @@ def _read_operation(value: Json, _: object, context: DecodeContext) -> Operation
         get(told, "invoked_us", context.clock.instant, 0),
         need(told, "asked", context.names.server),
         get(told, "attempts", valid.integer, 1),
+        get(told, "turn", context.names.server, 0),
+        get(told, "followed", lambda servers: valid.each(servers, context.names.server), ()),
     )
 
 

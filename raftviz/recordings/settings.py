@@ -49,6 +49,7 @@ _SETTINGS = convert.table_of(
     servers=None,
     members=None,
     start=None,
+    retries_in_turn=None,
     seed=convert.plain(lambda value: integer(value, 0, 1 << 63)),
     options=convert.plain(_decode_options, _encode_options),
     **{

@@ -118,6 +118,7 @@ SETTINGS = (
     Setting("reordering", "reorder", TokenStream.probability, percent_text),
     Setting("requests", "requests_us", _every, _duration_or_off),
     Setting("client_timeout", "client_timeout_us", _positive, duration_text),
+    Setting("retry_in_turn", "retries_in_turn", _switch, _on_or_off),
     Setting("batch_wait", "batch_us", _positive, duration_text),
     Setting("drift", "drift", TokenStream.probability, percent_text),
     Setting("no_op", "no_op", _switch, _on_or_off, of_options=True),
@@ -141,14 +142,21 @@ Do not change the default value of a setting. Otherwise, existing files without 
 run differently.
 """
 
+SAVED_DEFAULTS = Settings(retries_in_turn=False)
+"""The values of the settings that the ``cluster`` line of a saved session does not contain.
+
+A saved session must replay the events that it had when it was saved. So if a correction changes
+the events, a setting enables it. Only scenarios and lessons get the correction by default.
+"""
+
 _BY_KEY = {setting.key: setting for setting in SETTINGS}
 
 
-def read_cluster(line: TokenStream, first: Token) -> Settings:
-    """Read the rest of a ``cluster`` line: the number of servers, and the settings."""
+def read_cluster(line: TokenStream, first: Token, usual: Settings) -> Settings:
+    """Read the rest of a ``cluster`` line. ``usual`` has the values of the missing settings."""
     line.join_values()
     servers = line.count(1, MAX_SERVERS, "the number of servers")
-    return read_settings(line, first, Settings(servers=servers))
+    return read_settings(line, first, attrs.evolve(usual, servers=servers))
 
 
 def read_settings(line: TokenStream, first: Token, usual: Settings) -> Settings:
@@ -281,10 +289,13 @@ def _default_command(index: int) -> str:
 # Write the lines that describe the cluster
 
 
-def cluster_lines(settings: Settings) -> Iterator[str]:
-    """Yield the lines that describe a cluster: first ``cluster``, then ``variant``, then ``server`` lines."""
+def cluster_lines(settings: Settings, *, is_saved: bool = True) -> Iterator[str]:
+    """Yield the lines that describe a cluster: first ``cluster``, then ``variant``, then ``server`` lines.
+
+    ``is_saved`` says whether the lines are for a saved session, and not for a scenario or a lesson.
+    """
     words = [f"cluster {settings.servers}"]
-    usual = Settings()
+    usual = SAVED_DEFAULTS if is_saved else Settings()
     for setting in SETTINGS:
         of, usually = (settings.options, usual.options) if setting.of_options else (settings, usual)
         value = getattr(of, setting.field)

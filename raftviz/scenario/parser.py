@@ -16,6 +16,7 @@ import attrs
 
 from raftviz.scenario import syntax_tree
 from raftviz.scenario.action_grammar import read_act
+from raftviz.scenario.cluster_grammar import SAVED_DEFAULTS
 from raftviz.scenario.errors import ScriptError, did_you_mean
 from raftviz.scenario.statement_grammar import NOTE_PLACE, STATEMENTS, ScenarioDraft
 from raftviz.scenario.text_file import MAX_SIZE
@@ -35,6 +36,10 @@ Parsing this many lines takes about ten milliseconds.
 
 _NOTE = re.compile(r"\s*(?P<word>(?i:note))(?:\s(?P<text>.*))?")
 _TRACE = re.compile(r"^trace \d+ events [0-9a-f]{16}\b", re.MULTILINE)
+_LOOK = re.compile(r'^look "', re.MULTILINE)
+_FULL_CLUSTER = re.compile(
+    r"^cluster \d+ seed=\d+ latency=\S+ election_timeout=\S+ heartbeat=\S+ disk=", re.MULTILINE
+)
 
 
 def parse_scenario(text: str) -> syntax_tree.Scenario:
@@ -81,6 +86,9 @@ class ScenarioParser:
         # Only sessions that raftviz has saved contain traces. Their commands must not change. Otherwise,
         # other events would happen.
         self._is_saved = _TRACE.search(text) is not None
+        # raftviz also saves sessions without traces, such as counterexamples.
+        if self._is_saved or (_LOOK.search(text) and _FULL_CLUSTER.search(text)):
+            self._draft.defaults = SAVED_DEFAULTS
 
     def reading(self) -> Iterator[None]:
         """Parse the whole text. Raises ScriptError with the line and column of the first error.

@@ -41,6 +41,8 @@ class ScenarioDraft:
     """The part of a scenario that the parser has read so far."""
 
     settings: Settings | None = None
+    defaults: Settings = attrs.field(factory=Settings)
+    """The values of the settings that the ``cluster`` line does not contain."""
     title: str = ""
     look: syntax_tree.SavedCursor | None = None
     has_ended: bool = False
@@ -141,7 +143,7 @@ def _title(draft: ScenarioDraft, line: TokenStream) -> None:
 def _cluster(draft: ScenarioDraft, line: TokenStream) -> None:
     """Set the number of servers, and the settings of the servers, the network and the disks."""
     _check_single(draft.settings, line)
-    draft.settings = read_cluster(line, line.words[0])
+    draft.settings = read_cluster(line, line.words[0], draft.defaults)
 
 
 def _check_single(known: object, line: TokenStream) -> None:

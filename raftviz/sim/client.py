@@ -1,4 +1,8 @@
-"""Simulate clients, which send requests to the leader and repeat them if no response arrives (§8)."""
+"""Simulate clients, which send requests to the leader and repeat them if no response arrives (§8).
+
+A server on the minority side of a partition can name the old leader for ever. So a client tries all servers
+in turn, and no response changes whose turn is next (dissertation §6.2).
+"""
 
 from raftviz.raft.addresses import Address, name
 from raftviz.raft.immutable import NOTHING, frequent_value, replace
@@ -16,12 +20,18 @@ class Operation:
 
     ``asked`` is the server to which the client sent the request last. ``attempts`` is the number of
     times that the client has sent the request.
+
+    If the client was redirected to ``asked``, ``turn`` is the last server that the client chose
+    itself. Otherwise it is 0. ``followed`` are the servers to which the client was redirected in this
+    round. A round begins when it is the turn of S1.
     """
 
     command: Command
     invoked_us: int
     asked: int
     attempts: int = 1
+    turn: int = 0
+    followed: tuple[int, ...] = ()
 
 
 @frequent_value
@@ -96,6 +106,13 @@ WAIT_FOR_LEADER = Reason(
     "to another server.",
     rule="follow-hint",
 )
+IGNORE_HINT = Reason(
+    "redirection_ignored",
+    "dissertation §6.2",
+    "The response names {leader} as the leader, but {me} has already tried {leader} without success. {me} "
+    "waits for a short time and then tries the next server.",
+    rule="follow-hint",
+)
 LEADER_LEARNED = Reason(
     "leader_learned", "§8", "{me} learned that {leader} is the leader.", rule="follow-hint"
 )
@@ -126,7 +143,7 @@ SKIP = Reason(
     rule="ask-leader",
 )
 
-_RETRY_DELAY_US = ms(50)
+RETRY_DELAY_US = ms(50)
 """If a server does not know the leader, the client repeats its request after this time.
 
 This time is a third of the shortest default election timeout.
@@ -185,11 +202,16 @@ def time_out(
 ) -> tuple[Client, tuple[Explanation, ...]]:
     """Send the request again to the next server, because no response arrived in time.
 
-    The request keeps its serial number, so that the servers do not execute the command twice.
+    If the client knows a leader, it first asks this leader once more. The request keeps its serial
+    number, so that the servers do not execute the command twice.
     """
     operation = client.operation
     assert operation is not None
-    asked = client.leader or operation.asked % servers + 1
+    asked = client.leader
+    if not asked:
+        asked = (operation.turn or operation.asked) % servers + 1
+        operation = replace(operation, turn=0, followed=operation.followed if asked > 1 else ())
+    client = replace(client, operation=operation, leader=0)
     return _send_again(client, asked, RETRY, now_us, settings.client_timeout_us)
 
 
@@ -224,16 +246,29 @@ def receive_response(
         )
         return done, because
     assert isinstance(message, NotLeader)
-    if message.leader_id and message.leader_id != operation.asked:
-        return _send_again(
-            replace(client, leader=message.leader_id),
-            message.leader_id,
-            FOLLOW_HINT,
-            now_us,
-            settings.client_timeout_us,
-        )
-    waiting = replace(client, leader=0, wake_us=now_us + _RETRY_DELAY_US)
-    return waiting, (Explanation(WAIT_FOR_LEADER, {"me": client.id}),)
+    return follow_hint(client, message.leader_id, now_us, settings)
+
+
+def follow_hint(
+    client: Client, leader: int, now_us: int, settings: Settings
+) -> tuple[Client, tuple[Explanation, ...]]:
+    """Send the request to the ``leader`` that a response names, but only once in each round.
+
+    Otherwise, wait for a short time. So servers that name each other cannot keep the client busy.
+    """
+    operation = client.operation
+    assert operation is not None
+    if not leader or leader == operation.asked:
+        because = Explanation(WAIT_FOR_LEADER, {"me": client.id})
+    elif leader in operation.followed:
+        because = Explanation(IGNORE_HINT, {"me": client.id, "leader": leader})
+    else:
+        if settings.retries_in_turn:
+            turn = operation.turn or operation.asked
+            operation = replace(operation, turn=turn, followed=(*operation.followed, leader))
+        client = replace(client, operation=operation, leader=leader)
+        return _send_again(client, leader, FOLLOW_HINT, now_us, settings.client_timeout_us)
+    return replace(client, leader=0, wake_us=now_us + RETRY_DELAY_US), (because,)
 
 
 def _send_again(
@@ -244,9 +279,6 @@ def _send_again(
     after = replace(
         client,
         operation=replace(operation, asked=server, attempts=operation.attempts + 1),
-        # If the known leader has not responded, ask it only once more. After that, try all servers
-        # in order.
-        leader=0 if reason is RETRY else client.leader,
         wake_us=now_us + timeout_us,
     )
     return after, (_because(reason, after),)

@@ -41,6 +41,9 @@ class Settings:
       “off”, clients send only the requests in the scenario.
     - ``client_timeout_us``: How long a client waits for a response before it sends its request to another
       server.
+    - ``retries_in_turn``: Whether a client without a response tries all servers in turn. With “off”, it
+      tries the server after the one that it asked last, so it may never find the leader. In a saved
+      session without this setting, the value is “off”.
     - ``batch_us``: The longest time for which a leader collects commands before it sends them together.
     - ``drift``: The maximum clock error. With 5%, a clock can be up to 5 % too fast or too slow.
     """
@@ -57,6 +60,7 @@ class Settings:
     reorder: float = 0.0
     requests_us: int = 0
     client_timeout_us: int = ms(300)
+    retries_in_turn: bool = True
     batch_us: int = ms(5)
     drift: float = 0.0
     options: Options = attrs.field(factory=Options)

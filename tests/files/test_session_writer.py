@@ -40,7 +40,8 @@ from tests.session.random_editor import RandomEditor
 from tests.test_text_rules import EMOJI, PERSIAN
 
 CLUSTER = (
-    "cluster 5 seed=4 latency=10ms..15ms election_timeout=150ms..300ms heartbeat=50ms disk=1ms..2ms"
+    "cluster 5 seed=4 latency=10ms..15ms election_timeout=150ms..300ms heartbeat=50ms disk=1ms..2ms "
+    "retry_in_turn=on"
 )
 
 

@@ -138,6 +138,7 @@ IDS = [
     "interrupted_write_complete",
     "interrupted_write_missing",
     "rejection_ignored",
+    "redirection_ignored",
 ]
 """The ids of all reasons, in the order of the lines of ``FIRST_VERSION``. Add new ids at the end."""
 

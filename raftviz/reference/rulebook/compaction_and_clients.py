@@ -63,13 +63,14 @@ CLIENTS = Chapter(
         Rule(
             "follow-hint",
             "A client whose request is rejected sends the request to the leader that the response "
-            "names. If the response names no leader, the client waits and then tries another server.",
-            (client.receive_response,),
+            "names. If the response names no leader, or a server that the client has already "
+            "tried, the client waits and then tries the next server.",
+            (client.receive_response, client.follow_hint),
         ),
         Rule(
             "ask-again",
             "If a client receives no response in time, it sends the command again, with the same "
-            "serial number.",
+            "serial number. It tries all servers in turn.",
             (client.time_out,),
         ),
         Rule(
