@@ -92,7 +92,8 @@ CHECK_TABLE = (
 )
 """All checks, one per row. The checks for the same kind of change run in the order of the rows.
 
-``liveness.check_liveness`` is not in this table, because it does not check a single event.
+``check_liveness`` and ``check_client_progress`` are not in this table, because they do not check a
+single event.
 """
 
 ClientCheck = Callable[[BranchFacts, int, Record], Breach | None]

@@ -98,13 +98,13 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
     if not _has_majority(world, running):
         return None
     began = len(world.branch) - 1
-    client = 1 - min(world.clients, default=0)
-    _write(world, client)
-    limit = world.time_us + election_timeouts * _max_election_us(world)
+    client = unused_client(world)
+    send_write(world, client)
+    limit = world.time_us + election_timeouts * max_election_us(world)
     missing = _missing_progress(world)
     while missing is not None and world.time_us < limit:
         if waits_for_new_command(world):
-            _write(world, client)
+            send_write(world, client)
         world.run_until(min(limit, world.time_us + world.settings.heartbeat_us))
         missing = _missing_progress(world)
     # In the meantime, the members may have changed, so that the cluster needs a server with a damaged disk.
@@ -129,9 +129,15 @@ def _has_majority(world: World, running: list[int]) -> bool:
     return any(can_lead(server, servers, world.cluster.configuration) for server in servers)
 
 
-def _write(world: World, client: int) -> None:
+def unused_client(world: World) -> int:
+    """Return the number of a client that does not exist yet."""
+    return 1 - min(world.clients, default=0)
+
+
+def send_write(world: World, client: int, server: int | None = None) -> None:
+    """Let a client send a command that needs a log entry. Without ``server``, the client chooses one."""
     command = _WRITES.get(world.settings.options.machine, "healed")
-    perform(world, acts.Request(command, client=client))
+    perform(world, acts.Request(command, server, client))
 
 
 def waits_for_new_command(world: World) -> bool:
@@ -152,7 +158,7 @@ def waits_for_new_command(world: World) -> bool:
     )
 
 
-def _max_election_us(world: World) -> int:
+def max_election_us(world: World) -> int:
     """Return how many µs the cluster may need to elect a leader.
 
     This is the longest election timeout, multiplied by the expected number of elections. If

@@ -186,7 +186,7 @@ LIVENESS = Property(
     "Liveness",
     "§5.4, §5.6",
     "After all faults end, the servers soon elect one leader, commit new commands and have equal "
-    "logs.",
+    "logs. A client that can reach a working majority receives its response, even during a fault.",
 )
 
 PROPERTIES = tuple([one for one in vars().values() if isinstance(one, Property)])

@@ -129,3 +129,15 @@ def test_a_failing_seed_is_reported_with_its_replay_command(
             "replay": "raftviz campaign --replay 7 --events 300",
         }
     ]
+
+
+def test_a_campaign_finds_clients_that_do_not_try_all_servers(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(
+        lab,
+        "random_settings",
+        lambda seed: attrs.evolve(random_settings(seed), retries_in_turn=False),
+    )
+    found = (v.property.name for seed in range(20) for v in run_seed(seed, 300).violations)
+    assert "liveness" in found

@@ -3,6 +3,9 @@
 The seed of a run determines its cluster, its faults and the commands of the clients. Each run uses only
 some kinds of faults, and so reaches unusual situations (swarm testing). At the end of a run, all faults
 are repaired. The cluster must then elect a leader and commit an entry.
+
+Two more branches check that clients receive their responses while faults last. One keeps the random faults.
+In the other one, a partition separates the leader from the majority.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -12,7 +15,8 @@ from functools import partial
 import attrs
 
 from raftviz.checks.checker import Checker
-from raftviz.checks.liveness import check_liveness, heal_all
+from raftviz.checks.client_progress import check_client_progress
+from raftviz.checks.liveness import check_liveness, heal_all, send_write, unused_client
 from raftviz.checks.properties import LINEARIZABILITY, Violation
 from raftviz.raft.cluster import Options
 from raftviz.raft.extensions import reasons as why
@@ -126,12 +130,36 @@ def run_seed(seed: int, events: int = EVENTS, rules: Rules = RULES) -> CampaignR
     cluster = attrs.evolve(settings.cluster, rules=rules)
     world = World.at(history, cluster=cluster, watcher=checker)
     random_user.RandomUser(world, swarm=True).visit_until(events)
+    faulty_count, faulty_us = len(world.branch), world.time_us
     heal_all(world)
     _return_under_load(world, checker)
     heal_all(world)
-    dead = check_liveness(world)
-    violations = (*unexpected_violations(checker), *([dead] if dead else []))
+    stalls = [check_liveness(world)]
+    fork = partial(World.at, history, cluster=cluster, watcher=checker)
+    faulty = fork(count=faulty_count, time_us=faulty_us, new_branch="the faults last")
+    stalls.append(check_client_progress(faulty))
+    parted = fork(time_us=world.time_us, new_branch="the leader is in the minority")
+    _cut_off_leader(parted)
+    stalls.append(check_client_progress(parted))
+    violations = (*unexpected_violations(checker), *filter(None, stalls))
     return CampaignRun(history, checker, world, violations)
+
+
+def _cut_off_leader(world: World) -> None:
+    """Separate the leader and a random minority from the other members. Then send a command to each server."""
+    leader = leader_of(world.hosts)
+    if leader is None:
+        return
+    rng = random_user.RandomSource(KeyedRandom(world.settings.seed), -5)
+    voters = world.cluster.configuration_of(leader.server).voters
+    others = [server for server in world.hosts if server != leader.id]
+    minority = {leader.id}
+    while 2 * (len(minority) + 1) < len(voters):
+        minority.add(rng.one_of([server for server in others if server not in minority]))
+    if others:
+        perform(world, acts.Partition((tuple(sorted(minority)),)))
+    for server in tuple(world.hosts):
+        send_write(world, unused_client(world), server)
 
 
 def expects_stale_reads(history: History) -> bool:
@@ -191,8 +219,8 @@ def outcome_of(seed: int, events: int) -> SeedOutcome:
     """Simulate the run with this seed in a worker process, and return only the most important results."""
     run = run_seed(seed, events)
     names = tuple(dict.fromkeys(violation.property.name for violation in run.violations))
-    records = run.history.root
-    return SeedOutcome(seed, len(records), names, extensions_used(records.records()))
+    count = sum(len(branch) - branch.fork for branch in run.history.branches)
+    return SeedOutcome(seed, count, names, extensions_used(run.history.root.records()))
 
 
 def campaign(seeds: Iterable[int], jobs: int, events: int = EVENTS) -> Iterator[SeedOutcome]:
