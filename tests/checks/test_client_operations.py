@@ -3,7 +3,10 @@
 from typing import Any
 
 import attrs
+import pytest
 
+from raftviz.checks.client_operations import starts_with_entries
+from raftviz.checks.order_search import LONGEST_ORDER
 from raftviz.checks.properties import LINEARIZABILITY, Violation
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command, Entry, Log
@@ -14,7 +17,7 @@ from raftviz.sim.units import ms
 from raftviz.sim.world import World
 from tests.checks.forged_records import WatchedWorld, watched_with_leader
 from tests.recordings.recording_builder import JsonObject, read
-from tests.sim.worlds import do, flights, run, wait
+from tests.sim.worlds import a_world, do, flights, run, wait
 
 
 def with_cut_off_follower(**options: Any) -> WatchedWorld:
@@ -198,3 +201,33 @@ def test_with_initial_log_entries_a_read_of_an_unknown_value_is_no_violation() -
     request(it, "get y", "7")
 
     assert not found(it)
+
+
+class TestOrderInTheExplanation:
+    def test_the_order_shows_the_result_of_a_read_but_not_of_a_write(self) -> None:
+        it = watched_with_leader()
+        request(it, "get x")
+        request(it, "x=2")
+        request(it, "get x", "9")
+
+        assert it.first(LINEARIZABILITY).explanation.endswith("C5: get x → 1, C5: x=2.")
+
+    @pytest.mark.parametrize("writes", [LONGEST_ORDER, LONGEST_ORDER + 1])
+    def test_only_a_shortened_order_begins_with_an_ellipsis(self, writes: int) -> None:
+        it = watched_with_leader()
+        for number in range(writes):
+            request(it, f"y={number}")
+        request(it, "get y", "wrong")
+
+        assert ("…" in it.first(LINEARIZABILITY).explanation) is (writes > LONGEST_ORDER)
+
+    def test_an_operation_with_an_unknown_result_is_not_named_as_the_earlier_event(self) -> None:
+        it = watched_with_leader()
+        request(it, "y=1", SESSION_EXPIRED)
+        request(it, "get y", "9")
+
+        assert it.first(LINEARIZABILITY).earlier == -1
+
+
+def test_results_are_not_checked_if_one_server_starts_with_entries() -> None:
+    assert starts_with_entries(a_world(3, start={2: Persistent(1, 0, Log.of_terms(1))}).history)

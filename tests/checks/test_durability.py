@@ -5,6 +5,7 @@ from typing import Any
 import attrs
 import pytest
 
+from raftviz.checks.durability import has_confirmed_entries
 from raftviz.checks.properties import (
     COMMIT_QUORUM,
     CORRECT_MATCH_INDEX,
@@ -27,6 +28,7 @@ from raftviz.raft.server import Leader, Persistent
 from raftviz.raft.variants.persistence import log_not_persisted
 from raftviz.sim.history import Branch, Record
 from tests.checks.forged_records import WatchedWorld, rules_with, watched, watched_with_leader
+from tests.raft import builders
 from tests.sim.worlds import do, run, wait
 
 ONE_COPY = rules_with(
@@ -274,3 +276,21 @@ def test_disk_faults_crashes_and_pauses_violate_no_property(fault: str) -> None:
     run(it.world, 900)
 
     assert it.violated == set()
+
+
+def test_a_leader_whose_snapshot_covers_a_match_index_agrees_with_the_follower() -> None:
+    log = Log.of_terms(1, 1)
+    compacted, whole = Persistent(1, 0, log.compact(2)), Persistent(1, 0, log)
+    assert has_confirmed_entries(builders.server(1, compacted.log), 1, whole)
+    assert has_confirmed_entries(builders.server(1, log), 1, compacted)
+
+
+def test_a_committed_entry_counts_on_a_disk_that_lacks_later_committed_entries() -> None:
+    it = watched_with_leader(3)
+    do(it.world, "crash S3", "request y=1 to S1")
+    wait(it.world, "S2.commit_index == 3")
+    _delete_log(it, 2)
+    _delete_log(it, 3)
+
+    violations = [one for one in it.checker.violations if one.property is DURABLE_COMMITS]
+    assert [one.index for one in violations] == [3, 2]

@@ -43,6 +43,38 @@ def test_healing_ends_every_fault() -> None:
     assert not any(client.every_us for client in world.clients.values())
 
 
+@pytest.mark.parametrize("fault", ["partition S3", "cut S1 -> S2"])
+def test_healing_ends_a_partition_or_a_cut_that_is_the_only_fault(fault: str) -> None:
+    world = a_world(3)
+    do(world, fault)
+    heal_all(world)
+    assert not world.network.groups
+    assert not world.network.cuts
+
+
+def test_healing_repairs_the_only_slow_link() -> None:
+    world = a_world(3)
+    usual = world.network.quality
+    link = attrs.evolve(usual, loss=0.5, latency_us=(80_000, 90_000))
+    world.network = attrs.evolve(world.network, links={(1, 2): link})
+    heal_all(world)
+    assert world.network.quality_of(1, 2) == usual
+
+
+def test_a_waiting_write_of_one_client_makes_a_new_command_unnecessary() -> None:
+    it = watched_with_leader(options=Options(no_op=False))
+    it.forge(1, current_term=2, commit_index=0)
+    assert waits_for_new_command(it.world)
+    do(it.world, "request y=1 to S1 from C5")
+    assert not waits_for_new_command(it.world)
+
+
+def test_a_leader_that_has_committed_its_old_entries_needs_no_new_command() -> None:
+    it = watched_with_leader(options=Options(no_op=False))
+    it.forge(1, current_term=2)
+    assert not waits_for_new_command(it.world)
+
+
 def test_healing_a_cluster_without_faults_does_nothing() -> None:
     world = watched_with_leader().world
     count = len(world.branch)

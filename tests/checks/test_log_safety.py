@@ -4,10 +4,11 @@ from typing import Any
 
 import pytest
 
-from raftviz.checks.properties import ORDERING, STATE_MACHINE_SAFETY
+from raftviz.checks.properties import LEADER_COMPLETENESS, ORDERING, STATE_MACHINE_SAFETY
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Candidate
 from tests.checks.forged_records import watched, watched_with_leader
+from tests.raft.builders import leader
 from tests.sim.worlds import do, run
 
 INCONSISTENT: dict[str, dict[str, Any]] = {
@@ -74,3 +75,33 @@ def test_a_single_different_log_is_no_violation() -> None:
     it = watched()
     it.forge(2, log=Log([Entry(1, 0)]))
     assert it.violated == set()
+
+
+def test_the_first_new_entry_is_compared_with_the_entry_before_it() -> None:
+    it = watched()
+    it.forge(2, current_term=2, log=Log.of_terms(2))
+    it.forge(2, log=Log.of_terms(2, 1))
+    assert it.first(ORDERING).index == 2
+
+
+def test_equal_indexes_are_not_named_as_the_inconsistency() -> None:
+    it = watched_with_leader()
+    it.forge(2, log=it.world.hosts[2].server.log.append((Entry(3, 7),)), commit_index=3)
+    assert it.first(ORDERING).index == 3
+    assert "7" in it.first(ORDERING).explanation
+
+
+def test_a_new_leader_is_compared_with_the_last_commit_of_an_earlier_term() -> None:
+    """The commit of entry 2 is from the new leader's own term, so it says nothing about that leader."""
+    it = watched()
+    it.forge(1, current_term=1, log=Log.of_terms(1), commit_index=1)
+    it.forge(1, current_term=2, log=Log.of_terms(1, 2), commit_index=2)
+    it.forge(2, current_term=2, role=leader(me=2).role)
+    assert it.first(LEADER_COMPLETENESS).index == 1
+
+
+def test_a_follower_in_a_higher_term_may_lack_a_committed_entry() -> None:
+    it = watched()
+    it.forge(2, current_term=5)
+    it.forge(1, current_term=1, log=Log.of_terms(1), commit_index=1)
+    assert LEADER_COMPLETENESS.name not in it.violated

@@ -1,9 +1,11 @@
 """Tests of the checks that terms never decrease, and that votes and commits are permanent."""
 
 import attrs
+import pytest
 
 from raftviz.checks.properties import (
     COMMITTED_ENTRIES_KEPT,
+    LEADER_APPEND_ONLY,
     MONOTONIC_COMMIT_INDEX,
     MONOTONIC_TERM,
     VOTE_ONCE,
@@ -187,3 +189,10 @@ def test_an_entry_that_is_committed_only_in_another_branch_may_be_deleted() -> N
     assert (violation.branch, violation.index) == (other.branch.number, 2)
     assert violation.earlier < fork
     assert it.checker.violations_at(world.branch, len(world.branch)) == []
+
+
+@pytest.mark.parametrize(("term", "is_violated"), [(1, True), (2, False)])
+def test_a_leader_must_keep_its_entries_only_within_one_term(term: int, is_violated: bool) -> None:
+    it = watched_with_leader()
+    it.forge(1, current_term=term, log=it.world.hosts[1].server.log.truncate_from(2))
+    assert (LEADER_APPEND_ONLY.name in it.violated) is is_violated

@@ -60,6 +60,24 @@ def test_a_follower_that_the_leader_cannot_reach_has_no_time_limit(fault: str) -
     assert it.violated == set()
 
 
+def test_lost_messages_of_other_servers_do_not_extend_the_time_limit() -> None:
+    it = _with_missing_entry()
+    do(it.world, "heal", "cut S1 -> S2")
+    run(it.world, 2000)
+    assert it.first(TIMELY_REPLICATION).servers == {1, 3}
+
+
+def test_the_time_limit_starts_when_a_paused_follower_continues() -> None:
+    it = _with_missing_entry()
+    do(it.world, "heal", "pause S3")
+    run(it.world, 2000)
+    do(it.world, "resume S3")
+    run(it.world, 350)
+    assert it.violated == set()
+    run(it.world, 1000)
+    assert it.violated == {TIMELY_REPLICATION.name}
+
+
 def test_the_time_limit_starts_when_the_new_leader_can_commit() -> None:
     """S1 has committed ``y=2``. Without a no-op, S2 waits for an entry of its own term (§5.4.2)."""
     it = watched_with_leader(options=Options(no_op=False))

@@ -10,6 +10,7 @@ from raftviz.checks.properties import (
     CORRECT_SNAPSHOTS,
     EXACTLY_ONCE_EXECUTION,
 )
+from raftviz.checks.state_machines import _remembers
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command
 from raftviz.raft.rules import execute
@@ -109,6 +110,17 @@ def test_a_command_that_a_server_executes_twice_is_reported(command: str) -> Non
 
 def test_a_read_that_a_server_executes_twice_is_no_violation() -> None:
     assert without_sessions("request get x to S1 from C5", "wake C5").violated == set()
+
+
+@pytest.mark.parametrize(
+    ("sessions", "session", "remembers"),
+    [({-1: (2, "ok")}, 0, True), ({-1: (1, "ok")}, 0, False), ({}, 0, False), ({}, 7, True)],
+    ids=["same serial", "earlier serial", "no result", "expired session"],
+)
+def test_a_server_recognizes_a_repeated_command_by_its_serial_or_its_expired_session(
+    sessions: dict[int, tuple[int, str]], session: int, remembers: bool
+) -> None:
+    assert _remembers(Replica(sessions=sessions), Command("y=1", -1, 2, session)) is remembers
 
 
 # Snapshots

@@ -1,0 +1,38 @@
+"""Tests of the checks of PreVote and CheckQuorum."""
+
+import attrs
+import pytest
+
+from raftviz.checks.properties import LEADER_KEEPS_A_MAJORITY, PRE_VOTE_BEFORE_ELECTION
+from raftviz.raft.cluster import Options
+from raftviz.raft.messages import PreVoteResponse
+from raftviz.raft.server import Candidate, PreCandidate
+from raftviz.sim.events import Delivered
+from tests.checks.forged_records import rules_with, watched, watched_with_leader
+from tests.sim.worlds import do, flights, run
+
+NEVER_STEPS_DOWN = rules_with(keeps_leading=lambda heard, configuration: True)
+
+
+@pytest.mark.parametrize("granted", [False, True])
+def test_only_a_granted_pre_vote_allows_an_election(granted: bool) -> None:
+    it = watched(3, options=Options(pre_vote=True))
+    it.forge(1, role=PreCandidate(frozenset({1})))
+    it.say(2, 1, PreVoteResponse(0, granted))
+    (flight,), host = flights(it.world, PreVoteResponse), it.world.hosts[1]
+    candidate = attrs.evolve(host.server, current_term=1, role=Candidate(frozenset({1})))
+    it.world.record(Delivered(flight), -1, 1, attrs.evolve(host, server=candidate), ())
+
+    assert (PRE_VOTE_BEFORE_ELECTION.name in it.violated) is not granted
+
+
+def test_a_leader_gets_new_time_for_responses_after_a_pause() -> None:
+    it = watched_with_leader(3, NEVER_STEPS_DOWN, options=Options(check_quorum=True))
+    do(it.world, "crash S2", "crash S3", "pause S1")
+    run(it.world, 2_000)
+    do(it.world, "resume S1")
+    run(it.world, 100)
+    assert LEADER_KEEPS_A_MAJORITY.name not in it.violated
+
+    run(it.world, 2_000)
+    assert LEADER_KEEPS_A_MAJORITY.name in it.violated
