@@ -68,6 +68,11 @@ class TestRegisters:
     def test_a_confirmed_value_cannot_be_missing(self) -> None:
         assert judge("map", "1? x=1", "1! ok", "2? get x", "2! ") is BROKEN
 
+    def test_an_append_can_follow_a_write_that_overlaps_with_it(self) -> None:
+        start = ("1? append x 1", "2? x=2", "3? get x")
+
+        assert judge("map", *start, "1! ok", "2! ok", "3! 21") is FINE
+
     def test_overlapping_writes_can_happen_in_either_order(self) -> None:
         start = ("1? x=1", "2? x=2", "1! ok", "2! ok", "3? get x")
 
@@ -360,3 +365,8 @@ def test_the_check_agrees_with_a_search_of_all_orders(history: tuple[str, list[s
             assert check.verdict is (FINE if is_fine else BROKEN)
             if not is_fine:
                 return
+
+
+def test_two_orders_with_the_same_state_but_other_operations_are_both_continued() -> None:
+    """The early unlock leaves the lock free, as it was before."""
+    assert judge("lock", "1? lock a", "2? unlock a", "1! ok", "2! not locked") is FINE
