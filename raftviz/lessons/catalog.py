@@ -11,7 +11,7 @@ import attrs
 
 from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file
 from raftviz.files.scenario_files import LESSON_SUFFIX
-from raftviz.lessons import weekly_bug
+from raftviz.lessons import class_plan, weekly_bug
 from raftviz.lessons.checker import LessonFault, check_lesson, check_plan
 from raftviz.lessons.final_test.numbers import name_of_test, number_of_test
 from raftviz.lessons.model import Lesson
@@ -120,8 +120,8 @@ def errors_of(path: Path) -> Iterator[None]:
         raise LessonNotFoundError(f"{path}:{max(1, error.line)}: {error.message}") from error
 
 
-def read_bytes(path: Path) -> bytes:
-    """Return the contents of a lesson's file, up to ``MAX_SIZE`` + 1 bytes. Raises LessonNotFoundError."""
+def read_bytes(path: Path, max_size: int = MAX_SIZE) -> bytes:
+    """Return the contents of a lesson's file, up to ``max_size`` + 1 bytes. Raises LessonNotFoundError."""
     if number := _number_of(path):
         return _generate_test(number)
     if day := _day_of(path):
@@ -130,7 +130,7 @@ def read_bytes(path: Path) -> bytes:
         # Read only regular files, because reading from a named pipe could take forever.
         if path.is_file():
             with path.open("rb") as file:
-                return file.read(MAX_SIZE + 1)
+                return file.read(max_size + 1)
     except (OSError, ValueError) as error:
         reason = error.strerror if isinstance(error, OSError) and error.strerror else error
         raise LessonNotFoundError(f"{path} cannot be read: {reason}") from error
@@ -227,15 +227,17 @@ def names_of(lessons: Iterable[LessonFile]) -> set[str]:
 def check_file(path: Path, names: set[str], runs: int = 0) -> list[LessonFault]:
     """Return all errors in a lesson or a class plan.
 
-    Links may lead only to the lessons in ``names``. ``runs`` says how often the lesson is tested.
-    If it is 0, the default is used.
+    Links may lead only to the lessons in ``names``, and those of a plan also to the lessons in its folder.
+    ``runs`` says how often the lesson is tested. If it is 0, the default is used.
     """
+    is_plan = kind_of_file(path) is DocumentKind.CLASS_PLAN
     try:
-        data = read_bytes(path)
+        data = read_bytes(path, class_plan.MAX_SIZE if is_plan else MAX_SIZE)
     except LessonNotFoundError as error:
         return [LessonFault(0, str(error).removeprefix(f"{path} "))]
-    if kind_of_file(path) is DocumentKind.CLASS_PLAN:
-        return check_plan(data, names, path.parent)
+    if is_plan:
+        beside = names_of(map(read_listed_file, lessons_in(path.parent)))
+        return check_plan(data, names | beside, path.parent)
 
     def read(seed: int | None, draw: int = 0) -> Lesson:
         return decode_lesson(data, name_of(path), str(path.parent), seed, draw)

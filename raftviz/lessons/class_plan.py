@@ -133,10 +133,10 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
     first = match[2][:_LONGEST_LINE]
     link = _LESSON.search(first)
     found = link or _BOLD.match(first)
-    title, rest = first, ""
+    title, rest = first, match[2][_LONGEST_LINE:]
     if found:
         title = found[1]
-        rest = first if found.start() else first[found.end() :].lstrip(",.:; ")
+        rest = match[2] if found.start() else match[2][found.end() :].lstrip(",.:; ")
     blocks = [*_blocks(enumerate(lines[1:], line + 1))]
     note = "\n".join((rest, *(one for one in blocks if isinstance(one, str)))).strip()
     directives = tuple(one for one in blocks if isinstance(one, Directive))

@@ -8,6 +8,7 @@ from raftviz.lessons.catalog import check_file, names_of, plans_in, shipped_fold
 from raftviz.lessons.checker import check_plan
 from raftviz.lessons.class_plan import ClassPlan, Slide, read_plan
 from raftviz.scenario.errors import ScriptError
+from tests.lessons import sample_lessons
 from tests.lessons.test_shipped_lessons import SHIPPED
 
 HEAD = "---\ntitle: A class\n---\n\n"
@@ -94,3 +95,24 @@ def test_an_error_in_a_moment_is_reported_with_its_cause(
     text = f"{HEAD}- 5 min: **Look**\n  ```{{moment}}\n  {setting}\n  ```\n"
     (fault,) = check_plan(text.encode(), LESSONS, tmp_path / "plans")
     assert cause in fault.sentence
+
+
+@pytest.mark.parametrize(("last", "errors"), [("split-votes", 0), ("nowhere", 1)])
+def test_a_plan_that_is_larger_than_a_lesson_is_checked_to_its_end(
+    tmp_path: Path, last: str, errors: int
+) -> None:
+    path = tmp_path / "long.plan.md"
+    note = "  A long note.\n" * 10_000
+    path.write_text(f"{HEAD}- 1 min: First\n{note}- 1 min: [Last](lesson:{last})\n")
+    assert len(check_file(path, LESSONS)) == errors
+
+
+def test_a_long_first_line_is_checked_to_its_end() -> None:
+    text = f"- 1 min: **Title** {'word ' * 500}[link](lesson:nowhere)"
+    assert len(check_plan((HEAD + text).encode(), LESSONS)) == 1
+
+
+def test_a_plan_can_link_to_a_lesson_in_its_folder(tmp_path: Path) -> None:
+    (tmp_path / "mine.md").write_text(sample_lessons.HEAD + sample_lessons.CRASH)
+    (tmp_path / "a.plan.md").write_text(f"{HEAD}- 1 min: [Mine](lesson:mine)")
+    assert check_file(tmp_path / "a.plan.md", LESSONS) == []
