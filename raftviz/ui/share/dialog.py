@@ -1,6 +1,7 @@
 """Saves or copies a part of the simulation as an animated GIF, and copies the diagram as a picture."""
 
-from collections.abc import Callable
+import time
+from collections.abc import Callable, Generator
 from math import ceil
 from pathlib import Path
 
@@ -17,10 +18,11 @@ from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.share.animation import SIZE, AnimationExport, AnimationPicture
 from raftviz.ui.share.model import (
     AnimationError,
-    animation_times,
     duration_ms,
+    each_frame_time,
     suggested_range_ms,
 )
+from raftviz.ui.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.widgets.combo_box import ComboBox
 from raftviz.ui.widgets.dialog import ScrollingDialog
 from raftviz.ui.widgets.labels import text_label
@@ -30,11 +32,16 @@ from raftviz.ui.widgets.plain_text import as_sentence
 _SHARPNESS = 2
 """A copied picture has this many pixels for each pixel of its layout, because slides are shown large."""
 
+_LATEST_MS = 2**31 - 1
+"""The largest number that a field of Qt can contain. Logs can cover a longer time."""
+
+CALCULATING = "Calculating the length of the animation…"
+
 
 def time_boxes(session: Session, noun: str) -> tuple[SpinBox, SpinBox]:
     """Return fields for the times at which an animation or a page begins and ends."""
-    end_ms = -(-session.end_of(session.branch) // US_PER_MS)
-    start, end = suggested_range_ms(session)
+    end_ms = min(_LATEST_MS, -(-session.end_of(session.branch) // US_PER_MS))
+    start, end = (min(_LATEST_MS, one) for one in suggested_range_ms(session))
     tip = f"The simulated time at which the {noun}"
     boxes = (
         SpinBox(0, end_ms, int(start), f"{tip} begins."),
@@ -47,7 +54,10 @@ def time_boxes(session: Session, noun: str) -> tuple[SpinBox, SpinBox]:
 
 
 class AnimationDialog(ScrollingDialog):
-    """Asks for the start, the end and the theme of an animation, and shows its length."""
+    """Asks for the start, the end and the theme of an animation, and shows its length.
+
+    The length is calculated in the background, because this takes seconds in a busy cluster.
+    """
 
     animation_wanted = Signal(object, object)
     """Emitted when the user confirms the dialog.
@@ -56,14 +66,24 @@ class AnimationDialog(ScrollingDialog):
     """
 
     def __init__(
-        self, session: Session, theme: Theme, parent: QWidget | None = None, *, copies: bool = False
+        self,
+        session: Session,
+        theme: Theme,
+        parent: QWidget | None = None,
+        *,
+        copies: bool = False,
+        clock: Callable[[], float] = time.monotonic,
     ) -> None:
         super().__init__("Copy as animation" if copies else "Export animation", parent, width=420)
         self._session = session
         self._times: list[float] = []
+        self._is_confirmed = False
+        """Whether the user has confirmed the dialog while the length was not known yet."""
+        self._background = BackgroundSteps(self, clock, self._show_duration, (AnimationError,))
+        self.finished.connect(self._background.stop)
         self.start, self.end = time_boxes(session, "animation")
         for box in (self.start, self.end):
-            box.valueChanged.connect(self._show_duration)
+            box.valueChanged.connect(self._calculate)
         self.theme = ComboBox("Theme", [(name, other) for name, other in THEMES.items()], theme)
         form = QFormLayout()
         for label, field in (("From", self.start), ("To", self.end), ("Theme", self.theme)):
@@ -77,22 +97,34 @@ class AnimationDialog(ScrollingDialog):
         self.buttons.accepted.connect(self._accept)
         self.buttons.rejected.connect(self.reject)
         self.fill(form, self.duration, foot=(self.buttons,))
-        self._show_duration()
+        self._calculate()
 
-    def _show_duration(self) -> None:
-        try:
-            self._times = animation_times(self._session, self.start.value(), self.end.value())
-        except AnimationError as error:
-            self._times = []
+    def _calculate(self) -> None:
+        def calculating() -> Generator[None, None, None]:
+            for time_us in each_frame_time(self._session, self.start.value(), self.end.value()):
+                self._times.append(time_us)
+                yield
+
+        self._times, self._is_confirmed = [], False
+        self.duration.setText(CALCULATING)
+        self._export.setEnabled(True)
+        self._background.begin_now(calculating())
+
+    def _show_duration(self, error: Exception | None) -> None:
+        if error is not None:
             self.duration.setText(as_sentence(str(error)))
         else:
             seconds = duration_ms(self._times) / 1_000
             self.duration.setText(f"The animation is {seconds:.0f} seconds long.")
-        self._export.setEnabled(bool(self._times))
+        self._export.setEnabled(error is None)
+        if self._is_confirmed:
+            self._accept()
 
     def _accept(self) -> None:
-        self.accept()
-        self.animation_wanted.emit(self._times, self.theme.currentData())
+        self._is_confirmed = self._background.isActive()
+        if not self._is_confirmed and self._export.isEnabled():
+            self.accept()
+            self.animation_wanted.emit(self._times, self.theme.currentData())
 
 
 def ask_for_animation(context: AppContext, *, copies: bool) -> None:
@@ -120,7 +152,9 @@ def ask_for_animation(context: AppContext, *, copies: bool) -> None:
                 lambda path: write(path, saved),
             )
 
-    dialog = AnimationDialog(session, _theme(context), context.window, copies=copies)
+    dialog = AnimationDialog(
+        session, _theme(context), context.window, copies=copies, clock=context.session.clock
+    )
     dialog.animation_wanted.connect(export)
     context.open_dialog(dialog)
 

@@ -1,6 +1,6 @@
 """Calculates which simulated time each frame of an animation shows."""
 
-from itertools import islice
+from collections.abc import Iterator
 
 from raftviz.session.auto_speed import frame_times
 from raftviz.session.session import Session
@@ -45,7 +45,12 @@ def suggested_range_ms(session: Session) -> tuple[float, float]:
 
 
 def animation_times(session: Session, from_ms: float, to_ms: float) -> list[float]:
-    """Return the simulated times, in µs, that the frames of the animation show.
+    """Return all results of ``each_frame_time``. Raises AnimationError."""
+    return list(each_frame_time(session, from_ms, to_ms))
+
+
+def each_frame_time(session: Session, from_ms: float, to_ms: float) -> Iterator[float]:
+    """Yield the simulated times, in µs, that the frames of the animation show.
 
     Raises AnimationError if nothing happens in this time range, or if the animation would be too
     long.
@@ -57,14 +62,13 @@ def animation_times(session: Session, from_ms: float, to_ms: float) -> list[floa
         raise AnimationError(
             f"nothing happens between {from_ms:g} ms and {to_ms:g} ms; choose other times"
         )
-    most = LONGEST_MS // FRAME_MS
-    times = list(islice(frame_times(session, start_us, end_us, FRAME_MS / 1_000), most + 1))
-    if len(times) > most:
-        raise AnimationError(
-            f"the animation from {from_ms:g} ms to {to_ms:g} ms would be longer than "
-            f"{LONGEST_MS // 60_000} minutes; choose a shorter period"
-        )
-    return times
+    for number, time_us in enumerate(frame_times(session, start_us, end_us, FRAME_MS / 1_000)):
+        if number == LONGEST_MS // FRAME_MS:
+            raise AnimationError(
+                f"the animation from {from_ms:g} ms to {to_ms:g} ms would be longer than "
+                f"{LONGEST_MS // 60_000} minutes; choose a shorter period"
+            )
+        yield time_us
 
 
 def duration_ms(times: list[float]) -> int:

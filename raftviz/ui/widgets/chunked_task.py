@@ -42,6 +42,12 @@ class BackgroundSteps(QTimer):
         self._steps = steps
         self.start(0)
 
+    def begin_now(self, steps: Generator[None, None, None]) -> None:
+        """Start a task, and run its first steps at once. A short task ends during this call."""
+        self.stop()
+        self._steps = steps
+        self._slice()
+
     def _slice(self) -> None:
         assert self._steps is not None
         until, fault = self._clock() + SLICE_S, None

@@ -11,8 +11,8 @@ from PySide6.QtWidgets import QApplication, QDialogButtonBox, QProgressDialog, Q
 from pytestqt.qtbot import QtBot
 
 from raftviz.cli.commands import main
-from raftviz.ui.share.dialog import AnimationDialog
-from raftviz.ui.share.model import LAST_FRAME_MS
+from raftviz.ui.share.dialog import CALCULATING, AnimationDialog
+from raftviz.ui.share.model import LAST_FRAME_MS, animation_times
 from tests.ui.files.test_save_and_open import FastClock, choose_file
 from tests.ui.user import Person, SharedWindow, quiet_session
 
@@ -104,6 +104,29 @@ class TestWindow:
         cancel = dialog.buttons.button(QDialogButtonBox.StandardButton.Cancel)
         QTest.mouseClick(cancel, Qt.MouseButton.LeftButton)
 
+    def test_the_dialog_responds_while_it_calculates_the_length(
+        self, person: Person, qtbot: QtBot
+    ) -> None:
+        person.window.controller.clock = FastClock()
+        dialog = self.dialog(person)
+        assert dialog.duration.text() == CALCULATING
+        qtbot.waitUntil(lambda: dialog.duration.text() != CALCULATING, timeout=60_000)
+        dialog.start.setValue(dialog.end.value() - 100)
+        assert dialog.duration.text() == CALCULATING
+        dialog.reject()
+
+    def test_an_early_click_exports_all_frames_of_the_last_period(
+        self, person: Person, qtbot: QtBot
+    ) -> None:
+        person.window.controller.clock = FastClock()
+        dialog = self.dialog(person)
+        end = dialog.end.value()
+        dialog.start.setValue(end - 100)
+        dialog.animation_wanted.disconnect()
+        with qtbot.waitSignal(dialog.animation_wanted, timeout=60_000) as wanted:
+            self.click_export(dialog)
+        assert wanted.args[0] == animation_times(person.session, end - 100, end)
+
     def test_an_unwritable_path_is_reported(self, person: Person, tmp_path: Path) -> None:
         dialog = self.dialog(person)
         dialog.start.setValue(dialog.end.value() - 2)
@@ -112,8 +135,8 @@ class TestWindow:
         assert "The animation was not saved" in person.status
 
     def test_cancelling_the_export_writes_no_file(self, person: Person, tmp_path: Path) -> None:
-        person.window.controller.clock = FastClock()
         self.click_export(self.dialog(person))
+        person.window.controller.clock = FastClock()
         choose_file(person, tmp_path / "a.gif")
         (box,) = person.window.findChildren(QProgressDialog)
         for _ in range(3):
