@@ -136,6 +136,22 @@ class Session(HistoryCursor):
         return recording.names if recording is not None else {}
 
     @property
+    def known_bookmarks(self) -> tuple[Bookmark, ...]:
+        """The bookmarks that can be shown. The name of a later bookmark could answer an open question."""
+        moment = self.moment
+        if not moment.secrecy.awaits_prediction:
+            return self.bookmarks
+        return tuple(one for one in self.bookmarks if one.time_us <= moment.known_us)
+
+    @property
+    def known_violations(self) -> list[Violation]:
+        """The violations on all branches, except for those that could answer an open question."""
+        moment = self.moment
+        if not moment.secrecy.awaits_prediction:
+            return self.checker.violations
+        return self.checker.violations_at(self.branch, moment.known_count)
+
+    @property
     def is_real_cluster(self) -> bool:
         """Whether the events come from servers that this window has started. They may have stopped since."""
         return False

@@ -502,6 +502,15 @@ class Moment:
         return max(self.count, known)
 
     @property
+    def known(self) -> "Moment":
+        """This moment, on a branch that ends before the hidden events. That branch is not in the history."""
+        count, branch = self.known_count, self.branch
+        if count == len(branch):
+            return self
+        known = Branch(-1, branch.name, branch, count, branch.time_at(count))
+        return Moment(self.history, known, self.count, self.time_us, self.secrecy)
+
+    @property
     def known_us(self) -> int:
         """The time up to which events can be shown, or ``NEVER``."""
         return max(self.time_us, self.secrecy.known_us)

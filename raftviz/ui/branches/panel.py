@@ -136,7 +136,7 @@ class BookmarkList(QTreeWidget):
     def show_session(self, session: Session) -> None:
         """Show the bookmarks of all existing branches. Select the bookmark at the displayed time."""
         seen = tuple((b.number, b.name, b.label.color) for b in session.history.visible)
-        shown = (session.history, session.bookmarks, seen)
+        shown = (session.history, session.known_bookmarks, seen)
         if shown != self._shown:
             self._shown = shown
             self._fill(session)
@@ -148,7 +148,7 @@ class BookmarkList(QTreeWidget):
 
     def _fill(self, session: Session) -> None:
         tree = branch_tree_of(session.history)
-        places = [(m, tree.owner(m.branch, m.count, m.time_us)) for m in session.bookmarks]
+        places = [(m, tree.owner(m.branch, m.count, m.time_us)) for m in session.known_bookmarks]
         seen = [(mark, branch) for mark, branch in places if branch is not None]
         seen.sort(key=lambda place: (place[0].time_us, place[0].name))
         self._marked = [mark for mark, _ in seen]

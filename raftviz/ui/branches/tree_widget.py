@@ -67,11 +67,11 @@ class BranchTree(PaintedArea):
         session = self._session
         if session is None:
             return
-        history, violations = session.history, session.checker.violations
+        history, violations = session.history, session.known_violations
         index = self._index
-        shape = shape_of(history, session.bookmarks, len(violations))
+        shape = shape_of(history, session.known_bookmarks, len(violations))
         if index is None or index.history is not history or index.shape != shape:
-            index = self._index = layout.TreeIndex(history, session.bookmarks, violations)
+            index = self._index = layout.TreeIndex(history, session.known_bookmarks, violations)
             self._here = None
         sizes = tree_sizes(self._style, self.viewport().width())
         before = self._picture

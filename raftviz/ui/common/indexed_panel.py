@@ -4,12 +4,13 @@ from abc import abstractmethod
 from collections.abc import Callable
 from typing import Generic, TypeVar
 
+import attrs
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QGridLayout, QLabel, QStackedLayout, QWidget
 
 from raftviz.session.branch_index import SLICE, BranchIndex, Indexes
 from raftviz.session.session import Session
-from raftviz.sim.history import History, Moment
+from raftviz.sim.history import Branch, History, Moment
 from raftviz.ui.common.panel import View
 
 Index = TypeVar("Index", bound=BranchIndex)
@@ -30,6 +31,7 @@ class IndexedView(View, Generic[Index]):
         self._session: Session | None = None
         self._moment: Moment | None = None
         self._indexes: Indexes[Index]
+        self._known_branch: Branch | None = None
         self._is_hidden = False
         self._next_slice = QTimer(self, singleShot=True)
         self._next_slice.timeout.connect(self._renew)
@@ -68,12 +70,22 @@ class IndexedView(View, Generic[Index]):
 
         If all events have been read, show the collected data instead.
         """
+        moment = self._without_hidden_events(moment)
         index = self._indexes.of(moment.branch)
         if index.extend(self.SLICE):
             self._show_moment(moment, index)
             return
         self._show_progress(index.progress_text)
         self._next_slice.start(0)
+
+    def _without_hidden_events(self, moment: Moment) -> Moment:
+        """Return ``moment.known``. If possible, use the previous branch again, because it has an index."""
+        before = self._known_branch
+        if before and before.parent is moment.branch and len(before) == moment.known_count:
+            return attrs.evolve(moment, branch=before)
+        known = moment.known
+        self._known_branch = None if known is moment else known.branch
+        return known
 
     def _reset(self) -> None:
         """Reset the panel before it shows another session."""

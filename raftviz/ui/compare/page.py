@@ -184,7 +184,8 @@ class CompareView(QWidget):
             cursor = beside.cursor(kind)
             label = cursor.branch.label
             pane.show_name(label.name, label.color)
-            pane.show_note(label.note, has_line=has_notes)
+            is_secret = cursor.moment.secrecy.awaits_prediction
+            pane.show_note("" if is_secret else label.note, has_line=has_notes)
             pane.show_moment(cursor.moment, cursor.violations)
         self.show_selection(beside, picked)
         self.show_differences(beside)
@@ -215,7 +216,8 @@ class CompareView(QWidget):
         )
         self._show_violation(beside, sides)
         # Before a recorded violation, its explanation is enough text.
-        text = "" if can_be_played and not passed else divergence_text(comparison, sides)
+        is_early = (can_be_played or left.secrecy.awaits_prediction) and not passed
+        text = "" if is_early else divergence_text(comparison, sides)
         text += self._leaderless_text(beside)
         if text and all(cursor.at_end and not cursor.is_recording for cursor in cursors):
             text += " Press Space to continue both branches."
@@ -330,7 +332,7 @@ def _violation_to_explain(cursor: HistoryCursor) -> Violation | None:
         return cursor.violations[-1]
     if not cursor.is_recording:
         return None
-    return next(iter(cursor.checker.violations_at(cursor.branch, len(cursor.branch))), None)
+    return next(iter(cursor.checker.violations_at(cursor.branch, cursor.moment.known_count)), None)
 
 
 def _side_by_side(*widgets: QWidget) -> QWidget:

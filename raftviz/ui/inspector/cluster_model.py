@@ -53,6 +53,8 @@ def inspect_cluster(moment: Moment, marked: Sequence[Bookmark]) -> Inspection:
 
 def _notes(moment: Moment, marked: Sequence[Bookmark]) -> Iterator[InspectorRow]:
     """Yield the rows for the branch and its note, and for the bookmarks at this moment."""
+    if moment.secrecy.awaits_prediction:  # A note often says how the run ends.
+        return
     label = moment.branch.label
     if label.note or len(moment.history.visible) > 1:
         yield InspectorRow("branch", f"{label.name}: {label.note}" if label.note else label.name)

@@ -41,6 +41,7 @@ _LIVE = (
     "This is a real cluster. Its next events are unknown.\n\nTo see what happens now, press End."
 )
 _RECORDING = "This is a recording. Its events cannot be changed.\n\nPress → to see the next event."
+SECRET = "A question is open.\n\nThe next events appear here after its answer."
 _NOTHING_OF = "No event is scheduled for {}."
 
 
@@ -104,12 +105,13 @@ class NextView(View):
         Otherwise, show an explanation instead of the list.
         """
         playing, is_live = session.playback.playing, session.history.is_live
-        if playing or session.is_recording:
-            if self._shown != (playing, is_live):
-                self._shown, self._every = (playing, is_live), None
+        is_secret = session.spoilers.secrecy.awaits_prediction
+        if playing or is_secret or session.is_recording:
+            if self._shown != (playing, is_live, is_secret):
+                self._shown, self._every = (playing, is_live, is_secret), None
                 self._show_rows()
                 if not playing:
-                    self._say(_LIVE if is_live else _RECORDING, None)
+                    self._say(SECRET if is_secret else _LIVE if is_live else _RECORDING, None)
             return
         moment = session.moment
         shown = (moment.branch, moment.count, moment.time_us)

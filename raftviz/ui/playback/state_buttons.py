@@ -131,7 +131,7 @@ class TimeButton(_StateButton):
     def show_session(self, session: Session) -> None:
         """Show the current time on the button, and the current event's number in the tooltip."""
         self.show_time(session.time_us)
-        events = f"Event {session.count:,} of {len(session.branch):,}"
+        events = f"Event {session.count:,} of {session.moment.known_count:,}"
         words = f"{events}{instant_words(session.at_this_instant)}"
         if words != self.accessibleDescription():
             order = f"\n{ORDER}" if words != events else ""

@@ -76,7 +76,7 @@ class ViewUpdater(QObject):
             window.timeline.set_violations(
                 [(v.time_us, sorted(v.servers), v.property.title) for v in violations]
             )
-        window.timeline.set_bookmarks(session.bookmarks)
+        window.timeline.set_bookmarks(session.known_bookmarks)
         self._show_picture(moment)
         window.logs.show_moment(moment)
 

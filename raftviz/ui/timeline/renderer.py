@@ -262,8 +262,23 @@ class TimelineRenderer:
         count = f"{self.picture.density.legs:,}"
         return f"{count} messages. Darker areas contain more messages. Zoom in to see single messages.\n{hint}"
 
-    def hit(self, x: float, y: float, cursor_us: int) -> Found | None:
-        """Return the item at a position in the widget, or None. ``cursor_us`` is the current time."""
+    def hit(self, x: float, y: float, moment: Moment) -> Found | None:
+        """Return the item at a position in the widget, or None. ``moment`` is the displayed one."""
+        found = self._item_at(x, y, moment.time_us)
+        return None if self._is_hidden(found, moment) else found
+
+    def _is_hidden(self, found: Found | None, moment: Moment) -> bool:
+        """Return whether the description of an item would reveal a hidden event."""
+        match found:
+            case Mark(event=number) | Band(event=number):
+                return number >= moment.known_count
+            case int(row):
+                return self.index.legs.value(row, "ended") >= moment.known_count or (
+                    self.index.legs.value(row, "event") >= moment.known_count
+                )
+        return False
+
+    def _item_at(self, x: float, y: float, cursor_us: int) -> Found | None:
         picture, pointer, lanes = self.picture, self._pointer(x, y), self.picture.lanes
         if pointer.x < 0:
             is_beside = lanes.rows and lanes.bottom <= y <= lanes.foot
@@ -304,7 +319,7 @@ class TimelineRenderer:
             return Spot(time_us)
         return Spot(self.index.branch[event].time_us, event, flight=flight)
 
-    def accessible_items(self) -> Iterator[tuple[Hashable, str, Box, Found]]:
+    def accessible_items(self, moment: Moment) -> Iterator[tuple[Hashable, str, Box, Found]]:
         """Yield everything that a screen reader can select.
 
         Each result has a key, a description, a rectangle and the item.
@@ -313,6 +328,8 @@ class TimelineRenderer:
         if earlier is not None:
             yield "earlier action", earlier.tip, earlier.pill.box, earlier
         for mark in self.picture.marks:
+            if self._is_hidden(mark, moment):
+                continue
             box = Box(mark.x - 6, lanes.y(mark.lane) - 6, 12, 12)
             yield ("event", mark.event), hit_test.mark_tip(self.index, mark), box, mark
         for flag in self.picture.flags.flags:
@@ -324,15 +341,15 @@ class TimelineRenderer:
             words = branches_and_bookmarks.track_words(track.other)
             yield ("branch", track.branch.number), words, track.label, track
 
-    def words_at(self, x: float, y: float, cursor_us: int) -> str:
+    def words_at(self, x: float, y: float, moment: Moment) -> str:
         """Return the tooltip for a position. The tooltip describes the item or the server at this position.
 
         In an empty area, return an empty text.
         """
-        found = self.hit(x, y, cursor_us)
+        found = self.hit(x, y, moment)
         if found is None and x >= self.style.gutter and y < self.picture.lanes.bottom:
             found = hit_test.band_at(self.picture, self._pointer(x, y))
-        match found:
+        match None if self._is_hidden(found, moment) else found:
             case branches_and_bookmarks.FlagSign(marked=marked):
                 words = bookmarks_text(marked)
             case branches_and_bookmarks.SideTrack() as track:

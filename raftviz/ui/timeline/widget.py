@@ -396,11 +396,11 @@ class TimelineView(TimeChart):
     def accessible_things(self) -> list[Thing]:
         """Return the visible actions, bookmarks and other branches for screen readers."""
         sheet = self._shown()
-        if sheet is None:
+        if sheet is None or self._moment is None:
             return []
         return [
             Thing(key, words, box.moved(self._style.gutter, 0), partial(self._pick, sheet, found))
-            for key, words, box, found in sheet.accessible_items()
+            for key, words, box, found in sheet.accessible_items(self._moment)
         ]
 
     def words_at(self, position: QPointF) -> str:
@@ -408,7 +408,7 @@ class TimelineView(TimeChart):
         sheet = self._shown()
         if sheet is None or self._moment is None:
             return ""
-        return sheet.words_at(position.x(), position.y(), self._moment.time_us)
+        return sheet.words_at(position.x(), position.y(), self._moment)
 
     def _is_free(self, at: QPointF) -> bool:
         """Return whether there is nothing to select at a position.
@@ -421,7 +421,7 @@ class TimelineView(TimeChart):
         sheet = self._shown()
         if sheet is None or self._moment is None:
             return None
-        return sheet.hit(position.x(), position.y(), self._moment.time_us)
+        return sheet.hit(position.x(), position.y(), self._moment)
 
     def _point_at(self, at: QPointF) -> None:
         found = self._found(at)

@@ -1,0 +1,35 @@
+"""What a lesson keeps secret while a question is open."""
+
+from raftviz.lessons.runner import LessonRun
+from raftviz.sim.secrecy import NO_SECRETS
+from tests.lessons.sample_lessons import lesson
+
+WHO = "\n```{predict} S2 crashes. Who leads?\nanswer: leader\nwithin: 100 ms\n```\n"
+TASK = "\n```{until} Elect S3.\nleader == S3\n```\n"
+
+
+def test_a_question_is_open_until_its_answer_is_shown() -> None:
+    run = LessonRun(lesson(f"\n# S\n{WHO}"))
+    run.answer(1)
+    assert run.session.moment.secrecy.awaits_prediction
+    run.session.advance_to(run.session.time_us + 200_000)
+    run.observe()
+    assert run.session.moment.secrecy == NO_SECRETS
+
+
+def test_conclusions_are_secret_during_the_tasks_before_a_question() -> None:
+    secrecy = LessonRun(lesson(f"\n# S\n{TASK}{WHO}")).session.moment.secrecy
+    assert secrecy.hides_conclusions
+    assert not secrecy.hides_later_events
+
+
+def test_only_a_server_that_the_question_names_can_be_highlighted() -> None:
+    assert LessonRun(lesson(f"\n# S\n{WHO}")).secrecy.unmarked_servers == {1, 3}
+
+
+def test_the_past_of_a_question_stays_known_when_students_go_back() -> None:
+    session = LessonRun(lesson(f"\n# S\n{WHO}")).session
+    asked = session.count
+    session.advance_to(session.time_us + 200_000)
+    session.go_to_start()
+    assert len(session.moment.known.branch) == asked < len(session.branch)
