@@ -1,14 +1,15 @@
 """Divides lessons and runs between the students' sheets and the solutions of a handout.
 
 A lesson continues from the result of each question, so its later texts often state earlier answers.
-After the first question, the sheets therefore contain only questions, tasks, pictures and the text that
-sets up a question. These still show how the run has continued, so they begin on the next page.
+Later questions need these texts, so whatever follows a question begins on the next page. Only the
+solutions contain the text that follows the last question of a step, and the summary of the lesson.
 """
 
 import re
 from collections.abc import Generator, Mapping, Sequence
 from html import escape
-from itertools import takewhile
+from itertools import islice
+from math import inf
 
 import attrs
 
@@ -16,6 +17,7 @@ from raftviz.lab.exercises import exercise_of
 from raftviz.lab.starting_code import starting_code_of
 from raftviz.lessons import model
 from raftviz.lessons.answers import SolvedLesson, answer_words, solving_lesson
+from raftviz.lessons.paper_text import on_paper
 from raftviz.lessons.shared_run import Prediction, SharedRun
 from raftviz.raft.plurals import counted
 from raftviz.raft.rules import RULES
@@ -23,10 +25,13 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.reference.source_code import source_of, without_docstring
 from raftviz.scenario.action_grammar import act_to_text
 from raftviz.scenario.syntax_tree import ActionStatement
+from raftviz.session.selection import PickedMessage
 from raftviz.session.stretch import Stretch
 from raftviz.sim.history import Moment
 from raftviz.sim.secrecy import OPEN_QUESTION
+from raftviz.ui.cluster.commands import COMMANDS, DISK_COMMANDS, MESSAGE_COMMANDS
 from raftviz.ui.common.theme import LIGHT
+from raftviz.ui.inspector.model import inspect
 from raftviz.ui.lessons.handout_picture import picture_html
 from raftviz.ui.widgets.code_comparison import comparison_html
 from raftviz.ui.widgets.markdown import rich_text
@@ -37,6 +42,7 @@ _CODE_LINES = 6
 """The number of empty lines in which students write a rule by hand."""
 _PAPER_LINES = 4
 """The number of empty lines below a part that is only a title."""
+_MOST_MESSAGES = 4
 
 
 @attrs.frozen
@@ -134,24 +140,24 @@ class _Composer:
                 f"<p>Students can have different bugs. These answers are for this bug: {bug}.</p>"
             )
         for number in numbers:
-            yield from self._add_step(lesson, lesson.steps[number], solved)
+            yield from self._add_step(lesson, lesson.steps[number], solved, numbers)
 
     def _add_step(
-        self, lesson: model.Lesson, step: model.LessonStep, solved: SolvedLesson
+        self, lesson: model.Lesson, step: model.LessonStep, solved: SolvedLesson, numbers: range
     ) -> Generator[None, None, None]:
         title, earlier = f"<h3>{escape(step.title)}</h3>", self.solutions.heading
         self.solutions.heading += title
         has_asked = lesson.name in self._asked
-        blocks = _with_first_paragraph(step.blocks)
-        public = _for_students(lesson, blocks, has_asked=has_asked)
+        public = _for_students(lesson, step, numbers)
         # The title of a step can be the answer to its own question.
         sheet = title if public and not has_asked and not step.predictions else ""
         moment = solved.moments.get(step.line)
-        for block in blocks:
+        for block in step.blocks:
             if isinstance(block, model.Question):
                 # Students have different bugs, and a picture would show the effect of only one.
                 asked = None if block.about_bug else solved.moments.get(block.line)
                 sheet += self._new_picture([asked] if asked else [])
+                sheet += _messages_html(asked) if asked and _needs_inspector(step) else ""
                 answer = solved.answers.get(block.line)
                 self._add_question(sheet, block, lesson.settings.servers, answer)
                 self._asked.add(lesson.name)
@@ -171,7 +177,8 @@ class _Composer:
 
     def _add_run(self, run: SharedRun) -> Generator[None, None, None]:
         sheet, has_asked = "", False
-        for passage in run.passages:
+        asked = [at for at, one in enumerate(run.passages) if isinstance(one, Prediction)]
+        for at, passage in enumerate(run.passages):
             if isinstance(passage, Prediction):
                 moments = [_moment_of(stretch, passage) for stretch in run.stretches]
                 question, correct = passage.question, passage.correct
@@ -179,10 +186,10 @@ class _Composer:
                 servers = len(moments[0].state.hosts)
                 self._add_question(sheet + self._new_picture(moments), question, servers, answer)
                 sheet, has_asked = "", True
-            elif has_asked:
+            elif has_asked and at > asked[-1]:
                 self.solutions.add(_text(passage, run.pictures))
             else:
-                sheet += _text(passage, run.pictures)
+                sheet += _text(_on_paper(passage), run.pictures)
             yield
         if not has_asked:
             starts = [stretch.moment(stretch.start.count) for stretch in run.stretches]
@@ -234,38 +241,49 @@ def _moment_of(stretch: Stretch, prediction: Prediction) -> Moment:
     return Moment(stretch.history, branch, count, int(asked.time_us))
 
 
-def _with_first_paragraph(blocks: Sequence[model.Block]) -> list[model.Block]:
-    """Return the blocks of a step. If the step begins with text, its first paragraph is a separate block."""
-    if blocks and isinstance(text := blocks[0], model.Prose):
-        first, _, rest = text.text.strip().partition("\n\n")
-        # Keep a block of code whole, and together with the paragraph that introduces it.
-        if rest and not re.search("```|~~~", first + rest[:3]):
-            return [model.Prose(text.line, first), model.Prose(text.line + 1, rest), *blocks[1:]]
-    return [*blocks]
-
-
 def _for_students(
-    lesson: model.Lesson, blocks: Sequence[model.Block], *, has_asked: bool
+    lesson: model.Lesson, step: model.LessonStep, numbers: range
 ) -> list[model.Block]:
-    """Return the texts and tasks of a step that belong on the sheets.
-
-    ``has_asked`` says whether the sheets contain a question from an earlier step of the lesson.
-    """
-    before = [*takewhile(lambda block: not isinstance(block, model.Question), blocks)]
-    texts: list[model.Block] = [block for block in before if isinstance(block, model.Prose)]
+    """Return the texts and tasks of a step that belong on sheets with the steps ``numbers``."""
     # The code of a hidden bug would reveal which rule contains the bug.
     kinds = model.Task if lesson.hidden_variant else (model.Task, model.WritingTask)
+    end = step.predictions[-1].line if step.predictions else inf
+    before = [block for block in step.blocks if block.line < end]
     tasks: list[model.Block] = [block for block in before if isinstance(block, kinds)]
-    if any(isinstance(block, model.Question) and block.about_bug == "code" for block in blocks):
+    if any(question.about_bug == "code" for question in step.predictions):
         return tasks  # The text describes versions of the code, which the sheets omit.
-    if not has_asked:
-        return texts + tasks
+    questions = [one.line for number in numbers for one in lesson.steps[number].predictions]
+    is_summary = questions and max(questions) < step.line
     # In a challenge or a search for a bug, the text says what the tasks allow.
-    states_rules = tasks and (lesson.is_challenge or lesson.hidden_variant)
-    if len(before) < len(blocks) or states_rules:
-        # The first of several paragraphs describes the result of the previous step.
-        return (texts[1:] or texts) + tasks
-    return tasks
+    if is_summary and not (tasks and (lesson.is_challenge or lesson.hidden_variant)):
+        return tasks
+    return tasks + [block for block in before if isinstance(block, model.Prose)]
+
+
+def _needs_inspector(step: model.LessonStep) -> bool:
+    return any("(view:inspector)" in block.text for block in step.all(model.Prose))
+
+
+def _messages_html(moment: Moment) -> str:
+    """Return the contents of the messages in flight, which students otherwise read in the *Inspector*."""
+    moment = attrs.evolve(moment, secrecy=OPEN_QUESTION)
+    messages = (inspect(moment, PickedMessage(number), ()) for number in moment.state.flights)
+    return "".join(
+        f"<p><b>{escape(one.title)}</b>: "
+        + escape("; ".join(f"{row.title}: {row.text}" for row in one.rows))
+        + "</p>"
+        for one in islice(messages, _MOST_MESSAGES)
+    )
+
+
+def _on_paper(text: str) -> str:
+    titles = {
+        key: one.title for one in (*COMMANDS, *DISK_COMMANDS, *MESSAGE_COMMANDS) for key in one.keys
+    }
+    return on_paper(
+        text,
+        {key: re.sub(r" (to )?the selected \w+|…", "", title) for key, title in titles.items()},
+    )
 
 
 def _text(markdown: str, pictures: Mapping[str, str] | None = None) -> str:
@@ -277,9 +295,12 @@ def _block_html(block: model.Block, lesson: model.Lesson) -> str:
     """Return the HTML of a text or a task. For all other blocks, return an empty text."""
     match block:
         case model.Prose():
-            return _text(block.text, lesson.pictures)
+            return _text(_on_paper(block.text), lesson.pictures)
+        case model.MeasurementTask():
+            return f"<p>☐ &nbsp;In raftviz, measure the election timeouts: “{escape(block.graph)}”.</p>"
         case model.Task():
-            return f"<p>☐ &nbsp;{escape(block.sentence)}</p>"
+            sentence = _on_paper(block.sentence)
+            return f"<p>☐ &nbsp;{escape(sentence)}</p>" if sentence else ""
         case model.WritingTask():
             code = starting_code_of(block.rule, block.variant)
             code = code.partition("    raise NotImplementedError")[0]

@@ -94,6 +94,16 @@ class TestThePage:
         assert first != sorted(first)
         assert "Correct answer: Answer 2." in pages[1]
 
+    def test_it_does_not_say_where_to_click(self) -> None:
+        page = plain(handout(lesson(CRASH.replace("Crash the leader.", "Click S1 and press T."))))
+        assert re.search("☐.*S1", page)
+        assert "press" not in page
+
+    def test_it_contains_a_message_that_students_must_inspect(self) -> None:
+        step = "\n# S\n\nOpen the [Inspector](view:inspector).\n\n```{do}\ntimeout S2\n"
+        step += "until in_flight(RequestVote) > 0 within 1s\n```\n"
+        assert "RequestVote" in plain(handout(lesson(step + question())))
+
     def test_it_asks_for_numbers_and_servers_as_well(self) -> None:
         read = shipped("repairing-a-follower")
         assert "Your answer: ___" in handout(read)
@@ -139,7 +149,7 @@ class TestEarlierAnswers:
         "\n# Summary\n\nConclusion.\n"
     )
 
-    @pytest.mark.parametrize("text", ["Afterwards.", "Second title", "Recap.", "Conclusion."])
+    @pytest.mark.parametrize("text", ["Afterwards.", "Second title", "Conclusion."])
     def test_only_the_solutions_contain_a_text_that_can_state_an_answer(self, text: str) -> None:
         *sheets, solutions = pages_of(handout(lesson(self.STEPS), answers=True))
         assert text not in "".join(sheets)
@@ -149,6 +159,16 @@ class TestEarlierAnswers:
         first, second = pages_of(handout(lesson(self.STEPS)))
         assert "Setup one." in first
         assert "Setup two." in second
+
+    @pytest.mark.parametrize("text", ["Recap.", "Between.", "Definition."])
+    def test_each_text_that_leads_to_a_question_follows_the_previous_page(self, text: str) -> None:
+        steps = (
+            f"\n# A\n{question()}\n# B\n\nDefinition.\n"
+            f"\n# C\n\nRecap.\n\nSetup.\n{question('Still?')}\nBetween.\n{question('Again?')}"
+        )
+        first, *later = pages_of(handout(lesson(steps)))
+        assert text not in first
+        assert text in "".join(later)
 
     def test_the_sheets_are_the_same_with_answers(self) -> None:
         sheets = handout(lesson(self.STEPS)).removesuffix("</body></html>")
