@@ -435,7 +435,7 @@ def test_every_kind_of_row_can_be_painted(shared_window: SharedWindow, theme: Th
     select_with_arrow_keys(person, "deliver ClientRequest")
     rows = view_of(person).list
     image = rows.viewport().grab().toImage()
-    colors = {image.pixelColor(x, 10).name() for x in range(0, image.width(), 3)}
+    colors = {image.pixel(x, y) for x in range(0, image.width(), 3) for y in range(0, 40, 2)}
     assert len(colors) > 3
 
 

@@ -98,4 +98,6 @@ def test_every_menu_fits_below_the_menu_bar_of_a_low_screen(person: Person) -> N
         assert isinstance(menu, QMenu)
         assert menu.sizeHint().height() <= LOWEST_SCREEN_PX - bar.height(), menu.title()
         # Menus that are too high would have several columns.
-        assert menu.sizeHint().width() < 600, menu.title()
+        shown = [action for action in menu.actions() if action.isVisible()]
+        edges = {menu.actionGeometry(action).left() for action in shown if action.text()}
+        assert len(edges) <= 1, menu.title()

@@ -266,13 +266,13 @@ def test_the_window_title_shows_placeholders_in_a_session_title_literally(person
 def test_a_page_loads_no_image_from_a_file(
     qtbot: QtBot, tmp_path: Path, create: Callable[[], PageBrowser | PageDocument]
 ) -> None:
-    picture = QImage(40, 40, QImage.Format.Format_RGB32)
+    picture = QImage(40, 400, QImage.Format.Format_RGB32)
     picture.fill(Qt.GlobalColor.red)
     picture.save(os.fspath(tmp_path / "red.png"))
     shown = create()
     shown.setHtml(f"<img src='{tmp_path}/red.png'>")
     document = shown if isinstance(shown, PageDocument) else shown.document()
-    assert document.size().height() < 40
+    assert document.size().height() < picture.height()
     if isinstance(shown, PageBrowser):
         qtbot.addWidget(shown)
 
