@@ -13,6 +13,7 @@ from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.lessons import catalog
 from raftviz.lessons.answers import class_report, report_text
 from raftviz.lessons.checker import SEEDS, find_warnings
+from raftviz.lessons.extra_faults import find_fragile_answers
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.lessons.templates import example_lesson
 from raftviz.raft.plurals import counted
@@ -103,6 +104,9 @@ def check(files: tuple[Path, ...], seeds: int | None, *, json_wanted: bool) -> N
     contains lessons and class plans. Without FILES, this command checks the lessons and class plans
     that come with raftviz.
 
+    Before each question, this command also tries one extra crash or partition. A note reports each
+    explanation that then no longer fits. Without FILES, it prints only the number of notes.
+
     The exit code is 1 if a file has errors.
     """
     shipped = catalog.all_lessons()
@@ -124,10 +128,11 @@ def check(files: tuple[Path, ...], seeds: int | None, *, json_wanted: bool) -> N
         [*shipped, *(catalog.read_listed_file(p) for p in paths if p not in plans)]
     )
     wrong = {path: catalog.check_file(path, names, seeds or 0) for path in paths}
-    warnings = {
-        path: [] if path in plans or wrong[path] else find_warnings(catalog.read_file(path))
-        for path in paths
+    sound = {
+        path: catalog.read_file(path) for path in paths if path not in plans and not wrong[path]
     }
+    warnings = {path: find_warnings(sound[path]) if path in sound else [] for path in paths}
+    notes = {path: find_fragile_answers(sound[path]) if path in sound else [] for path in paths}
     if json_wanted:
         output.print_json(
             [
@@ -135,6 +140,7 @@ def check(files: tuple[Path, ...], seeds: int | None, *, json_wanted: bool) -> N
                     "file": str(path),
                     "faults": list(map(attrs.asdict, wrong[path])),
                     "warnings": list(map(attrs.asdict, warnings[path])),
+                    "notes": list(map(attrs.asdict, notes[path])),
                 }
                 for path in paths
             ]
@@ -145,6 +151,11 @@ def check(files: tuple[Path, ...], seeds: int | None, *, json_wanted: bool) -> N
                 click.echo(f"{path}:{fault.line}: {fault.sentence}")
             for fault in warnings[path]:
                 click.echo(f"{path}:{fault.line}: warning: {fault.sentence}")
+            for fault in notes[path] if files else ():
+                click.echo(f"{path}:{fault.line}: note: {fault.sentence}")
+        if not files:
+            fragile = counted(sum(map(len, notes.values())), "question")
+            click.echo(f"An extra crash or partition changes the answer to {fragile}.")
         bad = sum(bool(faults) for faults in wrong.values())
         click.echo(f"Checked {counted(len(paths), 'file')}. Files with errors: {bad}.")
     if any(wrong.values()):

@@ -5,7 +5,7 @@ believe that Raft works like this variant. A lesson's file can name the variant 
 """
 
 from collections import Counter
-from collections.abc import Generator, Iterable, Mapping, Sequence
+from collections.abc import Collection, Generator, Iterable, Mapping, Sequence
 from itertools import chain
 
 import attrs
@@ -90,6 +90,8 @@ def implied_beliefs(answer: Answer) -> dict[str, str]:
     first.
     """
     poll, question = answer.poll, answer.question
+    if answer.departure is not None:
+        return {}
     if poll is None:
         variant = "" if answer.is_right or answer.by_lesson else question.belief(answer.value)
         return {variant: f"Suppose that {belief_text(variant)}."} if variant else {}
@@ -103,15 +105,18 @@ def implied_beliefs(answer: Answer) -> dict[str, str]:
     }
 
 
-def result_of_test(lesson: Lesson, answers: Mapping[str, bool]) -> str:
+def result_of_test(
+    lesson: Lesson, answers: Mapping[str, bool], excused: Collection[str] = ()
+) -> str:
     """Return the result of a test in Markdown, with links to lessons that the student should repeat.
 
     ``answers`` contains the ids of the answered questions, and whether the answers were correct. If no
-    other lessons explain the questions, the lesson is not a test, and the result is empty.
+    other lessons explain the questions, the lesson is not a test, and the result is empty. The questions
+    in ``excused`` count only if they are in ``answers``.
     """
     topics: dict[str, list[bool]] = {}
     for question in (question for step in lesson.steps for question in step.predictions):
-        if question.lesson:
+        if question.lesson and (question.id in answers or question.id not in excused):
             topics.setdefault(question.lesson, []).append(answers.get(question.id, False))
     if not topics:
         return ""

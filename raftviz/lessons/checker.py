@@ -19,6 +19,7 @@ import attrs
 from raftviz.lessons import model
 from raftviz.lessons.answers import answer_words
 from raftviz.lessons.class_plan import read_plan
+from raftviz.lessons.explanations import INDEX, SHARE, TERM, names_answer, numbers_in
 from raftviz.lessons.hidden_variants import enabled_variant
 from raftviz.lessons.markdown import is_safe_link, words_in
 from raftviz.lessons.moments import reading_moment
@@ -333,18 +334,6 @@ def _check_answers(run: LessonRun) -> Iterator[LessonFault]:
             yield LessonFault(question.line, message)
 
 
-_WORDS = (
-    "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve",
-)  # fmt: skip
-_NUMBER = rf"(?:\d+|{'|'.join(_WORDS)})"
-# This pattern finds whole numbers and number words, but not those in S1, x=1, +5 or 1.5.
-_ANY = re.compile(rf"(?<![\w=+.,-]){_NUMBER}(?![\w=-]|[.,]\d)", re.IGNORECASE)
-_ANSWER = re.compile(rf"{_NUMBER}(?=$|[^\w ])", re.IGNORECASE)
-_SHARE = re.compile(rf"\b{_NUMBER} of ({_NUMBER})\b", re.IGNORECASE)
-_TERM = re.compile(rf"\bterms? ({_NUMBER})\b", re.IGNORECASE)
-_INDEX = re.compile(rf"\b(?:index|entry) ({_NUMBER})\b", re.IGNORECASE)
-
-
 def wrong_numbers(question: model.Question, answer: Answer, scene: StateCursor) -> Iterator[str]:
     """Yield a message for each number in the explanation that is wrong.
 
@@ -354,39 +343,20 @@ def wrong_numbers(question: model.Question, answer: Answer, scene: StateCursor) 
         return
     text, hosts = question.because, scene.hosts.values()
     value = answer.correct.value
-    if value is not None and not _names_answer(question, value):
+    if value is not None and not names_answer(question, value):
         words = answer_words(question, value)
         yield f"the explanation contains numbers, but not the correct answer “{words}”"
     running, servers = sum(host.is_up for host in hosts), len(hosts)
-    for total in _numbers(_SHARE, text) - {running, servers // 2 + 1, servers}:
+    for total in numbers_in(SHARE, text) - {running, servers // 2 + 1, servers}:
         yield f"the explanation says “of {total}”, but the cluster has {counted(servers, 'server')}"
     highest = max(host.server.current_term for host in hosts)
-    for term in _numbers(_TERM, text):
+    for term in numbers_in(TERM, text):
         if term > highest:
             yield f"the explanation mentions term {term}, but the highest term is {highest}"
     last = max(host.server.log.last_index for host in hosts)
-    for index in _numbers(_INDEX, text):
+    for index in numbers_in(INDEX, text):
         if index > last:
             yield f"the explanation mentions index {index}, but the longest log ends at {last}"
-
-
-def _names_answer(question: model.Question, value: float) -> bool:
-    """Return whether the explanation contains the number from the correct answer.
-
-    If the answer or the explanation contains no numbers, return True.
-    """
-    answer = {int(value)}
-    if question.kind == "choose":
-        text = question.options[int(value)].text
-        answer = _numbers(_ANY, text) if _ANSWER.match(text) else set()
-    said = _numbers(_ANY, question.because)
-    # The word “one” is often not a number, as in “the one that leads”.
-    return question.kind == "point" or not answer or not said - {1} or bool(answer & said)
-
-
-def _numbers(pattern: re.Pattern[str], text: str) -> set[int]:
-    found = (match[match.re.groups] for match in pattern.finditer(text))
-    return {_WORDS.index(word.lower()) if word.isalpha() else int(word) for word in found}
 
 
 # Warnings about lessons that are hard to follow

@@ -6,17 +6,21 @@ until the correct answer is visible. The student can use all functions of raftvi
 """
 
 from collections.abc import Collection, Iterator
+from contextlib import suppress
+from itertools import chain
 
 import attrs
 
 from raftviz.checks.properties import Violation
 from raftviz.lessons import model
+from raftviz.lessons.assumptions import AssumptionGuard, Place, Situation
 from raftviz.lessons.challenge import ActionCount, Part, is_in
 from raftviz.lessons.correct_answer import CorrectAnswer, find_correct_answer
 from raftviz.lessons.hidden_variants import hidden_variants
 from raftviz.lessons.open_questions import secrecy_of
 from raftviz.lessons.replays import Demonstration, repeat_without_bug
 from raftviz.lessons.step_progress import Answer, Poll, StepProgress
+from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.runner import Failure
 from raftviz.scenario.syntax_tree import NumberedStatement, RunUntilTime
 from raftviz.session.session import Session
@@ -60,6 +64,8 @@ class LessonRun:
 
     def __init__(self, lesson: model.Lesson, session: Session | None = None) -> None:
         self.lesson = lesson
+        # The solutions start with a new session, so they say nothing about another session.
+        solved = _solved_situations(lesson) if session is None else iter(())
         self.session = session = session or Session.of_settings(lesson.settings, lesson.title)
         self.number = 0
         self.steps: dict[int, StepProgress] = {}
@@ -78,6 +84,7 @@ class LessonRun:
         Each range consists of a branch, the index of its first event, and the index after its last
         event.
         """
+        self._guard = AssumptionGuard(session, self.lesson_events, solved)
         self.solution_events: list[Part] = []
         """Ranges of events that happened while the lesson showed a solution. ``lesson_events``
         contains these ranges, too.
@@ -116,7 +123,7 @@ class LessonRun:
             answer.question.id: answer.is_right
             for step in self.steps.values()
             for answer in step.answers.values()
-            if answer.is_own
+            if answer.is_scored
         }
 
     @property
@@ -159,6 +166,7 @@ class LessonRun:
         self._advance()
         # The first actions of a step belong to the lesson. Only later events can finish a task.
         self.current.student_start = self.session.cursor
+        self._guard.check_start(self.lesson, number, self.current)
         self._seen = self._position
 
     def _hide_causes(self) -> None:
@@ -193,14 +201,31 @@ class LessonRun:
                 self.reset()
             return
         last = max(at for at in self.steps if at < number)
-        self.number = last
-        self._open_branch(self.steps[last].start, f"solutions before step {number + 1}")
-        for at in range(last, number):
+        self._solve_steps(last, number)
+        self.begin(number)
+
+    def _solve_steps(self, first: int, number: int) -> None:
+        """On a new branch, run the solutions from the step ``first`` up to the start of step ``number``."""
+        self._open_branch(self.steps[first].start, f"solutions before step {number + 1}")
+        for at in range(first, number):
             self.begin(at)
             self.solve(self.lesson.steps[at])
             if self.current.is_done:
                 self._return_to_lesson(f"step {at + 2}")
-        self.begin(number)
+
+    def _start_of_attempt(self) -> Cursor:
+        """Return the position at which the current step begins again.
+
+        If earlier steps have left a cluster that contradicts the text, run their solutions first.
+        """
+        if not self.current.has_inherited_departure:
+            return self.current.start
+        number, steps = self.number, dict(self.steps)
+        try:
+            self._solve_steps(0, number)
+        finally:
+            self.number, self.steps = number, steps
+        return self.session.cursor
 
     def repeat_view_directive(self) -> None:
         """Let the window repeat the latest changes that the current step asked for, such as opened panels."""
@@ -210,7 +235,7 @@ class LessonRun:
 
     def reset(self) -> None:
         """Restart the current step on a new branch. Keep the previous branch with the student's actions."""
-        start = self.current.start
+        start = self._start_of_attempt()
         self.polls = {key: poll for key, poll in self.polls.items() if key[0] != self.number}
         if self.session.branch is not start.branch or len(start.branch) > start.count:
             self._open_branch(start, f"step {self.number + 1}, new attempt")
@@ -264,7 +289,7 @@ class LessonRun:
         )
         for number in range(first, count + 1):
             changed |= self._observe_state(scenes.at(number))
-        return changed
+        return self._guard.check_question(self.number, self.current) or changed
 
     def _observe_state(self, scene: StateCursor) -> bool:
         run = self.current
@@ -382,11 +407,12 @@ class LessonRun:
         first = _shared_events(run.position, session.branch)
         if not any(session.branch.acts(first, session.count)):
             self._return_to_lesson(f"step {self.number + 1}, question")
-        correct = self._correct_answer(question)
+        correct = self.correct_answer(question)
         count = session.count + correct.events
         made = run.answers[run.block_index] = Answer(
             question, value, correct, session.branch, count, poll=poll, by_lesson=by_lesson
         )
+        self._guard.check_answer(self.number, run, made)
         for at, action in self._actions_after_question().items():
             run.early_blocks.add(at)
             self._perform(action.statements)
@@ -408,9 +434,10 @@ class LessonRun:
             found[at] = block
         return found
 
-    def _correct_answer(self, question: model.Question) -> CorrectAnswer:
+    def correct_answer(self, question: model.Question, *extra: NumberedStatement) -> CorrectAnswer:
+        """Find the answer to the current question. If ``extra`` statements are given, suppose they run first."""
         session, actions = self.session, self._actions_after_question().values()
-        first = tuple(placed for action in actions for placed in action.statements)
+        first = extra + tuple(placed for action in actions for placed in action.statements)
         names = session.server_aliases
         return find_correct_answer(session.history, session.cursor, question, first, names)
 
@@ -433,7 +460,9 @@ class LessonRun:
             )
             if is_experiment or not is_known:
                 return False
-        elif not is_known and session.branch is waiting.branch:
+        elif (
+            not (self._guard.check_result(waiting) or is_known) and session.branch is waiting.branch
+        ):
             return False
         waiting.is_revealed = True
         self._advance()
@@ -491,7 +520,7 @@ class LessonRun:
 
         Then go back to the start of the step, so that the student can watch the solution.
         """
-        self._open_branch(self.current.start, f"step {self.number + 1}, solution")
+        self._open_branch(self._start_of_attempt(), f"step {self.number + 1}, solution")
         self.begin(self.number)
         session = self.session
         states = [(session.cursor, self.current.copy())]
@@ -547,7 +576,7 @@ class LessonRun:
                 self.accept_measurement(min(self.current.open_measurements.values()))
                 yield
                 continue
-            correct = self._correct_answer(question)
+            correct = self.correct_answer(question)
             self.answer(-1.0 if correct.value is None else correct.value, by_lesson=True)
             yield
             waiting = self.current.hidden_answer
@@ -563,6 +592,22 @@ class LessonRun:
     def _wait(self, duration_us: int) -> None:
         if duration_us:
             self.session.advance_to(self.session.time_us + duration_us)
+
+
+def _solved_situations(lesson: model.Lesson) -> Iterator[tuple[Place, Situation]]:
+    """Run the solutions of a lesson. Yield the situation at the start of each step and at each question."""
+    session = Session.of_settings(lesson.settings)
+    with suppress(ScriptError):  # `lessons check` reports the error
+        run = LessonRun(lesson, session)
+        for number, step in enumerate(lesson.steps):
+            yield (number, None), Situation.at(session, session.cursor, run.current)
+            for _ in chain([None], run.solving(step)):
+                if question := run.current.question:
+                    answer = run.correct_answer(question).value
+                    situation = Situation.at(session, session.cursor, run.current, answer)
+                    yield (number, run.current.block_index), situation
+            if not run.next():
+                return
 
 
 def _shared_events(position: Cursor, branch: Branch) -> int:

@@ -61,6 +61,17 @@ class Poll:
         return f"{self.hands[right]} of {students} chose the correct answer."
 
 
+@attrs.frozen
+class Departure:
+    """A difference between the student's run and the run that the text of the lesson describes."""
+
+    sentence: str
+    is_inherited: bool = False
+    """Whether the cause can lie in an earlier step."""
+    expected: float | None = None
+    """The answer that the lesson explains."""
+
+
 @attrs.define
 class Answer:
     """A student's answer to a question, and the correct answer.
@@ -78,6 +89,13 @@ class Answer:
     """If a class answered the question together: the number of students who chose each answer."""
     by_lesson: bool = False
     """Whether this answer comes from the lesson's solution, and not from the student."""
+    departure: Departure | None = None
+    """Why the explanation does not fit the student's run, or None if it fits."""
+
+    @property
+    def is_scored(self) -> bool:
+        """Whether the answer counts for the student. After a departure, it never counts as a mistake."""
+        return self.is_own and (self.departure is None or self.is_right)
 
     @property
     def is_own(self) -> bool:
@@ -86,8 +104,8 @@ class Answer:
 
     @property
     def is_right(self) -> bool:
-        """Whether the student's answer is correct."""
-        return self.correct.value is not None and self.value == self.correct.value
+        """Whether the student's answer is correct. After a departure, the expected answer is correct."""
+        return self.value == (self.departure.expected if self.departure else self.correct.value)
 
     def is_known_at(self, count: int, time_us: float) -> bool:
         """Return whether the correct answer is certain at the time ``time_us``, after ``count`` events."""
@@ -133,6 +151,10 @@ class StepProgress:
     """
     compared_runs: ComparedRuns | None = None
     """The student's actions with the bug and without the bug, if the step compares them."""
+    start_departure: Departure | None = None
+    """How the cluster differed from the text when the step began, or None."""
+    question_departure: Departure | None = None
+    """How the cluster differs from what the open question assumes, or None."""
     position: Cursor = attrs.Factory(lambda self: self.start, takes_self=True)
     """The position at which the block ``block_index`` was reached, or at which the step was finished.
 
@@ -161,6 +183,13 @@ class StepProgress:
     def is_complete(self) -> bool:
         """Whether the whole step is finished, and the student has written or skipped its optional rules."""
         return self.is_done and not self.open_rules
+
+    @property
+    def has_inherited_departure(self) -> bool:
+        """Whether the step must begin with another cluster, so that its text is true."""
+        of_answers = (answer.departure for answer in self.answers.values())
+        departures = (self.start_departure, self.question_departure, *of_answers)
+        return any(one.is_inherited for one in departures if one)
 
     def is_revealed(self, at: int) -> bool:
         """Return whether the student sees the correct answer to the question with the index ``at``."""

@@ -79,3 +79,32 @@ any_leader
 until any_leader
 ```
 """
+
+FIVE = HEAD.replace("servers: 3", "servers: 5")
+
+ANY_FOLLOWER = """
+# One is missing
+
+S1 is the leader.
+
+```{until} Crash a follower.
+did(crash) >= 1
+```
+
+```{predict} Will y=2 be committed?
+- [x] Yes
+- [ ] No `believes: commit_any_term`
+check: committed("y=2")
+until: committed("y=2")
+within: 300 ms
+because: S1 and the other followers are a majority.
+```
+
+```{do}
+request y=2 to S1
+```
+
+```{solution}
+crash S5
+```
+"""

@@ -146,6 +146,8 @@ QFrame[block="plain"] { background: $raised; border: 1px solid $edge; border-rad
 QFrame[block="question"] { background: $accent_soft; border: none; border-radius: 8px; }
 QPushButton[choice="true"] { text-align: left; background: $surface; }
 QPushButton[choice="true"]:disabled { color: $text; }
+QPushButton[waits="true"]:disabled { color: $muted; background: transparent;
+    border: 1px dashed $faint; }
 QPushButton[chosen="true"] { border: 2px solid $accent; padding: 5px 11px; font-weight: 600; }
 QPushButton[right="true"] { border: 2px solid $good; padding: 5px 11px; background: $good_soft;
     font-weight: 600; }

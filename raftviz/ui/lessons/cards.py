@@ -13,6 +13,7 @@ from raftviz.lab.starting_code import signature_of
 from raftviz.lessons.challenge import ActionCount, action_names
 from raftviz.lessons.model import Bugfix, ChallengeRules, Task, WritingTask
 from raftviz.lessons.runner import LessonRun
+from raftviz.lessons.step_progress import Departure
 from raftviz.raft.plurals import counted
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import Theme
@@ -83,6 +84,22 @@ class StepCard(QFrame):
     def add(self, *parts: Item | StretchedItem) -> None:
         """Add widgets or layouts at the bottom of the box."""
         add_items(self.column, *parts)
+
+
+class DepartureCard(StepCard):
+    """Says that the cluster is not the one that the text describes, and offers to restart the step."""
+
+    def __init__(self, departure: Departure, lessons: LessonController) -> None:
+        self.restart = restart_button(lessons)
+        text = text_label(f"{departure.sentence} So the text may not fit your cluster.")
+        button = self.restart, 0, Qt.AlignmentFlag.AlignLeft
+        super().__init__("Your cluster differs from the lesson", text, button)
+
+
+def restart_button(lessons: LessonController) -> QPushButton:
+    """Return a button that restarts the step with the cluster that its text describes."""
+    tip = "Begin this step again with the cluster that the lesson describes."
+    return push_button("Restart step", lessons.reset, tip=tip)
 
 
 class TaskCard(StepCard):

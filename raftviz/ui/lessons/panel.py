@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
 from raftviz.lessons import model
@@ -16,6 +16,7 @@ from raftviz.ui.lessons import cards
 from raftviz.ui.lessons.catalog_page import LessonCatalog
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.lessons.question_card import PollForm, PredictCard
+from raftviz.ui.lessons.scrolling import scroll_past, scroll_to_question
 from raftviz.ui.lessons.step_navigation import StepButtons, StepIndicator
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import link_button, push_button
@@ -26,9 +27,6 @@ from raftviz.ui.widgets.plain_text import set_html
 
 _TEXT_SCALE = 1.12
 """The size of a lesson's text, relative to other text in the window."""
-
-_SCROLL_MARGIN = 8
-"""The space in pixels that stays visible above and below the part to which the panel scrolls."""
 
 _PROJECTOR_SCALE = 1.3
 """The size of a lesson's text on a projector, relative to the normal size."""
@@ -200,6 +198,7 @@ class LessonPanel(View):
             step.block_index,
             frozenset(step.done_tasks),
             step.hints,
+            step.question_departure,
             run.poll.first,
             self.lessons.votes_elsewhere,
             self.lessons.polling,
@@ -228,32 +227,16 @@ class LessonPanel(View):
             for at, widget in enumerate(widgets)
             if isinstance(widget, cards.TaskCard | PredictCard) and widget.is_finished
         ]
+        asked = [widget for widget in widgets if isinstance(widget, PredictCard)]
         before, self._counts = self._counts, (step.hints, len(finished))
         if same_step and step.hints > before[0] and self._hint is not None:
             self._page.ensureWidgetVisible(self._hint)
-        elif self.lessons.is_enlarged and (asked := page.findChildren(PredictCard)):
-            # A class cannot scroll, so show the end of the latest question.
-            page.adjustSize()
-            bottom = asked[-1].geometry().bottom() + _SCROLL_MARGIN
-            self._page.verticalScrollBar().setValue(bottom - self._page.viewport().height())
+        elif asked and (self.lessons.is_enlarged or (same_step and asked[-1].departure)):
+            # A class cannot scroll, so show the end of the latest question. The offer to restart
+            # the step is also there.
+            scroll_to_question(self._page, asked[-1])
         elif same_step and len(finished) > before[1]:
-            self._scroll_past(widgets[finished[-1]], widgets[finished[-1] + 1 :])
-
-    def _scroll_past(self, card: QWidget, following: list[QWidget]) -> None:
-        """After a task or a question is finished, scroll down to the next one.
-
-        If there is not enough space, keep the explanation of the answer visible instead.
-        """
-        first = following[0] if following else card
-        if isinstance(card, PredictCard):
-            first = card.verdict
-        tasks = (widget for widget in following if isinstance(widget, cards.TaskCard | PredictCard))
-        last = next(tasks, following[-1] if following else card)
-        page, bar = self._page.widget(), self._page.verticalScrollBar()
-        assert page is not None
-        top = first.mapTo(page, QPoint()).y() - _SCROLL_MARGIN
-        bottom = last.mapTo(page, QPoint(0, last.height())).y() + _SCROLL_MARGIN
-        bar.setValue(min(max(bar.value(), bottom - self._page.viewport().height()), top))
+            scroll_past(self._page, widgets[finished[-1]], widgets[finished[-1] + 1 :])
 
     def _widgets(self, run: LessonRun) -> list[QWidget]:
         """Return the widgets of the current step.
@@ -275,6 +258,9 @@ class LessonPanel(View):
         for hint in step.step.hints[: step.hints]:
             self._hint = cards.StepCard("Hint", self._prose(hint.text, run))
             widgets.append(self._hint)
+        is_said = any(isinstance(one, PredictCard) and one.departure for one in widgets)
+        if step.start_departure is not None and not is_said:
+            widgets.insert(0, cards.DepartureCard(step.start_departure, self.lessons))
         return [*widgets, *self._at_the_end(run)]
 
     def _cards(self, block: model.Block, at: int, run: LessonRun) -> Iterator[QWidget]:
@@ -313,7 +299,9 @@ class LessonPanel(View):
     def _recap(self, run: LessonRun) -> QWidget:
         """Return a card with the number of correct predictions and the topics of the lesson."""
         answers = self.lessons.progress.answers(run)
-        if answers and (result := result_of_test(run.lesson, answers)):
+        given = (answer for step in run.steps.values() for answer in step.answers.values())
+        excused = {answer.question.id for answer in given if answer.is_own and answer.departure}
+        if answers and (result := result_of_test(run.lesson, answers, excused)):
             return cards.StepCard("Your result", self._prose(result, run))
         own = run.own_answers
         result = f"Correct predictions: {sum(own.values())} of {len(own)}."

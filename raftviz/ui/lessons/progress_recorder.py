@@ -69,7 +69,7 @@ class ProgressRecorder:
         elif run.current.is_complete:
             self.store.step_done(name, step.id)
         for answer in run.current.answers.values():
-            if answer.is_revealed and answer.is_own:
+            if answer.is_revealed and answer.is_scored:
                 chosen = answer_words(answer.question, answer.value)
                 self.store.answered(name, answer.question.id, right=answer.is_right, chosen=chosen)
         self.store.settle(run.lesson.ids)

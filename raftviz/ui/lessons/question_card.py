@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QLabel, QProgressBar, QWidget
+from PySide6.QtWidgets import QGridLayout, QLabel, QProgressBar, QPushButton, QWidget
 
 from raftviz.lessons.answers import answer_words
 from raftviz.lessons.model import Question
@@ -13,7 +13,7 @@ from raftviz.raft.addresses import name
 from raftviz.raft.plurals import counted
 from raftviz.session.selection import PickedEntry, PickedServer
 from raftviz.ui.common.theme import Theme
-from raftviz.ui.lessons.cards import StepCard, mark_icon
+from raftviz.ui.lessons.cards import StepCard, mark_icon, restart_button
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.widgets.buttons import CodeButton, OptionButton, WrappingButton
 from raftviz.ui.widgets.labels import text_label
@@ -25,6 +25,10 @@ _LARGEST_NUMBER = 1_000_000
 _SERVERS_IN_A_ROW = 5
 
 _SHORT_ANSWER = 8
+
+TASK_FIRST = "Finish the task above first. Then you can answer."
+NO_MISTAKE = "So the explanation does not apply, and your answer does not count as a mistake."
+RESTART_FIRST = "The question is about another cluster. Restart the step before you answer."
 
 _TITLES = {
     "": "Predict",
@@ -61,6 +65,12 @@ class PredictCard(StepCard):
         self.is_finished = answer is not None and answer.is_revealed
         self._is_open = answer is None and at == step.block_index
         """Whether the student can answer now."""
+        self._waits = answer is None and not self._is_open
+        """Whether the student must finish a task before the answer."""
+        open_departure = step.question_departure if self._is_open else None
+        self.departure = open_departure if answer is None else answer.departure
+        self.marked: list[QWidget] = []
+        """The widgets that show the student's answer and the correct answer."""
         self.choices: list[OptionButton] = []
         self.number: NumberInput | None = None
         self.pointed: OptionButton | None = None
@@ -71,8 +81,9 @@ class PredictCard(StepCard):
         student = "" if of_class else lessons.progress.store.student
         answers = question.choices(run.lesson.settings.servers, student) or _numbers(answer)
         if answer is not None and answer.poll is not None:
-            truth = answer.correct.value if answer.is_revealed else None
+            truth = answer.correct.value if _is_judged(answer) else None
             self.result = PollResult(answers, answer.poll, theme, truth)
+            self.marked.append(self.result)
             self.add(self.result)
         elif of_class and answers and not lessons.votes_elsewhere:
             self.poll = PollForm(answers, lessons)
@@ -85,8 +96,19 @@ class PredictCard(StepCard):
             self.add(*(self._choice(kind(text), value) for value, text in answers.items()))
         else:
             self._ask_for_number()
-        self.verdict = text_label(self._verdict(), tone="muted" if answer is None else "")
+        is_muted = answer is None and self.departure is None
+        self.verdict = text_label(self._verdict(), tone="muted" if is_muted else "")
         self.add(self.verdict)
+        self.restart: QPushButton | None = None
+        if self.departure is not None and not lessons.votes_elsewhere:
+            self.restart = restart_button(lessons)
+            self.add((self.restart, 0, Qt.AlignmentFlag.AlignLeft))
+
+    def hide_other_choices(self) -> None:
+        """To save space, show only the student's answer and the correct answer."""
+        for button in self.choices:
+            button.setVisible(button in self.marked)
+        self.column.activate()
 
     def _ask_for_server(self, servers: Mapping[float, str]) -> None:
         """Add a button for each server, and a button such as “S3 is my answer” for the selected server."""
@@ -114,6 +136,7 @@ class PredictCard(StepCard):
     def _choice(self, button: OptionButton, value: float) -> OptionButton:
         """Set up the button of an answer. Mark the student's choice and the correct answer."""
         button.setProperty("choice", "true")
+        button.setProperty("waits", self._waits)
         button.setEnabled(self._is_open)
         if self._answer is not None:
             self._mark(button, value, self._answer)
@@ -124,12 +147,14 @@ class PredictCard(StepCard):
     def _mark(self, button: OptionButton, value: float, answer: Answer) -> None:
         """Mark the student's answer, and the correct answer when it is visible."""
         is_students = value == answer.value and not answer.by_lesson
-        is_right = answer.is_revealed and value == answer.correct.value
+        is_right = _is_judged(answer) and value == answer.correct.value
+        if is_students or is_right:
+            self.marked.append(button)
         if is_students:
             button.setProperty("chosen", "true")
             between = "\n\n" if isinstance(button, CodeButton) else " · "
             button.setText(f"{button.text()}{between}your answer")
-        if is_right or (answer.is_revealed and is_students):
+        if is_right or (_is_judged(answer) and is_students):
             word = "right" if is_right else "wrong"
             button.setProperty(word, "true")
             button.setIcon(mark_icon(self._theme, right=is_right))
@@ -147,26 +172,33 @@ class PredictCard(StepCard):
         self.choices.append(go)
         self.add(row_layout(None, less, number, more, go, None))
 
+    def _instruction(self) -> str:
+        """Return how the student or the class answers the open question."""
+        question = self._question
+        then = "" if question.about_bug else " Then the simulation shows what happens."
+        if self.poll is not None:
+            return f"{self.poll.task}{then}"
+        if self._lessons.votes_elsewhere:
+            run = self._lessons.run
+            again = "Convince your neighbor. Then vote again."
+            return again if run and run.poll.first else "Raise your hand for your answer."
+        target = "an entry in the logs" if question.asks_for_entry else ""
+        target = "a server in the diagram" if question.kind == "point" else target
+        hint = f" You can also click {target}." if target else ""
+        return f"Answer the question.{hint}{then}"
+
     def _verdict(self) -> str:
         """Return what the student must do now, or the correct answer with its explanation."""
         question, answer = self._question, self._answer
+        if self.departure is not None:
+            return f"{self.departure.sentence} {RESTART_FIRST if answer is None else NO_MISTAKE}"
         if answer is None:
-            then = "" if question.about_bug else " Then the simulation shows what happens."
-            if self.poll is not None:
-                return f"{self.poll.task}{then}"
-            if self._lessons.votes_elsewhere:
-                run = self._lessons.run
-                again = "Convince your neighbor. Then vote again."
-                return again if run and run.poll.first else "Raise your hand for your answer."
-            target = "an entry in the logs" if question.asks_for_entry else ""
-            target = "a server in the diagram" if question.kind == "point" else target
-            hint = f" You can also click {target}." if target else ""
-            return f"Answer the question.{hint}{then}"
+            return TASK_FIRST if self._waits else self._instruction()
         if not answer.is_revealed:
             return "Watch the simulation. The correct answer will appear here."
         truth = answer.correct.value
         if truth is None:
-            return f"None of the answers is correct in this run. {question.because}"
+            return "None of the answers is correct in this run."
         correct = f"Correct answer: {answer_words(question, truth)}."
         if answer.poll is not None:
             place = question.order().index(int(truth)) if question.options else int(truth) - 1
@@ -179,12 +211,17 @@ class PredictCard(StepCard):
         return "\n\n".join(filter(None, (wrong, f"{correct} {question.because}")))
 
 
+def _is_judged(answer: Answer) -> bool:
+    """Return whether the card marks answers as right or wrong."""
+    return answer.is_revealed and answer.departure is None
+
+
 def _numbers(answer: Answer | None) -> dict[float, str]:
     """Return the number that the student has entered and, when the correct number is visible, this number."""
     if answer is None:
         return {}
     numbers = [] if answer.by_lesson else [answer.value]
-    if answer.is_revealed and answer.correct.value is not None:
+    if _is_judged(answer) and answer.correct.value is not None:
         numbers.append(answer.correct.value)
     return {number: f"{number:g}" for number in numbers}
 
