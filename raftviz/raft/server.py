@@ -41,7 +41,7 @@ class PartialSnapshot:
     configuration: Configuration | None = None
 
 
-@value
+@frequent_value
 class FollowerRead:
     """A client's read request that a follower answers itself (dissertation §6.4).
 

@@ -10,6 +10,9 @@ The option ``reads`` of a cluster selects one of these methods:
 - ``local``: each server answers from its own state. The answer can be outdated.
 """
 
+from itertools import takewhile
+from operator import attrgetter
+
 import attrs
 
 from raftviz.raft.addresses import Address
@@ -120,9 +123,12 @@ def answer_reads(cluster: Cluster, server: Server) -> Transition | None:
     confirmed = {**tasks.confirmed, server.id: tasks.round}
     number = cluster.rules.confirmed_round(confirmed, cluster.configuration_of(server))
     tasks = _with_lease(cluster, tasks, number)
-    ready = [r for r in tasks.reads if r.round <= number and _is_ready(cluster, server, r.index)]
+    # The reads are in the order of their rounds.
+    due = list(takewhile(lambda read: read.round <= number, tasks.reads))
+    ready = [read for read in due if _is_ready(cluster, server, read.index)]
     if ready:
-        tasks = attrs.evolve(tasks, reads=tuple(r for r in tasks.reads if r not in ready))
+        waiting = (read for read in due if not _is_ready(cluster, server, read.index))
+        tasks = attrs.evolve(tasks, reads=(*waiting, *tasks.reads[len(due) :]))
     if tasks is role.tasks:
         return None
     server = server.with_tasks(tasks)
@@ -173,7 +179,7 @@ def forward_read(server: Server, leader: int, command: Command) -> Transition:
     """Ask the leader which entry this follower must apply before it can answer a client's read request."""
     role = server.role
     assert isinstance(role, Follower)
-    if all(read.command != command for read in role.reads):
+    if command not in map(attrgetter("command"), role.reads):
         role = attrs.evolve(role, reads=(*role.reads, FollowerRead(command)))
         server = server.with_role(role)
     request = ReadIndexRequest(server.current_term, command)
@@ -202,9 +208,8 @@ def note_read_index(
     if not isinstance(role, Follower) or waiting not in role.reads:
         return without_messages(server, why.READ_FORGOTTEN)
     index = response.read_index
-    reads = tuple(
-        FollowerRead(read.command, index) if read == waiting else read for read in role.reads
-    )
+    at = role.reads.index(waiting)
+    reads = (*role.reads[:at], FollowerRead(response.command, index), *role.reads[at + 1 :])
     because = explain(why.NOTE_READ_INDEX, server.id, index=index, command=response.command.text)
     return Transition(server.with_role(attrs.evolve(role, reads=reads)), because)
 
@@ -223,7 +228,9 @@ def answer_own_reads(cluster: Cluster, server: Server) -> Transition | None:
     ]
     if not ready:
         return None
-    waiting = tuple(read for read in role.reads if read not in ready)
+    waiting = tuple(
+        [r for r in role.reads if r.index is None or not _is_ready(cluster, server, r.index)]
+    )
     messages = tuple(
         (read.command.client, ClientResponse(read.command.serial, _result(server, read.command)))
         for read in ready
