@@ -242,7 +242,11 @@ def test_a_client_finds_the_leader_despite_wrong_hints(
     with_scripted_cluster(new_folder(tmp_path / "cluster", servers=3), answer, test)
 
 
-def test_a_client_leaves_a_server_that_answers_only_local_reads(tmp_path: Path) -> None:
+def test_a_client_leaves_a_server_that_answers_only_local_reads(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(clients, "_RETRY_S", 0.4)  # A short pause must not look like silence.
+
     def answer(server: int, command: Command) -> CommandResponse | None:
         return answer_to(command, "7") if server == 3 or command.text == "get x" else None
 

@@ -380,3 +380,10 @@ def test_the_reader_and_the_writer_count_the_same_log_entries_and_messages(
     monkeypatch.setattr(schema, "MAX_PARTS", count - 1)
     with pytest.raises(ScriptError, match="log entries and messages"):
         read_bytes(data)
+
+
+def test_the_search_of_a_client_is_the_same_after_writing_and_reading() -> None:
+    world = led_by(1, 7)
+    do(world, "partition S1 S2 S3", "request x=1 to S2")
+    run(world, 1000)
+    assert_round_trip(world.history)
