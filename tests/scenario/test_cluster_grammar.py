@@ -106,7 +106,7 @@ def settings(draw: st.DrawFn) -> Settings:
 
 
 def settings_text(of: Settings) -> str:
-    return "\n".join(["raft 1", *cluster_lines(of)])
+    return "\n".join(["raft 1", *cluster_lines(of, is_saved=False)])
 
 
 @given(settings())
