@@ -370,3 +370,7 @@ def test_the_check_agrees_with_a_search_of_all_orders(history: tuple[str, list[s
 def test_two_orders_with_the_same_state_but_other_operations_are_both_continued() -> None:
     """The early unlock leaves the lock free, as it was before."""
     assert judge("lock", "1? lock a", "2? unlock a", "1! ok", "2! not locked") is FINE
+
+
+def test_a_repeated_open_command_does_not_hide_the_commands_after_it() -> None:
+    assert judge("counter", "1? +1", "2? +1", "3? +5", "4? get", "4! 5") is FINE

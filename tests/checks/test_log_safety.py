@@ -105,3 +105,10 @@ def test_a_follower_in_a_higher_term_may_lack_a_committed_entry() -> None:
     it.forge(2, current_term=5)
     it.forge(1, current_term=1, log=Log.of_terms(1), commit_index=1)
     assert LEADER_COMPLETENESS.name not in it.violated
+
+
+def test_a_late_commit_is_compared_with_the_leader_of_a_higher_term() -> None:
+    it = watched()
+    it.forge(2, current_term=5, role=leader(me=2).role)
+    it.forge(1, current_term=1, log=Log.of_terms(1), commit_index=1)
+    assert LEADER_COMPLETENESS.name in it.violated

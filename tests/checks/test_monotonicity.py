@@ -196,3 +196,9 @@ def test_a_leader_must_keep_its_entries_only_within_one_term(term: int, is_viola
     it = watched_with_leader()
     it.forge(1, current_term=term, log=it.world.hosts[1].server.log.truncate_from(2))
     assert (LEADER_APPEND_ONLY.name in it.violated) is is_violated
+
+
+def test_a_snapshot_may_replace_a_log_that_ends_with_the_same_committed_entry() -> None:
+    it = watched_with_leader()
+    it.forge(2, log=Log(snapshot_index=2, snapshot_term=1))
+    assert COMMITTED_ENTRIES_KEPT.name not in it.violated

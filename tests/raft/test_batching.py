@@ -223,3 +223,10 @@ def test_a_leader_collects_no_commands_during_a_leadership_transfer() -> None:
     leaving = READY.with_tasks(LeaderTasks(transfer=LeadershipTransfer(2, until=9, is_asked=True)))
     (held,) = receive_commands(BATCHES, leaving, [Command("x=1", -1, 1)])
     assert held.server.log == READY.log
+
+
+def test_a_command_after_a_registration_keeps_its_place() -> None:
+    commands = [Command("register 5", -1, 1), Command("x=1", -2, 1)]
+    *_, last = receive_commands(BATCHES, READY, commands)
+    added = last.server.log.slice(READY.log.last_index + 1, last.server.log.last_index)
+    assert [entry.command.text for entry in added] == ["register 5", "x=1"]

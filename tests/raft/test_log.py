@@ -196,3 +196,8 @@ def test_only_a_log_without_a_snapshot_is_shown_as_the_call_that_creates_it() ->
     log = Log.of_terms(1, 2)
     assert repr(log) == "Log.of_terms(1, 2)"
     assert "of_terms" not in repr(log.compact(1))
+
+
+def test_a_log_keeps_its_entries_if_it_leaves_the_shared_memory_twice() -> None:
+    log = Log.of_terms(1, 1, 2, 2).compact(1).without_shared_memory().compact(2)
+    assert tuple(log.without_shared_memory()) == entries(3, (2, 2))

@@ -148,3 +148,16 @@ def test_only_known_commands_are_written_in_their_usual_form(typed: str, command
 def test_an_assignment_without_a_key_is_not_described_as_a_deletion() -> None:
     assert command_words("x=") == command_words("del x")
     assert command_words("=") == "="
+
+
+@pytest.mark.parametrize(("machine", "text"), [("map", "x=1"), ("lock", "lock a")])
+def test_a_machine_knows_only_its_own_commands(machine: str, text: str) -> None:
+    assert MACHINES[machine].knows(text)
+    assert not MACHINES[machine].knows("do something else")
+
+
+@pytest.mark.parametrize(
+    ("typed", "command"), [("x = 1", "x=1"), ("a b = 1", "a b = 1"), ("+ 1 2", "+ 1 2")]
+)
+def test_spaces_are_removed_only_from_a_simple_command(typed: str, command: str) -> None:
+    assert standard_command(typed) == command

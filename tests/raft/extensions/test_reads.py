@@ -263,3 +263,13 @@ def test_a_read_that_waits_for_a_commit_starts_no_second_round() -> None:
     waiting = receive(cluster, new, -1, request("get x")).server
     confirmed = receive(cluster, waiting, 2, confirmation(1, match_index=0)).server
     assert leader_role(confirmed).tasks.round == 1
+
+
+def test_a_follower_answers_each_of_several_reads_once() -> None:
+    first, second = request("get x", -1), request("get y", -2)
+    follower = server(1, (1,), Follower(2), commit=1)
+    for read in (first, second):
+        follower = receive(THREE, follower, read.command.client, read).server
+    told = receive(THREE, follower, 2, ReadIndexResponse(1, second.command, 1))
+    assert answered(told) == [-2]
+    assert answered(receive(THREE, told.server, 2, ReadIndexResponse(1, first.command, 1))) == [-1]
