@@ -8,7 +8,9 @@ import stat
 import sys
 import time
 import uuid
+from collections.abc import Iterator
 from pathlib import Path
+from typing import BinaryIO
 
 if sys.platform != "win32":
     import fcntl
@@ -24,24 +26,37 @@ _REPLACE_S = 1.0
 
 
 def write_atomically(path: Path, data: bytes, *, is_private: bool = False) -> None:
-    """Write ``data`` to the file ``path`` completely, or leave the file unchanged. Raises OSError.
+    """Write ``data`` to the file ``path`` completely, or leave the file unchanged. Raises OSError."""
+    with atomic_file(path, is_private=is_private) as file:
+        file.write(data)
+
+
+@contextlib.contextmanager
+def atomic_file(path: Path, *, is_private: bool = False) -> Iterator[BinaryIO]:
+    """Yield a file to write. If the block ends without an error, this file replaces ``path``. Raises OSError.
 
     The data is first written to a temporary file in the same folder. That file then replaces the old
     file in a single step, so the file is intact even after a power failure. Symbolic links and file
     permissions are preserved. If ``is_private`` is true, only the user can read a new file.
     """
     target = Path(os.path.realpath(path))
-    mode = _mode_of(target)
+    mode = check_replaceable(target)
     temporary = temporary_beside(target)
     try:
-        _write(temporary, data, mode, 0o600 if is_private else 0o666)
+        flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL | getattr(os, "O_BINARY", 0)
+        with os.fdopen(os.open(temporary, flags, 0o600 if is_private else 0o666), "wb") as file:
+            yield file
+            file.flush()
+            if mode is not None:
+                temporary.chmod(mode)
+            sync_file(file.fileno())
         _replace(target, temporary)
     except BaseException:
         with contextlib.suppress(OSError):
             temporary.unlink()
         raise
     sync_folder(target.parent)
-    remove_abandoned(target)
+    _remove_abandoned(target)
 
 
 def temporary_beside(path: Path) -> Path:
@@ -49,7 +64,7 @@ def temporary_beside(path: Path) -> Path:
     return path.with_name(f".raftviz-{uuid.uuid4().hex}.tmp")
 
 
-def remove_abandoned(written: Path) -> None:
+def _remove_abandoned(written: Path) -> None:
     """Delete temporary files of interrupted saves from the folder of the file ``written``.
 
     ``written`` was just saved. Its modification time is used as the current time, because the clock of
@@ -69,28 +84,18 @@ def _remove_if_stale(path: Path, now_s: float) -> None:
             path.unlink()
 
 
-def _mode_of(target: Path) -> int | None:
-    """Return the permissions of an existing file, or None for a new file. Raises OSError."""
+def check_replaceable(target: Path) -> int | None:
+    """Raise OSError if a file must not be replaced. Return its permissions, or None for a new file."""
     try:
         status = target.stat()
     except FileNotFoundError:
         return None
     if not stat.S_ISREG(status.st_mode):
         raise OSError(errno.EINVAL, "this is not a regular file")
-    if not os.access(target, os.W_OK):
+    # The system lets an administrator write to all files, so also look at the permissions.
+    if not (status.st_mode & 0o222 and os.access(target, os.W_OK)):
         raise PermissionError(errno.EACCES, "the file is read-only")
     return stat.S_IMODE(status.st_mode)
-
-
-def _write(path: Path, data: bytes, mode: int | None, new_mode: int) -> None:
-    """Write a new file. Its permissions are ``mode``, or ``new_mode`` without those that the system forbids."""
-    flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL | getattr(os, "O_BINARY", 0)
-    with os.fdopen(os.open(path, flags, new_mode), "wb") as file:
-        file.write(data)
-        file.flush()
-        if mode is not None:
-            path.chmod(mode)
-        sync_file(file.fileno())
 
 
 def _replace(old: Path, new: Path) -> None:

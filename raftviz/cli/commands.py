@@ -1,17 +1,14 @@
-"""The ``raftviz`` command and most of its subcommands."""
+"""The ``raftviz`` command and some of its subcommands."""
 
 import copy
 import sys
 from collections import Counter
 from importlib import import_module
-from pathlib import Path
 from typing import Any
 
-import attrs
 import click
 
 from raftviz.benchmarks import BENCHMARKS, DEFAULT_BENCHMARKS, MissingLibraryError
-from raftviz.checks.checker import Checker
 from raftviz.cli import CLUSTER_COMMANDS, option_types, output
 from raftviz.cli.desktop_entry import desktop
 from raftviz.cli.experiment import experiment
@@ -19,33 +16,24 @@ from raftviz.cli.lab import lab
 from raftviz.cli.lessons import lessons
 from raftviz.cli.open_window import need_libraries, open_run, open_window
 from raftviz.cli.pictures import export, screenshot
-from raftviz.cli.report import open_logs, pattern_option, report
+from raftviz.cli.report import report
+from raftviz.cli.run_source import lesson_named
+from raftviz.cli.runs import FAILED, run, trace
 from raftviz.cli.scenario_language import actions
 from raftviz.cli.search import search_command
 from raftviz.cli.variants import variants
-from raftviz.files.document_kind import DocumentKind, kind_of_file, several_files_fault
+from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import (
-    UnreadableError,
     path_exists,
-    read_scenario,
+    path_of,
     shipped_scenarios,
 )
-from raftviz.files.trace_files import FORMATS, Export, format_of, open_recording
 from raftviz.progress_bar import progress_bar
-from raftviz.raft.addresses import use_names
 from raftviz.raft.plurals import counted
-from raftviz.scenario.errors import ScriptError, check_name, did_you_mean
-from raftviz.scenario.report import ScenarioResult, as_json, summary
-from raftviz.scenario.runner import ScenarioRunner
-from raftviz.scenario.syntax_tree import Trace
-from raftviz.scenario.trace_text import trace_lines
+from raftviz.scenario.errors import check_name, did_you_mean
 from raftviz.scenario.typed_text import keyword
 from raftviz.terminal_command import terminal_command
-from raftviz.text_rules import without_control_characters
 from raftviz.version import version
-
-FAILED = 1
-"""The exit code if a property of Raft was violated, or if a check in the scenario failed."""
 
 
 class _MainGroup(option_types.TypedGroup):
@@ -75,7 +63,7 @@ class _MainGroup(option_types.TypedGroup):
             # Accept the name of any lesson file, because the command ``open`` also searches the lessons
             # that come with raftviz.
             is_lesson = kind_of_file(first) is DocumentKind.LESSON
-            if not (path_exists(first) or shipped or is_lesson):
+            if not (path_exists(first) or shipped or is_lesson or lesson_named(first)):
                 visible = [name for name, command in self.commands.items() if not command.hidden]
                 visible += CLUSTER_COMMANDS
                 output.exit_with_error(
@@ -90,13 +78,6 @@ def _print_version(ctx: click.Context, _: click.Parameter, wanted: bool) -> None
     if wanted and not ctx.resilient_parsing:
         click.echo(f"raftviz, version {version()}")
         ctx.exit()
-
-
-seed_option = click.option(
-    "--seed",
-    type=option_types.IntRange(0, 2**63),
-    help="Use this seed for random events instead of the seed in the scenario.",
-)
 
 
 @click.group(
@@ -131,177 +112,13 @@ def main(ctx: click.Context) -> None:
 def open_command(files: tuple[str, ...], *, in_window: bool) -> None:
     """Open a scenario or a new cluster in the raftviz window.
 
-    FILES is the file of a scenario, a session, a recording or a lesson, or the name of a scenario that
-    comes with raftviz. It can also be the logs of the servers of a real cluster, such as n1.log n2.log
-    n3.log. Without FILES, the window shows a new cluster.
+    FILES is the file of a scenario, a session, a recording, a shared page, a lesson or a class plan, or the
+    name of a scenario or lesson that comes with raftviz. It can also be the logs of the servers of a real
+    cluster, such as n1.log n2.log n3.log. Without FILES, the window shows a new cluster.
     """
+    if len(files) == 1 and not path_exists(str(path_of(files[0]))):
+        files = (str(lesson_named(files[0]) or files[0]),)
     open_window(*(files or [None]), in_window=in_window)
-
-
-@main.command()
-@click.argument("scenario")
-@seed_option
-@click.option(
-    "--variant",
-    "variants",
-    type=option_types.typed_name,
-    metavar="NAME",
-    multiple=True,
-    help="Enable this bug in the algorithm. The command “variants” lists the names of all bugs. To "
-    "enable several bugs, repeat the option.",
-)
-@option_types.json_option
-@click.option("--trace", type=option_types.FILE, help="Write all events to this text file.")
-def run(
-    scenario: str,
-    seed: int | None,
-    variants: tuple[str, ...],
-    trace: Path | None,
-    *,
-    json_wanted: bool,
-) -> None:
-    """Run a scenario without a window, and print the result.
-
-    SCENARIO is a .raft file, a recording, or the name of a scenario that comes with raftviz.
-
-    The exit code is 1 if a property of Raft was violated, or if a check in the scenario failed. For
-    invalid input, it is 2.
-    """
-    if trace is not None:
-        output.check_output_file(trace, scenario)
-        if form := format_of(trace):
-            command = terminal_command("trace", scenario, trace)
-            output.exit_with_error(
-                f"--trace writes a text, which cannot be opened as a .{form} file. Choose another ending, "
-                f"or run: {command}"
-            )
-    outcome, checker = outcome_of(scenario, seed, variants)
-    if trace is not None:
-        with output.writing(trace), trace.open("w", encoding="utf-8") as file:
-            for branch in outcome.history.branches:
-                file.write(f"branch “{branch.name}” from event {branch.fork}\n")
-                lines = trace_lines(branch, branch.fork, explained=True)
-                file.writelines(f"{line}\n" for line in lines)
-    if json_wanted:
-        output.print_json(as_json(outcome, checker.violations))
-    else:
-        for line in summary(outcome, checker.violations):
-            click.echo(without_control_characters(line))
-    if checker.violations or outcome.failures:
-        sys.exit(FAILED)
-
-
-@main.command()
-@click.argument("scenario", nargs=-1, required=True)
-@click.argument("out", type=option_types.FILE)
-@click.option(
-    "--format",
-    "form",
-    type=click.Choice(list(FORMATS)),
-    help="The format of the file. By default, the ending of OUT determines the format.",
-)
-@pattern_option
-@seed_option
-def trace(
-    scenario: tuple[str, ...], out: Path, form: str | None, pattern: Path | None, seed: int | None
-) -> None:
-    """Write all events of a run to a file that other programs can read.
-
-    SCENARIO is a .raft file, a recording, or the name of a scenario that comes with raftviz. It can also be
-    the logs of a real cluster: one file for each server.
-
-    OUT is the new file. A .jsonl file is a recording, which raftviz can also open. A .shiviz file is a
-    log for ShiViz, a program that draws the logs of distributed systems.
-    """
-    form = form or format_of(out)
-    if form is None:
-        known = " or ".join(f".{suffix}" for suffix in FORMATS)
-        output.exit_with_error(
-            f"“{out.name}” does not end in {known}; choose a format with --format"
-        )
-    for name in scenario:
-        output.check_output_file(out, name)
-    if pattern or len(scenario) > 1 or kind_of_file(scenario[0]) is DocumentKind.LOG:
-        if seed is not None:
-            output.exit_with_error("these files are logs, so a seed has no effect; remove --seed")
-        outcome = _logged(scenario, pattern)
-    else:
-        outcome, _ = outcome_of(scenario[0], seed)
-    writer = Export(outcome.history, outcome.title, out, form)
-    with output.writing(out):
-        for _ in progress_bar(writer.working(), unit="", disable=None, leave=False):
-            pass
-    click.echo(f"Wrote {counted(writer.event_count, 'event')} to {out}.")
-
-
-@output.exit_on(UnreadableError)
-def _logged(names: tuple[str, ...], pattern: Path | None) -> ScenarioResult:
-    """Return what the logs of a real cluster say."""
-    if fault := several_files_fault(names):
-        raise UnreadableError(fault)
-    session = open_logs(names, pattern, has_events=True).session
-    use_names(session.server_names)
-    return ScenarioResult.of_recording(session.history, session.title)
-
-
-@output.exit_on(UnreadableError)
-def outcome_of(
-    scenario: str, seed: int | None = None, variants: tuple[str, ...] = ()
-) -> tuple[ScenarioResult, Checker]:
-    """Run a scenario or read a recording, and check all properties of Raft.
-
-    If the file has an error, print the error and exit. Recordings are also refused if a seed or a
-    bug is given, because their events cannot change.
-    """
-    if kind_of_file(scenario) is not DocumentKind.RECORDING:
-        player, checker = play(scenario, seed, variants)
-        return ScenarioResult.of_player(player), checker
-    if variants:
-        output.exit_with_error(
-            f"{scenario} is a recording, so no bug can be enabled in it; remove --variant"
-        )
-    if seed is not None:
-        output.exit_with_error(f"{scenario} is a recording, so a seed has no effect; remove --seed")
-    session = open_recording(scenario)
-    use_names(session.server_names)
-    return ScenarioResult.of_recording(session.history, session.title), session.checker
-
-
-def play(
-    scenario: str, seed: int | None = None, variants: tuple[str, ...] = ()
-) -> tuple[ScenarioRunner, Checker]:
-    """Run a scenario and check all properties of Raft.
-
-    If the scenario has an error, print the error and exit. Raises UnreadableError.
-    """
-    try:
-        read = read_scenario(scenario)
-        settings = read.settings if seed is None else attrs.evolve(read.settings, seed=seed)
-        if variants:
-            on = _with_variants(settings.variants, variants)
-            settings = attrs.evolve(settings, variants=on)
-        if settings != read.settings:
-            # With other settings, the events differ from the checksums in the file.
-            kept = tuple(p for p in read.statements if not isinstance(p.statement, Trace))
-            read = attrs.evolve(read, settings=settings, statements=kept)
-        player = ScenarioRunner(read)
-        checker = Checker(player.history)
-        player.watch(checker)
-        player.play()
-    except ScriptError as error:
-        output.exit_with_error(f"{scenario}: {error}")
-    return player, checker
-
-
-@output.exit_on(ValueError)
-def _with_variants(on: tuple[str, ...], names: tuple[str, ...]) -> tuple[str, ...]:
-    """Also enable the bugs ``names``. If a name is unknown, or if two bugs change the same rule, exit."""
-    from raftviz.raft.variants import VARIANTS, with_variant  # noqa: PLC0415 - most runs need no variants
-
-    for name in names:
-        check_name("variant", name, VARIANTS)
-        on = with_variant(on, name)
-    return on
 
 
 @main.command()
@@ -420,7 +237,7 @@ def _add_alias(name: str, command: click.Command) -> None:
 
 
 _OTHERS = lessons, variants, search_command, experiment, lab, screenshot, export, desktop
-for other_command in (actions, report, *_OTHERS):
+for other_command in (run, trace, actions, report, *_OTHERS):
     main.add_command(other_command)
 _add_alias("acts", actions)
 _add_alias("explore", search_command)

@@ -14,6 +14,7 @@ import click
 
 from raftviz.atomic_write import write_atomically
 from raftviz.cli.output import exit_with_error, writing
+from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.resources import asset_path
 
 _ENTRY = """\
@@ -62,9 +63,9 @@ def install() -> None:
         _TYPES_PATH: asset_path("desktop", "raftviz.xml").read_bytes(),
     }
     for name, content in files.items():
-        with writing(data / name):
-            (data / name).parent.mkdir(parents=True, exist_ok=True)
-            write_atomically(data / name, content)
+        kind = OutputKind.MENU_ENTRY if name == _ENTRY_PATH else OutputKind.XML
+        with writing(OutputFile(data / name, kind), creates_folder=True) as path:
+            write_atomically(path, content)
     _update(data)
     click.echo(f"raftviz was added to your application menu ({data / _ENTRY_PATH}).")
 

@@ -9,11 +9,14 @@ import sys
 
 from raftviz import bootstrap
 from raftviz.cli import CLUSTER_COMMANDS
+from raftviz.cli.exit_codes import exit_on_any_error, exit_on_errors_in_qt
 from raftviz.cli.open_window import open_window
 from raftviz.garbage_collection import relax_gc
 from raftviz.terminal_command import program
 
 
+@exit_on_any_error()
+@exit_on_errors_in_qt()
 def main() -> None:
     """Run the command that the user has typed. Without a command, open the window."""
     for stream in (sys.stdout, sys.stderr):

@@ -7,7 +7,7 @@ from typing import Any
 
 import click
 
-from raftviz.cli.open_window import INTERRUPTED
+from raftviz.cli.exit_codes import INTERRUPTED
 from raftviz.cli.option_types import IntRange, jobs_option, json_option
 from raftviz.cli.output import exit_on, print_json
 from raftviz.experiments import failover, failover_trial

@@ -10,7 +10,8 @@ import click
 from raftviz.atomic_write import write_atomically
 from raftviz.checks.properties import PROPERTIES
 from raftviz.cli import option_types
-from raftviz.cli.output import exit_on, exit_with_error, print_json, writing
+from raftviz.cli.output import exit_on, print_json, writing
+from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.lab.exercises import ERROR, MARKS, NOT_WRITTEN, SURVIVED, VIOLATES
 from raftviz.lab.rule_file import RuleFileError, WrittenRule, find_rules, read_rules
 from raftviz.lab.rule_search import LIMIT_S, RuleResult, check_rules
@@ -41,10 +42,8 @@ def new(file: Path) -> None:
     The new file explains each rule of Raft that you can implement. Add your code to this file, and then
     use the command “lab check”.
     """
-    if file.exists():
-        exit_with_error(f"{file} already exists. Choose another name.")
-    with writing(file):
-        write_atomically(file, starting_file(file.name).encode())
+    with writing(OutputFile(file, None)) as path:
+        write_atomically(path, starting_file(file.name).encode())
     click.echo(
         f"Created {file}. Write your code in this file. Then test it: "
         + terminal_command("lab", "check", file)
@@ -110,7 +109,7 @@ def check(
         if not json_wanted:
             click.echo(_text_of(result, file, runs))
         if folder is not None and result.session:
-            _save(result, folder, quiet=json_wanted)
+            _save(result, folder, file, quiet=json_wanted)
     if folder is None and not json_wanted and any(result.session for result in results):
         click.echo(_HOW_TO_WATCH)
     if json_wanted:
@@ -142,10 +141,9 @@ def _text_of(result: RuleResult, file: Path, runs: int) -> str:
     return f"{MARKS[result.verdict]} {result.name}: {where}{message}"
 
 
-def _save(result: RuleResult, folder: Path, *, quiet: bool) -> None:
+def _save(result: RuleResult, folder: Path, rules: Path, *, quiet: bool) -> None:
     path = folder / f"{result.name}.jsonl"
-    with writing(path):
-        folder.mkdir(parents=True, exist_ok=True)
-        write_atomically(path, result.session.encode())
+    with writing(OutputFile(path, OutputKind.RECORDING, [rules]), creates_folder=True) as new_file:
+        write_atomically(new_file, result.session.encode())
     if not quiet:
         click.echo(f"  To watch this run: {terminal_command(path)}")

@@ -6,10 +6,12 @@ from pathlib import Path
 import attrs
 import click
 
+from raftviz.atomic_write import write_atomically
 from raftviz.cli import output
 from raftviz.cli.open_window import open_lesson
 from raftviz.cli.option_types import FILE, IntRange, json_option
 from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.lessons import catalog
 from raftviz.lessons.answers import class_report, report_text
 from raftviz.lessons.checker import SEEDS, find_warnings
@@ -176,13 +178,8 @@ def new(file: Path, title: str, *, challenge: bool) -> None:
     FILE is the name of the new file. An existing file is never overwritten.
     """
     path = file if file.suffix == ".md" else file.with_name(f"{file.name}.md")
-    try:
-        with path.open("x", encoding="utf-8") as out:
-            out.write(example_lesson(title, is_challenge=challenge))
-    except FileExistsError:
-        output.exit_with_error(f"{path} already exists and was not changed; choose another name")
-    except OSError as error:
-        output.exit_with_error(f"{path} cannot be written: {error.strerror}")
+    with output.writing(OutputFile(path, None)) as new_file:
+        write_atomically(new_file, example_lesson(title, is_challenge=challenge).encode())
     click.echo(
         f"Created {path}. To check the lesson, run: {terminal_command('lessons', 'check', path)}"
     )
@@ -208,17 +205,20 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
         output.exit_with_error(
             f"the name of the handout must end in .pdf or .html, not “{out.name}”"
         )
-    output.check_output_file(out, lesson)
+    kind = OutputKind.PDF if out.suffix.lower() == ".pdf" else OutputKind.HTML_HANDOUT
     try:
-        with output.exit_on(catalog.LessonNotFoundError), output.writing(out):
-            read = catalog.read_with_pictures(catalog.find_lesson(lesson))
+        with output.exit_on(catalog.LessonNotFoundError):
+            source = catalog.find_lesson(lesson)
+            read = catalog.read_with_pictures(source)
+        file = OutputFile(out, kind, [source])
+        with output.writing(file) as path:
             application(screen=False)
-            write_handout(read, out, answers=answers)
+            write_handout(read, path, answers=answers)
     except ScriptError as error:
         output.exit_with_error(
             f"the handout cannot be created, because {lesson} has an error: {error}"
         )
-    click.echo(f"The handout was saved to {out}.")
+    output.print_saved(file, f"The handout was saved to {out}.")
 
 
 @lessons.command()

@@ -129,7 +129,7 @@ def live(
 
 def _copy(source: Path, path: Path) -> None:
     """Create a cluster with the data of another cluster. If there is an error, print it and exit."""
-    if path.exists() and any(path.iterdir()):
+    if path.is_dir() and any(path.iterdir()):
         exit_with_error(f"{path} is not empty. To copy a cluster, choose a new folder")
     try:
         old = open_folder(source)

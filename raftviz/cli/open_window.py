@@ -8,9 +8,6 @@ from typing import NoReturn
 from raftviz.bootstrap import missing_libraries_sentence
 from raftviz.cli.output import exit_on, exit_with_error
 
-INTERRUPTED = 130
-"""The exit code after Ctrl+C, as in a shell."""
-
 
 def open_window(scenario: str | None, *others: str | None, in_window: bool = False) -> NoReturn:
     """Open the window with a scenario, a lesson, logs or a new cluster. Exit when the window is closed.
@@ -34,17 +31,13 @@ def open_run(seed: int, events: int) -> NoReturn:
 def _open(show: Callable[[ModuleType], int]) -> NoReturn:
     need_libraries()
     from raftviz.files.scenario_files import UnreadableError  # noqa: PLC0415 - startup imports it anyway
+    from raftviz.ui.common.faster_imports import make_imports_faster  # noqa: PLC0415 - imports Qt
 
-    try:
-        from raftviz.ui.common.faster_imports import make_imports_faster  # noqa: PLC0415 - imports Qt
+    make_imports_faster()
+    from raftviz.ui import startup as app  # noqa: PLC0415 - imports Qt, which needs the libraries
 
-        make_imports_faster()
-        from raftviz.ui import startup as app  # noqa: PLC0415 - imports Qt, which needs the libraries
-
-        with exit_on(UnreadableError):
-            sys.exit(show(app))
-    except KeyboardInterrupt:  # while raftviz starts; later, the window handles Ctrl+C
-        sys.exit(INTERRUPTED)
+    with exit_on(UnreadableError):
+        sys.exit(show(app))
 
 
 def need_libraries() -> None:

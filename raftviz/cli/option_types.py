@@ -9,6 +9,7 @@ from typing import Any
 
 import click
 
+from raftviz.cli.exit_codes import exit_on_any_error
 from raftviz.scenario import typed_text
 from raftviz.sim.units import in_ms
 
@@ -76,6 +77,14 @@ class TypedGroup(click.Group):
     Web pages and text editors often replace the hyphens of a command by a dash.
     """
 
+    # click would end the program with the code 1 after Ctrl+C, an EOFError or a closed pipe.
+
+    @exit_on_any_error(click.UsageError, click.exceptions.Exit)
+    def invoke(self, ctx: click.Context) -> Any:
+        """Run the chosen command."""
+        return super().invoke(ctx)
+
+    @exit_on_any_error(click.UsageError, click.exceptions.Exit)
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Replace the dash before each known option by hyphens. After the word ``--``, there are no options."""
         options = set(_options_of(self))

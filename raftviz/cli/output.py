@@ -5,10 +5,12 @@ import json
 import sys
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn
 
-BAD_INPUT = 2
-"""The exit code for invalid input."""
+from raftviz.cli.exit_codes import BAD_INPUT
+
+if TYPE_CHECKING:
+    from raftviz.files.output_file import OutputFile
 
 
 def exit_with_error(sentence: str) -> NoReturn:
@@ -26,28 +28,39 @@ def exit_on(*kinds: type[Exception]) -> Iterator[None]:
         exit_with_error(str(error))
 
 
+def checked(out: "OutputFile") -> "OutputFile":
+    """Return ``out``. If the file must not or cannot be written, print an error and exit."""
+    with _exit_if_unwritable(out):
+        out.check()
+    return out
+
+
 @contextlib.contextmanager
-def writing(out: Path) -> Iterator[None]:
-    """If the file ``out`` cannot be written, print an error and exit."""
+def writing(out: "OutputFile", *, creates_folder: bool = False) -> Iterator[Path]:
+    """Yield the path to write with ``raftviz.atomic_write``. All commands write their files in this block.
+
+    If the file must not or cannot be written, print an error and exit.
+    """
+    with _exit_if_unwritable(out):
+        if creates_folder:
+            out.path.parent.mkdir(parents=True, exist_ok=True)
+        with out.writing() as path:
+            yield path
+
+
+@contextlib.contextmanager
+def _exit_if_unwritable(out: "OutputFile") -> Iterator[None]:
     try:
         yield
+    except BrokenPipeError:
+        raise  # the reader needs no more data, so a message would only disturb
     except OSError as error:
-        exit_with_error(f"{out} cannot be written: {error.strerror or error}")
+        exit_with_error(f"{out.path} cannot be written: {error.strerror or error}")
 
 
-def check_output_file(out: Path, source: str) -> None:
-    """If a command would write over the file that it reads, print an error and exit.
-
-    ``source`` is the file, scenario or lesson that the command reads. Both paths can lead to the same file
-    through a link. Devices such as ``/dev/stdout`` are not files, so a command can read and write them.
-    """
-    from raftviz.files.scenario_files import path_of  # noqa: PLC0415 - the window imports it later
-
-    with contextlib.suppress(OSError, ValueError):  # the file does not exist, so it cannot be lost
-        if out.is_file() and out.samefile(path_of(source)):
-            exit_with_error(
-                f"{out} is the file that this command reads; choose another name for the output"
-            )
+def print_saved(out: "OutputFile", sentence: str) -> None:
+    """Say that a file was written. If the file is the standard output, keep the sentence out of it."""
+    (sys.stderr if out.descriptor == 1 else sys.stdout).write(f"{sentence}\n")
 
 
 def print_json(result: Any) -> None:

@@ -8,10 +8,13 @@ import click
 
 from raftviz.cli.open_window import need_libraries
 from raftviz.cli.option_types import FILE, IntRange, TimeRange
-from raftviz.cli.output import check_output_file, exit_on, exit_with_error, writing
-from raftviz.cli.report import open_logs, pattern_option
-from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
+from raftviz.cli.output import checked, exit_on, exit_with_error, print_saved, writing
+from raftviz.cli.report import pattern_option
+from raftviz.cli.run_source import RunSource, step_option
+from raftviz.files.document_kind import LESSONS, DocumentKind
+from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
+from raftviz.lessons.catalog import LessonNotFoundError, find_lesson
 from raftviz.progress_bar import run_with_progress
 from raftviz.raft.addresses import use_names
 from raftviz.scenario.typed_text import keyword, whole_number
@@ -26,10 +29,7 @@ if TYPE_CHECKING:
 # Import Qt only when one of these commands runs, because the import is slow.
 # ruff: noqa: PLC0415
 
-_SCENARIO_HELP = (
-    "The scenario, session or recording to show: the name of its file, or the name of a scenario that "
-    "comes with raftviz."
-)
+_SCENARIO_HELP = "The run to show: any file or name that the command “run” accepts. For several logs, repeat the option."
 
 _FIRST_MS = 2_000
 """If a run has no events yet, a page shows this many simulated ms."""
@@ -55,9 +55,15 @@ class _Size(click.ParamType):  # type: ignore[type-arg]  # generic only in newer
 
 @click.command()
 @click.argument("out", type=FILE)
-@click.option("--session", "scenario", help=_SCENARIO_HELP)
+@click.option("--session", "scenario", multiple=True, help=_SCENARIO_HELP)
+@pattern_option
 @click.option("--lesson", help="The lesson to show: its name or the name of its file.")
-@click.option("--step", type=IntRange(1), default=1, help="The number of the lesson step to show.")
+@click.option(
+    "--step",
+    type=IntRange(1),
+    default=1,
+    help="The number of the step of a lesson, or of the slide of a class plan.",
+)
 @click.option("--at", "at_ms", type=_TIME_MS, help="The simulated time to show, in milliseconds.")
 @click.option(
     "--theme",
@@ -70,9 +76,11 @@ class _Size(click.ParamType):  # type: ignore[type-arg]  # generic only in newer
     type=click.Choice(LAYOUTS),
     help="The layout of the window, which determines which panels are visible.",
 )
+@exit_on(UnreadableError)
 def screenshot(
     out: Path,
-    scenario: str | None,
+    scenario: tuple[str, ...],
+    pattern: Path | None,
     lesson: str | None,
     step: int,
     at_ms: float | None,
@@ -84,15 +92,26 @@ def screenshot(
 
     OUT is the new file. This command works without a display.
     """
-    if scenario is not None and lesson is not None:
+    if scenario and lesson is not None:
         raise click.UsageError("Use either --session or --lesson, not both.")
-    check_output_file(out, scenario or lesson or "")
+    source = None
+    if lesson is not None:
+        with exit_on(LessonNotFoundError):
+            source = RunSource.of([str(find_lesson(lesson))])
+    elif scenario:
+        source = RunSource.of(scenario, pattern)
+    file = checked(OutputFile(out, OutputKind.PNG, source.files if source else ()))
     need_libraries()
     from raftviz.ui.screenshot import ScreenshotOptions, render_screenshot
 
-    still = ScreenshotOptions(scenario, lesson, step, at_ms, THEMES.get(theme or ""), size, layout)
-    with exit_on(UnreadableError, OSError):
-        render_screenshot(still, out)
+    shown: str | Session | None = source.name if source else None
+    if source and source.kind is DocumentKind.LESSON:
+        shown, lesson = None, source.name
+    elif source and source.kind in (DocumentKind.LOG, DocumentKind.CLASS_PLAN):
+        shown, lesson = attrs.evolve(source, step=step).session(), None
+    still = ScreenshotOptions(shown, lesson, step, at_ms, THEMES.get(theme or ""), size, layout)
+    with writing(file) as path:
+        render_screenshot(still, path)
 
 
 @click.command("export")
@@ -111,9 +130,7 @@ def screenshot(
     help="The simulated time at which to end, in milliseconds. The default is the end of the run.",
 )
 @click.option("--title", help="The title of the page. The default is the title of the run.")
-@click.option(
-    "--step", type=IntRange(1), help="RUN is a lesson: save the step with this number as a page."
-)
+@step_option
 @pattern_option
 @click.option("--size", type=_Size(), default="800x500", help="The size of an animation in pixels.")
 @click.option(
@@ -122,6 +139,7 @@ def screenshot(
     default=LIGHT.name,
     help="The colors of an animation. A page is light or dark, as the reader's system is.",
 )
+@exit_on(UnreadableError)
 def export(
     run: tuple[str, ...],
     out: Path,
@@ -135,52 +153,46 @@ def export(
 ) -> None:
     """Save a run as a page that plays in every browser, or as an animation.
 
-    RUN is the file of a scenario, a session or a recording, or the name of a scenario that comes with
-    raftviz. It can also be the logs of a real cluster: one file for each server.
+    RUN is the file of a scenario, a session, a recording, a shared page, a lesson or a class plan, or the name
+    of a scenario or lesson that comes with raftviz. It can also be the logs of a real cluster.
 
     OUT is the new file: a page (.html) or an animation (.gif). Without --from and --to, a page contains the
-    whole session, so that raftviz can open and continue it.
+    whole session, so that raftviz can open and continue it. The page of a lesson or a class plan has a slide
+    for each step.
     """
     is_page = out.suffix.lower() in (".html", ".htm")
     if not is_page and out.suffix.lower() != ".gif":
         exit_with_error(f"the name of the new file must end in .html or .gif, not “{out.name}”")
-    if not is_page and (title or step):
-        exit_with_error("--title and --step are for pages, whose names end in .html")
-    if step and (from_ms, to_ms, len(run)) != (None, None, 1):
-        exit_with_error("--step needs one lesson, and cannot be used with --from or --to")
-    for name in run:
-        check_output_file(out, name)
+    if not is_page and title:
+        exit_with_error("--title is for pages, whose names end in .html")
+    if is_page and step and (from_ms, to_ms) != (None, None):
+        exit_with_error(
+            "the page of a step shows the whole step; remove --from and --to, or --step"
+        )
+    source = RunSource.of(run, pattern, step)
+    file = checked(OutputFile(out, OutputKind.PAGE if is_page else OutputKind.GIF, source.files))
     need_libraries()
     from raftviz.lessons.shared_run import ShareError
     from raftviz.ui.qapplication import application
     from raftviz.ui.share.model import AnimationError
 
     application(screen=False)
-    with exit_on(UnreadableError, AnimationError, ShareError), writing(out):
-        if is_page:
-            _save_page(
-                _step(run[0], step) if step else _run(_open(run, pattern), from_ms, to_ms),
-                title,
-                out,
-            )
-            length = ""
+    with exit_on(AnimationError, ShareError), writing(file) as path:
+        length = ""
+        if not is_page:
+            length = _save_animation(_open(source), from_ms, to_ms, path, theme, size)
+        elif source.kind in LESSONS and (from_ms, to_ms) == (None, None):
+            own_title, runs = source.shared_steps()
+            _save_page(runs, title or own_title, path)
         else:
-            length = _save_animation(_open(run, pattern), from_ms, to_ms, out, theme, size)
-    click.echo(f"Saved {out}: {length}{out.stat().st_size:,} bytes.")
+            shared = _run(_open(source), from_ms, to_ms)
+            _save_page([shared], title or shared.title, path)
+        written = path.stat().st_size
+    print_saved(file, f"Saved {out}: {length}{written:,} bytes.")
 
 
-def _open(names: tuple[str, ...], pattern: Path | None) -> "Session":
-    from raftviz.files.startup_document import open_session
-
-    kind = kind_of_file(names[0])
-    if kind in LESSONS and not pattern:
-        raise UnreadableError(f"{names[0]} is {kind.about}; choose a step of a lesson with --step")
-    if pattern or len(names) > 1 or kind is DocumentKind.LOG:
-        if fault := several_files_fault(names):
-            raise UnreadableError(fault)
-        session = open_logs(names, pattern, has_events=True).session
-    else:
-        session = open_session(names[0])
+def _open(source: RunSource) -> "Session":
+    session = source.session()
     use_names(session.server_names)
     return session
 
@@ -194,32 +206,13 @@ def _run(session: "Session", from_ms: float | None, to_ms: float | None) -> "Sha
     return shared_session(sides_of(session), session.title, *times)
 
 
-def _step(name: str, step: int) -> "SharedRun":
-    from raftviz.lessons.catalog import (
-        LessonNotFoundError,
-        errors_of,
-        find_lesson,
-        read_with_pictures,
-    )
-    from raftviz.lessons.shared_run import shared_step
-
-    with exit_on(LessonNotFoundError):
-        path = find_lesson(name)
-        lesson = read_with_pictures(path)
-        if step > len(lesson.steps):
-            exit_with_error(
-                f"{name} has no step {step}; choose a step from 1 to {len(lesson.steps)}"
-            )
-        with errors_of(path):
-            return shared_step(lesson, step - 1)
-
-
-def _save_page(shared: "SharedRun", title: str | None, out: Path) -> None:
+def _save_page(runs: list["SharedRun"], title: str, out: Path) -> None:
     from raftviz.ui.share.page import PageExport
 
-    shared = attrs.evolve(shared, title=title or shared.title or out.stem)
-    page = PageExport(shared.title, [shared], out)
-    run_with_progress("Writing", page)
+    title = title or out.stem
+    if len(runs) == 1:
+        runs = [attrs.evolve(runs[0], title=title)]
+    run_with_progress("Writing", PageExport(title, runs, out))
 
 
 def _save_animation(

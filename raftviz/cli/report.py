@@ -7,11 +7,13 @@ import click
 
 from raftviz.cli.option_types import FILE, json_option
 from raftviz.cli.output import exit_on, print_json
+from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.log_files import LogOpening
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.imports.log_pattern import pattern_in
 from raftviz.progress_bar import run_with_progress
 from raftviz.scenario.errors import ScriptError
+from raftviz.terminal_command import terminal_command
 from raftviz.text_rules import without_control_characters
 
 pattern_option = click.option(
@@ -34,6 +36,14 @@ def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> N
     the elections with their causes, the times without a leader, and violations of Raft. If Raft was violated,
     the exit code is 1.
     """
+    for name in files:
+        kind = kind_of_file(name)
+        is_run = kind in (DocumentKind.PAGE, DocumentKind.SCENARIO)
+        if is_run and name.lower().endswith(kind.ending) and Path(name).is_file():
+            command = terminal_command("run", name)
+            raise UnreadableError(
+                f"{name} is {kind.about}, not a log. For its result, run: {command}"
+            )
     opening = open_logs(files, pattern)
     if json_wanted:
         print_json(opening.report.as_json())

@@ -9,7 +9,8 @@ import click
 
 from raftviz.atomic_write import write_atomically
 from raftviz.cli import option_types
-from raftviz.cli.output import exit_on, print_json, writing
+from raftviz.cli.output import checked, exit_on, print_json, writing
+from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_file import SessionLoader
 from raftviz.progress_bar import progress_bar
 from raftviz.raft.plurals import counted
@@ -116,6 +117,7 @@ def search_command(
     """
     with exit_on(ValueError):
         goal = SearchGoal.of(variant, falls or "")
+    file = checked(OutputFile(out, OutputKind.SESSION)) if out else None
     with exit_on(WorkerPoolError, BoundsError):
         if exhaustive or within is not None:
             search = _exhaustive_search(goal, within or "", verbose=not json_wanted)
@@ -133,7 +135,7 @@ def search_command(
         )
     if finding.found:
         finding = attrs.evolve(finding, session=_as_saved(finding.session))
-    _print_finding(finding, out, json_wanted=json_wanted)
+    _print_finding(finding, file, json_wanted=json_wanted)
     is_correct = variant == NO_VARIANT
     only_slows_down = not is_correct and SearchGoal.of(variant).property_name == ANY_PROPERTY
     if finding.found is is_correct and not only_slows_down:
@@ -194,10 +196,10 @@ def _progress_bar(unit: str, *, shown: bool) -> Callable[[Progress], None]:
     return show
 
 
-def _print_finding(finding: Finding, out: Path | None, *, json_wanted: bool) -> None:
+def _print_finding(finding: Finding, out: OutputFile | None, *, json_wanted: bool) -> None:
     if out is not None and finding.found:
-        with writing(out):
-            write_atomically(out, finding.session.encode())
+        with writing(out) as path:
+            write_atomically(path, finding.session.encode())
     if json_wanted:
         print_json(attrs.asdict(finding))
         return
@@ -211,4 +213,4 @@ def _print_finding(finding: Finding, out: Path | None, *, json_wanted: bool) -> 
         if out is None:
             click.echo(f"\n{finding.session}", nl=False)
         else:
-            click.echo(f"The session was saved to {out}.")
+            click.echo(f"The session was saved to {out.path}.")

@@ -186,10 +186,10 @@ class PageOpening(RunsOpening):
 
     def working(self) -> Generator[None, None, None]:
         """Read the file, and open its run in small steps. Raises UnreadableError."""
-        self._runs = self._read()
+        self._runs = self.read_runs()
         yield from super().working()
 
-    def _read(self) -> list[tuple[str, list[int]]]:
+    def read_runs(self) -> list[tuple[str, list[int]]]:
         """Return the text and the shown branches of the first run, and of the run that it is compared with."""
         try:
             with Path(self.name).open("rb") as file:

@@ -5,13 +5,13 @@ for the program ShiViz, and raftviz cannot open them. Large files take seconds, 
 small steps and the caller can show progress or cancel.
 """
 
-import contextlib
 from collections.abc import Callable, Generator, Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from raftviz.atomic_write import remove_abandoned, temporary_beside
+from raftviz.atomic_write import atomic_file
 from raftviz.checks.checker import Checker
+from raftviz.files.output_file import OutputKind
 from raftviz.files.scenario_files import UnreadableError, path_exists
 from raftviz.recordings.json_lines import check_size
 from raftviz.recordings.reader import RecordingReader
@@ -29,16 +29,19 @@ _AT_A_TIME = 200
 
 
 class ExportFormat(NamedTuple):
-    """How a history is written to a file: its lines, its number of events, and the lines for each event."""
+    """How a history is written to a file: its lines, its number of events, the lines for each event, and its kind."""
 
     lines: Callable[[History, str], Iterator[str]]
     event_count: Callable[[History], int]
     lines_per_event: int
+    kind: OutputKind
 
 
 FORMATS: Mapping[str, ExportFormat] = {
-    "jsonl": ExportFormat(recording_lines, event_count, 1),
-    "shiviz": ExportFormat(lambda history, _: shiviz_lines(history), shiviz_event_count, 3),
+    "jsonl": ExportFormat(recording_lines, event_count, 1, OutputKind.RECORDING),
+    "shiviz": ExportFormat(
+        lambda history, _: shiviz_lines(history), shiviz_event_count, 3, OutputKind.SHIVIZ
+    ),
 }
 """The export formats. The name of a format is also the ending of its files."""
 
@@ -66,19 +69,12 @@ class Export:
 
         An existing file is replaced only at the end, so it is unchanged if the export is canceled.
         """
-        temporary = temporary_beside(self.path)
-        try:
-            with temporary.open("x", encoding="utf-8", newline="\n") as file:
-                for at, line in enumerate(self._lines):
-                    file.write(f"{line}\n")
-                    if at % _AT_A_TIME == 0:
-                        self.progress = min(0.99, at / self._expected)
-                        yield
-            temporary.replace(self.path)
-        finally:
-            with contextlib.suppress(OSError):
-                temporary.unlink()
-        remove_abandoned(self.path)
+        with atomic_file(self.path) as file:
+            for at, line in enumerate(self._lines):
+                file.write(f"{line}\n".encode())
+                if at % _AT_A_TIME == 0:
+                    self.progress = min(0.99, at / self._expected)
+                    yield
         self.progress = 1.0
 
 

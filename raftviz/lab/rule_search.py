@@ -44,6 +44,8 @@ CRASHED = "this code makes Python crash"
 VANISHED = "this code ends the program, or needs too much memory"
 TOO_MUCH_MEMORY = "this rule needs too much memory"
 
+_INTERNAL = "raftviz has an internal error: "
+
 RuleSearch = Generator[Progress, None, Finding | SearchFailed]
 
 
@@ -138,12 +140,15 @@ def _work(news: Connection, order: tuple[RuleRequest, Connection]) -> None:
     def report(line: int) -> None:
         news.send(SearchFailed(ENDLESS, line))
 
-    # On Windows, a pipe has no file descriptor.
-    pipe = crash.fileno() if os.name == "posix" else None
-    own_rule.protect_process(
-        request.file_name, clock, request.call_s, report, pipe, request.blocked_s
-    )
-    report_search(news, request, partial(search_with_rule, clock=clock))
+    try:
+        # On Windows, a pipe has no file descriptor.
+        pipe = crash.fileno() if os.name == "posix" else None
+        own_rule.protect_process(
+            request.file_name, clock, request.call_s, report, pipe, request.blocked_s
+        )
+        report_search(news, request, partial(search_with_rule, clock=clock))
+    except Exception as error:  # noqa: BLE001 - ``search_with_rule`` reports all errors of the student's code
+        news.send(SearchFailed(f"{_INTERNAL}{error!r}"))
 
 
 _LOOK_S = 0.01
@@ -214,6 +219,8 @@ def check_rules(
         while news is None or isinstance(news, Progress):
             news = SearchFailed(LOST) if is_stopped.wait(_LOOK_S) else process.poll()
         process.stop()
+        if isinstance(news, SearchFailed) and news.sentence.startswith(_INTERNAL):
+            raise RuntimeError(news.sentence)
         return result_of(rule, news)
 
     with ThreadPoolExecutor(jobs) as pool:

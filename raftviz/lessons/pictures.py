@@ -86,6 +86,12 @@ def _refusal(lesson: Lesson, source: str, reason: object) -> ScriptError:
     return ScriptError(f"the picture “{source}” cannot be shown: {reason}", line, 1)
 
 
+def picture_files(lesson: Lesson) -> list[Path]:
+    """Return the paths of the pictures that a lesson shows."""
+    folder = Path(lesson.folder or ".")
+    return [_file_in(folder, one) for one in _shown(lesson) if is_safe_picture(one)]
+
+
 def _shown(lesson: Lesson) -> Iterator[str]:
     """Yield the name of each picture in the lesson's text.
 

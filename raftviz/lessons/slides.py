@@ -118,6 +118,26 @@ class PreparedSlide:
         return [SharedRun(title, stretches, questions, shows_notes=False)]
 
 
+class SharedSlides:
+    """Collects the slides of a class plan for a page."""
+
+    def __init__(self) -> None:
+        self.runs: list[SharedRun] = []
+        self._first_texts: list[str] = []
+
+    def add(self, slide: Slide, prepared: PreparedSlide | None) -> None:
+        """Add the next slide. Raises ScriptError."""
+        runs = self.runs
+        if prepared is not None:
+            runs += prepared.shared_runs(slide.title)
+            runs[0] = attrs.evolve(runs[0], passages=(*self._first_texts, *runs[0].passages))
+            self._first_texts = []
+        elif runs:  # A slide with only a text follows the questions of the previous run.
+            runs[-1] = attrs.evolve(runs[-1], passages=(*runs[-1].passages, slide.title))
+        else:
+            self._first_texts.append(slide.title)
+
+
 def preparing(
     slide: Slide, folder: Path | None, lesson_folders: Iterable[Path]
 ) -> Generator[None, None, PreparedSlide | None]:

@@ -13,6 +13,7 @@ from raftviz.raft.immutable import value
 from raftviz.scenario.errors import ScriptError
 from raftviz.session.session import Session
 from raftviz.sim.units import ms
+from raftviz.ui.common.image_file import save_png
 from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.common.theme import LIGHT, PROJECTOR, Theme
 from raftviz.ui.qapplication import application
@@ -30,7 +31,7 @@ _ROUNDS = 3
 class ScreenshotOptions:
     """The options for a screenshot.
 
-    ``session`` is the path of a scenario or session file. ``lesson`` is the name or path of a
+    ``session`` is a session, or the path of a file that contains one. ``lesson`` is the name or path of a
     lesson, and ``step`` is the number of its step, from 1. If ``session`` and ``lesson`` are None,
     the screenshot shows a new cluster.
 
@@ -38,7 +39,7 @@ class ScreenshotOptions:
     the session was saved, or the end of the session. ``size`` is in pixels.
     """
 
-    session: str | None = None
+    session: str | Session | None = None
     lesson: str | None = None
     step: int = 1
     at_ms: float | None = None
@@ -64,7 +65,8 @@ def render_screenshot(options: ScreenshotOptions, out: Path) -> None:
 
 
 def _session(options: ScreenshotOptions) -> MainWindow:
-    session, opening = open_document(options.session)
+    shown = options.session
+    session, opening = (shown, None) if isinstance(shown, Session) else open_document(shown)
     window = still_window(session, options.theme or LIGHT, options.size)
     if opening is None or not opening.has_cursor or options.at_ms is not None:
         go_to(session, options.at_ms)
@@ -147,13 +149,9 @@ def save(window: MainWindow, out: Path) -> None:
     for _ in range(_ROUNDS):
         QApplication.processEvents()
     window.mode_hint.hide()
-    saved = window.grab().save(str(out), "PNG")
+    image = window.grab()
     _dispose(window)
-    if not saved:
-        raise OSError(
-            f"The screenshot {out} could not be saved. Check that the folder exists and is "
-            "writable."
-        )
+    save_png(image, out)
 
 
 def _dispose(window: MainWindow) -> None:

@@ -198,21 +198,23 @@ def show_run(seed: int, events: int) -> int:
 
 
 def _show_without_screen(session: Session) -> int:
+    from raftviz.files.output_file import OutputFile, OutputKind
     from raftviz.ui.screenshot import HEADLESS_MS, play_until, save, still_window
 
     out = Path("raftviz.png")
     print(  # noqa: T201 - output for the terminal
         "raftviz: no screen was found. The simulation runs without a window."
     )
-    window = still_window(session, LIGHT, (1600, 1000))
-    play_until(session, max(session.branch.time_at(len(session.branch)), ms(HEADLESS_MS)))
-    window.controller.refresh()
-    for line in _summary(session):
-        print(line)  # noqa: T201 - output for the terminal
     try:
-        save(window, out)
+        with OutputFile(out, OutputKind.PNG).writing() as path:
+            window = still_window(session, LIGHT, (1600, 1000))
+            play_until(session, max(session.branch.time_at(len(session.branch)), ms(HEADLESS_MS)))
+            window.controller.refresh()
+            for line in _summary(session):
+                print(line)  # noqa: T201 - output for the terminal
+            save(window, path)
     except OSError as error:
-        raise UnreadableError(str(error)) from error
+        raise UnreadableError(f"{out} cannot be written: {error.strerror or error}") from error
     print(f"Screenshot of the window: {out.resolve()}")  # noqa: T201 - output for the terminal
     return 1 if session.checker.violations else 0
 

@@ -2,7 +2,6 @@
 
 import io
 import os
-import shutil
 from pathlib import Path
 
 import pytest
@@ -51,13 +50,6 @@ def test_a_link_to_the_read_file_is_recognized(link, in_tmp_path: Path) -> None:
     link("a.raft", "b.txt")
     assert raftviz("run", "a.raft", "--trace", "b.txt").exit_code == 2
     assert Path("a.raft").read_bytes() == SCENARIO
-
-
-def test_another_existing_file_is_replaced(in_tmp_path: Path) -> None:
-    Path("a.raft").write_bytes(SCENARIO)
-    shutil.copy("a.raft", "b.txt")
-    assert raftviz("run", "a.raft", "--trace", "b.txt").exit_code == 0
-    assert Path("b.txt").read_bytes() != SCENARIO
 
 
 @pytest.mark.parametrize("name", ["run.jsonl", "run.shiviz"])

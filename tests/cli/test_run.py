@@ -14,6 +14,7 @@ from click.testing import CliRunner, Result
 from raftviz import __version__
 from raftviz.checks.properties import ELECTION_SAFETY, Violation
 from raftviz.cli import commands as cli
+from raftviz.cli import runs
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.resources import asset_path
 from raftviz.scenario.action_grammar import example_of, usage_of
@@ -187,14 +188,14 @@ def test_the_summary_names_the_branch_of_a_violation(
 def add_violation(monkeypatch: pytest.MonkeyPatch, branch: int = 0) -> None:
     """Add a violation of Election Safety to the result of each scenario."""
     violation = Violation(ELECTION_SAFETY, branch, 7, 3_000, "Two leaders.", frozenset({1}))
-    play = cli.play
+    play = runs._play
 
-    def broken(scenario: str, seed: int | None = None, variants: tuple[str, ...] = ()) -> object:
-        player, checker = play(scenario, seed)
+    def broken(*arguments: Any) -> object:
+        player, checker = play(*arguments)
         checker.violations.append(violation)
         return player, checker
 
-    monkeypatch.setattr(cli, "play", broken)
+    monkeypatch.setattr(runs, "_play", broken)
 
 
 def test_an_unknown_command_causes_a_warning_but_no_failure(scenario: Write) -> None:

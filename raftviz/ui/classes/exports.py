@@ -5,8 +5,7 @@ from collections.abc import Callable, Generator
 import attrs
 
 from raftviz.lessons.class_plan import Slide
-from raftviz.lessons.shared_run import SharedRun
-from raftviz.lessons.slides import PreparedSlide, SlideError
+from raftviz.lessons.slides import PreparedSlide, SharedSlides, SlideError
 from raftviz.scenario.errors import ScriptError
 from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.session.app_context import AppContext
@@ -67,22 +66,12 @@ def ask_for_class_page(context: AppContext, plans: ClassPlans) -> None:
     """Ask for a file name, and save the slides as one page. It contains no notes for teachers."""
     from raftviz.ui.share.page_dialog import save_page
 
-    runs: list[SharedRun] = []
-    first_texts: list[str] = []
-
-    def take(slide: Slide, prepared: PreparedSlide | None) -> None:
-        if prepared is not None:
-            runs.extend(prepared.shared_runs(slide.title))
-        elif runs:  # A slide with only a text follows the questions of the previous run.
-            runs[-1] = attrs.evolve(runs[-1], passages=(*runs[-1].passages, slide.title))
-        else:
-            first_texts.append(slide.title)
+    shared = SharedSlides()
 
     def done(title: str) -> None:
-        if runs:
-            first = attrs.evolve(runs[0], passages=(*first_texts, *runs[0].passages))
-            save_page(context, title, [first, *runs[1:]])
+        if shared.runs:
+            save_page(context, title, shared.runs)
         else:
             context.session.show_status("A page needs at least one slide with a cluster.")
 
-    _with_slides(context, plans, take, done)
+    _with_slides(context, plans, shared.add, done)

@@ -4,6 +4,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QFileDialog
 
+from raftviz.ui.common.image_file import save_png
 from raftviz.ui.files.controller import DocumentController
 from raftviz.ui.files.recent_menu import RecentMenu
 from raftviz.ui.files.session_opener import SessionOpener
@@ -32,10 +33,7 @@ def _save_picture(context: AppContext) -> None:
     if not name:
         return
     path = Path(name).with_suffix(".png")
-    if window.grab().save(str(path)):
-        context.session.show_saved_file(path)
-    else:
-        context.session.show_status(f"The screenshot could not be saved to {path}.")
+    context.save_file(path, lambda: save_png(window.grab(), path))
 
 
 COMMANDS: tuple[Command, ...] = (

@@ -3,14 +3,16 @@
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QRectF, QSize, Qt, Signal
+from PySide6.QtCore import QBuffer, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QPainter
 from PySide6.QtSvg import QSvgGenerator
 from PySide6.QtWidgets import QFileDialog
 
+from raftviz.atomic_write import write_atomically
 from raftviz.session.branch_index import Indexes
 from raftviz.session.session import Session
 from raftviz.sim.history import Moment
+from raftviz.ui.common.image_file import save_png
 from raftviz.ui.common.indexed_panel import IndexedPage
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.plots.data_series import Measures, csv, summary
@@ -111,24 +113,21 @@ class PlotsView(IndexedPage[Measures]):
         measures = self._indexes.of(moment.branch)
         measures.extend()
         until = max(moment.time_us, moment.branch.time_at(len(moment.branch)))
-        path.write_text(csv(measures, until), encoding="utf-8", newline="\n")
+        write_atomically(path, csv(measures, until).encode())
 
     def _write_png(self, path: Path) -> None:
-        # If the file cannot be written, ``touch`` raises an error that contains the reason. Qt
-        # would only return False.
-        path.touch()
-        self.canvas.grab().save(str(path), "PNG")
+        save_png(self.canvas.grab(), path)
 
     def _write_svg(self, path: Path) -> None:
-        path.touch()
         size = self.canvas.viewport().size()
-        drawing = QSvgGenerator()
-        drawing.setFileName(str(path))
+        drawing, buffer = QSvgGenerator(), QBuffer()
+        drawing.setOutputDevice(buffer)
         drawing.setSize(QSize(size.width(), size.height()))
         drawing.setViewBox(QRectF(0, 0, size.width(), size.height()))
         drawing.setTitle("raftviz")
         with QPainter(drawing) as painter:
             self.canvas.render(painter)
+        write_atomically(path, bytes(buffer.data().data()))
 
 
 def with_ending(path: Path, chosen: str) -> Path:

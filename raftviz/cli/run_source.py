@@ -1,0 +1,219 @@
+"""Open the run that a command takes: a scenario, session, recording, page, lesson, class plan or logs."""
+
+import contextlib
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import attrs
+import click
+
+from raftviz.cli.option_types import IntRange
+from raftviz.cli.report import open_logs
+from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
+from raftviz.files.page_file import PageOpening
+from raftviz.files.scenario_files import (
+    UnreadableError,
+    path_exists,
+    path_of,
+    read_text,
+    shipped_scenarios,
+)
+from raftviz.files.startup_document import open_session
+from raftviz.lessons import catalog
+from raftviz.lessons.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
+from raftviz.lessons.hidden_variants import hidden_variants
+from raftviz.lessons.pictures import picture_files
+from raftviz.lessons.runner import LessonRun
+from raftviz.lessons.shared_run import SharedRun, shared_step
+from raftviz.lessons.slides import PreparedSlide, SharedSlides, SlideError, preparing
+from raftviz.scenario.errors import ScriptError, did_you_mean
+from raftviz.terminal_command import terminal_command
+
+if TYPE_CHECKING:
+    from raftviz.session.session import Session
+
+step_option = click.option(
+    "--step",
+    type=IntRange(1),
+    help="For a lesson or a class plan: the number of the step or slide to use.",
+)
+
+
+@attrs.frozen
+class RunSource:
+    """The files that contain a run. All methods raise UnreadableError.
+
+    Only logs can have several ``names``, and a ``pattern``. ``step`` is the number of a step of a lesson, or of
+    a slide of a class plan, from 1.
+    """
+
+    kind: DocumentKind
+    names: tuple[str, ...]
+    pattern: Path | None = None
+    step: int | None = None
+
+    @classmethod
+    def of(
+        cls, names: Sequence[str], pattern: Path | None = None, step: int | None = None
+    ) -> "RunSource":
+        """Find the run that the user has named. Scenarios and lessons of raftviz can be named without a path."""
+        name = names[0]
+        if len(names) == 1 and path_exists(name) and path_of(name).is_dir():
+            if not (lesson := lesson_named(name)):
+                raise UnreadableError(_folder_fault(name))
+            name = str(lesson)
+        elif pattern or len(names) > 1:
+            if fault := several_files_fault(names):
+                raise UnreadableError(fault)
+        elif not path_exists(name) and (step or not path_exists(str(path_of(name)))):
+            name = str(lesson_named(name) or _scenario_named(name))
+        kind = kind_of_file(name)
+        if step and kind not in LESSONS:
+            raise UnreadableError(f"{name} is {kind.about}, which has no steps; remove --step")
+        return cls(kind, (name, *names[1:]), pattern, step)
+
+    @property
+    def name(self) -> str:
+        """The name of the first file."""
+        return self.names[0]
+
+    @property
+    def files(self) -> list[Path]:
+        """All files that raftviz reads for this run."""
+        found = [*map(path_of, self.names), *filter(None, [self.pattern])]
+        lessons = found[:1] if self.kind is DocumentKind.LESSON else []
+        if self.kind is DocumentKind.CLASS_PLAN:
+            links = {slide.lesson.partition("#")[0] for slide in self._plan().slides}
+            lessons = [*filter(None, (lesson_named(one, found[0].parent) for one in links if one))]
+        for path in lessons:
+            with _as_unreadable(path):
+                found += [path, *picture_files(catalog.read_file(path))]
+        return found
+
+    def scenario_text(self) -> str | None:
+        """Return the scenario or session that simulates the run, or None if the run has no such text."""
+        if self.kind is DocumentKind.PAGE:
+            text, shown = PageOpening(self.name).read_runs()[0]
+            return None if shown else text
+        has_text = self.kind not in (DocumentKind.RECORDING, DocumentKind.LOG, *LESSONS)
+        return read_text(self.name) if has_text else None
+
+    def session(self) -> "Session":
+        """Return the run. A lesson does its own tasks, until the end of the chosen step or of its last step."""
+        if self.kind is DocumentKind.LOG:
+            return open_logs(self.names, self.pattern, has_events=True).session
+        if self.kind not in LESSONS:
+            return open_session(self.name)
+        path = Path(self.name)
+        with _as_unreadable(path):
+            if self.kind is DocumentKind.CLASS_PLAN:
+                return self._slide_session()
+            run = LessonRun(catalog.read_with_pictures(path))
+            for number in range(self._chosen(len(run.lesson.steps)).stop):
+                if number and not run.next():
+                    run.begin(number)
+                run.solve(run.current.step)
+            run.session.history.hidden_variants = hidden_variants(run.lesson, run.steps)
+            return run.session
+
+    def shared_steps(self) -> tuple[str, list[SharedRun]]:
+        """Return the title and the slides of a page that shows a lesson or a class plan, or its chosen step."""
+        path = Path(self.name)
+        with _as_unreadable(path):
+            if self.kind is DocumentKind.LESSON:
+                lesson = catalog.read_with_pictures(path)
+                title = lesson.title
+                runs = [shared_step(lesson, at) for at in self._chosen(len(lesson.steps))]
+            else:
+                plan, shared = self._plan(), SharedSlides()
+                for at in self._chosen(len(plan.slides)):
+                    shared.add(plan.slides[at], self._prepared(plan.slides[at]))
+                title, runs = plan.title, shared.runs
+        if not runs:
+            raise UnreadableError(f"{self.name}: a page needs at least one slide with a cluster")
+        return runs[0].title if self.step else title, runs
+
+    def _chosen(self, count: int) -> range:
+        """Return the indexes of the chosen steps or slides."""
+        if self.step is None:
+            return range(count)
+        if self.step > count:
+            raise UnreadableError(
+                f"{self.name} has no step {self.step}; choose a step from 1 to {count}"
+            )
+        return range(self.step - 1, self.step)
+
+    def _plan(self) -> ClassPlan:
+        with _as_unreadable(Path(self.name)):
+            return read_plan(read_plan_bytes(Path(self.name)))
+
+    def _prepared(self, slide: Slide) -> PreparedSlide | None:
+        steps = preparing(slide, Path(self.name).parent, ())
+        try:
+            while True:
+                next(steps)
+        except StopIteration as end:
+            prepared: PreparedSlide | None = end.value
+            return prepared
+
+    def _slide_session(self) -> "Session":
+        slides = self._plan().slides
+        chosen = self._chosen(len(slides))
+        if len(chosen) > 1:
+            raise UnreadableError(
+                f"{self.name} is a class plan, whose slides have different runs; choose a slide from 1 to "
+                f"{len(slides)} with --step"
+            )
+        prepared = self._prepared(slides[chosen[0]])
+        if prepared is None:
+            raise UnreadableError(f"slide {chosen[0] + 1} of {self.name} shows no cluster")
+        stops = 1
+        while prepared.has_stop(stops):
+            stops += 1
+        prepared.restore(prepared.stops[-1])
+        return prepared.session
+
+
+def lesson_named(name: str, *folders: Path) -> Path | None:
+    """Return the file of the lesson with this name, or None if there is no such lesson."""
+    try:
+        return catalog.find_lesson(name, folders)
+    except catalog.LessonNotFoundError:
+        return None
+
+
+def _scenario_named(name: str) -> str:
+    """Return the name of a scenario that comes with raftviz. Raises UnreadableError for other names."""
+    if not path_exists(str(path_of(name))):
+        known = [*shipped_scenarios(), *(one.name for one in catalog.all_lessons())]
+        raise UnreadableError(
+            f"file, scenario or lesson “{name}” not found{did_you_mean(name, known)}"
+        )
+    return name
+
+
+def _folder_fault(name: str) -> str:
+    from raftviz.live.folder import FolderError, open_folder  # noqa: PLC0415 - rarely needed
+
+    try:
+        open_folder(Path(name))
+    except FolderError:
+        return f"{name} is a folder; name the files in it, as in {Path(name, '*.log')}"
+    return (
+        f"{name} contains the data of a real cluster, but no events. To record events, start the cluster in "
+        f"the window and export a recording. To see its state, run: {terminal_command('status', '--dir', name)}"
+    )
+
+
+@contextlib.contextmanager
+def _as_unreadable(path: Path) -> Iterator[None]:
+    """Convert the errors of a lesson or a class plan to UnreadableError."""
+    try:
+        yield
+    except catalog.LessonNotFoundError as error:
+        raise UnreadableError(str(error)) from error
+    except (ScriptError, SlideError) as error:
+        raise UnreadableError(f"{path}: {error}") from error
+    except OSError as error:
+        raise UnreadableError(f"{path} cannot be read: {error.strerror or error}") from error

@@ -1,0 +1,195 @@
+"""The commands that play a run without a window: ``raftviz run`` and ``raftviz trace``."""
+
+import sys
+from pathlib import Path
+
+import attrs
+import click
+
+from raftviz.atomic_write import atomic_file
+from raftviz.checks.checker import Checker
+from raftviz.cli import option_types, output
+from raftviz.cli.report import pattern_option
+from raftviz.cli.run_source import RunSource, step_option
+from raftviz.files.document_kind import DocumentKind
+from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.files.scenario_files import UnreadableError
+from raftviz.files.trace_files import FORMATS, Export, format_of
+from raftviz.progress_bar import progress_bar
+from raftviz.raft.addresses import use_names
+from raftviz.raft.plurals import counted
+from raftviz.scenario.errors import ScriptError, check_name
+from raftviz.scenario.parser import parse_scenario
+from raftviz.scenario.report import ScenarioResult, as_json, summary
+from raftviz.scenario.runner import ScenarioRunner
+from raftviz.scenario.syntax_tree import Trace
+from raftviz.scenario.trace_text import trace_lines
+from raftviz.terminal_command import terminal_command
+from raftviz.text_rules import without_control_characters
+
+FAILED = 1
+"""The exit code if a property of Raft was violated, or if a check in the scenario failed."""
+
+seed_option = click.option(
+    "--seed",
+    type=option_types.IntRange(0, 2**63),
+    help="Use this seed for random events instead of the seed in the scenario.",
+)
+
+
+@click.command()
+@click.argument("scenario", nargs=-1, required=True)
+@seed_option
+@click.option(
+    "--variant",
+    "variants",
+    type=option_types.typed_name,
+    metavar="NAME",
+    multiple=True,
+    help="Enable this bug in the algorithm. The command “variants” lists the names of all bugs. To "
+    "enable several bugs, repeat the option.",
+)
+@option_types.json_option
+@click.option("--trace", type=option_types.FILE, help="Write all events to this text file.")
+@pattern_option
+@step_option
+@output.exit_on(UnreadableError)
+def run(
+    scenario: tuple[str, ...],
+    seed: int | None,
+    variants: tuple[str, ...],
+    trace: Path | None,
+    pattern: Path | None,
+    step: int | None,
+    *,
+    json_wanted: bool,
+) -> None:
+    """Run a scenario without a window, and print the result.
+
+    SCENARIO is the file of a scenario, a session, a recording, a shared page, a lesson or a class plan, or the
+    name of a scenario or lesson that comes with raftviz. It can also be the logs of a real cluster.
+
+    The exit code is 1 if a property of Raft was violated, or if a check in the scenario failed. For
+    invalid input, it is 2.
+    """
+    source = RunSource.of(scenario, pattern, step)
+    out = trace and output.checked(OutputFile(trace, OutputKind.EVENT_LIST, source.files))
+    if trace and (form := format_of(trace)):
+        command = terminal_command("trace", *scenario, trace)
+        output.exit_with_error(
+            f"--trace writes a text, which cannot be opened as a .{form} file. Choose another ending, "
+            f"or run: {command}"
+        )
+    outcome, checker = _outcome_of(source, seed, variants)
+    if out:
+        with output.writing(out) as path, atomic_file(path) as file:
+            for branch in outcome.history.branches:
+                file.write(f"branch “{branch.name}” from event {branch.fork}\n".encode())
+                lines = trace_lines(branch, branch.fork, explained=True)
+                file.writelines(f"{line}\n".encode() for line in lines)
+    if json_wanted:
+        output.print_json(as_json(outcome, checker.violations))
+    else:
+        for line in summary(outcome, checker.violations):
+            click.echo(without_control_characters(line))
+    if checker.violations or outcome.failures:
+        sys.exit(FAILED)
+
+
+@click.command()
+@click.argument("scenario", nargs=-1, required=True)
+@click.argument("out", type=option_types.FILE)
+@click.option(
+    "--format",
+    "form",
+    type=click.Choice(list(FORMATS)),
+    help="The format of the file. By default, the ending of OUT determines the format.",
+)
+@pattern_option
+@seed_option
+@step_option
+@output.exit_on(UnreadableError)
+def trace(
+    scenario: tuple[str, ...],
+    out: Path,
+    form: str | None,
+    pattern: Path | None,
+    seed: int | None,
+    step: int | None,
+) -> None:
+    """Write all events of a run to a file that other programs can read.
+
+    SCENARIO is the file of a scenario, a session, a recording, a shared page, a lesson or a class plan, or the
+    name of a scenario or lesson that comes with raftviz. It can also be the logs of a real cluster.
+
+    OUT is the new file. A .jsonl file is a recording, which raftviz can also open. A .shiviz file is a
+    log for ShiViz, a program that draws the logs of distributed systems.
+    """
+    form = form or format_of(out)
+    if form is None:
+        known = " or ".join(f".{suffix}" for suffix in FORMATS)
+        output.exit_with_error(
+            f"“{out.name}” does not end in {known}; choose a format with --format"
+        )
+    source = RunSource.of(scenario, pattern, step)
+    file = output.checked(OutputFile(out, FORMATS[form].kind, source.files))
+    outcome, _ = _outcome_of(source, seed)
+    with output.writing(file) as path:
+        writer = Export(outcome.history, outcome.title, path, form)
+        for _ in progress_bar(writer.working(), unit="", disable=None, leave=False):
+            pass
+    output.print_saved(file, f"Wrote {counted(writer.event_count, 'event')} to {out}.")
+
+
+def _outcome_of(
+    source: RunSource, seed: int | None = None, variants: tuple[str, ...] = ()
+) -> tuple[ScenarioResult, Checker]:
+    """Play or read a run, and check all properties of Raft. Raises UnreadableError.
+
+    Only scenarios and sessions can have another seed or other bugs, because other events cannot change.
+    """
+    if (text := source.scenario_text()) is not None:
+        try:
+            player, checker = _play(text, seed, variants)
+        except ScriptError as error:
+            raise UnreadableError(f"{source.name}: {error}") from error
+        return ScenarioResult.of_player(player), checker
+    what = f"{source.name} is {source.kind.about}"
+    if source.kind is DocumentKind.PAGE:
+        what = f"{source.name} contains a recording"
+    if variants:
+        raise UnreadableError(f"{what}, so no bug can be enabled in it; remove --variant")
+    if seed is not None:
+        raise UnreadableError(f"{what}, so a seed has no effect; remove --seed")
+    session = source.session()
+    use_names(session.server_names)
+    return ScenarioResult.of_recording(session.history, session.title), session.checker
+
+
+def _play(text: str, seed: int | None, variants: tuple[str, ...]) -> tuple[ScenarioRunner, Checker]:
+    """Run a scenario and check all properties of Raft. Raises ScriptError."""
+    read = parse_scenario(text)
+    settings = read.settings if seed is None else attrs.evolve(read.settings, seed=seed)
+    if variants:
+        on = _with_variants(settings.variants, variants)
+        settings = attrs.evolve(settings, variants=on)
+    if settings != read.settings:
+        # With other settings, the events differ from the checksums in the file.
+        kept = tuple(p for p in read.statements if not isinstance(p.statement, Trace))
+        read = attrs.evolve(read, settings=settings, statements=kept)
+    player = ScenarioRunner(read)
+    checker = Checker(player.history)
+    player.watch(checker)
+    player.play()
+    return player, checker
+
+
+@output.exit_on(ValueError)
+def _with_variants(on: tuple[str, ...], names: tuple[str, ...]) -> tuple[str, ...]:
+    """Also enable the bugs ``names``. If a name is unknown, or if two bugs change the same rule, exit."""
+    from raftviz.raft.variants import VARIANTS, with_variant  # noqa: PLC0415 - most runs need no variants
+
+    for name in names:
+        check_name("variant", name, VARIANTS)
+        on = with_variant(on, name)
+    return on
