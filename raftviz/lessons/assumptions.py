@@ -222,8 +222,8 @@ def _difference(text: str, own: Situation, assumed: Situation) -> str:
     """Return a sentence about the first difference that can make the text false, or an empty text."""
     named = numbers_in(SERVER, text)
     for server in sorted(named & (own.running ^ assumed.running)):
-        now = "is running" if server in own.running else "is not running"
-        return f"{name(server)} {now}, but the lesson assumes the opposite."
+        state = "is not running" if server in own.running else "is running"
+        return f"The lesson assumes that {name(server)} {state}."
     own_cuts, assumed_cuts = own.cuts, assumed.cuts
     if any(own_cuts[server] != assumed_cuts[server] for server in named):
         return OTHER_NETWORK

@@ -184,6 +184,15 @@ def test_an_explanation_fits_another_server_or_number_unless_it_names_one(answer
     assert fits_explanation(lesson(body).steps[0].predictions[0], 3, 2) is fits
 
 
+def test_the_explanation_of_a_wrong_answer_fits_only_the_expected_answer():
+    body = ANY_FOLLOWER.replace("because: S1", "id: s1").replace(
+        " and the other followers are a majority.", ""
+    )
+    explained = body.replace("`believes: commit_any_term`", "`because: Four are running.`")
+    assert fits_explanation(lesson(body, FIVE).steps[0].predictions[0], NO, YES)
+    assert not fits_explanation(lesson(explained, FIVE).steps[0].predictions[0], NO, YES)
+
+
 def test_the_final_test_does_not_count_a_question_whose_cluster_was_changed():
     test = read_file(final_test_path(1))
     run, (first, *others) = LessonRun(test), test.ids.questions
