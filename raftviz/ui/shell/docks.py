@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QDockWidget, QMainWindow, QTabBar
 
 from raftviz.reference.panel_titles import PANEL_TITLES
 from raftviz.ui.shell.panel_table import PANELS, Place
-from raftviz.ui.widgets.dock import dock_name
+from raftviz.ui.widgets.dock import Dock, dock_name
 from raftviz.ui.widgets.overlay import Overlay
 
 AREA = Qt.DockWidgetArea.RightDockWidgetArea
@@ -78,6 +78,48 @@ def placeholder(window: QMainWindow, id_: str) -> QDockWidget:
     return dock
 
 
+# Move docks
+
+
+def is_docked(window: QMainWindow, dock: QDockWidget) -> bool:
+    """Return whether a dock has a position inside the window. Only then can other docks move beside it."""
+    is_in_layout = window.dockWidgetArea(dock) != Qt.DockWidgetArea.NoDockWidgetArea
+    return is_in_layout and not dock.isFloating()
+
+
+def tab_index(window: QMainWindow, dock: QDockWidget) -> int:
+    """Return the number of tabs to the left of a dock's tab."""
+    bars = [bar for bar in _bars_of(window) if not bar.isHidden()]
+    tabs = ((bar, at) for bar in bars for at in range(bar.count()))
+    return next((at for bar, at in tabs if bar.tabText(at) == dock.windowTitle()), 0)
+
+
+def tabify(window: QMainWindow, first: QDockWidget, dock: QDockWidget) -> None:
+    """Show ``dock`` as the last tab in the area of ``first``, which must be docked.
+
+    First remove ``dock`` from its old position. Otherwise, Qt would show ``dock`` twice.
+    """
+    is_hidden = dock.isHidden()
+    dock.setFloating(False)
+    window.removeDockWidget(dock)
+    window.tabifyDockWidget(first, dock)
+    dock.setHidden(is_hidden)
+
+
+def move_home(window: QMainWindow, dock: QDockWidget) -> None:
+    """Move a dock to the panels that have the same default position, or else to an area of its own."""
+    places = {dock_name(row.id): row.place for row in PANELS}
+    for other in window.findChildren(Dock):
+        is_mate = places.get(other.objectName()) is places[dock.objectName()]
+        if is_mate and other is not dock and is_docked(window, other):
+            tabify(window, other, dock)
+            return
+    is_hidden = dock.isHidden()
+    dock.setFloating(False)
+    window.addDockWidget(AREA, dock, _DOWN)
+    dock.setHidden(is_hidden)
+
+
 # Save and restore positions and sizes
 
 _VERSION = 1
@@ -128,9 +170,10 @@ def resize_docks(
     """Set the widths or heights of panels in pixels.
 
     Sizes below 1 are replaced by 1, because a window may still have the size 0 while it is
-    being shown.
+    being shown. Docks outside the layout keep their sizes.
     """
-    window.resizeDocks(docks, [max(1, size) for size in sizes], along)
+    wanted = {d: max(1, size) for d, size in zip(docks, sizes, strict=True) if is_docked(window, d)}
+    window.resizeDocks([*wanted], [*wanted.values()], along)
 
 
 def restore_state(window: QMainWindow, state: QByteArray) -> bool:

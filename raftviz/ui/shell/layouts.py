@@ -22,6 +22,7 @@ from raftviz.ui.shell.docks import (
     restore_state,
     save_state,
 )
+from raftviz.ui.shell.layout_repair import dock_missing_panels, reopen_lost_panels
 from raftviz.ui.shell.presenter_mode import PresenterMode
 from raftviz.ui.shell.step_panels import StepPanels
 from raftviz.ui.shell.window_parts import WindowParts
@@ -81,6 +82,8 @@ class Layouts:
         self._left: dict[str, QByteArray] = {}
         self._former_panels: dict[str, set[str]] = {}
         """For each layout of an earlier version of raftviz, the ids of the panels that were open."""
+        self._unchecked: dict[str, QByteArray] = {}
+        """The saved layouts in which a slide may have closed panels."""
         self._before_comparison: QByteArray | None = None
         """The positions of the panels before the current comparison of branches.
 
@@ -184,8 +187,11 @@ class Layouts:
             self.show_for_step(moment.panels)
             if moment.prediction is None:
                 self._window.docks["inspector"].raise_()  # instead of the list of lessons
-        else:
+        elif self._window.context.get(LessonController).run is not None:
             self._show_step()
+        else:  # The panels of the previous slide are no longer needed.
+            self._named = ()
+            self._step_panels.put_back()
 
     def _show_step(self) -> None:
         """Show the panels of the current lesson step again, because the layout has changed."""
@@ -241,6 +247,7 @@ class Layouts:
         if not self._shown:  # Before the window is shown, its final size is unknown.
             return
         self._step_panels.put_back()
+        self._roomy = None  # It belongs to the previous layout.
         left = self._left.get(self._key)
         if left is None or not restore_state(self._window, left):
             restore_state(
@@ -250,6 +257,9 @@ class Layouts:
                 self._window.docks["lessons"].raise_()
             self._size_docks()
             self._open_former_panels()
+        elif self._unchecked.get(self._key) is left:
+            reopen_lost_panels(self._window, self._arranged)
+        dock_missing_panels(self._window)
         # No menu can show the cluster diagram again. So always show it, even if the saved layout
         # does not contain it.
         self._window.cluster_dock.show()
@@ -327,8 +337,9 @@ class Layouts:
         # large enough.
         if self._roomy is not None:
             self._left[self._key] = self._roomy
-        self._low, self._roomy = is_low, None
-        in_front = [dock for dock in window.docks.values() if not dock.visibleRegion().isEmpty()]
+        self._low = is_low
+        own = [dock for dock in window.docks.values() if dock not in self._step_panels.opened]
+        in_front = [dock for dock in own if not dock.visibleRegion().isEmpty()]
         self._wear()
         for dock in in_front:
             dock.show()
@@ -346,6 +357,7 @@ class Layouts:
         self._saved, self._low = None, self._is_low()
         self._left |= saved
         self._wear()
+        self._show_step()
 
     def _fit_beside(self) -> None:
         """Restore the width of the panels beside the cluster, if the window is wide enough."""
@@ -397,7 +409,8 @@ class Layouts:
         """Save the layouts and the position of the window in the user's settings."""
         self._keep()
         for name, state in self._left.items():
-            self._preferences.keep_layout(name, state)
+            if state is not self._unchecked.get(name):
+                self._preferences.keep_layout(name, state, is_checked=True)
         self._preferences.window_area = self._window.normalGeometry()
         self._preferences.window_state = self._window.windowState()
 
@@ -412,6 +425,8 @@ class Layouts:
                 self._former_panels[key] = former
             elif state is not None:
                 self._left[key] = state
+                if not preferences.is_layout_checked(key):
+                    self._unchecked[key] = state
         if preferences.window_area is not None:
             place(window, preferences.window_area)
             window.setWindowState(preferences.window_state)

@@ -47,14 +47,15 @@ class PresenterMode(QObject):
         self,
         window: WindowParts,
         wear: Callable[[Theme | None], None],
-        enter: Callable[[], None],
+        put_back: Callable[[], None],
         leave: Callable[[], None],
     ) -> None:
         """Create the controller.
 
         ``wear`` is a function that applies a theme. If its argument is None, the function applies
-        the theme in the settings. ``enter`` is called before the presenter mode starts, and
-        ``leave`` is called after the presenter mode has ended.
+        the theme in the settings. ``put_back`` undoes what a step or a slide has done to the panels. It
+        is called before the presenter mode starts and before it ends. ``leave`` is called after the
+        presenter mode has ended.
         """
         super().__init__(window)
         self._window = window
@@ -63,7 +64,7 @@ class PresenterMode(QObject):
             window.context.get(LessonController),
         )
         self._wear = wear
-        self._enter, self._leave = enter, leave
+        self._put_back, self._leave = put_back, leave
         self.showing = False
         self._reasons = 1.0
         self._before: tuple[Qt.WindowState, QRect, QByteArray] | None = None
@@ -128,7 +129,7 @@ class PresenterMode(QObject):
         if plans.show is not None:
             # The presenter mode would end with a comparison that began before it.
             window.context.session.comparing.stop()
-        self._enter()
+        self._put_back()
         self._before = window.windowState(), window.geometry(), save_state(window)
         self._own_theme = window.theme
         hosts = window.context.session.session.moment.state.hosts.values()
@@ -226,6 +227,7 @@ class PresenterMode(QObject):
         window = self._window
         assert self._before is not None
         state, area, layout = self._before
+        self._put_back()
         self._close_console()
         self._lessons.set_polling(polling=False, enlarged=False)
         for overlay in (self.blank, self.spotlight, self.note, self.title_card, window.headline):

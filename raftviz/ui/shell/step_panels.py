@@ -8,7 +8,7 @@ positions.
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDockWidget
 
-from raftviz.ui.shell.docks import resize_docks, settle
+from raftviz.ui.shell.docks import is_docked, move_home, resize_docks, settle, tab_index, tabify
 from raftviz.ui.shell.panel_table import PANELS, PanelRow
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.widgets.dock import SEPARATOR, Dock
@@ -24,12 +24,14 @@ class StepPanels:
         self._window = window
         self._moved: Dock | None = None
         """The dock of the panel that was moved for the current step, or None."""
+        self._tabs: list[QDockWidget] = []
+        """The tabs among which the moved dock was, in their order. They include this dock."""
         self._height_below = 0
         """The height of the panels below the cluster before a panel was moved there.
 
         If no panel was moved there, the value is 0.
         """
-        self._opened: list[Dock] = []
+        self.opened: list[Dock] = []
         """The docks of the panels that were opened for the current step of a lesson."""
 
     def show(self, panels: tuple[str, ...]) -> None:
@@ -39,7 +41,7 @@ class StepPanels:
         visible: list[QDockWidget] = [lesson]
         for dock in [window.docks[panel] for panel in panels if panel in window.docks]:
             if dock.isHidden():
-                self._opened.append(dock)
+                self.opened.append(dock)
                 dock.show()
             is_covered = bool(set(visible) & set(window.tabifiedDockWidgets(dock)))
             if is_covered and self._moved is None:
@@ -54,7 +56,7 @@ class StepPanels:
 
         If a step has changed the panels, the layout is not saved.
         """
-        return self._moved is not None or bool(self._opened)
+        return self._moved is not None or bool(self.opened)
 
     def _move_below_cluster(self, dock: Dock) -> None:
         """Show a panel beside the logs, or a wide panel as a tab. Then set the height of this area."""
@@ -64,11 +66,17 @@ class StepPanels:
         front = self._front_below_cluster()
         top = window.cluster_dock.geometry().bottom() + SEPARATOR
         self._moved, self._height_below = dock, front.geometry().bottom() - top
-        if _row(window, dock).is_wide:
-            self._tabify(front, dock)
+        self._tabs = window.tabifiedDockWidgets(dock)
+        self._tabs.insert(tab_index(window, dock), dock)
+        # The user can have moved the logs to a window of their own, or to the tabs of this dock.
+        if _row(window, dock).is_wide and is_docked(window, front) and front not in self._tabs:
+            tabify(window, front, dock)
         else:
             window.removeDockWidget(dock)
-            window.splitDockWidget(window.beside_logs, dock, Qt.Orientation.Horizontal)
+            if is_docked(window, window.beside_logs):
+                window.splitDockWidget(window.beside_logs, dock, Qt.Orientation.Horizontal)
+            else:
+                window.splitDockWidget(window.cluster_dock, dock, Qt.Orientation.Vertical)
             dock.show()
             dock.show_handle(shown=True)
             settle()
@@ -83,44 +91,43 @@ class StepPanels:
         return next((one for one in together if not one.visibleRegion().isEmpty()), logs)
 
     def put_back(self) -> None:
-        """Undo the changes that the lesson step made to the panels."""
+        """Undo the changes that the lesson step made to the panels.
+
+        Call this method before a layout is saved or restored. Otherwise, it would later change the wrong
+        layout.
+        """
         if self._moved is not None:
             self._moved.show_handle(shown=False)
-            self._move_home(self._moved)
+            self._move_back(self._moved)
             self._moved = None
         if self._height_below:
             settle()
             logs, height = self._window.docks["logs"], self._height_below
             resize_docks(self._window, [logs], [height], Qt.Orientation.Vertical)
             self._height_below = 0
-        for dock in self._opened:
+        for dock in self.opened:
             dock.hide()
-        self._opened.clear()
+        self.opened.clear()
 
-    def _move_home(self, dock: Dock) -> None:
+    def _move_back(self, dock: Dock) -> None:
+        """Give a dock its old tab. If its old neighbors have left the window, use its default position."""
         window = self._window
-        place = _row(window, dock).place
-        home = [window.docks[row.id] for row in PANELS if row.place is place]
-        first = next(other for other in home if other is not dock)
-        together = {first, *window.tabifiedDockWidgets(first)}
+        tabs = [other for other in self._tabs if other is dock or is_docked(window, other)]
+        first = next((other for other in tabs if other is not dock), None)
+        # If the user has closed the moved panel, only the tab returns.
+        dock.show()
+        if first is None:
+            move_home(window, dock)
+            return
+        together = {first, *window.tabifiedDockWidgets(first)} - {dock}
         in_front = [other for other in together if not other.visibleRegion().isEmpty()]
-        self._tabify(first, dock)
+        tabify(window, first, dock)
         # Qt adds the dock as the last tab. Move the tabs that belong after it to the end.
-        for other in home[home.index(dock) + 1 :]:
+        for other in tabs[tabs.index(dock) + 1 :]:
             if other in together:
-                self._tabify(dock, other)
+                tabify(window, dock, other)
         for front in in_front:
             front.raise_()
-
-    def _tabify(self, first: QDockWidget, dock: QDockWidget) -> None:
-        """Show ``dock`` as a tab in the same area as ``first``.
-
-        First remove ``dock`` from its old position. Otherwise, Qt would show ``dock`` twice.
-        """
-        is_hidden = dock.isHidden()
-        self._window.removeDockWidget(dock)
-        self._window.tabifyDockWidget(first, dock)
-        dock.setHidden(is_hidden)
 
 
 def _row(window: WindowParts, dock: Dock) -> PanelRow:
