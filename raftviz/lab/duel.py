@@ -98,9 +98,39 @@ def code_of_rule(text: str, rule: str) -> str:
         kept += (others.pop(name) for name in used if name in others)
     lines = re.split(r"\r\n?|\n", text)
     for node in sorted(others.values(), key=lambda node: -node.lineno):
-        first = min([node.lineno, *(one.lineno for one in node.decorator_list)])
-        del lines[first - 1 : node.end_lineno]
+        del lines[_lines_of(node).start - 1 : node.end_lineno]
     return re.sub(r"\n{4,}", "\n\n\n", "\n".join(lines)).strip()
+
+
+def code_to_read(duel: Duel) -> str:
+    """Return all statements of a duel: first its function, then what the function can use, then imports.
+
+    The docstrings of the file and of the function are left out, because they fill several screens.
+    """
+    tree, lines = ast.parse(duel.code), re.split(r"\r\n?|\n", duel.code)
+    rules = [one for one in tree.body if isinstance(one, ast.FunctionDef) and one.name == duel.rule]
+    imports = [one for one in tree.body if isinstance(one, ast.Import | ast.ImportFrom)]
+    others = [one for one in tree.body if one not in rules and one not in imports]
+    unread = set(range(1, len(lines) + 1))
+    for owner in (tree, *rules):
+        if isinstance(owner, ast.Module | ast.FunctionDef) and ast.get_docstring(owner):
+            text, *rest = owner.body
+            # Keep a docstring that shares a line with code.
+            is_first = not lines[text.lineno - 1].encode()[: text.col_offset].strip()
+            if is_first and rest and rest[0].lineno not in _lines_of(text):
+                unread -= {*_lines_of(text)}
+    blocks = []
+    for nodes in (*([one] for one in (*rules, *others)), imports):
+        numbers = sorted({number for node in nodes for number in _lines_of(node)} & unread)
+        unread -= {*numbers}
+        blocks.append("\n".join(lines[number - 1] for number in numbers))
+    return "\n\n".join(filter(None, blocks))
+
+
+def _lines_of(node: ast.stmt) -> range:
+    """Return the numbers of the lines of a statement and of its decorators."""
+    first = min(one.lineno for one in (node, *getattr(node, "decorator_list", ())))
+    return range(first, (node.end_lineno or first) + 1)
 
 
 @value

@@ -31,6 +31,8 @@ class OwnCluster(QObject):
 
     changed = Signal()
     """Emitted when the cluster uses new rules, or when a rule has failed."""
+    opened = Signal()
+    """Emitted after the window has begun to show this cluster."""
 
     def __init__(
         self, controller: SessionController, filing: DocumentController, parent: QObject
@@ -80,14 +82,15 @@ class OwnCluster(QObject):
         self._open()
 
     def _open(self) -> None:
-        if self.session is not None:
-            self._controller.open(self.session)
-            return
-        self.session = Session.of_settings(self.settings, self.title)
-        self.session.history.needs_own_rules = True  # even before the student's rules are loaded
-        self._plays_next = True
+        is_new = self.session is None
+        if self.session is None:
+            self.session = Session.of_settings(self.settings, self.title)
+            self.session.history.needs_own_rules = True  # even before the rules are loaded
+            self._plays_next = True
         self._controller.open(self.session)
-        self._load_rules()
+        if is_new:
+            self._load_rules()
+        self.opened.emit()
 
     def set_rules(self, text: str, file_name: str, rules: "tuple[WrittenRule, ...]") -> None:
         """Use the rules of a saved file. If the cluster was never shown, load the rules when it is shown."""

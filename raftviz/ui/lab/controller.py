@@ -3,15 +3,12 @@
 raftviz runs only code from files that the user has confirmed as their own.
 """
 
-import os
-import sys
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, QStandardPaths, QUrl, Signal
-from PySide6.QtGui import QDesktopServices
+from PySide6.QtCore import QObject, QStandardPaths, Signal
 from PySide6.QtWidgets import QFileDialog
 
 from raftviz.session.session import Session
@@ -21,6 +18,7 @@ from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.files.controller import DocumentController, nothing
 from raftviz.ui.files.session_opener import SessionOpener
 from raftviz.ui.lab.cluster import OwnCluster
+from raftviz.ui.lab.editor import edit_file
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.session.modes import Mode
 
@@ -65,6 +63,8 @@ class LabController(QObject):
         """The rules that the student's file defines, by the name of the rule."""
         self.fault = ""
         """The reason why the file cannot be read, or an empty text."""
+        self.editor_note = ""
+        """How to open the file without raftviz, from a click on *Edit* until the file is saved."""
         self.cluster = OwnCluster(context.session, filing, self)
         self.cluster.changed.connect(self.changed)
         self.duel: Duel | None = None
@@ -72,6 +72,8 @@ class LabController(QObject):
         """The cluster with the rule of the duel. It waits for the player, so that no chance is missed."""
         self.duel_cluster.starts_playing = False
         self.duel_cluster.changed.connect(self.changed)
+        for cluster in (self.cluster, self.duel_cluster):
+            cluster.opened.connect(self._raise_panel)
         self._watched: Session | None = None
         self._last_verdict: RuleResult | None = None
         """The last result of the watched rule that the user has seen."""
@@ -100,6 +102,12 @@ class LabController(QObject):
         """The file that the user opened last, if it still exists."""
         known = (Path(name) for name in self._context.preferences.own_code)
         return next((path for path in known if path.is_file()), None)
+
+    def _raise_panel(self) -> None:
+        """Show the panel, because the end of a lesson or of a comparison can have changed the layout."""
+        dock = self._context.docks["write-raft"]
+        dock.show()
+        dock.raise_()
 
     # Choose the file
 
@@ -220,10 +228,10 @@ class LabController(QObject):
 
     def edit(self) -> None:
         """Open the student's file in the user's editor."""
-        if self.path is not None and not open_in_editor(self.path):
-            self._controller.show_status(
-                f"No editor was found. Open this file in an editor of your choice: {self.path}"
-            )
+        if self.path is not None:
+            self.editor_note = edit_file(self.path)
+            self._controller.show_status(self.editor_note)
+            self.changed.emit()
 
     def _write(self, path: Path, data: bytes) -> bool:
         from raftviz.atomic_write import write_atomically
@@ -251,7 +259,7 @@ class LabController(QObject):
         version = _version_of(path)
         if version == self._version and version is not None:
             return
-        self._version = version
+        self._version, self.editor_note = version, ""
         try:
             text = read_rules(path)
             rules = find_rules(text, path.name)
@@ -409,25 +417,6 @@ def _version_of(path: Path) -> object:
     except OSError:
         return None
     return status.st_mtime_ns, status.st_size, status.st_ino
-
-
-def open_in_editor(path: Path) -> bool:
-    """Open a Python file in the user's editor. Return False if no program can open it.
-
-    On Windows and macOS, the default program for Python files can be Python itself, which would run the
-    file instead of showing it.
-    """
-    if sys.platform == "win32":
-        try:
-            os.startfile(path, "edit")
-        except OSError:
-            return False
-        return True
-    if sys.platform == "darwin":
-        import subprocess  # slow to import, and needed only on macOS
-
-        return subprocess.run(["/usr/bin/open", "-t", str(path)], check=False).returncode == 0
-    return QDesktopServices.openUrl(QUrl.fromLocalFile(str(path)))
 
 
 _BEFORE_US = ms(10)

@@ -7,7 +7,7 @@ import attrs
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from raftviz.atomic_write import write_atomically
-from raftviz.lab.duel import SIZES, Record, attempt_on
+from raftviz.lab.duel import SIZES, Record, attempt_on, code_to_read
 from raftviz.lab.exercises import exercise_of
 from raftviz.raft.plurals import counted
 from raftviz.ui.common.theme import Theme
@@ -89,7 +89,7 @@ class DuelCard(QWidget):
         self.servers.setEnabled(duel.record is None)
         if self._shown != (duel.code, theme):
             self._shown = duel.code, theme
-            self.page.setHtml(f"<p>{escape(_TASK)}</p>{code_block(duel.code, theme)}")
+            self.page.setHtml(f"<p>{escape(_TASK)}</p>{code_block(code_to_read(duel), theme)}")
 
     def _resize_cluster(self) -> None:
         if self._lab.duel is not None:

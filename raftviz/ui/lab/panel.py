@@ -26,13 +26,14 @@ from raftviz.ui.widgets.python_code import code_block
 from raftviz.ui.widgets.safe_html import PageBrowser
 
 
-def exercise_html(row: RuleRow, failure: str, theme: Theme) -> str:
+def exercise_html(row: RuleRow, failure: str, theme: Theme, note: str = "") -> str:
     """Return the page about a rule as HTML.
 
-    ``failure`` says why the cluster does not use the student's rule, or is empty.
+    ``failure`` says why the cluster does not use the student's rule, or is empty. ``note`` is the first
+    paragraph.
     """
     exercise = exercise_of(row.rule)
-    parts = []
+    parts = [f'<p style="margin: 0 0 8px 0"><b>{escape(note)}</b></p>'] if note else []
     if row.message:
         mark = f'<span style="color: {color_of(row.state, theme)}">{MARKS[row.state]}</span>'
         parts.append(f'<p style="margin: 0 0 8px 0">{mark} {escape(row.message)}</p>')
@@ -208,10 +209,10 @@ class LabView(View):
             failure = "The cluster uses the correct rule until you save the file again."
             if failed.message != row.message:
                 failure += f" Line {failed.line}: {with_full_stop(failed.message)}"
-        shown = row.rule, row.state, row.message, failure, self._theme
+        shown = row.rule, row.state, row.message, failure, self._theme, self.lab.editor_note
         if shown != self._shown:  # The results change often, and creating a page takes some ms.
             self._shown = shown
-            self.page.setHtml(exercise_html(row, failure, self._theme))
+            self.page.setHtml(exercise_html(row, failure, self._theme, self.lab.editor_note))
 
     # Handle user actions
 

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QFileDialog, QPushButton
 from pytestqt.qtbot import QtBot
 
 from raftviz.lab import rule_server
-from raftviz.lab.duel import Duel, Record, code_of_rule
+from raftviz.lab.duel import Duel, Record, code_of_rule, code_to_read
 from raftviz.lab.exercises import ERROR, EXERCISES, SURVIVED, UNTRIED, VIOLATES
 from raftviz.lab.rule_search import RuleResult
 from raftviz.search.results import SHRINKING, Finding, Progress
@@ -19,6 +19,7 @@ from raftviz.search.search_process import News, SearchFailed
 from raftviz.session.session import Session
 from raftviz.sim.actions.types import EnableVariant, Timeout
 from raftviz.sim.settings import Settings
+from raftviz.ui.lab import editor
 from raftviz.ui.lab.controller import LabController
 from raftviz.ui.lab.duel_card import DuelCard
 from raftviz.ui.lab.model import RuleRow
@@ -392,6 +393,21 @@ def test_the_panel_can_continue_with_the_last_file(
     assert trials
 
 
+@pytest.mark.parametrize("is_reported_as_opened", [True, False])
+def test_edit_names_the_file_until_it_is_saved(
+    person: Person, tmp_path: Path, trials: object, monkeypatch, is_reported_as_opened: bool
+) -> None:
+    monkeypatch.setattr(editor, "_start_editor", lambda _: is_reported_as_opened)
+    open_rules(person, tmp_path, MAY_VOTE)
+    path = lab(person).path
+    click(person, "edit-rule")
+    assert str(path) in person.status
+    assert str(path) in panel(person).page.toPlainText()
+    path.write_text(ENDLESS.replace("while True", "if False"))
+    lab(person)._read_if_saved()
+    assert str(path) not in panel(person).page.toPlainText()
+
+
 class TestDuel:
     ALWAYS = "def may_vote(voted_for, candidate_id):\n    return True\n"
 
@@ -443,6 +459,32 @@ class TestDuel:
             assert lab(person).duel == duel
         assert len(person.state.hosts) == 4
         assert lab(person).path is None
+
+    @pytest.mark.parametrize("before", ["list", "lesson"])
+    def test_a_duel_opens_in_front(self, person: Person, tmp_path: Path, before: str) -> None:
+        (tmp_path / "duel.py").write_text(Duel("may_vote", self.ALWAYS).text)
+        person.window.layouts.choose("lesson")
+        if before == "lesson":
+            assert person.window.lessons.open("why-agree")
+        person.window.opener.open_path(str(tmp_path / "duel.py"))
+        person.answer("run-code")
+        QApplication.processEvents()
+        assert not person.window.docks["write-raft"].visibleRegion().isEmpty()
+        assert panel(person).duel.isVisible()
+
+    def test_the_function_is_shown_first_and_without_the_header(self, person: Person) -> None:
+        function = 'def may_vote(voted_for, candidate_id):\n    """Long."""\n    return YES'
+        code = f'"""The header."""\nimport math\nYES = True\n# 1. Title\n{function}\n# 2. Title'
+        lab(person).begin_duel(Duel("may_vote", code))
+        shown = (
+            "def may_vote(voted_for, candidate_id):\n    return YES\n\nYES = True\n\nimport math"
+        )
+        assert shown in panel(person).duel.page.toPlainText()
+        assert "header" not in panel(person).duel.page.toPlainText()
+
+    def test_code_in_the_line_of_a_docstring_is_shown(self) -> None:
+        code = 'def may_vote(a, b):\n    "Text."; a = 0\n    return a == 0'
+        assert code_to_read(Duel("may_vote", code)) == code
 
     def test_a_duel_contains_only_the_exercises_that_its_rule_needs(self) -> None:
         text = "def quorum(): pass\ndef back_off(): pass\ndef may_vote(): return quorum()\n"
