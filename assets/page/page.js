@@ -1,7 +1,8 @@
 // Plays a run that raftviz has saved. This script knows nothing about Raft: raftviz has listed which symbols
-// are where after each event (raftviz/ui/share). Times are in simulated µs from the start of a slide.
+// are where after each event (raftviz/ui/share). Times are in simulated microseconds from the start of a slide.
 // A track is a list of pairs: a number of events, and the value after these events.
 // Texts are only ever added as text nodes, never as HTML.
+// This file and the styles must be ASCII, because a web server can name any encoding for the page.
 "use strict";
 (async () => {
   const $ = (id) => document.getElementById(id);
@@ -220,7 +221,7 @@
       this.bugCards = this.bugs.map(([title, ...parts]) => {
         const [correct, mistake, effect] = parts;
         const rest = element("details", element("summary", "How Raft avoids this"), element("p", correct));
-        const lead = `${this.name ? `In the run “${this.name}”, all` : "All"} servers have a bug. `;
+        const lead = `${this.name ? `In the run \u201c${this.name}\u201d, all` : "All"} servers have a bug. `;
         return Object.assign(element("section.card.bug", element("p", element("b", lead), `${mistake} ${effect}`), rest), { title });
       });
       const heading = this.name ? [element("h2", this.name), this.noteLine] : [];
@@ -460,7 +461,7 @@
       const marks = { code: passage.isCode, chosen: value === answer, right: isRevealed && value === correct };
       marks.wrong = isRevealed && marks.chosen && !marks.right;
       const name = ["button", ...Object.keys(marks).filter((mark) => marks[mark])].join(".");
-      const made = button(name, () => choose(value), text, marks.chosen && " · your answer");
+      const made = button(name, () => choose(value), text, marks.chosen && " \u00b7 your answer");
       return Object.assign(made, { disabled: answer !== undefined });
     });
     if (!choices.length) {
@@ -604,7 +605,7 @@
       for (const spot of spots) board.place(spot);
       return element("p", board.canvas, element("span", element("b", title), words));
     });
-    $("legend").lastChild.replaceChildren(...rows);
+    $("legend").lastElementChild.replaceChildren(...rows);
   }
 
   function open(number) {
@@ -666,8 +667,11 @@
   $("slide").onchange = () => turn(0);
   $("previous-slide").onclick = () => turn(-1);
   $("next-slide").onclick = () => turn(1);
-  $("speed").append(...[["Auto", 0], ...data.speeds].map((speed) => new Option(...speed)));
-  $("slide").append(...data.slides.map(({ title }, at) => new Option(`${at + 1}. ${title}`)));
+  // A browser can have saved this page while it played. So replace everything that the script has added.
+  $("about").open = $("legend").open = false;
+  $("tip").hidden = true;
+  $("speed").replaceChildren(...[["Auto", 0], ...data.speeds].map((speed) => new Option(...speed)));
+  $("slide").replaceChildren(...data.slides.map(({ title }, at) => new Option(`${at + 1}. ${title}`)));
   $("slides").hidden = data.slides.length < 2;
   addEventListener("scroll", () => ($("tip").hidden = true));
 
@@ -675,7 +679,6 @@
   const sheet = new CSSStyleSheet();
   sheet.replaceSync($("style").textContent);
   document.adoptedStyleSheets = [sheet];
-  $("fallback").remove();
   $("page").hidden = false;
   open(0);
   darkness.onchange = onresize = resize;

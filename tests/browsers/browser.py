@@ -72,10 +72,11 @@ class Browser:
             device_pixel_ratio=ratio,
         )
 
-    def open(self, path: Path, *, paused: bool = True) -> None:
-        """Open a page. If ``paused`` is True, go to its start."""
-        self.driver.get(path.as_uri())
-        self.wait_until(lambda: self.text("#time"))
+    def open(self, path: Path | str, *, paused: bool = True) -> None:
+        """Open a page from a file or an address. If ``paused`` is True, go to its start."""
+        self.driver.get(path if isinstance(path, str) else path.as_uri())
+        # A page that a browser has saved already contains a time, but not the styles.
+        self.wait_until(lambda: self.run("return document.adoptedStyleSheets.length"))
         if paused:
             self.press(webdriver.Keys.HOME)
 

@@ -118,7 +118,7 @@ class PageExport:
             **self._drawings.data,
         }
         runs = {"version": page_file.VERSION, "runs": embedded}
-        write_atomically(self._path, _html(self._title, data, runs).encode())
+        write_atomically(self._path, _html(self._title, data, runs))
         self.progress = 1.0
 
     def _slide(self, run: SharedRun) -> Generator[None, None, dict[str, object]]:
@@ -346,12 +346,13 @@ def _tree(text: str, pictures: Mapping[str, str]) -> object:
     return convert(SyntaxTreeNode(markdown().parse(text)))
 
 
-def _html(title: str, data: object, runs: object) -> str:
+def _html(title: str, data: object, runs: object) -> bytes:
+    """Return the page in ASCII, so that it stays the same if a web server names another encoding."""
     page, script, style = (
         asset_path("page", name).read_text(encoding="utf-8")
         for name in ("page.html", "page.js", "page.css")
     )
-    return Template(page).substitute(
+    text = Template(page).substitute(
         title=escape(title),
         hash=base64.b64encode(hashlib.sha256(script.encode()).digest()).decode(),
         script=script,
@@ -359,3 +360,4 @@ def _html(title: str, data: object, runs: object) -> str:
         data=page_file.packed(data),
         runs=page_file.packed(runs),
     )
+    return text.encode("ascii", "xmlcharrefreplace")

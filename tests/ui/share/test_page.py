@@ -158,6 +158,10 @@ class TestContents:
                 shown = [data["symbols"][symbol][4] for symbol in symbols if symbol]
                 assert shown == [entry_words(cell) for cell in cells(row, 1, 1000)]
 
+    @pytest.mark.parametrize("name", ["page.js", "page.css"])
+    def test_the_script_and_the_styles_are_the_same_in_each_encoding(self, name):
+        assert asset_path("page", name).read_bytes().isascii()
+
     def test_the_page_that_the_readme_names_has_the_current_script(self):
         page = asset_path("lost-entry.html")
         script = asset_path("page", "page.js").read_text(encoding="utf-8")

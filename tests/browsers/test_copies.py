@@ -1,0 +1,115 @@
+"""Plays pages that a web server sends, or that a browser has saved again."""
+
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+import attrs
+import pytest
+from selenium.webdriver import Keys
+
+from raftviz.files.startup_document import open_session
+from tests.browsers.browser import BROWSERS, Browser
+from tests.ui.share.pages import session_of, step_of, whole, write_page
+
+pytestmark = pytest.mark.usefixtures("qapp")
+
+TITLE = "Wahl für 选举 ✓"
+
+
+@pytest.fixture(scope="module", params=BROWSERS)
+def browser(request: pytest.FixtureRequest) -> Iterator[Browser]:
+    browser = Browser(request.param)
+    yield browser
+    browser.close()
+
+
+@pytest.fixture(scope="module")
+def page(qapp, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    run = attrs.evolve(whole(session_of("cluster 3\ntimeout S1\nat 60ms")), title=TITLE)
+    path = tmp_path_factory.mktemp("pages") / "run.html"
+    return write_page(path, run, step_of("what-is-committed", 4))
+
+
+@contextmanager
+def served(page: Path, charset: str = "utf-8", policy: str = "") -> Iterator[str]:
+    """Send a page from a web server on this computer. Yield its address."""
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            self.send_response(200)
+            self.send_header("Content-Type", f"text/html; charset={charset}")
+            self.send_header("Content-Security-Policy", policy)
+            self.end_headers()
+            self.wfile.write(page.read_bytes())
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
+        try:
+            yield f"http://127.0.0.1:{server.server_port}/"
+        finally:
+            server.shutdown()
+
+
+def saved_again(browser: Browser, page: Path, folder: Path) -> Path:
+    """Use a page, and save its current elements, as *Webpage, Complete* does."""
+    browser.open(page)
+    browser.click("#help")
+    browser.click("#next-slide")
+    copy = folder / "copy.html"
+    head = "<!DOCTYPE html>\n<!-- saved from url=(0014)about:internet -->\n"
+    html = browser.run("return document.documentElement.outerHTML")
+    copy.write_text(head + html, encoding="utf-8", newline="\r\n")
+    return copy
+
+
+def at_the_end(browser: Browser, page: Path | str) -> tuple[object, ...]:
+    browser.open(page)
+    browser.press(Keys.END)
+    texts = browser.texts("option, #about p, .unseen li")
+    return browser.driver.title, browser.find("body").text, texts
+
+
+@pytest.mark.parametrize("charset", ["iso-8859-1", "shift_jis"])
+def test_a_page_plays_whichever_encoding_the_server_names(browser, page, charset):
+    with served(page, charset) as address:
+        assert at_the_end(browser, address) == at_the_end(browser, page)
+        assert browser.driver.title == TITLE
+
+
+def test_the_check_mark_of_an_answer_does_not_depend_on_the_encoding(browser, page):
+    with served(page, "iso-8859-1") as address:
+        browser.open(address)
+    browser.click("#next-slide")
+    browser.click(".choices button", "Yes")
+    browser.press(Keys.END)
+    script = "return getComputedStyle(document.querySelector('.right'), '::before').content"
+    assert browser.run(script) == '"✓ "'
+
+
+def test_a_page_that_a_browser_saved_plays_like_the_original(browser, page, tmp_path):
+    copy = saved_again(browser, page, tmp_path)
+    assert at_the_end(browser, copy) == at_the_end(browser, page)
+
+
+def test_raftviz_opens_a_page_that_a_browser_saved(browser, page, tmp_path):
+    copy = saved_again(browser, page, tmp_path)
+    opened, original = (open_session(str(path)) for path in (copy, page))
+    assert len(opened.branch) == len(original.branch) > 0
+
+
+@pytest.mark.parametrize("policy", ["script-src 'none'", "sandbox allow-same-origin"])
+@pytest.mark.parametrize("is_copy", [False, True])
+def test_a_page_says_what_to_do_if_its_script_is_blocked(browser, page, tmp_path, policy, is_copy):
+    with served(
+        saved_again(browser, page, tmp_path) if is_copy else page, policy=policy
+    ) as address:
+        browser.driver.get(address)
+    assert "download this file" in browser.find("body").text
+
+
+def test_a_page_that_plays_does_not_ask_for_a_download(browser, page):
+    browser.open(page)
+    assert not browser.find("#fallback").is_displayed()
