@@ -120,7 +120,8 @@ def code_to_read(duel: Duel) -> str:
             if is_first and rest and rest[0].lineno not in _lines_of(text):
                 unread -= {*_lines_of(text)}
     blocks = []
-    for nodes in (*([one] for one in (*rules, *others)), imports):
+    groups: list[list[ast.stmt]] = [*([one] for one in (*rules, *others)), [*imports]]
+    for nodes in groups:
         numbers = sorted({number for node in nodes for number in _lines_of(node)} & unread)
         unread -= {*numbers}
         blocks.append("\n".join(lines[number - 1] for number in numbers))
