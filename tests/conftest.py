@@ -28,7 +28,6 @@ from pytestqt.qtbot import QtBot
 from shiboken6 import Shiboken
 
 from raftviz import process_context
-from raftviz.raft.addresses import use_names
 
 # Draw the same few examples in every run and ignore the machine's speed. Hypothesis defines the profile "ci".
 settings.register_profile("dev", settings.get_profile("ci"), max_examples=15)
@@ -85,12 +84,6 @@ def empty_settings(settings_folders: Iterator[Path]) -> None:
     for file_format in (QSettings.Format.NativeFormat, QSettings.Format.IniFormat):
         for scope in (QSettings.Scope.UserScope, QSettings.Scope.SystemScope):
             QSettings.setPath(file_format, scope, folder)
-
-
-@pytest.fixture(autouse=True)
-def standard_names() -> None:
-    """Show the standard names of servers, even if an earlier test has opened a recording with other names."""
-    use_names({})
 
 
 @pytest.fixture(autouse=True)

@@ -6,6 +6,7 @@ import attrs
 import msgspec
 
 from raftviz.checks.branch_facts import BranchFacts, Fact
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.quorum import Configuration
@@ -75,6 +76,11 @@ class CheckContext(msgspec.Struct, gc=False):
     """Whether the server's state machine or its results for clients differ from ``replayed``."""
     contradicted: bool = False
     """Whether this event made the state of the server's state machine wrong."""
+
+    @property
+    def naming(self) -> Naming:
+        """The names of the servers."""
+        return self.facts.history.naming
 
     @property
     def runs(self) -> bool:

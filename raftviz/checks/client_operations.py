@@ -13,7 +13,7 @@ from raftviz.checks.linearizability import (
     with_return,
 )
 from raftviz.checks.order_search import LONGEST_ORDER, Call, Return
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse
@@ -79,7 +79,7 @@ def linearizability(facts: BranchFacts, number: int, record: Record) -> Breach |
     if checked is None or checked.verdict is not Verdict.BROKEN:
         return None
     assert isinstance(record.event, Delivered)
-    return _breach(checked.before, checked.end, record.event.flight.source)
+    return _breach(checked.before, checked.end, record.event.flight.source, facts.history.naming)
 
 
 def check_operations(facts: BranchFacts, number: int, record: Record) -> CheckedResponse | None:
@@ -185,7 +185,7 @@ def starts_with_entries(history: History) -> bool:
 # Explain violations
 
 
-def _breach(check: KeyCheck, end: Return, server: int) -> Breach:
+def _breach(check: KeyCheck, end: Return, server: int, naming: Naming) -> Breach:
     """Describe a violation: no order of the operations explains this response.
 
     ``check`` contains what was known about the operations before the response arrived.
@@ -193,35 +193,35 @@ def _breach(check: KeyCheck, end: Return, server: int) -> Breach:
     order = longest_order(check)
     call = end.call
     key = key_of_command(check.machine, call.text)
-    text = f"{name(call.client)} received {_shown(end.result)} from {name(server)} for {call.text}"
+    text = f"{naming.name(call.client)} received {_shown(end.result)} from {naming.name(server)} for {call.text}"
     known = [
         step for step in order if isinstance(step, Return) and step.result is not None
         and step.event < call.event
     ]  # fmt: skip
     if known:
-        text += f", although {_confirmed(known[-1])}"
+        text += f", although {_confirmed(known[-1], naming)}"
     text += f". No order of the operations{f' on {key}' if key else ''} explains this response."
     if order:
-        steps = ", ".join(map(_step, order[-LONGEST_ORDER:]))
+        steps = ", ".join(_step(one, naming) for one in order[-LONGEST_ORDER:])
         start = "…, " if len(order) > LONGEST_ORDER else ""
         text += f" All other responses fit this order: {start}{steps}."
     earlier = known[-1].event if known else -1
     return Breach(text, frozenset({server}), earlier, key=(call.client, call.event))
 
 
-def _confirmed(end: Return) -> str:
+def _confirmed(end: Return, naming: Naming) -> str:
     if end.result == "ok":
-        return f"{end.call.text} was already confirmed to {name(end.call.client)}"
-    return f"{name(end.call.client)} had already received {_shown(end.result)} for {end.call.text}"
+        return f"{end.call.text} was already confirmed to {naming.name(end.call.client)}"
+    return f"{naming.name(end.call.client)} had already received {_shown(end.result)} for {end.call.text}"
 
 
 def _shown(result: str | None) -> str:
     return f"“{result}”" if result else "an empty response"
 
 
-def _step(step: Call | Return) -> str:
+def _step(step: Call | Return, naming: Naming) -> str:
     """Return an operation as text, such as “C2: get x → 1”."""
     if isinstance(step, Call) or step.result in (None, "ok"):
         call = step if isinstance(step, Call) else step.call
-        return f"{name(call.client)}: {call.text}"
-    return f"{name(step.call.client)}: {step.call.text} → {step.result or 'empty'}"
+        return f"{naming.name(call.client)}: {call.text}"
+    return f"{naming.name(step.call.client)}: {step.call.text} → {step.result or 'empty'}"

@@ -11,7 +11,7 @@ from collections.abc import Callable
 
 from raftviz.checks.liveness import max_election_us, send_write, unused_client
 from raftviz.checks.properties import LIVENESS, Violation
-from raftviz.raft.addresses import Address, name, names
+from raftviz.raft.addresses import Address
 from raftviz.raft.server import Leader, Server
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.client import RETRY_DELAY_US
@@ -37,6 +37,8 @@ def check_client_progress(world: World) -> Violation | None:
     """
     began, began_us = len(world.branch) - 1, world.time_us
     serials = {one.id: one.serial for one in world.clients.values() if one.operation is not None}
+
+    naming = world.history.naming
 
     def waiting() -> list[Address]:
         clients = (world.clients[address] for address in serials)
@@ -66,8 +68,8 @@ def check_client_progress(world: World) -> Violation | None:
         world.branch.number,
         len(world.branch) - 1,
         world.time_us,
-        f"{names(missing())} received no response for {duration_text(world.time_us - began_us)}, although "
-        f"the leader {name(leader.id)} was reachable and committed other commands.",
+        f"{naming.names(missing())} received no response for {duration_text(world.time_us - began_us)}, although "
+        f"the leader {naming.name(leader.id)} was reachable and committed other commands.",
         frozenset({leader.id}),
         began,
     )

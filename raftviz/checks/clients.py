@@ -2,7 +2,6 @@
 
 from raftviz.checks.branch_facts import BranchFacts, Fact
 from raftviz.checks.check_context import Breach, CheckContext
-from raftviz.raft.addresses import name
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.state_machine import SESSION_EXPIRED
@@ -39,7 +38,7 @@ def correct_responses(context: CheckContext) -> Breach | None:
             and not any(host.unknown & _OF_COMMITS for host in context.facts.hosts.values())
         ):
             return Breach(
-                f"{name(context.new.id)} sent {name(flight.target)} the result of request "
+                f"{context.naming.name(context.new.id)} sent {context.naming.name(flight.target)} the result of request "
                 f"{message.serial}, but no server knows that the command of this request is committed.",
                 frozenset({context.new.id}),
                 context.record.cause,
@@ -85,8 +84,8 @@ def stays_acknowledged(context: CheckContext) -> Breach | None:
     if told is None:
         return None
     return Breach(
-        f"{name(told.server)} sent {name(command.client)} the result of the command “{command.text}”, and "
-        f"{name(known.server)} executed this command. But {name(context.new.id)} applied a different "
+        f"{context.naming.name(told.server)} sent {context.naming.name(command.client)} the result of the command “{command.text}”, and "
+        f"{context.naming.name(known.server)} executed this command. But {context.naming.name(context.new.id)} applied a different "
         "entry at the same index.",
         frozenset({told.server, known.server, context.new.id}),
         told.event,
@@ -111,8 +110,8 @@ def check_client_response(facts: BranchFacts, _: int, record: Record) -> Breach 
         return None
     server = event.flight.source
     return Breach(
-        f"{name(server)} sent {name(after.id)} the result “{after.last_result}” for the command "
-        f"“{command.text}”. But when {name(known.server)} executed this command, the result was “{result}”.",
+        f"{facts.history.naming.name(server)} sent {facts.history.naming.name(after.id)} the result “{after.last_result}” for the command "
+        f"“{command.text}”. But when {facts.history.naming.name(known.server)} executed this command, the result was “{result}”.",
         frozenset({server, known.server}),
         event.flight.cause,
         key=(after.id, command.serial),

@@ -10,7 +10,7 @@ import attrs
 
 from raftviz.checks.check_context import Breach, CheckContext, log_holds
 from raftviz.raft import messages
-from raftviz.raft.addresses import Address, name, names
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Log
 from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import Configuration, is_quorum, majority, majority_text
@@ -38,7 +38,7 @@ def commit_quorum(context: CheckContext) -> Breach | None:
         return None
     if term != leader.current_term:
         return Breach(
-            f"{name(leader.id)} is the leader of term {leader.current_term} and committed entry {index}, "
+            f"{context.naming.name(leader.id)} is the leader of term {leader.current_term} and committed entry {index}, "
             f"which is from term {term}. A leader must first commit an entry from its own term.",
             frozenset({leader.id}),
             context.entry_event(index, term),
@@ -50,7 +50,7 @@ def commit_quorum(context: CheckContext) -> Breach | None:
         if is_quorum(holders, configuration):
             return None
     return Breach(
-        f"{name(leader.id)} committed entry {index}, but {_copies_text(holders)}. A majority is "
+        f"{context.naming.name(leader.id)} committed entry {index}, but {_copies_text(holders, context.naming)}. A majority is "
         f"{_majority_words(used[0])}.",
         frozenset({leader.id, *holders}),
         context.entry_event(index, term),
@@ -58,11 +58,13 @@ def commit_quorum(context: CheckContext) -> Breach | None:
     )
 
 
-def _copies_text(holders: list[int]) -> str:
+def _copies_text(holders: list[int], naming: Naming) -> str:
     """Return a text about these servers, such as ``only S1 and S2 have this entry on disk``."""
     if not holders:
         return "no server has this entry on disk"
-    return f"only {names(holders)} {'has' if len(holders) == 1 else 'have'} this entry on disk"
+    return (
+        f"only {naming.names(holders)} {'has' if len(holders) == 1 else 'have'} this entry on disk"
+    )
 
 
 def _majority_words(configuration: Configuration) -> str:
@@ -98,8 +100,8 @@ def durable_commits(context: CheckContext) -> Breach | None:
         return None
     me = context.new.id
     return Breach(
-        f"The disk of {name(me)} lost entry {index}, although {name(known.server)} knew that this "
-        f"entry was committed. Now {_copies_text(holders)}. A majority is "
+        f"The disk of {context.naming.name(me)} lost entry {index}, although {context.naming.name(known.server)} knew that this "
+        f"entry was committed. Now {_copies_text(holders, context.naming)}. A majority is "
         f"{_majority_words(context.configuration_of(context.new))}.",
         frozenset({me, known.server, *holders}),
         known.event,
@@ -132,8 +134,8 @@ def correct_match_index(context: CheckContext) -> Breach | None:
             continue
         if next_index is not None and next_index <= match:
             return Breach(
-                f"{name(leader.id)} knows that {name(follower)} has all entries up to entry {match}. "
-                f"But the next entry that {name(leader.id)} will send to {name(follower)} is entry "
+                f"{context.naming.name(leader.id)} knows that {context.naming.name(follower)} has all entries up to entry {match}. "
+                f"But the next entry that {context.naming.name(leader.id)} will send to {context.naming.name(follower)} is entry "
                 f"{next_index}.",
                 frozenset({leader.id, follower}),
                 context.last_change(leader.id, "server.role"),
@@ -162,16 +164,16 @@ def progress_kept(context: CheckContext) -> Breach | None:
             breach = _progress_breach(context, host.server, me, match, host.server.id)
             if context.runs:
                 return breach
-            advice = lost_entries_advice(host.server.id, me)
+            advice = lost_entries_advice(host.server.id, me, context.naming)
             return attrs.evolve(breach, explanation=f"{breach.explanation} {advice}")
     return None
 
 
-def lost_entries_advice(leader: int, follower: int) -> str:
+def lost_entries_advice(leader: int, follower: int, naming: Naming) -> str:
     """Say how to repair a follower whose disk has lost entries that the follower had confirmed."""
     return (
-        f"Raft relies on disks that keep their data, so {name(leader)} does not send the lost entries "
-        f"again. {name(follower)} must join the cluster again as a new member: remove {name(follower)} "
+        f"Raft relies on disks that keep their data, so {naming.name(leader)} does not send the lost entries "
+        f"again. {naming.name(follower)} must join the cluster again as a new member: remove {naming.name(follower)} "
         "from the members, and then add it again."
     )
 
@@ -203,8 +205,8 @@ def _progress_breach(
     context: CheckContext, leader: Server, follower: int, match: int, other: int
 ) -> Breach:
     return Breach(
-        f"The leader {name(leader.id)} stores {match} as the match index of {name(follower)}. But the disk "
-        f"of {name(follower)} does not have all entries of {name(leader.id)} up to entry {match}.",
+        f"The leader {context.naming.name(leader.id)} stores {match} as the match index of {context.naming.name(follower)}. But the disk "
+        f"of {context.naming.name(follower)} does not have all entries of {context.naming.name(leader.id)} up to entry {match}.",
         frozenset({leader.id, follower}),
         context.last_change(other, "disk.durable" if other == follower else "server"),
         match,
@@ -226,12 +228,12 @@ def write_before_sending(context: CheckContext) -> Breach | None:
     """
     durable = context.after.disk.durable
     for flight in context.flights:
-        early = unsaved_content(flight.message, flight.target, durable)
+        early = unsaved_content(flight.message, flight.target, durable, context.naming)
         if early:
             me = context.new.id
-            target = f" to {name(flight.target)}" if flight.target > 0 else ""
+            target = f" to {context.naming.name(flight.target)}" if flight.target > 0 else ""
             return Breach(
-                f"{name(me)} sent the message {messages.message_name(flight.message)}{target} before {name(me)} had "
+                f"{context.naming.name(me)} sent the message {messages.message_name(flight.message)}{target} before {context.naming.name(me)} had "
                 f"written {early} to its disk.",
                 frozenset({me} | ({flight.target} if flight.target > 0 else set())),
                 context.last_change(me, "disk.durable"),
@@ -241,7 +243,9 @@ def write_before_sending(context: CheckContext) -> Breach | None:
     return None
 
 
-def unsaved_content(message: messages.Message, target: Address, durable: Persistent) -> str:  # noqa: PLR0911 - one case per message type
+def unsaved_content(  # noqa: PLR0911 - one case per message type
+    message: messages.Message, target: Address, durable: Persistent, naming: Naming
+) -> str:
     """Return what a message to ``target`` says before it is on the sender's disk, or an empty text."""
     term = durable.current_term
     if not isinstance(message, _BETWEEN_SERVERS) or message.term < term:
@@ -252,7 +256,7 @@ def unsaved_content(message: messages.Message, target: Address, durable: Persist
         case messages.RequestVoteRequest(candidate_id=me) if durable.voted_for != me:
             return f"its vote for itself in term {term}"
         case messages.RequestVoteResponse(vote_granted=True) if durable.voted_for != target:
-            return f"its vote for {name(target)} in term {term}"
+            return f"its vote for {naming.name(target)} in term {term}"
         case messages.AppendEntriesResponse(success=True, match_index=index):
             return f"entry {index}" if index > durable.log.last_index else ""
         case messages.InstallSnapshotResponse(installed=True, last_included_index=index):

@@ -6,7 +6,6 @@ import attrs
 
 from raftviz.checks.check_context import Breach, CheckContext, log_holds
 from raftviz.checks.clients import fast_read
-from raftviz.raft.addresses import name, names
 from raftviz.raft.messages import ClientResponse, PreVoteResponse, TimeoutNowRequest
 from raftviz.raft.quorum import is_quorum, majorities_overlap
 from raftviz.raft.server import Candidate, Leader, PreCandidate
@@ -26,7 +25,7 @@ def one_change_at_a_time(context: CheckContext) -> Breach | None:
     if not isinstance(leader.role, Leader) or not changes or changes[-1] <= last_index:
         return None
     pending = [index for index in changes if index > leader.commit_index]
-    me, index = name(leader.id), changes[-1]
+    me, index = context.naming.name(leader.id), changes[-1]
     if len(pending) > 1:
         why = f"but the change in entry {pending[0]} was not committed yet"
     elif log.term_at(leader.commit_index) != leader.current_term:
@@ -49,7 +48,7 @@ def overlapping_majorities(context: CheckContext) -> Breach | None:
     for old, new in pairwise(context.configurations()):
         if isinstance(context.new.role, Leader) and not majorities_overlap(old, new):
             return Breach(
-                f"{name(context.new.id)} changed the members from {old.text} to {new.text}. These "
+                f"{context.naming.name(context.new.id)} changed the members from {old.text_in(context.naming)} to {new.text_in(context.naming)}. These "
                 "configurations have majorities without a common server.",
                 frozenset({context.new.id}),
                 context.last_change(context.new.id, "server.log"),
@@ -85,7 +84,7 @@ def pre_vote_before_election(context: CheckContext) -> Breach | None:
     if is_quorum(would_vote, context.configuration_of(old)):
         return None
     return Breach(
-        f"{name(new.id)} started an election in term {new.current_term}, but only {names([*would_vote])} "
+        f"{context.naming.name(new.id)} started an election in term {new.current_term}, but only {context.naming.names([*would_vote])} "
         "would vote for it.",
         frozenset(would_vote),
         context.record.cause,
@@ -119,7 +118,7 @@ def leader_keeps_a_majority(context: CheckContext) -> Breach | None:
         record = facts.branch[number]
         if record.time_us < now - longest_us:
             return Breach(
-                f"{name(leader.id)} is still the leader of term {leader.current_term}, although it has "
+                f"{context.naming.name(leader.id)} is still the leader of term {leader.current_term}, although it has "
                 f"received no response from a majority for {whole_ms_text(longest_us)}.",
                 frozenset({leader.id}),
                 number,
@@ -163,8 +162,8 @@ def successor_has_all_entries(context: CheckContext) -> Breach | None:
     if log_holds(target.disk.durable.log, log.last_index, log.last_term):
         return None
     return Breach(
-        f"{name(leader.id)} told {name(target.id)} to take over, but {name(target.id)} does not have entry "
-        f"{log.last_index} of {name(leader.id)} on its disk.",
+        f"{context.naming.name(leader.id)} told {context.naming.name(target.id)} to take over, but {context.naming.name(target.id)} does not have entry "
+        f"{log.last_index} of {context.naming.name(leader.id)} on its disk.",
         frozenset({leader.id, target.id}),
         context.last_change(leader.id, "server.log"),
         log.last_index,
@@ -192,8 +191,8 @@ def current_reads(context: CheckContext) -> Breach | None:
             committed = context.find(("committed", asked.value))
             other = me if committed is None else committed.server
             return Breach(
-                f"{name(me)} answered a read of {name(flight.target)} without entry {asked.value}. But "
-                f"{name(other)} knew that this entry was committed before {name(flight.target)} sent the "
+                f"{context.naming.name(me)} answered a read of {context.naming.name(flight.target)} without entry {asked.value}. But "
+                f"{context.naming.name(other)} knew that this entry was committed before {context.naming.name(flight.target)} sent the "
                 "read.",
                 frozenset({me, other}),
                 asked.event,

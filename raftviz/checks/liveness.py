@@ -7,7 +7,7 @@ whether the cluster makes progress.
 
 from raftviz.checks.check_context import same_state
 from raftviz.checks.properties import LIVENESS, Violation
-from raftviz.raft.addresses import name, names
+from raftviz.raft.addresses import Naming
 from raftviz.raft.plurals import counted
 from raftviz.raft.server import Leader
 from raftviz.sim.actions import types as acts
@@ -182,7 +182,7 @@ def _missing_progress(world: World) -> tuple[str, list[int]] | None:
         ids = [host.id for host in leaders]
         if not ids:
             return "no server was the leader", ids
-        return f"{names(ids)} were leaders at the same time", ids
+        return f"{world.history.naming.names(ids)} were leaders at the same time", ids
     leader = leaders[0]
     members = world.cluster.configuration_of(leader.server).members
     running = [host for host in running if host.id in members]
@@ -192,17 +192,20 @@ def _missing_progress(world: World) -> tuple[str, list[int]] | None:
         if h.server.leader_id != leader.id or h.server.current_term != leader.server.current_term
     ]
     if strays:
-        return f"{names(strays)} did not follow the leader {name(leader.id)}", [leader.id, *strays]
+        return (
+            f"{world.history.naming.names(strays)} did not follow the leader {world.history.naming.name(leader.id)}",
+            [leader.id, *strays],
+        )
     waiting = [one.id for one in world.clients.values() if one.operation is not None]
     if waiting:
         return (
-            f"{names(waiting)} received no response from the leader {name(leader.id)}",
+            f"{world.history.naming.names(waiting)} received no response from the leader {world.history.naming.name(leader.id)}",
             [leader.id],
         )
-    return _differing(running, leader)
+    return _differing(running, leader, world.history.naming)
 
 
-def _differing(running: list[Host], leader: Host) -> tuple[str, list[int]] | None:
+def _differing(running: list[Host], leader: Host, naming: Naming) -> tuple[str, list[int]] | None:
     log = leader.server.log
     for host in running:
         other = host.server
@@ -211,10 +214,12 @@ def _differing(running: list[Host], leader: Host) -> tuple[str, list[int]] | Non
             other.log.last_index != log.last_index
             or other.log.last_common_index(log) != log.last_index
         ):
-            return f"the logs of {names(both)} were different", both
+            return f"the logs of {naming.names(both)} were different", both
         if other.last_applied != log.last_index:
             entries = counted(log.last_index, "entry")
-            return f"{name(host.id)} had applied only {other.last_applied} of {entries}", [host.id]
+            return f"{naming.name(host.id)} had applied only {other.last_applied} of {entries}", [
+                host.id
+            ]
         if not same_state(other.replica, leader.server.replica):
-            return f"the state machines of {names(both)} were different", both
+            return f"the state machines of {naming.names(both)} were different", both
     return None

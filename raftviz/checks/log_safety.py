@@ -4,7 +4,6 @@ The docstring of each check defines a property. Each check returns the first vio
 """
 
 from raftviz.checks.check_context import Breach, CheckContext
-from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader, Server
 
 
@@ -15,8 +14,8 @@ def election_safety(context: CheckContext) -> Breach | None:
     if known is None or known.server == leader.id:
         return None
     return Breach(
-        f"{name(leader.id)} was elected leader of term {leader.current_term}, although "
-        f"{name(known.server)} had already been elected leader of this term.",
+        f"{context.naming.name(leader.id)} was elected leader of term {leader.current_term}, although "
+        f"{context.naming.name(known.server)} had already been elected leader of this term.",
         frozenset({leader.id, known.server}),
         known.event,
         key=leader.current_term,
@@ -52,8 +51,8 @@ def log_matching(context: CheckContext) -> Breach | None:
             # A server can lose an entry in a crash, and then store a different entry with the same
             # index and term. So ``known.server`` can be the same server as ``context.new``.
             return Breach(
-                f"{name(context.new.id)} has an entry with index {entry.index} and term {entry.term}. "
-                f"{name(known.server)} had an entry with the same index and term, but {differs}.",
+                f"{context.naming.name(context.new.id)} has an entry with index {entry.index} and term {entry.term}. "
+                f"{context.naming.name(known.server)} had an entry with the same index and term, but {differs}.",
                 frozenset({context.new.id, known.server}),
                 known.event,
                 entry.index,
@@ -108,8 +107,8 @@ def _lacks(context: CheckContext, leader: Server, index: int) -> Breach | None:
     if index <= log.last_index and log[index] == known.value[1]:
         return None
     return Breach(
-        f"{name(leader.id)} is the leader of term {leader.current_term}, but its log does not have the "
-        f"committed entry {index}. {name(known.server)} knew in term {known.value[0]} that this "
+        f"{context.naming.name(leader.id)} is the leader of term {leader.current_term}, but its log does not have the "
+        f"committed entry {index}. {context.naming.name(known.server)} knew in term {known.value[0]} that this "
         "entry was committed.",
         frozenset({leader.id, known.server}),
         known.event,
@@ -127,9 +126,9 @@ def state_machine_safety(context: CheckContext) -> Breach | None:
             # After a restart, a server applies its entries again. So a single server can apply two
             # different entries at the same index.
             who = (
-                f"{name(new.id)} applied two"
+                f"{context.naming.name(new.id)} applied two"
                 if new.id == known.server
-                else f"{name(new.id)} and {name(known.server)} applied"
+                else f"{context.naming.name(new.id)} and {context.naming.name(known.server)} applied"
             )
             return Breach(
                 f"{who} different entries at index {entry.index}.",
@@ -160,7 +159,7 @@ def ordering(context: CheckContext) -> Breach | None:
         for entry in log.slice(context.last_common_index + 1, log.last_index):
             if entry.term < previous:
                 return Breach(
-                    f"Entry {entry.index} of {name(server.id)} is from term {entry.term}, but the entry "
+                    f"Entry {entry.index} of {context.naming.name(server.id)} is from term {entry.term}, but the entry "
                     f"before it is from term {previous}. Terms in a log must not decrease.",
                     frozenset({server.id}),
                     context.last_change(server.id, "server.log"),
@@ -190,7 +189,7 @@ def _disorder(context: CheckContext) -> Breach | None:
         return None
     less, low, more, high = mark
     return Breach(
-        f"On {name(server.id)}, the {less} {low}, but the {more} {high}.",
+        f"On {context.naming.name(server.id)}, the {less} {low}, but the {more} {high}.",
         frozenset({server.id}),
         context.last_change(server.id, "server"),
         low if "term" not in less else log.last_index,

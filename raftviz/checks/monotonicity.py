@@ -1,7 +1,6 @@
 """Check that terms and commit indexes never decrease, and that votes and committed entries remain."""
 
 from raftviz.checks.check_context import Breach, CheckContext
-from raftviz.raft.addresses import name
 from raftviz.raft.log import Log
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.server import Leader
@@ -29,7 +28,7 @@ def monotonic_term(context: CheckContext) -> Breach | None:
     if new >= old or (uses_disk and "durable" in context.unknown):
         return None
     return Breach(
-        f"The term of {name(me)} decreased from {old} to {new}.",
+        f"The term of {context.naming.name(me)} decreased from {old} to {new}.",
         frozenset({me}),
         context.last_change(me, "server.current_term"),
         key=old,
@@ -42,7 +41,7 @@ def monotonic_commit_index(context: CheckContext) -> Breach | None:
     if new.commit_index >= old.commit_index or not context.runs:
         return None
     return Breach(
-        f"The commit index of {name(new.id)} decreased from {old.commit_index} to "
+        f"The commit index of {context.naming.name(new.id)} decreased from {old.commit_index} to "
         f"{new.commit_index} while the server was running.",
         frozenset({new.id}),
         context.last_change(new.id, "server.commit_index"),
@@ -98,10 +97,10 @@ def _cast(context: CheckContext, term: int, candidate: int) -> Breach | None:
 
 
 def _voted_twice(context: CheckContext, term: int, once: int, twice: int, event: int) -> Breach:
-    me = name(context.new.id)
-    again = f"voted for {name(twice)}" if twice else "deleted this vote"
+    me = context.naming.name(context.new.id)
+    again = f"voted for {context.naming.name(twice)}" if twice else "deleted this vote"
     return Breach(
-        f"{me} voted for {name(once)} in term {term}, and then {again} in the same term.",
+        f"{me} voted for {context.naming.name(once)} in term {term}, and then {again} in the same term.",
         frozenset({context.new.id, once, twice} - {0}),
         event,
         key=term,
@@ -120,7 +119,7 @@ def leader_append_only(context: CheckContext) -> Breach | None:
         return None
     lost = context.last_common_index + 1
     return Breach(
-        f"{name(new.id)} is the leader of term {new.current_term}, but it deleted or replaced entry "
+        f"{context.naming.name(new.id)} is the leader of term {new.current_term}, but it deleted or replaced entry "
         f"{lost} of its own log.",
         frozenset({new.id}),
         context.entry_event(lost, old.log.term_at(lost)),
@@ -166,7 +165,7 @@ def _lost(context: CheckContext, old: Log, new: Log, kept: int, where: str) -> B
     if known is None or (lost > old.snapshot_index and old[lost] != known.value[1]):
         return None
     return Breach(
-        f"{name(context.new.id)} lost entry {lost} from its {where}, although {name(known.server)} "
+        f"{context.naming.name(context.new.id)} lost entry {lost} from its {where}, although {context.naming.name(known.server)} "
         "knew that this entry was committed.",
         frozenset({context.new.id, known.server}),
         known.event,

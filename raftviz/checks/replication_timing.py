@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from raftviz.checks.check_context import Breach, CheckContext
 from raftviz.raft import messages
-from raftviz.raft.addresses import Address, name
+from raftviz.raft.addresses import Address
 from raftviz.raft.server import Leader
 from raftviz.sim.events import Delivered, Lost
 from raftviz.sim.history import NETWORK, Record
@@ -83,8 +83,8 @@ def _overdue(context: CheckContext, host: Host) -> Breach | None:
         return None
     me = context.new.id
     return Breach(
-        f"Entry {index} was committed {whole_ms_text(waited_us)} ago. But {name(host.id)}, a follower of "
-        f"{name(me)}, does not know about the commit yet. Without faults, a follower knows about a "
+        f"Entry {index} was committed {whole_ms_text(waited_us)} ago. But {context.naming.name(host.id)}, a follower of "
+        f"{context.naming.name(me)}, does not know about the commit yet. Without faults, a follower knows about a "
         f"commit after at most {whole_ms_text(bound_us)}.",
         frozenset({me, host.id}),
         known.event,
@@ -188,7 +188,7 @@ def bounded_messages(context: CheckContext) -> Breach | None:
     if earlier == context.number:
         return None
     return Breach(
-        f"{name(leader)} sent the same request to {name(follower)} twice, because {name(leader)} received "
+        f"{context.naming.name(leader)} sent the same request to {context.naming.name(follower)} twice, because {context.naming.name(leader)} received "
         "the same response twice.",
         frozenset({leader, follower}),
         earlier,

@@ -1,7 +1,6 @@
 """Check that state machines and snapshots have the state that results from the log entries."""
 
 from raftviz.checks.check_context import Breach, CheckContext, is_correct
-from raftviz.raft.addresses import name
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.plurals import counted
 from raftviz.raft.state_machine import Replica
@@ -20,7 +19,7 @@ def applied_in_order(context: CheckContext) -> Breach | None:
     old, new = context.old, context.new
     if context.runs and new.last_applied < old.last_applied:
         return Breach(
-            f"The last applied entry of {name(new.id)} was entry {old.last_applied}, but is now only entry "
+            f"The last applied entry of {context.naming.name(new.id)} was entry {old.last_applied}, but is now only entry "
             f"{new.last_applied}. This index must not decrease while the server is running.",
             frozenset({new.id}),
             context.last_change(new.id, "server.last_applied"),
@@ -29,11 +28,13 @@ def applied_in_order(context: CheckContext) -> Breach | None:
     known = context.replayed
     if known is None or not context.contradicted or _repeated(context):
         return None
-    mistake = f"{name(new.id)} skipped an entry or executed an entry incorrectly."
+    mistake = f"{context.naming.name(new.id)} skipped an entry or executed an entry incorrectly."
     if known.server != new.id:
-        mistake = f"After the same entries, {name(known.server)} had a different state."
+        mistake = (
+            f"After the same entries, {context.naming.name(known.server)} had a different state."
+        )
     return Breach(
-        f"{name(new.id)} has applied {counted(new.last_applied, 'entry')}, but its state machine has "
+        f"{context.naming.name(new.id)} has applied {counted(new.last_applied, 'entry')}, but its state machine has "
         f"the wrong state. {mistake}",
         frozenset({new.id, known.server}),
         _earlier(context),
@@ -56,7 +57,7 @@ def exactly_once_execution(context: CheckContext) -> Breach | None:
         return None
     first = context.find(("applied", first_index))
     return Breach(
-        f"{name(context.new.id)} executed the command “{command.text}” of {name(command.client)} a second "
+        f"{context.naming.name(context.new.id)} executed the command “{command.text}” of {context.naming.name(command.client)} a second "
         f"time. The log contains this command twice: as entry {first_index} and as entry {entry.index}.",
         frozenset({context.new.id}),
         -1 if first is None else _before(context, first.event),
@@ -104,18 +105,18 @@ def correct_snapshots(context: CheckContext) -> Breach | None:
     if known is None:
         why = "no server has applied this entry yet"
     elif (log.snapshot_index, log.snapshot_term) != (index, term):
-        why = f"the log of {name(me)} starts after entry {log.snapshot_index} (term {log.snapshot_term})"
+        why = f"the log of {context.naming.name(me)} starts after entry {log.snapshot_index} (term {log.snapshot_term})"
     elif not is_correct(snapshot.replica, known.value):
         if context.contradicted and index == context.new.last_applied:
             # The wrong state of this server is already reported. Do not also report the server's
             # snapshot of this state.
             return None
         servers.add(known.server)
-        why = f"{name(known.server)} had a different state after this entry"
+        why = f"{context.naming.name(known.server)} had a different state after this entry"
     else:
         return None
     return Breach(
-        f"The snapshot of {name(me)} ends at entry {index} (term {term}), but {why}.",
+        f"The snapshot of {context.naming.name(me)} ends at entry {index} (term {term}), but {why}.",
         frozenset(servers),
         -1 if known is None else _before(context, known.event),
         index,

@@ -16,7 +16,6 @@ from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.lessons.catalog import LessonNotFoundError, find_lesson
 from raftviz.progress_bar import run_with_progress
-from raftviz.raft.addresses import use_names
 from raftviz.scenario.typed_text import keyword, whole_number
 from raftviz.sim.units import ms
 from raftviz.ui.common.layout_names import LAYOUTS
@@ -192,9 +191,7 @@ def export(
 
 
 def _open(source: RunSource) -> "Session":
-    session = source.session()
-    use_names(session.server_names)
-    return session
+    return source.session()
 
 
 def _run(session: "Session", from_ms: float | None, to_ms: float | None) -> "SharedRun":

@@ -16,7 +16,6 @@ from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.trace_files import FORMATS, Export, format_of
 from raftviz.progress_bar import progress_bar
-from raftviz.raft.addresses import use_names
 from raftviz.raft.plurals import counted
 from raftviz.scenario.errors import ScriptError, check_name
 from raftviz.scenario.parser import parse_scenario
@@ -162,7 +161,6 @@ def _outcome_of(
     if seed is not None:
         raise UnreadableError(f"{what}, so a seed has no effect; remove --seed")
     session = source.session()
-    use_names(session.server_names)
     return ScenarioResult.of_recording(session.history, session.title), session.checker
 
 

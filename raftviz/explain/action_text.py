@@ -7,13 +7,13 @@ does not store this.
 import attrs
 
 from raftviz.explain.bug_text import bug_words
-from raftviz.raft.addresses import Address
+from raftviz.raft.addresses import Address, Naming
 from raftviz.scenario.action_grammar import act_phrase
 from raftviz.sim.actions import types as acts
 from raftviz.sim.events import Acted
 
 
-def event_words(event: Acted, part: Address, message: str = "") -> str:
+def event_words(event: Acted, part: Address, message: str = "", *, naming: Naming) -> str:
     """Return the description of an action. If the action had no effect, the description says why.
 
     ``part`` is the id of the server or client that the action changed. The description contains the
@@ -29,10 +29,10 @@ def event_words(event: Acted, part: Address, message: str = "") -> str:
     said = {"choice": message}
     if isinstance(act, acts.VariantAction) and act.is_named:
         said["variant"] = bug_words((act.variant,))
-    words = act_phrase(act, **said)
+    words = act_phrase(act, naming, **said)
     return f"{words} (no effect: {event.note})" if event.note else words
 
 
-def act_sentence(event: Acted, part: Address, message: str = "") -> str:
+def act_sentence(event: Acted, part: Address, message: str = "", *, naming: Naming) -> str:
     """Return an action as a sentence for a list of events."""
-    return f"Action: {event_words(event, part, message)}."
+    return f"Action: {event_words(event, part, message, naming=naming)}."

@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.explain.event_text import entry_content
 from raftviz.explain.fact_index import LEADER, STATUSES, EventFacts
-from raftviz.raft.addresses import Address, name
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.quorum import majority_text
 from raftviz.raft.reasons import Explanation
 from raftviz.sim.events import Delivered, Event, Lost
@@ -54,6 +54,11 @@ class CauseLookup:
     past: EventFacts
     number: int
     record: Record
+
+    @property
+    def naming(self) -> Naming:
+        """The names of the servers."""
+        return self.past.history.naming
 
     @property
     def position_after(self) -> int:
@@ -121,7 +126,7 @@ class CauseLookup:
         fact = self.past.facts.last(("status", server), self.number)
         if fact is not None and STATUSES[fact[1]] is not Status.UP:
             did = "crashed" if STATUSES[fact[1]] is Status.CRASHED else "was paused"
-            yield Cause(fact[0], f"{name(server)}{title} {did}")
+            yield Cause(fact[0], f"{self.naming.name(server)}{title} {did}")
 
     def index_reached_at(self, mark: str, server: int, index: int, before: int) -> int:
         """Return the event in which a server committed or applied the entry with this index.
@@ -152,7 +157,7 @@ class CauseLookup:
         entry = self.past.entry_at(event, index) if event >= 0 else None
         if entry is None:
             return f"entry {index}"
-        content = entry_content(entry)
+        content = entry_content(entry, self.naming)
         if entry.command is not None:
             content = f"command “{content}”"
         return f"entry {index} (term {entry.term}, {content})"
@@ -164,8 +169,8 @@ class CauseLookup:
         ``event`` is -1.
         """
         if event < 0:
-            return f"{name(server)} has had entry {index} since the start of the simulation"
-        return f"{name(server)} appended {self.entry_words(event, index)}"
+            return f"{self.naming.name(server)} has had entry {index} since the start of the simulation"
+        return f"{self.naming.name(server)} appended {self.entry_words(event, index)}"
 
     def appended(self, server: int, index: int, before: int) -> Cause:
         """Return the event in which a server appended an entry to its log."""

@@ -17,7 +17,6 @@ from raftviz.explain.cause_lookup import Cause, CauseLookup, Values
 from raftviz.explain.event_text import message_words, timer_words
 from raftviz.explain.fact_index import EventFacts
 from raftviz.explain.outcomes import join_clauses, outcome
-from raftviz.raft.addresses import name
 from raftviz.raft.reasons import Reason
 from raftviz.sim.events import Acted, Delivered, Lost, TimedOut, Woke, Wrote
 from raftviz.sim.history import Record
@@ -110,17 +109,20 @@ def _direct_cause(lookup: CauseLookup) -> Cause | None:
             # ``send_batch`` already lists it.
             return None
         case Delivered(flight=flight) | Lost(flight=flight):
-            return Cause(cause, f"{name(flight.source)} sent {message_words(flight.message)}")
+            return Cause(
+                cause, f"{lookup.naming.name(flight.source)} sent {message_words(flight.message)}"
+            )
         case TimedOut(server=server):
             what = timer_words(record.before)
             if cause < 0 and isinstance(record.before, Host) and "timer" in record.before.unknown:
                 return Cause(
-                    cause, f"the recording does not say when {name(server)} reset its {what}"
+                    cause,
+                    f"the recording does not say when {lookup.naming.name(server)} reset its {what}",
                 )
             did = f"reset its {what}"
             if cause < 0:
                 did = f"started its {what} at the start of the simulation"
-            return Cause(cause, f"{name(server)} {did}")
+            return Cause(cause, f"{lookup.naming.name(server)} {did}")
         case Wrote(server=server):
-            return Cause(cause, f"{name(server)} started the write to its disk")
-    return Cause(cause, outcome(lookup.past.branch[cause])) if cause >= 0 else None
+            return Cause(cause, f"{lookup.naming.name(server)} started the write to its disk")
+    return Cause(cause, outcome(lookup.past.branch[cause], lookup.naming)) if cause >= 0 else None

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from raftviz.explain.cause_lookup import Cause, CauseLookup, Values
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import name
 from raftviz.raft.messages import RequestVoteResponse
 from raftviz.raft.plurals import counted
 from raftviz.raft.server import role_name
@@ -20,7 +19,7 @@ def step_down(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     other = values.other
     if other > 0:
         moved = lookup.last_change("term", other, lookup.position_after_cause)
-        yield Cause(moved, f"{name(other)} moved to term {values.term}")
+        yield Cause(moved, f"{lookup.naming.name(other)} moved to term {values.term}")
 
 
 def start_election(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
@@ -34,13 +33,16 @@ def start_election(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
         yield from lookup.stop_of(leader, ", the leader,")
         lost = list(lookup.lost_between(leader, me, set_at))
         for event in reversed(lost[:_LOST_SHOWN]):
-            yield Cause(event, f"a message from the leader {name(leader)} was lost")
+            yield Cause(event, f"a message from the leader {lookup.naming.name(leader)} was lost")
     term = before.server.current_term
     facts = lookup.past.facts
     for voter in lookup.past.history.start.hosts:
         fact = facts.last(("refused", me, voter), lookup.number)
         if fact is not None and fact[1] == term:
-            yield Cause(fact[0], f"{name(voter)} did not vote for {name(me)} in term {term}")
+            yield Cause(
+                fact[0],
+                f"{lookup.naming.name(voter)} did not vote for {lookup.naming.name(me)} in term {term}",
+            )
 
 
 def count_votes(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
@@ -50,10 +52,10 @@ def count_votes(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     votes = sorted((_vote(lookup, me, voter, began), voter) for voter in values.servers("granted"))
     needed = lookup.majority_text()
     for count, (event, voter) in enumerate(votes, 1):
-        who = "itself" if voter == me else name(me)
-        received = f"{counted(count, 'vote')} so far; {name(me)} needs {needed}"
+        who = "itself" if voter == me else lookup.naming.name(me)
+        received = f"{counted(count, 'vote')} so far; {lookup.naming.name(me)} needs {needed}"
         voted_in = term if voter == me else _term_of_response(lookup, event) or term
-        words = f"{name(voter)} voted for {who} in term {voted_in} ({received})"
+        words = f"{lookup.naming.name(voter)} voted for {who} in term {voted_in} ({received})"
         yield Cause(lookup.this_or_cause(event), words)
 
 
@@ -80,17 +82,18 @@ def refuse_stale_term(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     """If a server rejected an old term, find the event in which the server moved to its new term."""
     me = values.me
     moved = lookup.last_change("term", me, lookup.number)
-    yield Cause(moved, f"{name(me)} had moved to term {values.term}")
+    yield Cause(moved, f"{lookup.naming.name(me)} had moved to term {values.term}")
 
 
 def refuse_voted(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     """Find the event in which the server voted for another candidate."""
     me, other = values.me, values.voted_for
-    whom = "itself" if other == me else name(other)
+    whom = "itself" if other == me else lookup.naming.name(other)
     # Because of a bug, a server can still have its vote from an earlier term.
     when = "" if values.fact else f" in term {values.term}"
     yield Cause(
-        lookup.last_change("vote", me, lookup.number), f"{name(me)} had voted for {whom}{when}"
+        lookup.last_change("vote", me, lookup.number),
+        f"{lookup.naming.name(me)} had voted for {whom}{when}",
     )
 
 
@@ -104,7 +107,7 @@ def leads_term(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     leader = values.leader or values.me
     before = lookup.position_after_cause if leader != values.me else lookup.number
     event = lookup.leader_since(leader, before)
-    yield Cause(event, f"{name(leader)} won the election of term {values.term}")
+    yield Cause(event, f"{lookup.naming.name(leader)} won the election of term {values.term}")
 
 
 def knows_leader(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
@@ -112,7 +115,10 @@ def knows_leader(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     me, leader = values.me, values.leader
     if leader:
         heard = lookup.last_change("follows", me, lookup.number)
-        yield Cause(heard, f"{name(me)} had received a message from the leader {name(leader)}")
+        yield Cause(
+            heard,
+            f"{lookup.naming.name(me)} had received a message from the leader {lookup.naming.name(leader)}",
+        )
 
 
 def role_lost(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
@@ -124,7 +130,8 @@ def role_lost(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     role = role_name(before.server) if isinstance(before, Host) else "follower"
     article = "the" if role == "leader" else "a"
     yield Cause(
-        lookup.last_change("role", me, lookup.number), f"{name(me)} had become {article} {role}"
+        lookup.last_change("role", me, lookup.number),
+        f"{lookup.naming.name(me)} had become {article} {role}",
     )
 
 

@@ -6,7 +6,6 @@ from raftviz.explain.causality_index import CausalityIndex
 from raftviz.explain.event_text import entry_content
 from raftviz.explain.outcomes import join_clauses
 from raftviz.explain.page import ExplanationPage, PageLink, ReasonText, link_to_event
-from raftviz.raft.addresses import name, names
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader
@@ -53,10 +52,10 @@ def entry_page(
     entry = events.entry
     if entry is None:
         return None
-    server = name(picked.server)
+    server = moment.naming.name(picked.server)
     return ExplanationPage(
         picked,
-        f"Entry {picked.index} of {server}: {entry_content(entry)}",
+        f"Entry {picked.index} of {server}: {entry_content(entry, moment.naming)}",
         events.about(),
         events.reasons(),
         tuple(events.causes()),
@@ -113,18 +112,18 @@ class _EntryEvents:
                 ("asked", command.client), command.serial, 0, self.end
             )
             if asked is not None:
-                words = f"{name(command.client)} sent the request “{command_words(command.text)}”"
-                yield link_to_event(branch, asked, words)
+                words = f"{self.moment.naming.name(command.client)} sent the request “{command_words(command.text)}”"
+                yield link_to_event(branch, asked, words, naming=self.moment.naming)
         appended = self._appended()
         if appended >= 0:
-            words = f"{name(self.leader)} appended the entry as the leader of term {entry.term}"
-            yield link_to_event(branch, appended, words)
+            words = f"{self.moment.naming.name(self.leader)} appended the entry as the leader of term {entry.term}"
+            yield link_to_event(branch, appended, words, naming=self.moment.naming)
         if self.stored >= 0 and self.stored != appended:
-            words = f"{name(self.picked.server)} stored the entry"
-            yield link_to_event(branch, self.stored, words)
+            words = f"{self.moment.naming.name(self.picked.server)} stored the entry"
+            yield link_to_event(branch, self.stored, words, naming=self.moment.naming)
         elif self.stored < 0:
             yield PageLink(
-                f"{name(self.picked.server)} has had this entry since the start of the simulation"
+                f"{self.moment.naming.name(self.picked.server)} has had this entry since the start of the simulation"
             )
 
     def _appended(self) -> int:
@@ -148,7 +147,9 @@ class _EntryEvents:
             seen.setdefault(event, []).append(words)
         for event, clauses in seen.items():
             words = join_clauses(clauses)
-            yield link_to_event(self.moment.branch, event, words, self.moment.count)
+            yield link_to_event(
+                self.moment.branch, event, words, self.moment.count, naming=self.moment.naming
+            )
 
     def _later_events(self) -> Iterator[tuple[int, str]]:
         me, index, facts = self.picked.server, self.picked.index, self.causality.facts
@@ -156,11 +157,11 @@ class _EntryEvents:
         until = self.end if deleted is None else deleted
         disk = self.causality.entry_event(me, index, until, self.picked.term, "durable")
         if disk >= 0:
-            yield disk, f"{name(me)} wrote the entry to its disk"
+            yield disk, f"{self.moment.naming.name(me)} wrote the entry to its disk"
         committed = self._commit_of_leader()
         if committed is not None:
             leader = self.moment.branch[committed].part
-            yield committed, f"{name(leader)} committed the entry"
+            yield committed, f"{self.moment.naming.name(leader)} committed the entry"
         since = max(self.stored, 0)
         for mark, words in (
             ("commit", "learned that the entry is committed"),
@@ -168,16 +169,19 @@ class _EntryEvents:
         ):
             known = facts.first_reaching((mark, me), index, since, until)
             if known is not None and (mark == "applied" or known != committed):
-                yield known, f"{name(me)} {words}"
+                yield known, f"{self.moment.naming.name(me)} {words}"
         command = self.entry.command if self.entry else None
         if command is not None and command.client:
             done = facts.first_reaching(("done", command.client), command.serial, since, self.end)
             # If this entry was deleted before the response arrived, the client sent its command
             # again. Then the response belongs to the newer entry with the same command.
             if done is not None and (deleted is None or done < deleted):
-                yield done, f"{name(command.client)} received the response “done”"
+                yield (
+                    done,
+                    f"{self.moment.naming.name(command.client)} received the response “done”",
+                )
         if deleted is not None:
-            yield deleted, f"{name(me)} no longer has the entry"
+            yield deleted, f"{self.moment.naming.name(me)} no longer has the entry"
 
     def _deletion(self) -> int | None:
         """Return the event that deleted the entry from the log, or None."""
@@ -225,7 +229,7 @@ class _EntryEvents:
             and host.server.current_term == self.picked.term
             and host.disk.durable.log.last_index < self.picked.index
         ):
-            me = name(self.leader)
+            me = self.moment.naming.name(self.leader)
             full = ", because this disk is full" if host.disk.full else ""
             waits = any(
                 isinstance(message, AppendEntriesRequest)
@@ -263,7 +267,7 @@ class _EntryEvents:
             for server, log in logs.items()
             if log.term_at(index) == term or (event is not None and index <= log.snapshot_index)
         ]
-        stored = f"{names(holders) if holders else 'No server'} {'store' if len(holders) > 1 else 'stores'}"
+        stored = f"{self.moment.naming.names(holders) if holders else 'No server'} {'store' if len(holders) > 1 else 'stores'}"
         if event is None:
             commit = "is not committed"
         elif event < 0:
@@ -275,7 +279,11 @@ class _EntryEvents:
     def about(self) -> str:
         """Return the term of the entry, and whether the server has applied it and written it to disk."""
         about = f"Log entry from term {self.picked.term}"
-        moment, index, server = self.moment, self.picked.index, name(self.picked.server)
+        moment, index, server = (
+            self.moment,
+            self.picked.index,
+            self.moment.naming.name(self.picked.server),
+        )
         host = moment.history.part_at(moment.branch, self.picked.server, moment.count)
         if not isinstance(host, Host) or self.stored >= moment.count or self.is_deleted():
             return about

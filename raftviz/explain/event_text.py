@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.explain.action_text import act_sentence
 from raftviz.raft import messages
-from raftviz.raft.addresses import Address, name
+from raftviz.raft.addresses import STANDARD_NAMING, Address, Naming
 from raftviz.raft.immutable import NOTHING
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.phrases import entries_text, members_words
@@ -30,9 +30,9 @@ _WHY_LOST = {
 }
 
 
-def lost_words(flight: Flight, why: str) -> str:
+def lost_words(flight: Flight, why: str, naming: Naming) -> str:
     """Return what happened to a lost message, as the end of a sentence: “was dropped”."""
-    return _WHY_LOST.get(why, "was lost").format(receiver=name(flight.target))
+    return _WHY_LOST.get(why, "was lost").format(receiver=naming.name(flight.target))
 
 
 def message_words(message: messages.Message, unknown: Set[str] = NOTHING) -> str:
@@ -44,18 +44,20 @@ def message_words(message: messages.Message, unknown: Set[str] = NOTHING) -> str
     return f"{kind} {preposition} {content}" if content else kind
 
 
-def flight_words(flight: Flight, *, sender: bool = True) -> str:
+def flight_words(flight: Flight, naming: Naming, *, sender: bool = True) -> str:
     """Return a message with its sender and receiver: “a vote request from S1 to S2 (term 2)”.
 
     With ``sender=False``, omit the sender: “a vote request to S2 (term 2)”.
     """
     kind, _, content = _words(flight.message, flight.unknown)
-    source = f" from {name(flight.source)}" if sender else ""
-    return f"{kind}{source} to {name(flight.target)}{f' ({content})' if content else ''}"
+    source = f" from {naming.name(flight.source)}" if sender else ""
+    return f"{kind}{source} to {naming.name(flight.target)}{f' ({content})' if content else ''}"
 
 
-def capitalized(text: str) -> str:
-    """Return a text with a capital letter at the beginning."""
+def capitalized(text: str, naming: Naming = STANDARD_NAMING) -> str:
+    """Return a text with a capital letter at the beginning, unless it begins with the name of a server."""
+    if any(text.startswith((f"{name} ", f"{name}'")) or text == name for name in naming.given):
+        return text
     return text[:1].upper() + text[1:]
 
 
@@ -118,46 +120,46 @@ def _kind(message: messages.Message) -> str:  # noqa: PLR0911 - one return for e
     return _type_words(messages.message_name(message))
 
 
-def entry_content(entry: Entry) -> str:
+def entry_content(entry: Entry, naming: Naming) -> str:
     """Return the content of an entry as text: “x=1”, “no-op” or “members S1, S2 and S3”."""
     if entry.configuration is None:
         return command_words(entry.text)
-    words = members_words(entry.configuration.text)
+    words = members_words(entry.configuration.text_in(naming))
     if entry.configuration.outgoing:
         return words
     return f"{'members' if len(entry.configuration.members) > 1 else 'only member'} {words}"
 
 
-def event_sentence(record: Record) -> str:  # noqa: PLR0911 - one return for each type
+def event_sentence(record: Record, naming: Naming) -> str:  # noqa: PLR0911 - one return for each type
     """Return what happened in an event, as a sentence."""
     event = record.event
     match event:
         case Delivered(flight=flight, waits=waits):
-            target = name(flight.target)
+            target = naming.name(flight.target)
             if waits:
-                return f"{capitalized(flight_words(flight))} waits, because {target} is paused."
-            return f"{target} received {_received_words(flight)}."
+                return f"{capitalized(flight_words(flight, naming))} waits, because {target} is paused."
+            return f"{target} received {_received_words(flight, naming)}."
         case Lost(flight=flight, why=why):
-            return f"{capitalized(flight_words(flight))} {lost_words(flight, why)}."
+            return f"{capitalized(flight_words(flight, naming))} {lost_words(flight, why, naming)}."
         case TimedOut(server=server):
-            return f"{name(server)}'s {timer_words(record.before)} expired."
+            return f"{naming.name(server)}'s {timer_words(record.before)} expired."
         case Wrote(server=server, failed=failed):
             did = "failed to write" if failed else "finished a write"
-            return f"{name(server)} {did} to its disk."
+            return f"{naming.name(server)} {did} to its disk."
         case Woke(address=address) if address > 0:
-            return f"The time in which {name(address)} collects commands for one AppendEntries request has ended."
+            return f"The time in which {naming.name(address)} collects commands for one AppendEntries request has ended."
         case Woke(address=client):
-            return _client_timer_words(client, record.before)
+            return _client_timer_words(client, record.before, naming)
         case Noted(address=address, text=text):
-            return f"{name(address)}: {text or 'the recording contains a new state'}."
+            return f"{naming.name(address)}: {text or 'the recording contains a new state'}."
         case Acted():
-            return act_sentence(event, record.part)
+            return act_sentence(event, record.part, naming=naming)
     raise TypeError(event)
 
 
-def _received_words(flight: Flight) -> str:
+def _received_words(flight: Flight, naming: Naming) -> str:
     """Return a message and its sender. For a pre-vote, also say what the message means."""
-    source, target = name(flight.source), name(flight.target)
+    source, target = naming.name(flight.source), naming.name(flight.target)
     match flight.message:
         case messages.PreVoteRequest(term=term) if "term" not in flight.unknown:
             return f"a pre-vote request: {source} asks whether {target} would vote for {source} in term {term}"
@@ -174,18 +176,18 @@ def timer_words(before: object) -> str:
     return "heartbeat timer" if isinstance(before.server.role, Leader) else "election timer"
 
 
-def _client_timer_words(client: Address, before: object) -> str:
+def _client_timer_words(client: Address, before: object, naming: Naming) -> str:
     if not isinstance(before, Client) or before.alarm_us >= NEVER:
         # A recording does not say which timer expired.
-        return f"The timer of {name(client)} expired."
+        return f"The timer of {naming.name(client)} expired."
     if before.wake_us <= before.next_us:
-        return f"{name(client)}'s retry timer expired."
-    return f"{name(client)}'s timer for the next request expired."
+        return f"{naming.name(client)}'s retry timer expired."
+    return f"{naming.name(client)}'s timer for the next request expired."
 
 
-def flight_title(flight: Flight) -> str:
+def flight_title(flight: Flight, naming: Naming) -> str:
     """Return a message's type, sender and receiver: ``AppendEntries S1 → S2``."""
-    return f"{messages.message_name(flight.message)} {name(flight.source)} → {name(flight.target)}"
+    return f"{messages.message_name(flight.message)} {naming.name(flight.source)} → {naming.name(flight.target)}"
 
 
 def is_unused_field(message: messages.Message, field: str) -> bool:
@@ -215,19 +217,21 @@ def message_fields(message: messages.Message) -> tuple[str, ...]:
     )
 
 
-def message_field_text(field: str, value: object) -> str:
+def message_field_text(field: str, value: object, naming: Naming) -> str:
     """Return the value of a message field as text. The field must not contain log entries."""
     if field in ("candidate_id", "leader_id") and isinstance(value, int):
-        return name(value)
+        return naming.name(value)
     if isinstance(value, bool):
         return "yes" if value else "no"
-    return value.text if isinstance(value, Command | Configuration) else str(value)
+    if isinstance(value, Configuration):
+        return value.text_in(naming)
+    return value.text if isinstance(value, Command) else str(value)
 
 
-def message_title(flight: Flight) -> str:
+def message_title(flight: Flight, naming: Naming) -> str:
     """Return a message's type, sender, receiver and content: ``AppendEntries S1 → S2, term 2, entry 4``."""
     message = flight.message
-    title = flight_title(flight)
+    title = flight_title(flight, naming)
     if isinstance(message, messages.ClientRequest):
         return f"{title}: {command_words(message.command.text)}"
     term = getattr(message, "term", 0)

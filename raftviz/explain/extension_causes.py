@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from raftviz.explain.cause_lookup import Cause, CauseLookup, Values
 from raftviz.explain.election_causes import start_election
-from raftviz.raft.addresses import name
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import command_words
@@ -21,7 +20,7 @@ def count_pre_votes(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
         event = lookup.number if fact is None or fact[0] < began else fact[0]
         yield Cause(
             lookup.this_or_cause(event),
-            f"{name(voter)} answered in the pre-vote that it would vote for {name(me)}",
+            f"{lookup.naming.name(voter)} answered in the pre-vote that it would vote for {lookup.naming.name(me)}",
         )
 
 
@@ -32,15 +31,20 @@ def heard_from_leader(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
         return
     if isinstance(before.server.role, Leader):
         event = lookup.leader_since(me, lookup.number)
-        yield Cause(event, f"{name(me)} had become the leader of term {before.server.current_term}")
-    elif before.server.leader_id:
-        leader = name(before.server.leader_id)
         yield Cause(
-            before.timer_cause, f"{name(me)} had received a message from the leader {leader}"
+            event,
+            f"{lookup.naming.name(me)} had become the leader of term {before.server.current_term}",
+        )
+    elif before.server.leader_id:
+        leader = lookup.naming.name(before.server.leader_id)
+        yield Cause(
+            before.timer_cause,
+            f"{lookup.naming.name(me)} had received a message from the leader {leader}",
         )
     else:
         yield Cause(
-            before.timer_cause, f"{name(me)} had reset its election timer shortly before this event"
+            before.timer_cause,
+            f"{lookup.naming.name(me)} had reset its election timer shortly before this event",
         )
 
 
@@ -59,7 +63,10 @@ def lose_quorum(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
         for source, target in ((me, other), (other, me)):
             lost = next(lookup.lost_between(source, target, since), None)
             if lost is not None:
-                yield Cause(lost, f"a message from {name(source)} to {name(target)} was lost")
+                yield Cause(
+                    lost,
+                    f"a message from {lookup.naming.name(source)} to {lookup.naming.name(target)} was lost",
+                )
                 break
 
 
@@ -71,7 +78,7 @@ def transfer(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
 def _transfer_by(lookup: CauseLookup, leader: int) -> Iterator[Cause]:
     started = lookup.last_change("transfer", leader, lookup.number)
     if started >= 0:
-        yield Cause(started, f"{name(leader)} started to transfer the leadership")
+        yield Cause(started, f"{lookup.naming.name(leader)} started to transfer the leadership")
 
 
 def take_over(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
@@ -98,7 +105,9 @@ def answer_reads(lookup: CauseLookup, _: Values) -> Iterator[Cause]:
         if (client, serial, text) not in left:
             asked = lookup.past.facts.first_reaching(("asked", client), serial, 0, lookup.number)
             if asked is not None:
-                yield Cause(asked, f"{name(client)} sent the request “{command_words(text)}”")
+                yield Cause(
+                    asked, f"{lookup.naming.name(client)} sent the request “{command_words(text)}”"
+                )
 
 
 def _pending_reads(server: Server) -> Iterator[tuple[int, int, str]]:

@@ -6,7 +6,7 @@ from typing import Any
 from raftviz.compare.state_differences import ENTRY, OPTIONS, RULES, StateField
 from raftviz.explain.bug_text import bug_words
 from raftviz.explain.event_text import entry_content
-from raftviz.raft.addresses import Address, name, names
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.plurals import counted
 from raftviz.raft.server import PartialSnapshot, ReplicationWindow, Snapshot
@@ -22,33 +22,33 @@ from raftviz.sim.units import in_ms
 NOTHING = "none"
 
 
-def part_words(part: Address) -> str:
+def part_words(part: Address, naming: Naming) -> str:
     """Return the name of a server or client, or “the network”."""
-    return "the network" if part == NETWORK else name(part)
+    return "the network" if part == NETWORK else naming.name(part)
 
 
-def whose_words(part: Address, field: StateField) -> str:
+def whose_words(part: Address, field: StateField, naming: Naming) -> str:
     """Return the name of the server or client that a field belongs to.
 
     The options of the cluster and the enabled bugs belong to all servers.
     """
-    return "all servers" if field in (RULES, OPTIONS) else part_words(part)
+    return "all servers" if field in (RULES, OPTIONS) else part_words(part, naming)
 
 
-def field_words(field: StateField) -> str:
+def field_words(field: StateField, naming: Naming) -> str:
     """Return a field's name as users read it: ``match_index of S2``, ``entry 4``."""
     if field.name == ENTRY:
         return f"entry {field.of}"
     row = _row(field)
     words = row.label or row.name
-    return f"{words} of {name(field.of)}" if field.of else words
+    return f"{words} of {naming.name(field.of)}" if field.of else words
 
 
 def _row(field: StateField) -> PartField:
     return (NETWORK_FIELDS | CLIENT_FIELDS | SERVER_FIELDS)[field.name]
 
 
-def value_words(field: StateField, value: object) -> str:
+def value_words(field: StateField, value: object, naming: Naming) -> str:
     """Return the value of a field as a short text."""
     if field == RULES and isinstance(value, tuple):
         return bug_words(value)
@@ -58,9 +58,15 @@ def value_words(field: StateField, value: object) -> str:
         return ", ".join(map(_option_text, value.items())) or NOTHING
     text = None if field.name == ENTRY else _row(field).text
     if text is not None:
-        return text(value)
+        return text(value, naming)
     if isinstance(value, int) and not isinstance(value, bool):
         return f"{in_ms(value):g} ms" if field.name.endswith("_us") else str(value)
+    return _words_by_type(value, naming)
+
+
+def _words_by_type(value: object, naming: Naming) -> str:
+    if isinstance(value, frozenset | tuple | Entry | Operation):
+        return _words_with_servers(value, naming)
     words = next((words for kind, words in _WORDS.items() if isinstance(value, kind)), None)
     return words(value) if words is not None else "another value"
 
@@ -86,10 +92,24 @@ def _pairs(values: Mapping[str, str]) -> str:
     return " ".join(shown[:6]) + (" …" if len(shown) > 6 else "") if shown else "empty"
 
 
-def _several_words(several: tuple[Any, ...]) -> str:
+def _words_with_servers(
+    value: frozenset[Any] | tuple[Any, ...] | Entry | Operation, naming: Naming
+) -> str:
+    if isinstance(value, Entry):
+        return f"{entry_content(value, naming)} (term {value.term})"
+    if isinstance(value, Operation):
+        return f"“{command_words(value.command.text)}” to {naming.name(value.asked)}"
+    if isinstance(value, tuple):
+        return _several_words(value, naming)
+    return (
+        naming.names(value) if isinstance(next(iter(value)), int) else counted(len(value), "link")
+    )
+
+
+def _several_words(several: tuple[Any, ...], naming: Naming) -> str:
     # If the values are sets, each set contains the servers on one side of a partition.
     if isinstance(several[0], frozenset):
-        return " | ".join(names(side) for side in several)
+        return " | ".join(naming.names(side) for side in several)
     return ", ".join(several) if isinstance(several[0], str) else str(len(several))
 
 
@@ -110,20 +130,12 @@ _WORDS: dict[type, Callable[[Any], str]] = {
     bool: lambda value: "yes" if value else "no",
     str: str,
     Status: lambda status: status.value,
-    frozenset: lambda several: (
-        names(several) if isinstance(next(iter(several)), int) else counted(len(several), "link")
-    ),
     dict: lambda links: counted(len(links), "link"),
-    Entry: lambda entry: f"{entry_content(entry)} (term {entry.term})",
     Log: _log_words,
     Replica: lambda replica: _pairs(replica.values),
     Snapshot: lambda snapshot: f"up to entry {snapshot.last_included_index}",
     PartialSnapshot: lambda incoming: f"up to entry {incoming.last_included_index}",
-    Operation: lambda operation: (
-        f"“{command_words(operation.command.text)}” to {name(operation.asked)}"
-    ),
     ReplicationWindow: lambda flow: "a snapshot" if flow.transfer else str(len(flow.in_flight)),
     LinkQuality: _quality_words,
     bytes: lambda data: counted(len(data), "byte"),
-    tuple: _several_words,
 }

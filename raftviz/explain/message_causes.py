@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from raftviz.explain.cause_lookup import Cause, CauseLookup
 from raftviz.explain.event_text import flight_words
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.sim.actions import types as acts
 from raftviz.sim.actions.types import Action
 from raftviz.sim.events import Acted, Delivered, Lost
@@ -35,11 +35,11 @@ def causes_of_ending(lookup: CauseLookup, flight: Flight) -> Iterator[Cause]:
     If the message was lost, also explain the loss.
     """
     for number, _ in lookup.past.facts.backwards(("changed in flight", flight.id), lookup.number):
-        yield Cause(number, act_words(lookup.past.branch[number], flight))
+        yield Cause(number, act_words(lookup.past.branch[number], flight, lookup.naming))
     if lookup.number and lookup.record.time_us == lookup.past.branch[lookup.number - 1].time_us:
         previous = lookup.past.branch[lookup.number - 1]
         if _is_about(previous, flight):
-            yield Cause(lookup.number - 1, act_words(previous, flight))
+            yield Cause(lookup.number - 1, act_words(previous, flight, lookup.naming))
     event = lookup.record.event
     if isinstance(event, Lost):
         yield from _lost(lookup, flight, event.why)
@@ -57,10 +57,10 @@ def _is_about(record: Record, flight: Flight) -> bool:
     )
 
 
-def act_words(record: Record, flight: Flight) -> str:
+def act_words(record: Record, flight: Flight, naming: Naming) -> str:
     """Return a text that says what an action did to a message in flight."""
     act = record.event.act if isinstance(record.event, Acted) else None
-    sender, receiver = name(flight.source), name(flight.target)
+    sender, receiver = naming.name(flight.source), naming.name(flight.target)
     message = f"the message from {sender} to {receiver}"
     words = _WORDS.get(type(act), "{message} was changed in flight")
     return words.format(message=message, sender=sender, receiver=receiver)
@@ -97,14 +97,14 @@ def _random_loss(lookup: CauseLookup, flight: Flight) -> Iterator[Cause]:
     for event, _ in lookup.past.facts.backwards("network", flight.cause):
         record = branch[event]
         if _loss(record.after, flight) != _loss(record.before, flight):
-            yield Cause(event, _loss_words(flight, _loss(record.after, flight)))
+            yield Cause(event, _loss_words(flight, _loss(record.after, flight), lookup.naming))
             return
     loss = _loss(lookup.past.history.start.network, flight)
-    yield Cause(-1, _loss_words(flight, loss))
+    yield Cause(-1, _loss_words(flight, loss, lookup.naming))
 
 
-def _loss_words(flight: Flight, loss: float) -> str:
-    link = f"the link from {name(flight.source)} to {name(flight.target)}"
+def _loss_words(flight: Flight, loss: float, naming: Naming) -> str:
+    link = f"the link from {naming.name(flight.source)} to {naming.name(flight.target)}"
     return f"{link} loses {loss:.0%} of its messages at random"
 
 
@@ -119,7 +119,7 @@ def act(lookup: CauseLookup, done: Action) -> Iterator[Cause]:
     if isinstance(done, acts.MessageAction) and done.choice.id is not None:
         flight = _named(lookup, done.choice.id)
         if flight is not None:
-            sent = f"{name(flight.source)} sent {flight_words(flight, sender=False)}"
+            sent = f"{lookup.naming.name(flight.source)} sent {flight_words(flight, lookup.naming, sender=False)}"
             yield Cause(flight.cause, sent)
     elif isinstance(done, acts.Restart | acts.Resume):
         yield from lookup.stop_of(lookup.record.part)

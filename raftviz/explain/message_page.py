@@ -8,7 +8,7 @@ from raftviz.explain.event_text import message_title, message_words
 from raftviz.explain.message_causes import act_words
 from raftviz.explain.outcomes import outcome
 from raftviz.raft import messages
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.phrases import entries_text
 from raftviz.raft.state_machine import command_words
 from raftviz.session.selection import PickedMessage
@@ -135,7 +135,7 @@ def message_page(
     )
     return page.ExplanationPage(
         picked,
-        message_title(flight),
+        message_title(flight, moment.naming),
         _state(moment, flight, endings),
         (_HEARTBEAT if is_heartbeat else _MEANING[type(message)],),
         tuple(_causes(causality, moment, flight)),
@@ -156,7 +156,7 @@ def _state(moment: Moment, flight: Flight, endings: list[int]) -> str:
     if isinstance(event, Delivered) and not event.waits:
         return "This message has arrived."
     if isinstance(event, Delivered):
-        receiver = name(flight.target)
+        receiver = moment.naming.name(flight.target)
         return f"At the selected time, this message waits, because {receiver} is paused."
     return "At the selected time, this message is in flight."
 
@@ -164,15 +164,21 @@ def _state(moment: Moment, flight: Flight, endings: list[int]) -> str:
 def _answer(moment: Moment, flight: Flight, endings: list[int]) -> str:
     """Return what the message asks for or says, and its effect at the selected time."""
     past = [event for event in endings if event < moment.count]
-    came = outcome(moment.branch[past[-1]]) if past else "The message has not arrived yet"
-    if came.startswith(f"{name(flight.source)} "):  # This only repeats what the message says.
+    came = (
+        outcome(moment.branch[past[-1]], moment.naming)
+        if past
+        else "The message has not arrived yet"
+    )
+    if came.startswith(
+        f"{moment.naming.name(flight.source)} "
+    ):  # This only repeats what the message says.
         came = "The message has arrived"
-    return f"{_content(flight)} {came}."
+    return f"{_content(flight, moment.naming)} {came}."
 
 
-def _content(flight: Flight) -> str:
+def _content(flight: Flight, naming: Naming) -> str:
     """Return what a message asks for or says, as a sentence with the names of both servers."""
-    message, source, target = flight.message, name(flight.source), name(flight.target)
+    message, source, target = flight.message, naming.name(flight.source), naming.name(flight.target)
     template = _REQUESTS.get(type(message), "")
     words = template.format(source=source, target=target, message=message)
     match message:
@@ -195,11 +201,13 @@ def _content(flight: Flight) -> str:
 
 def _causes(causality: CausalityIndex, moment: Moment, flight: Flight) -> Iterator[page.PageLink]:
     branch = moment.branch
-    sent = f"{name(flight.source)} sent {message_words(flight.message)}"
-    yield page.link_to_event(branch, flight.cause, sent)
+    sent = f"{moment.naming.name(flight.source)} sent {message_words(flight.message)}"
+    yield page.link_to_event(branch, flight.cause, sent, naming=moment.naming)
     changes = list(causality.facts.backwards(("changed in flight", flight.id), len(branch)))
     for event, _ in reversed(changes):
-        yield page.link_to_event(branch, event, act_words(branch[event], flight))
+        yield page.link_to_event(
+            branch, event, act_words(branch[event], flight, moment.naming), naming=moment.naming
+        )
 
 
 def links_from(
@@ -213,8 +221,8 @@ def links_from(
     if not endings:
         yield page.PageLink(if_none)
     for event in endings:
-        yield page.link_to_event(branch, event, "", moment.count)
+        yield page.link_to_event(branch, event, "", moment.count, naming=moment.naming)
     for event in endings:
         for further in causality.effects(event):
-            if not page.is_only_action(branch[further]):
-                yield page.link_to_event(branch, further, "", moment.count)
+            if not page.is_only_action(branch[further], moment.naming):
+                yield page.link_to_event(branch, further, "", moment.count, naming=moment.naming)

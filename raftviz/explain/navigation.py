@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import attrs
 
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import message_name
 from raftviz.session.selection import (
     Picked,
@@ -98,7 +98,7 @@ class NavigationHistory:
         return NavigationHistory(tuple(steps), place)
 
 
-def breadcrumb_text(subject: Subject, flight: Flight | None = None) -> str:  # noqa: PLR0911 - one return for each type
+def breadcrumb_text(subject: Subject, flight: Flight | None = None, *, naming: Naming) -> str:  # noqa: PLR0911 - one return for each type
     """Return a short name for a visited page, such as “event 12” or “entry 4 of S2”.
 
     For the page of a message, ``flight`` is this message.
@@ -107,9 +107,9 @@ def breadcrumb_text(subject: Subject, flight: Flight | None = None) -> str:  # n
         case PickedEvent(number=number, server=0):
             return f"event {number + 1:,}"
         case PickedEntry(server=server, index=index):
-            return f"entry {index} of {name(server)}"
+            return f"entry {index} of {naming.name(server)}"
         case PickedVote(voter=voter, is_pre_vote=is_pre_vote):
-            return f"{name(voter)}'s {'pre-vote' if is_pre_vote else 'vote'}"
+            return f"{naming.name(voter)}'s {'pre-vote' if is_pre_vote else 'vote'}"
         case PickedMessage():
             return message_name(flight.message) if flight is not None else "a message"
         case PickedViolation():
@@ -120,6 +120,6 @@ def breadcrumb_text(subject: Subject, flight: Flight | None = None) -> str:  # n
             | PickedClient(id=part)
             | PickedField(owner=part)
         ):
-            return name(part)
+            return naming.name(part)
         case PickedLink(source=source, target=target):
-            return f"{name(source)} ↔ {name(target)}"
+            return f"{naming.name(source)} ↔ {naming.name(target)}"

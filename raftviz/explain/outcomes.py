@@ -10,7 +10,7 @@ from functools import partial
 from raftviz.checks.properties import Violation
 from raftviz.explain.event_text import event_sentence
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.immutable import value
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
@@ -50,7 +50,7 @@ class Headline:
     is_violation: bool = False
 
 
-def outcome(record: Record) -> str:
+def outcome(record: Record, naming: Naming) -> str:
     """Return the title of an event, which joins its reasons, without a full stop at the end.
 
     Some reasons are not about a server or a client, but about the network or a disk. Then the
@@ -58,7 +58,7 @@ def outcome(record: Record) -> str:
     """
     told = [one for one in _without_minor(record.because) if one.template.startswith("{")]
     if not told:
-        return event_sentence(record).removesuffix(".")
+        return event_sentence(record, naming).removesuffix(".")
     return join_clauses([because.summary for because in told])
 
 
@@ -82,18 +82,18 @@ def join_clauses(clauses: list[str]) -> str:
     return f"{', '.join(first)}{comma} and {last}"
 
 
-def headline(record: Record) -> Headline:
+def headline(record: Record, naming: Naming) -> Headline:
     """Return the sentence that the window shows below the cluster diagram.
 
     It says only the most important reason. A click on the sentence opens the whole explanation.
     """
     if not record.because:
-        return Headline(event_sentence(record), "")
+        return Headline(event_sentence(record, naming), "")
     told = _without_minor(record.because)
     because = min(told, key=lambda because: _RANK.get(because.reason, len(_RANK)))
     section = because.reason.section.partition(", ")[0]
     if isinstance(record.event, Lost):
-        return Headline(event_sentence(record), section)
+        return Headline(event_sentence(record, naming), section)
     return Headline(f"{_with_content(because.summary, record)}.", section)
 
 
@@ -104,7 +104,7 @@ def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline
             sentence = f"{violation.property.title} is violated: {violation.explanation}"
             return Headline(sentence, "", is_violation=True)
     if moment.last is not None:
-        return headline(moment.last)
+        return headline(moment.last, moment.naming)
     recording = moment.history.recording
     if recording is not None and not recording.complete:
         return Headline("The history begins here. Earlier events are unknown.", "")
@@ -158,5 +158,7 @@ def silence(moment: Moment) -> str:
     expires, first = min(timers, default=(NEVER, 0))
     is_soon = expires - moment.time_us < _SOON_US
     is_secret = moment.secrecy.hides_conclusions or moment.secrecy.hides_later_events
-    next_timer = f" {name(first)}'s timer runs out next." if is_soon and not is_secret else ""
-    return f"No heartbeats from {name(leader)}.{next_timer}"
+    next_timer = (
+        f" {moment.naming.name(first)}'s timer runs out next." if is_soon and not is_secret else ""
+    )
+    return f"No heartbeats from {moment.naming.name(leader)}.{next_timer}"

@@ -4,7 +4,7 @@ import attrs
 
 from raftviz.explain.event_text import capitalized, event_sentence
 from raftviz.explain.outcomes import outcome
-from raftviz.raft.addresses import Address
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.reasons import Explanation
 from raftviz.reference.rulebook import RULES
 from raftviz.session.selection import Picked, PickedClient, PickedEvent, PickedServer, Subject
@@ -97,7 +97,7 @@ def event_position_text(number: int, record: Record) -> str:
 
 
 def link_to_event(
-    branch: Branch, number: int, words: str = "", count: int | None = None
+    branch: Branch, number: int, words: str = "", count: int | None = None, *, naming: Naming
 ) -> PageLink:
     """Return a link to the page of an event. Without ``words``, the text is the result of the event.
 
@@ -105,22 +105,24 @@ def link_to_event(
     later.
     """
     record = branch[number]
-    came = outcome(record)
+    came = outcome(record, naming)
     words = words or came
     is_repeated = words.replace(" had ", " ", 1) == came
-    told = event_sentence(record).rstrip(".") if is_repeated else came
+    told = event_sentence(record, naming).rstrip(".") if is_repeated else came
     later = count is not None and number >= count
     about = event_position_text(number, record)
     if later:
         about = f"Later: {about[0].lower()}{about[1:]}"
     if told != words:
         about = f"{about} · {told}"
-    return PageLink(capitalized(words), about, PickedEvent(number), later)
+    return PageLink(capitalized(words, naming), about, PickedEvent(number), later)
 
 
-def is_only_action(record: Record) -> bool:
+def is_only_action(record: Record, naming: Naming) -> bool:
     """Return whether an event is an action of the user to which no server reacted.
 
     For example, no server reacts when the user holds a message in the network.
     """
-    return isinstance(record.event, Acted) and outcome(record) == event_sentence(record).rstrip(".")
+    return isinstance(record.event, Acted) and outcome(record, naming) == event_sentence(
+        record, naming
+    ).rstrip(".")

@@ -17,7 +17,7 @@ from raftviz.explain.outcomes import outcome
 from raftviz.explain.role_text import role_event, role_sentence
 from raftviz.explain.vote_page import vote_page
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import Address, name
+from raftviz.raft.addresses import Address
 from raftviz.raft.server import Leader
 from raftviz.session import selection
 from raftviz.sim import fault_reasons as faults
@@ -60,8 +60,8 @@ def _event_page(
     causality: CausalityIndex, moment: Moment, number: int, violations: Sequence[Violation]
 ) -> page.ExplanationPage:
     record = moment.branch[number]
-    sentence = event_sentence(record)
-    came = outcome(record)
+    sentence = event_sentence(record, moment.naming)
+    came = outcome(record, moment.naming)
     about = page.event_position_text(number, record)
     if came != sentence.rstrip("."):
         about = f"{about} · {sentence}"
@@ -93,7 +93,7 @@ def _with_role(
     causes: tuple[page.PageLink, ...] = ()
     if since is not None and since != subject.number:
         causes = tuple(_causes(causality, moment, since, branch[since]))
-        causes = causes or (page.link_to_event(branch, since),)
+        causes = causes or (page.link_to_event(branch, since, naming=moment.naming),)
     answer = role_sentence(causality, moment, subject.server)
     return attrs.evolve(explained, subject=subject, role_causes=causes, answer=answer)
 
@@ -103,9 +103,9 @@ def _causes(
 ) -> Iterator[page.PageLink]:
     for link in causes_of(causality, number, record):
         if link.event >= 0:
-            yield page.link_to_event(moment.branch, link.event, link.words)
+            yield page.link_to_event(moment.branch, link.event, link.words, naming=moment.naming)
         else:
-            yield page.PageLink(capitalized(link.words))
+            yield page.PageLink(capitalized(link.words, causality.history.naming))
 
 
 def _violations_at(
@@ -126,13 +126,13 @@ def _effects(
     ended = set()
     for event in causality.effects(number):
         ended.add(moment.branch[event].ended)
-        if not page.is_only_action(moment.branch[event]):
-            yield page.link_to_event(moment.branch, event, "", moment.count)
+        if not page.is_only_action(moment.branch[event], moment.naming):
+            yield page.link_to_event(moment.branch, event, "", moment.count, naming=moment.naming)
     for flight in record.flights:
         if flight.id not in ended:
             later = number >= moment.count
             state = "has not been sent yet" if later else "is in flight"
-            words = f"{capitalized(flight_words(flight))} {state}"
+            words = f"{capitalized(flight_words(flight, moment.naming))} {state}"
             yield page.PageLink(words, "", selection.PickedMessage(flight.id), later)
 
 
@@ -183,11 +183,11 @@ def _enabled_bugs(moment: Moment, violation: Violation) -> Iterator[page.ReasonT
 def _contradiction(moment: Moment, violation: Violation) -> Iterator[page.PageLink]:
     branch = moment.branch
     if 0 <= violation.earlier < len(branch):
-        yield page.link_to_event(branch, violation.earlier, "", moment.count)
+        yield page.link_to_event(branch, violation.earlier, "", moment.count, naming=moment.naming)
     else:
         yield page.PageLink("The event contradicts the initial state of the cluster")
     if violation.event < len(branch):
-        yield page.link_to_event(branch, violation.event, "", moment.count)
+        yield page.link_to_event(branch, violation.event, "", moment.count, naming=moment.naming)
 
 
 # A follower can lose entries that it has confirmed, for example if its disk was replaced. Then the leader
@@ -220,8 +220,8 @@ def _lost_entries(
         return
     for leader, follower in pairs:
         if _has_lost_entries(causality, leader, follower, number + 1):
-            lost = f"{name(follower)} has lost entries that it had confirmed to {name(leader)}."
-            advice = lost_entries_advice(leader, follower)
+            lost = f"{causality.history.naming.name(follower)} has lost entries that it had confirmed to {causality.history.naming.name(leader)}."
+            advice = lost_entries_advice(leader, follower, causality.history.naming)
             yield page.ReasonText(f"{lost} {advice}", "restart", sections=("dissertation §3.8",))
 
 

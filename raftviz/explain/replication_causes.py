@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from raftviz.explain.cause_lookup import Cause, CauseLookup, Values
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import name
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.phrases import entries_up_to
 from raftviz.raft.plurals import counted
@@ -45,12 +44,12 @@ def acknowledgements(
     unconfirmed = False
     for count, (event, holder) in enumerate(heard, 1):
         if holder == me:
-            words = f"{name(me)} wrote entry {index} to its disk"
+            words = f"{lookup.naming.name(me)} wrote entry {index} to its disk"
         elif _confirms(lookup, event, index):
-            words = f"{name(holder)} acknowledged entry {index}"
+            words = f"{lookup.naming.name(holder)} acknowledged entry {index}"
         else:
             unconfirmed = True
-            words = f"{name(me)} set the match index of {name(holder)} to at least {index}"
+            words = f"{lookup.naming.name(me)} set the match index of {lookup.naming.name(holder)} to at least {index}"
         stored = "counted" if unconfirmed else "now stored"
         copies = f"{stored} on {counted(count, 'server')}; a commit needs {needed} {servers}"
         yield Cause(lookup.this_or_cause(event), f"{words} ({copies})")
@@ -71,7 +70,7 @@ def follower_commits(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     me, leader, index = values.me, values.leader, values.index
     yield Cause(
         lookup.index_reached_at("commit", leader, index, lookup.position_after_cause),
-        f"{name(leader)} had committed {entries_up_to(index)}",
+        f"{lookup.naming.name(leader)} had committed {entries_up_to(index)}",
     )
     stored = lookup.past.entry_event(me, index, lookup.position_after)
     # ``stored`` may be the event that the user wants to explain. In this case, ``causes_of``
@@ -89,7 +88,9 @@ def replace(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     """Find the events that stored the old entry and the leader's entry."""
     me, conflict = values.me, values.conflict
     old = lookup.past.entry_event(me, conflict, lookup.number)
-    yield Cause(old, f"{name(me)} had the conflicting {lookup.entry_words(old, conflict)}")
+    yield Cause(
+        old, f"{lookup.naming.name(me)} had the conflicting {lookup.entry_words(old, conflict)}"
+    )
     yield lookup.appended(values.leader, conflict, lookup.position_after_cause)
 
 
@@ -100,7 +101,7 @@ def reject_missing(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     event = lookup.past.entry_event(leader, index, lookup.position_after_cause)
     yield Cause(
         event,
-        f"{lookup.origin_of_entry(leader, event, index)}, but entry {index} was missing from the log of {name(me)}",
+        f"{lookup.origin_of_entry(leader, event, index)}, but entry {index} was missing from the log of {lookup.naming.name(me)}",
     )
     first = lookup.past.entry_event(leader, last + 1, lookup.position_after_cause)
     lost = _append_lost(lookup, leader, me, first, last + 1)
@@ -108,10 +109,14 @@ def reject_missing(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
         yield Cause(lost, f"the message with entry {last + 1} was lost")
     cut = lookup.past.facts.last(("stored", "cut", me), lookup.number)
     if cut is not None and cut[1] == last:
-        yield Cause(cut[0], f"{name(me)} no longer has the entries after entry {last}")
+        yield Cause(
+            cut[0], f"{lookup.naming.name(me)} no longer has the entries after entry {last}"
+        )
     elif last:
         own = lookup.past.entry_event(me, last, lookup.number)
-        yield Cause(own, f"{name(me)}'s log ended with {lookup.entry_words(own, last)}")
+        yield Cause(
+            own, f"{lookup.naming.name(me)}'s log ended with {lookup.entry_words(own, last)}"
+        )
 
 
 def _append_lost(lookup: CauseLookup, leader: int, me: int, since: int, index: int) -> int:
@@ -130,7 +135,10 @@ def ignore_rejection(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     """Find the event in which the leader learned that the follower stores the entry."""
     me, other, index = values.me, values.other, values.index
     known = lookup.entry_acknowledged_at(me, other, index)
-    yield Cause(known, f"{name(me)} set the match index of {name(other)} to {index}")
+    yield Cause(
+        known,
+        f"{lookup.naming.name(me)} set the match index of {lookup.naming.name(other)} to {index}",
+    )
 
 
 def reject_mismatch(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
@@ -143,14 +151,14 @@ def reject_committed(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     """Find the event in which the server learned that the entry is committed."""
     me, index = values.me, values.index
     known = lookup.index_reached_at("commit", me, index, lookup.number)
-    yield Cause(known, f"{name(me)} had committed entry {index}")
+    yield Cause(known, f"{lookup.naming.name(me)} had committed entry {index}")
 
 
 def compact(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     """Find the event that applied the last entry of the snapshot."""
     me, index = values.me, values.index
     applied = lookup.index_reached_at("applied", me, index, lookup.position_after)
-    yield Cause(applied, f"{name(me)} applied {entries_up_to(index)}")
+    yield Cause(applied, f"{lookup.naming.name(me)} applied {entries_up_to(index)}")
 
 
 def from_snapshot(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
@@ -161,14 +169,14 @@ def from_snapshot(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     taken = facts.first_reaching(("snapshot", leader), index, 0, lookup.position_after_cause)
     yield Cause(
         -1 if taken is None else taken,
-        f"{name(leader)} replaced {entries_up_to(index)} with a snapshot",
+        f"{lookup.naming.name(leader)} replaced {entries_up_to(index)} with a snapshot",
     )
     for event, of in facts.backwards(("chunk", me), lookup.number):
         if of != index:
             break
         yield Cause(
             event,
-            f"{name(me)} had received the first {counted(_received(lookup, event), 'byte')} of the snapshot",
+            f"{lookup.naming.name(me)} had received the first {counted(_received(lookup, event), 'byte')} of the snapshot",
         )
 
 
@@ -205,7 +213,7 @@ def late_application(lookup: CauseLookup, old: Server, new: Server) -> Iterator[
     """
     if new.last_applied > old.last_applied and new.commit_index == old.commit_index:
         known = lookup.index_reached_at("commit", new.id, new.last_applied, lookup.number)
-        yield Cause(known, f"{name(new.id)} had committed entry {new.last_applied}")
+        yield Cause(known, f"{lookup.naming.name(new.id)} had committed entry {new.last_applied}")
 
 
 def ask_again(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
@@ -215,8 +223,8 @@ def ask_again(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     if asked is not None:
         after = lookup.past.branch[asked[0]].after
         operation = after.operation if isinstance(after, Client) else None
-        to = f" to {name(operation.asked)}" if operation is not None else ""
-        yield Cause(asked[0], f"{name(me)} had sent its request{to}")
+        to = f" to {lookup.naming.name(operation.asked)}" if operation is not None else ""
+        yield Cause(asked[0], f"{lookup.naming.name(me)} had sent its request{to}")
 
 
 MAKERS = {

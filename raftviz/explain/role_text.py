@@ -4,7 +4,7 @@ from collections.abc import Set
 
 from raftviz.explain.fact_index import EventFacts
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import name, names
+from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Reason
 from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate, Server, role_name
@@ -42,7 +42,10 @@ def role_event(past: EventFacts, moment: Moment, server: int) -> int | None:
 
 def role_sentence(past: EventFacts, moment: Moment, server: int) -> str:
     """Explain why a server has its role. For a crashed server, say which role it had."""
-    host, me = moment.history.host_at(moment.branch, server, moment.count), name(server)
+    host, me = (
+        moment.history.host_at(moment.branch, server, moment.count),
+        moment.naming.name(server),
+    )
     if host.refuses:
         return host.refuses
     if host.status is not Status.CRASHED:
@@ -58,7 +61,7 @@ def role_sentence(past: EventFacts, moment: Moment, server: int) -> str:
 
 
 def _why_role(past: EventFacts, moment: Moment, host: Host) -> str:
-    me, role = name(host.id), host.server.role
+    me, role = moment.naming.name(host.id), host.server.role
     record = _role_record(past, moment, host.id, moment.count)
     told = () if record is None else record.because
     if isinstance(role, Leader):
@@ -67,7 +70,7 @@ def _why_role(past: EventFacts, moment: Moment, host: Host) -> str:
             if because.reason is why.WIN_ELECTION and because.template != because.reason.sentence:
                 return because.summary
         voters = _voters(past, moment, host.server, moment.count)
-        cause = f"{names(voters)} voted for it" if voters else ""
+        cause = f"{moment.naming.names(voters)} voted for it" if voters else ""
         return _because(f"{me} is the leader{_term(host, 'of')}", cause)
     cause = next((_CAUSES[one.reason] for one in told if one.reason in _CAUSES), "")
     if isinstance(role, Follower):
@@ -82,7 +85,7 @@ def _because(sentence: str, cause: str) -> str:
 def _why_follower(moment: Moment, host: Host, cause: str) -> str:
     """Explain why a server is a follower. ``cause`` says why it stopped being the leader, if known."""
     server, unknown, follower = host.server, host.unknown, f"a follower{_term(host)}"
-    voted = "" if "voted_for" in unknown else _vote(server)
+    voted = "" if "voted_for" in unknown else _vote(server, moment.naming)
     leader = moment.state.hosts.get(0 if "leader" in unknown else server.leader_id)
     if leader is None:
         if voted and server.voted_for != host.id:
@@ -92,14 +95,16 @@ def _why_follower(moment: Moment, host: Host, cause: str) -> str:
         return _because(follower, cause)
     if not leader.is_up:
         did = "has crashed" if leader.status is Status.CRASHED else "is paused"
-        return f"still a follower, because it waits for a heartbeat from {name(leader.id)}, which {did}"
+        return f"still a follower, because it waits for a heartbeat from {moment.naming.name(leader.id)}, which {did}"
     lead = leader.server
     leads = isinstance(lead.role, Leader) and lead.current_term == server.current_term
-    because = f"{name(lead.id)} {'is' if leads else 'was'} the leader{_term(host, 'of')}"
+    because = (
+        f"{moment.naming.name(lead.id)} {'is' if leads else 'was'} the leader{_term(host, 'of')}"
+    )
     if "voted_for" not in unknown:
         joint = "but" if voted and server.voted_for != lead.id else "and"
         vote = f"voted for {voted}" if voted else "did not vote"
-        because = f"{because}, {joint} {name(host.id)} {vote}"
+        because = f"{because}, {joint} {moment.naming.name(host.id)} {vote}"
     return f"a follower, because {because}"
 
 
@@ -108,23 +113,27 @@ def _role(past: EventFacts, moment: Moment, host: Host, count: int) -> str:
     server, role, votes = host.server, host.server.role, ""
     if isinstance(role, Leader):
         voters = _voters(past, moment, server, count)
-        votes = f" with the votes of {names(voters)}" if voters else ""
+        votes = f" with the votes of {moment.naming.names(voters)}" if voters else ""
         return f"the leader{_term(host, 'of')}{votes}"
     if isinstance(role, Candidate | PreCandidate) and "votes" not in host.unknown:
         kind = "vote" if isinstance(role, Candidate) else "pre-vote"
         has_others = role.granted - {host.id}
-        votes = f"the {kind}s of {names(role.granted)}" if has_others else f"only its own {kind}"
+        votes = (
+            f"the {kind}s of {moment.naming.names(role.granted)}"
+            if has_others
+            else f"only its own {kind}"
+        )
         votes = f" with {votes}"
     elif isinstance(role, Follower) and "voted_for" not in host.unknown and server.voted_for:
-        votes = f" that had voted for {_vote(server)}"
+        votes = f" that had voted for {_vote(server, moment.naming)}"
     return f"a {role_name(server)}{_term(host)}{votes}"
 
 
-def _vote(server: Server) -> str:
+def _vote(server: Server, naming: Naming) -> str:
     """Return for whom a server voted, or an empty text."""
     if not server.voted_for:
         return ""
-    return "itself" if server.voted_for == server.id else name(server.voted_for)
+    return "itself" if server.voted_for == server.id else naming.name(server.voted_for)
 
 
 def _term(host: Host, preposition: str = "in") -> str:

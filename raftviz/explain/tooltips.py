@@ -12,7 +12,7 @@ from raftviz.explain.event_text import (
 from raftviz.explain.unknown_values import UNKNOWN, value_or_unknown
 from raftviz.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
 from raftviz.raft import messages
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Leader, role_name
@@ -37,13 +37,13 @@ def item_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
     match picked:
         case selection.PickedServer(id=number) if number in state.hosts:
             members = side_members_at(moment)[number].configuration
-            return "\n".join(server_lines(state.hosts[number], time_us, members))
+            return "\n".join(server_lines(state.hosts[number], time_us, members, moment.naming))
         case selection.PickedClient(id=address) if address in state.clients:
-            return "\n".join(_client_lines(state.clients[address]))
+            return "\n".join(_client_lines(state.clients[address], moment.naming))
         case selection.PickedMessage(flight_id=number):
             return "\n".join(_flight_lines(moment, number, time_us))
         case selection.PickedLink(source=source, target=target):
-            return "\n".join(_link_lines(state.network, source, target))
+            return "\n".join(_link_lines(state.network, source, target, moment.naming))
         case selection.PickedVote():
             return _vote_line(moment, picked)
     return ""
@@ -52,7 +52,7 @@ def item_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
 def _vote_line(moment: Moment, vote: selection.PickedVote) -> str:
     state = moment.state
     candidate = state.hosts[vote.candidate]
-    title = f"{vote_title(vote)} in term {vote.term}"
+    title = f"{vote_title(vote, moment.naming)} in term {vote.term}"
     if vote not in votes_for(candidate.server, moment.history.settings.cluster):
         return title
     return f"{title}: {VOTE_STATES[Votes.of(state).of_voter(candidate, vote.voter)]}"
@@ -75,22 +75,24 @@ JOINT_CONSENSUS = (
 """The tooltip of the legend that explains the symbols of old and new members."""
 
 
-def server_lines(host: Host, time_us: float, members: Configuration) -> Iterator[str]:
+def server_lines(
+    host: Host, time_us: float, members: Configuration, naming: Naming
+) -> Iterator[str]:
     """Yield the lines of a server's tooltip: its role, term, log, timer and unfinished writes."""
     server, disk = host.server, host.disk.durable
     if host.unknown:
-        yield from _partly_known(host)
+        yield from _partly_known(host, naming)
         return
     if host.status is Status.CRASHED:
-        yield f"{name(host.id)}, crashed"
+        yield f"{naming.name(host.id)}, crashed"
         yield f"on disk: term {disk.current_term}, {counted(disk.log.last_index, 'log entry')}"
         return
     paused = ", paused" if host.status is Status.PAUSED else ""
     yield (
-        f"{name(host.id)}, {role_in_cluster(host, members)}{paused}, term {server.current_term}, "
+        f"{naming.name(host.id)}, {role_in_cluster(host, members)}{paused}, term {server.current_term}, "
         f"commit index {server.commit_index}"
     )
-    voted = f"voted for {name(server.voted_for)}" if server.voted_for else "has not voted"
+    voted = f"voted for {naming.name(server.voted_for)}" if server.voted_for else "has not voted"
     yield f"{counted(server.log.last_index, 'log entry')}, {voted} in this term"
     if host.is_up and host.timer_us < NEVER:
         what = "next heartbeat" if isinstance(server.role, Leader) else "election timeout"
@@ -102,14 +104,14 @@ def server_lines(host: Host, time_us: float, members: Configuration) -> Iterator
         yield "a disk write is not finished: in a crash, the server would lose this data"
 
 
-def _partly_known(host: Host) -> Iterator[str]:
+def _partly_known(host: Host, naming: Naming) -> Iterator[str]:
     """Yield what a recording contains about a server, and which fields are unknown."""
     server, unknown = host.server, host.unknown
     standing = "" if host.is_up else f", {host.status.value}"
-    yield f"{name(host.id)}, {value_or_unknown(host, 'role', role_name(server))}{standing}"
+    yield f"{naming.name(host.id)}, {value_or_unknown(host, 'role', role_name(server))}{standing}"
     told = {
         "current_term": f"term {server.current_term}",
-        "voted_for": f"voted for {name(server.voted_for)}"
+        "voted_for": f"voted for {naming.name(server.voted_for)}"
         if server.voted_for
         else "has not voted in this term",
         "log": f"log up to entry {server.log.last_index}",
@@ -121,15 +123,15 @@ def _partly_known(host: Host) -> Iterator[str]:
         yield f"unknown: {', '.join(words)}"
 
 
-def _client_lines(client: Client) -> Iterator[str]:
+def _client_lines(client: Client, naming: Naming) -> Iterator[str]:
     operation = client.operation
     if "operation" in client.unknown:
-        yield f"{name(client.id)}, a client with an unknown request"
+        yield f"{naming.name(client.id)}, a client with an unknown request"
     elif operation is None:
-        yield f"{name(client.id)}, a client without a current request"
+        yield f"{naming.name(client.id)}, a client without a current request"
     else:
         request = command_words(operation.command.text)
-        yield f"{name(client.id)} sent the request “{request}” to {name(operation.asked)}"
+        yield f"{naming.name(client.id)} sent the request “{request}” to {naming.name(operation.asked)}"
         if operation.attempts > 1:
             yield f"attempt {operation.attempts}"
     if client.answered:
@@ -146,7 +148,7 @@ def _message_title(message: messages.Message, unknown: Set[str]) -> str:
 def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[str]:
     flight = moment.branch.flights(moment.count).get(number)
     if flight is not None:
-        yield from _message_lines(flight)
+        yield from _message_lines(flight, moment.naming)
         if isinstance(flight, HeldFlight):
             yield "held until you release, deliver or drop the message"
         else:
@@ -155,8 +157,8 @@ def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[str]:
     ending = moment.branch.ending_of(number)
     event = moment.branch[ending].event if ending is not None else None
     if isinstance(event, Lost):
-        yield from _message_lines(event.flight)
-        yield lost_words(event.flight, event.why)
+        yield from _message_lines(event.flight, moment.naming)
+        yield lost_words(event.flight, event.why, moment.naming)
 
 
 def arrival_words(flight: Flight, time_us: float) -> str:
@@ -166,9 +168,9 @@ def arrival_words(flight: Flight, time_us: float) -> str:
     return f"arrives in {_ms_text(flight.arrives_us - time_us)}"
 
 
-def _message_lines(flight: Flight) -> Iterator[str]:
+def _message_lines(flight: Flight, naming: Naming) -> Iterator[str]:
     message, unknown = flight.message, flight.unknown
-    yield f"{_message_title(message, unknown)} {name(flight.source)} → {name(flight.target)}"
+    yield f"{_message_title(message, unknown)} {naming.name(flight.source)} → {naming.name(flight.target)}"
     if isinstance(message, messages.ClientRequest):
         yield f"command {value_or_unknown(flight, 'command', command_words(message.command.text))}"
         return
@@ -176,20 +178,20 @@ def _message_lines(flight: Flight) -> Iterator[str]:
         if field in unknown:
             yield f"{field} {UNKNOWN}"
         elif not is_unused_field(message, field):
-            yield f"{field} {_value(field, getattr(message, field))}"
+            yield f"{field} {_value(field, getattr(message, field), naming)}"
 
 
-def _value(field: str, value: object) -> str:
+def _value(field: str, value: object, naming: Naming) -> str:
     if isinstance(value, tuple):
         return f"{len(value)} ({value[0].index}–{value[-1].index})" if value else "none"
-    return message_field_text(field, value)
+    return message_field_text(field, value, naming)
 
 
-def _link_lines(network: Network, source: int, target: int) -> Iterator[str]:
-    yield f"Link {name(source)} – {name(target)}"
+def _link_lines(network: Network, source: int, target: int, naming: Naming) -> Iterator[str]:
+    yield f"Link {naming.name(source)} – {naming.name(target)}"
     for one, other in ((source, target), (target, source)):
         if network.is_cut(one, other):
-            yield f"cut from {name(one)} to {name(other)}"
+            yield f"cut from {naming.name(one)} to {naming.name(other)}"
     if "quality" in network.unknown and (source, target) not in network.links:
         yield "latency unknown"
         return

@@ -8,7 +8,6 @@ from raftviz.explain.message_page import endings_of, links_from
 from raftviz.explain.page import ExplanationPage, PageLink, ReasonText, link_to_event
 from raftviz.explain.vote_states import vote_title
 from raftviz.raft import messages
-from raftviz.raft.addresses import name
 from raftviz.raft.extensions.reasons import IGNORE_VOTE_REQUEST
 from raftviz.session.selection import PickedServer, PickedVote
 from raftviz.sim.events import Delivered, Lost
@@ -34,7 +33,7 @@ def vote_page(
     told = moment.branch[decided].because if decided is not None else ()
     return ExplanationPage(
         vote,
-        f"{vote_title(vote)} in term {vote.term}",
+        f"{vote_title(vote, moment.naming)} in term {vote.term}",
         events.about(),
         tuple(ReasonText.of(because) for because in told),
         tuple(events.causes()),
@@ -65,12 +64,12 @@ def _own_vote(
     record = moment.branch[began]
     return ExplanationPage(
         vote,
-        f"{vote_title(vote)} in term {vote.term}",
+        f"{vote_title(vote, moment.naming)} in term {vote.term}",
         f"A {'server' if vote.is_pre_vote else 'candidate'} always votes for itself.",
         tuple(ReasonText.of(because) for because in record.because),
-        (link_to_event(moment.branch, began),),
+        (link_to_event(moment.branch, began, naming=moment.naming),),
         tuple(
-            link_to_event(moment.branch, event, "", moment.count)
+            link_to_event(moment.branch, event, "", moment.count, naming=moment.naming)
             for event in causality.effects(began)
             if moment.branch[event].part == vote.voter
         ),
@@ -135,7 +134,7 @@ class _VoteEvents:
 
     def about(self) -> str:
         """Return the state of the vote in one or two sentences."""
-        voter, request = name(self.vote.voter), self.request
+        voter, request = self.moment.naming.name(self.vote.voter), self.request
         if self.decided is None or self.decided >= self.moment.count:
             if any(self._is_lost(self.asked)):
                 return f"The {request} was lost."
@@ -155,15 +154,20 @@ class _VoteEvents:
         """Yield links to the start of the election, to the request and to the causes of the decision."""
         branch, decided, count = self.moment.branch, self.decided, self.moment.count
         did = "asked for pre-votes" if self.vote.is_pre_vote else "started the election"
-        yield link_to_event(branch, self.began, f"{name(self.vote.candidate)} {did}")
+        yield link_to_event(
+            branch,
+            self.began,
+            f"{self.moment.naming.name(self.vote.candidate)} {did}",
+            naming=self.moment.naming,
+        )
         if decided is not None:
             for link in causes_of(self.causality, decided, branch[decided]):
                 if link.event >= 0 and link.event not in (self.began, self.asked[0].cause):
-                    yield link_to_event(branch, link.event, link.words)
-            received = f"{name(self.vote.voter)} received the {self.request}"
-            yield link_to_event(branch, decided, received, count)
+                    yield link_to_event(branch, link.event, link.words, naming=self.moment.naming)
+            received = f"{self.moment.naming.name(self.vote.voter)} received the {self.request}"
+            yield link_to_event(branch, decided, received, count, naming=self.moment.naming)
         for event in sorted({*self.ends(self.asked)} - {decided}):
-            yield link_to_event(branch, event, "", count)
+            yield link_to_event(branch, event, "", count, naming=self.moment.naming)
 
     def effects(self) -> Iterator[PageLink]:
         """Yield links to the arrival of the response and its effects."""

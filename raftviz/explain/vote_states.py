@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Literal
 
 from raftviz.raft import messages
-from raftviz.raft.addresses import Address, name
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.immutable import value
 from raftviz.raft.server import Candidate, PreCandidate, Server
@@ -32,10 +32,10 @@ VOTE_STATES: dict[VoteState, str] = {
 }
 
 
-def vote_title(vote: PickedVote) -> str:
+def vote_title(vote: PickedVote, naming: Naming) -> str:
     """Return a short title for a vote, such as “S2's vote for S1”."""
-    whom = "itself" if vote.voter == vote.candidate else name(vote.candidate)
-    return f"{name(vote.voter)}'s {'pre-vote' if vote.is_pre_vote else 'vote'} for {whom}"
+    whom = "itself" if vote.voter == vote.candidate else naming.name(vote.candidate)
+    return f"{naming.name(vote.voter)}'s {'pre-vote' if vote.is_pre_vote else 'vote'} for {whom}"
 
 
 def votes_of(server: Server) -> Candidate | PreCandidate | None:

@@ -10,6 +10,7 @@ from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
+from functools import lru_cache
 from itertools import accumulate, groupby
 from operator import itemgetter
 from pathlib import Path
@@ -186,8 +187,18 @@ class LogPattern:
 _HEAD = 400
 """The time is in this number of bytes at the beginning of a line."""
 
-_MINUTES: dict[bytes, int] = {}
-"""The minutes that ``read_time`` has already calculated, because most lines share theirs with others."""
+_MINUTE = re.compile(rb"\d{4}-\d\d-\d\d[T ]\d\d:\d\d:")
+
+
+@lru_cache(maxsize=1024)
+def _minute_us(start: bytes) -> int | None:
+    """Return the time of a minute such as ``2026-03-04T10:00:`` in UTC, or None for any other text.
+
+    The result is cached, because most lines share their minute with others. Raises ValueError.
+    """
+    if not _MINUTE.fullmatch(start):
+        return None
+    return int(datetime.fromisoformat(f"{start.decode()}00Z").timestamp()) * 1_000_000
 
 
 def read_time(text: bytes, unit_us: float = 1_000_000) -> int | None:
@@ -195,9 +206,8 @@ def read_time(text: bytes, unit_us: float = 1_000_000) -> int | None:
 
     Return None if the text is not a time.
     """
-    base = _MINUTES.get(text[:17])
     try:
-        if base is not None and text[-1:] == b"Z":
+        if text[-1:] == b"Z" and (base := _minute_us(text[:17])) is not None:
             return base + round(float(text[17:-1]) * 1_000_000)
         return round(float(text) * unit_us)
     except ValueError:
@@ -215,12 +225,7 @@ def read_time(text: bytes, unit_us: float = 1_000_000) -> int | None:
             return None
     if moment.tzinfo is None:
         moment = moment.replace(tzinfo=UTC)
-    if text[-1:] == b"Z" and len(_MINUTES) < _MOST_MINUTES:
-        _MINUTES[text[:17]] = int(moment.replace(second=0, microsecond=0).timestamp()) * 1_000_000
     return int(moment.timestamp()) * 1_000_000 + moment.microsecond
-
-
-_MOST_MINUTES = 100_000
 
 
 def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -> LogPattern:

@@ -9,7 +9,7 @@ from typing import Literal, TypeVar
 import attrs
 
 from raftviz.lessons.outline import LessonIds
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.scenario.condition_parser import Condition
 from raftviz.scenario.syntax_tree import NumberedStatement
 from raftviz.sim.host import Host
@@ -127,13 +127,15 @@ class Question(Block):
             return value.id
         return float(value) if isinstance(value, bool | int | float) else None
 
-    def choices(self, servers: int, student: str = "") -> dict[float, str]:
+    def choices(
+        self, servers: int, student: str = "", naming: Naming = STANDARD_NAMING
+    ) -> dict[float, str]:
         """Return the values and texts of the answers, in the order in which ``student`` sees them.
 
         If the student must enter a number, the result is empty.
         """
         if self.kind == "point":
-            return {float(server): name(server) for server in range(1, servers + 1)}
+            return {float(server): naming.name(server) for server in range(1, servers + 1)}
         return {float(at): self.options[at].text for at in self.order(student)}
 
     def order(self, student: str = "") -> list[int]:

@@ -8,7 +8,6 @@ from raftviz.explain.outcomes import headline
 from raftviz.lessons import model
 from raftviz.lessons.hidden_variants import hidden_variants
 from raftviz.lessons.runner import LessonRun
-from raftviz.raft.addresses import name
 from raftviz.raft.server import Candidate
 from raftviz.scenario.condition_parser import Condition, parse_condition
 from raftviz.session.history_cursor import HistoryCursor
@@ -165,13 +164,17 @@ def suggested_questions(moment: Moment) -> Iterator[model.Question]:
             me, term = f"S{host.id}", host.server.current_term
             wins = condition(f"leader == {me} and {me}.term == {term}")
             ends = condition(f"leader.term >= {term} or {me}.term > {term}")
-            yield yes_or_no(f"Will {name(host.id)} win the election of term {term}?", wins, ends)
+            yield yes_or_no(
+                f"Will {moment.naming.name(host.id)} win the election of term {term}?", wins, ends
+            )
     leader = leader_of(hosts)
     elected = condition(f"leader.term > {leader.server.current_term if leader else 0}")
     text = "Which server will be the next leader?"
     yield model.Question(0, text, "", (), "", condition("leader"), elected, QUESTION_US)
     if leader is not None:
-        yield yes_or_no(f"Will the servers elect a leader after {name(leader.id)}?", elected)
+        yield yes_or_no(
+            f"Will the servers elect a leader after {moment.naming.name(leader.id)}?", elected
+        )
     committed = moment.committed
     logs = [host.server.log for host in hosts.values()]
     commands = {
@@ -211,7 +214,9 @@ def predicted(cursor: HistoryCursor, asked: Cursor, question: model.Question) ->
     because = f"This has not happened by {ms_text(int(known.time_us), 0)} ms."
     if record is not None:
         violated = [one for one in simulator.violations if one.event == known.count - 1]
-        sentences = [one.sentence for one in record.because] or [headline(record).sentence]
+        sentences = [one.sentence for one in record.because] or [
+            headline(record, cursor.history.naming).sentence
+        ]
         because = violated[0].explanation if violated else " ".join(sentences)
     return Prediction(
         attrs.evolve(question, because=question.because or because), asked, known, correct

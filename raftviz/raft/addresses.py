@@ -1,6 +1,13 @@
-"""The addresses of servers and clients, and their names such as S1 and C1."""
+"""The addresses of servers and clients, and their names such as S1 and C1.
+
+The servers in a recording or a log can have other names, such as ``alpha``. These names belong to the run:
+``History.naming`` holds them. Code that can describe a recording takes the ``Naming`` from the run that it
+describes. The functions ``name`` and ``names`` are for simulations, whose servers always have the standard names.
+"""
 
 from collections.abc import Iterable, Mapping
+
+from raftviz.raft.immutable import value
 
 Address = int
 """The address of a server or a client, as a number.
@@ -10,29 +17,6 @@ means that there is no address.
 """
 
 
-_known_names: Mapping[Address, str] = {}
-
-
-def known_names() -> Mapping[Address, str]:
-    """Return the names that people gave to the servers of the open recording or log."""
-    return _known_names
-
-
-def use_names(names: Mapping[Address, str]) -> None:
-    """Show these names instead of names such as ``S3``, because people know their servers by them."""
-    global _known_names  # noqa: PLW0603 - all texts about a cluster use the same names
-    _known_names = names
-
-
-def name(address: Address) -> str:
-    """Return the name of a server or client for people.
-
-    For example, 3 is ``S3``, -1 is ``C1`` and 0 is ``none``. Servers in recordings and logs can have other
-    names.
-    """
-    return _known_names.get(address) or standard_name(address)
-
-
 def standard_name(address: Address) -> str:
     """Return the name of a server or client in files, such as ``S3``, ``C1`` or ``none``."""
     if address > 0:
@@ -40,12 +24,36 @@ def standard_name(address: Address) -> str:
     return f"C{-address}" if address < 0 else "none"
 
 
-def names(addresses: Iterable[Address]) -> str:
-    """Return the names of several servers as text, such as ``S1, S2 and S4``.
+@value
+class Naming:
+    """The names of the servers and clients of one run.
 
-    If there are none, return ``none``.
+    ``given`` are the names that people gave to the servers 1, 2 and so on. If a name is empty or missing, the
+    server has its standard name.
     """
-    ordered = [name(address) for address in sorted(addresses)]
-    if len(ordered) < 2:
-        return ordered[0] if ordered else "none"
-    return f"{', '.join(ordered[:-1])} and {ordered[-1]}"
+
+    given: tuple[str, ...] = ()
+
+    @classmethod
+    def of(cls, given: Mapping[Address, str]) -> "Naming":
+        """Return the naming in which these servers have these names."""
+        return cls(tuple(given.get(at, "") for at in range(1, max(given, default=0) + 1)))
+
+    def name(self, address: Address) -> str:
+        """Return the name of a server or client, such as ``alpha``, ``S3``, ``C1`` or ``none``."""
+        given = self.given[address - 1] if 0 < address <= len(self.given) else ""
+        return given or standard_name(address)
+
+    def names(self, addresses: Iterable[Address]) -> str:
+        """Return the names of several servers as text, such as ``S1, S2 and S4``, or ``none``."""
+        ordered = [self.name(address) for address in sorted(addresses)]
+        if len(ordered) < 2:
+            return ordered[0] if ordered else "none"
+        return f"{', '.join(ordered[:-1])} and {ordered[-1]}"
+
+
+STANDARD_NAMING = Naming()
+"""The naming of all simulations: S1, S2 and so on."""
+
+name = standard_name
+names = STANDARD_NAMING.names

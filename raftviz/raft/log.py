@@ -8,6 +8,7 @@ logs still need the entries at the end.
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import frequent_value
 from raftviz.raft.quorum import Configuration
 
@@ -59,6 +60,10 @@ class Entry:
         if self.configuration is not None:
             return self.configuration.text
         return "no-op" if self.command is None else self.command.text
+
+    def text_in(self, naming: Naming) -> str:
+        """Return ``text`` with the names that the servers have in a run."""
+        return self.text if self.configuration is None else self.configuration.text_in(naming)
 
 
 class Log:

@@ -8,11 +8,23 @@ Recordings of earlier versions do not contain all values, so some functions also
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from raftviz.raft.addresses import name, names
+from raftviz.raft.addresses import Naming
 from raftviz.raft.plurals import counted
 from raftviz.raft.state_machine import command_words, session_limit
 
-Values = Mapping[str, Any]
+
+class Values(dict[str, Any]):
+    """The values of an event, and the names of the servers in its run."""
+
+    def __init__(self, values: Mapping[str, Any], naming: Naming) -> None:
+        super().__init__(values)
+        self.naming = naming
+
+    def name(self, key: str) -> str:
+        """Return the name of the server or client that is the value of this key."""
+        return self.naming.name(self[key])
+
+
 Phrase = Callable[[Values], str]
 
 PHRASES: dict[str, Phrase] = {}
@@ -72,7 +84,7 @@ def _end_of_log(index: int, term: int | None) -> str:
 
 @_phrase
 def _candidate(values: Values) -> str:
-    return "itself" if values["voted_for"] == values["me"] else name(values["voted_for"])
+    return "itself" if values["voted_for"] == values["me"] else values.name("voted_for")
 
 
 @_phrase
@@ -108,7 +120,7 @@ def _working_leader(values: Values) -> str:
     if leader == values["me"]:
         return "it was the leader itself"
     if leader:
-        return f"it had recently received a message from the leader {name(leader)}"
+        return f"it had recently received a message from the leader {values.name('leader')}"
     return "it had recently reset its election timer, so a leader could still be working"
 
 
@@ -132,10 +144,10 @@ def _new_entries(values: Values) -> str:
 
 @_phrase
 def _matching_logs(values: Values) -> str:
-    me, first = name(values["me"]), _first_new(values)
+    me, first = values.name("me"), _first_new(values)
     if first == 1:
         return f"The log of {me} was still empty"
-    return f"The logs of {me} and {name(values['leader'])} already matched up to entry {first - 1}"
+    return f"The logs of {me} and {values.name('leader')} already matched up to entry {first - 1}"
 
 
 def _first_new(values: Values) -> int:
@@ -148,7 +160,8 @@ def _stored_by(values: Values) -> str:
     holders = values["holders"]
     if not holders:
         return "no server stores it"
-    return f"only {names(holders)} stores it" if len(holders) == 1 else f"{names(holders)} store it"
+    listed = values.naming.names(holders)
+    return f"only {listed} stores it" if len(holders) == 1 else f"{listed} store it"
 
 
 @_phrase
@@ -162,7 +175,7 @@ def _deleted_change(values: Values) -> str:
     if not values.get("members"):
         return ""
     return (
-        f"The deleted entries contained a change of the members. So {name(values['me'])} now uses these "
+        f"The deleted entries contained a change of the members. So {values.name('me')} now uses these "
         f"members: {members_words(values['members'])}. "
     )
 
@@ -197,8 +210,8 @@ def _reads(values: Values) -> str:
 @_phrase
 def _known_leader(values: Values) -> str:
     if not values["leader"]:
-        return f"{name(values['me'])} did not know which server was the leader"
-    return f"In its response, {name(values['me'])} named {name(values['leader'])} as the leader"
+        return f"{values.name('me')} did not know which server was the leader"
+    return f"In its response, {values.name('me')} named {values.name('leader')} as the leader"
 
 
 @_phrase
@@ -206,7 +219,7 @@ def _effect_of_repetition(values: Values) -> str:
     if session_limit(values["command"]):
         return (
             "If several of these requests arrive, the servers open several sessions, but "
-            f"{name(values['me'])} uses only one"
+            f"{values.name('me')} uses only one"
         )
     return "The request has the same serial number as before, so the servers execute its command only once"
 
@@ -215,7 +228,7 @@ def _effect_of_repetition(values: Values) -> str:
 def _why_not_next(values: Values) -> str:
     if values["other"] == values["me"]:
         return "it was already the leader"
-    return f"{name(values['other'])} was not a voting member of the cluster"
+    return f"{values.name('other')} was not a voting member of the cluster"
 
 
 @_phrase

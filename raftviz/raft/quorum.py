@@ -6,7 +6,7 @@ While the members of the cluster change, a majority of the old and of the new me
 
 from collections.abc import Collection, Mapping
 
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.immutable import value
 
 
@@ -45,6 +45,11 @@ class Configuration:
     @property
     def text(self) -> str:
         """The members as text, such as ``S1 S2 S3``, or ``S1 S2 → S2 S3`` while the members change."""
+        return self.text_in(STANDARD_NAMING)
+
+    def text_in(self, naming: Naming) -> str:
+        """Return ``text`` with the names that the servers have in a run."""
+        name = naming.name
         text = " ".join(map(name, self.voters))
         if self.outgoing:
             text = f"{' '.join(map(name, self.outgoing))} → {text}"

@@ -7,9 +7,9 @@ are displayed.
 
 from collections.abc import Mapping
 
-from raftviz.raft.addresses import name, names
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.immutable import frequent_value, value
-from raftviz.raft.phrases import PHRASES, members_words
+from raftviz.raft.phrases import PHRASES, Values, members_words
 
 
 @value
@@ -50,10 +50,14 @@ EXCEPTION = {"exception": 1}
 
 @frequent_value
 class Explanation:
-    """The reason for an event, with the values that belong to the event, such as the servers and the term."""
+    """The reason for an event, with the values that belong to the event, such as the servers and the term.
+
+    ``naming`` has the names of the servers in the run that contains the event.
+    """
 
     reason: Reason
     values: Mapping[str, object]
+    naming: Naming = STANDARD_NAMING
 
     @property
     def template(self) -> str:
@@ -77,13 +81,19 @@ class Explanation:
 
     def format(self, template: str) -> str:
         """Return a sentence after replacing its fields, such as ``{me}``, by the values of the event."""
-        return template.format_map(_FieldTexts(self.values))
+        return template.format_map(_FieldTexts(self.values, self.naming))
 
     def with_text(self, text: str) -> "Explanation":
         """Show another text of the reason, ``alone`` or ``fact``, if the reason has this text."""
         if not getattr(self.reason, text):
             return self
-        return Explanation(self.reason, {**self.values, text: 1})
+        return Explanation(self.reason, {**self.values, text: 1}, self.naming)
+
+    def __eq__(self, other: object) -> bool:
+        """Compare the reasons and the values. The names of the servers change only the words."""
+        if not isinstance(other, Explanation):
+            return NotImplemented
+        return (self.reason, self.values) == (other.reason, other.values)
 
     def __hash__(self) -> int:
         return hash((self.reason, frozenset(self.values)))
@@ -109,19 +119,19 @@ class _FieldTexts(dict[str, object]):
     To save time, phrases are created only if the sentence contains them.
     """
 
-    def __init__(self, values: Mapping[str, object]) -> None:
-        super().__init__({key: _value_text(key, value) for key, value in values.items()})
-        self._values = values
+    def __init__(self, values: Mapping[str, object], naming: Naming) -> None:
+        super().__init__({key: _value_text(key, value, naming) for key, value in values.items()})
+        self._values = Values(values, naming)
 
     def __missing__(self, key: str) -> str:
         return PHRASES[key](self._values)
 
 
-def _value_text(key: str, value: object) -> object:
+def _value_text(key: str, value: object, naming: Naming) -> object:
     if key in ("me", "other", "leader", "voted_for") and isinstance(value, int):
-        return name(value)
+        return naming.name(value)
     if isinstance(value, frozenset | tuple):
-        return names(value)
+        return naming.names(value)
     if key == "members" and isinstance(value, str):
         return members_words(value)
     return value

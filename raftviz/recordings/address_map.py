@@ -7,7 +7,7 @@ for its servers, such as ``alpha``.
 import re
 from collections.abc import Iterable
 
-from raftviz.raft.addresses import Address, standard_name
+from raftviz.raft.addresses import Address, Naming, standard_name
 from raftviz.recordings import json_validation as valid
 from raftviz.recordings.json_validation import InvalidValue, Json, inside
 from raftviz.recordings.schema import NETWORK_NAME, NOBODY
@@ -27,6 +27,7 @@ class Names:
         self._names: dict[Address, str] = {at: n for n, at in self._addresses.items()}
         self._addresses[NOBODY] = 0
         self._names[0] = NOBODY
+        self.naming = Naming.of(self.custom)
 
     @classmethod
     def of_size(cls, size: int) -> "Names":

@@ -58,7 +58,7 @@ class EventReader:
         self._context = context
         self._flights = flights
         self._servers = servers
-        self._reasons = Reasons()
+        self._reasons = Reasons(context.names.naming)
 
     def read(self, track: Track, told: Told, time_us: int) -> None:
         """Read an event and add it to a branch. Raises InvalidValue if the event is invalid."""

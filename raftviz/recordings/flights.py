@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 import attrs
 
-from raftviz.raft.addresses import Address, name
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.messages import message_name
 from raftviz.recordings import json_validation as valid
 from raftviz.recordings.branch_reader import Track
@@ -107,7 +107,7 @@ class FlightReader:
         names, place = self._context.names, len(track)
         source = get(told, "from", names.address, sender)
         target = need(told, "to", names.address)
-        _check_ends(track, source, target, sender)
+        _check_ends(track, source, target, sender, naming=self._context.names.naming)
         message, unknown = decode_message(_fields(told), source, self._context)
         if "held" in told:
             raise InvalidValue(
@@ -212,7 +212,7 @@ class FlightReader:
         """Read a message that arrives, although no earlier line of the recording says that it was sent."""
         names = self._context.names
         source, target = (need(told, "from", names.address), need(told, "to", names.address))
-        _check_ends(track, source, target)
+        _check_ends(track, source, target, naming=self._context.names.naming)
         message, unknown = decode_message(_fields(told), source, self._context)
         number = len(track) * FLIGHTS_PER_EVENT + FLIGHTS_PER_EVENT - 1
         now = track.time_us
@@ -230,7 +230,9 @@ def _fields(told: Told) -> Told:
     return {key: item for key, item in told.items() if key in OF_MESSAGES}
 
 
-def _check_ends(track: Track, source: Address, target: Address, speaker: Address = 0) -> None:
+def _check_ends(
+    track: Track, source: Address, target: Address, speaker: Address = 0, *, naming: Naming
+) -> None:
     if source == target or (source <= 0 and target <= 0):
         raise InvalidValue(
             "a message must go from one server to another server, or between a client and a server"
@@ -238,7 +240,7 @@ def _check_ends(track: Track, source: Address, target: Address, speaker: Address
     for end in (source, target):
         if end < 0 and end != speaker and end not in track.parts:
             raise InvalidValue(
-                f"no previous line describes the client {name(end)}; add the client's state "
+                f"no previous line describes the client {naming.name(end)}; add the client's state "
                 "before this line, or delete “complete” from the header"
             )
 

@@ -5,12 +5,12 @@ Most recordings are read twice: first by ``prescan``, then by this module.
 
 from collections.abc import Callable, Iterable, Iterator
 
-from raftviz.raft.addresses import Address, known_names, use_names
+from raftviz.raft.addresses import Address
 from raftviz.raft.immutable import NOTHING
 from raftviz.raft.plurals import counted
 from raftviz.recordings import json_validation as valid
 from raftviz.recordings import schema
-from raftviz.recordings.address_map import Names, read_names
+from raftviz.recordings.address_map import read_names
 from raftviz.recordings.branch_reader import Track
 from raftviz.recordings.clients_and_network import (
     unknown_client,
@@ -71,7 +71,6 @@ class RecordingReader:
         self._lines = lines
         self._watch = watch
         self._prescan = PrescanIndex()
-        self._names = Names(())
         self._expected: int | None = None
         self._events = self._parts = 0
         self._tracks: dict[int, Track] = {}
@@ -90,20 +89,6 @@ class RecordingReader:
         Before the first event, the reader passes the new history to ``watch``. ``watch`` returns a
         function that the reader then calls with each event.
         """
-        steps = self._read()
-        while True:
-            # The checks write names into their explanations. In the pauses, the window can show another cluster.
-            shown = known_names()
-            use_names(self._names.custom)
-            try:
-                size = next(steps, None)
-            finally:
-                use_names(shown)
-            if size is None:
-                return
-            yield size
-
-    def _read(self) -> Iterator[int]:
         yield from self._check_event_count()
         size = last = 0
         for size in self._prescan.scan(self._lines()):
@@ -177,8 +162,7 @@ class RecordingReader:
             message = f"the recording has format version {version}, but this raftviz reads only version {schema.VERSION}. Install a newer version of raftviz to open it."
             raise InvalidValue(message, "version")
         valid.known_keys(told, _HEADER)
-        names = self._names = need(told, "servers", read_names)
-        use_names(names.custom)
+        names = need(told, "servers", read_names)
         complete = get(told, "complete", valid.truth, default=False)
         self.title = without_control_characters(get(told, "title", valid.text, ""))
         self._expected = get(told, "events", valid.integer, None)

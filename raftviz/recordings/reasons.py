@@ -10,6 +10,7 @@ import json
 from functools import cache
 
 from raftviz.raft import reasons as algorithm
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.recordings import json_validation as valid
@@ -68,7 +69,8 @@ def reason_out(because: Explanation) -> Told:
 class Reasons:
     """Reads the reasons for events from a recording. To save memory, equal reasons share one object."""
 
-    def __init__(self) -> None:
+    def __init__(self, naming: Naming = STANDARD_NAMING) -> None:
+        self._naming = naming
         self._known: dict[str, Explanation] = {}
 
     def reason(self, value: Json) -> Explanation:
@@ -76,22 +78,22 @@ class Reasons:
         told = valid.mapping({"sentence": value} if isinstance(value, str) else value)
         known = self._known.get(str(told))
         if known is None:
-            known = _read(told)
+            known = _read(told, self._naming)
             if len(self._known) < _MOST_KEPT:
                 self._known[str(told)] = known
         return known
 
 
-def _read(told: Told) -> Explanation:
+def _read(told: Told, naming: Naming) -> Explanation:
     valid.known_keys(told, KEYS)
     sentence = need(told, "sentence", valid.sentence)
     reason_id, rule, section = (get(told, key, valid.text, "") for key in ("id", "rule", "section"))
     notable = get(told, "notable", valid.truth, default=False)
     values = get(told, "values", _values, {})
     if all(type(value) in _TYPES.get(key, (int,)) for key, value in values.items()):
-        known_id = reason_id or _old_id(rule, section, sentence, values)
+        known_id = reason_id or _old_id(rule, section, sentence, values, naming)
         if known_id in _BY_ID:
-            known = Explanation(_BY_ID[known_id], values)
+            known = Explanation(_BY_ID[known_id], values, naming)
             if _is_complete(known):
                 return known
     template = sentence.replace("{", "{{").replace("}", "}}")
@@ -106,14 +108,16 @@ def _is_complete(because: Explanation) -> bool:
         return False
 
 
-def _old_id(rule: str, section: str, sentence: str, values: dict[str, object]) -> str:
+def _old_id(
+    rule: str, section: str, sentence: str, values: dict[str, object], naming: Naming
+) -> str:
     """Return the id of a reason from an old recording, which contains only the sentence.
 
     If no reason has this sentence, return an empty text.
     """
     for reason_id, template in _old_sentences().get((rule, section), ()):
         try:
-            if Explanation(_BY_ID[reason_id], values).format(template) == sentence:
+            if Explanation(_BY_ID[reason_id], values, naming).format(template) == sentence:
                 return reason_id
         except KeyError:
             continue  # this event lacks a value that the template needs, so try the next template

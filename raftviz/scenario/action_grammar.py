@@ -6,13 +6,13 @@ same syntax.
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from functools import cache
+from functools import cache, partial
 from types import NoneType
 from typing import Any, get_args
 
 import attrs
 
-from raftviz.raft.addresses import name, standard_name
+from raftviz.raft.addresses import Naming, standard_name
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import ordinal
 from raftviz.raft.state_machine import command_words
@@ -31,7 +31,7 @@ class FieldSyntax:
 
     ``usage`` stands for the value in descriptions of the syntax, and ``example`` is a typical value.
     ``read`` parses the value in a scenario, and ``write`` returns its text. ``say`` describes the value
-    in a sentence.
+    in a sentence. If the value ``names_servers``, ``say`` also receives the ``naming`` of the run.
 
     If the syntax belongs to several fields, ``read`` returns a tuple with their values.
     """
@@ -41,6 +41,7 @@ class FieldSyntax:
     read: Callable[[TokenStream], Any]
     write: Callable[..., str]
     say: Callable[..., str]
+    names_servers: bool = False
 
 
 def target_text(target: Target) -> str:
@@ -85,26 +86,28 @@ def span_text(span: tuple[int, int]) -> str:
     return low if low == high else f"{low}..{high}"
 
 
-def server_words(target: Target) -> str:
+def server_words(target: Target, naming: Naming) -> str:
     """Return a server as text: “S3”, “the leader” or “a follower”."""
     if isinstance(target, int):
-        return name(target)
+        return naming.name(target)
     return "the leader" if target == "leader" else f"a {target}"
 
 
-def _servers_words(targets: Iterable[Target]) -> str:
+def _servers_words(targets: Iterable[Target], naming: Naming) -> str:
     """Return several servers as text: “S1, S2 and S4”."""
-    *first, last = map(server_words, targets)
+    *first, last = (server_words(one, naming) for one in targets)
     return f"{', '.join(first)} and {last}" if first else last
 
 
-def _link_words(source: Target, target: Target, both: bool) -> str:  # noqa: FBT001 - a field of actions
+def _link_words(source: Target, target: Target, both: bool, naming: Naming) -> str:  # noqa: FBT001 - a field of actions
     between = ("between", "and") if both else ("from", "to")
-    return f"{between[0]} {server_words(source)} {between[1]} {server_words(target)}"
+    return (
+        f"{between[0]} {server_words(source, naming)} {between[1]} {server_words(target, naming)}"
+    )
 
 
-def _partition_words(groups: Groups, one_way: bool) -> str:  # noqa: FBT001 - a field of actions
-    sides = [_servers_words(group) for group in groups]
+def _partition_words(groups: Groups, one_way: bool, naming: Naming) -> str:  # noqa: FBT001 - a field of actions
+    sides = [_servers_words(group, naming) for group in groups]
     if one_way:
         return f"block all messages from {sides[0]} to {sides[1]}"
     if len(sides) > 2:
@@ -112,12 +115,12 @@ def _partition_words(groups: Groups, one_way: bool) -> str:  # noqa: FBT001 - a 
     return f"separate {sides[0]} from {sides[1] if len(sides) == 2 else 'all other servers'}"
 
 
-def _message_words(choice: MessageSelector) -> str:
+def _message_words(choice: MessageSelector, naming: Naming) -> str:
     """Return the description of a message: “a heartbeat from S1 to S2”."""
     kind = KIND_WORDS[choice.kind]
     article = "an" if kind[0] in "AI" else "a"
     source, target = (
-        "" if end == "*" else f" {word} {server_words(end)}"
+        "" if end == "*" else f" {word} {server_words(end, naming)}"
         for word, end in (("from", choice.source), ("to", choice.target))
     )
     return f"{article if choice.nth == 1 else f'the {ordinal(choice.nth)}'} {kind}{source}{target}"
@@ -173,9 +176,11 @@ def _read_option(line: TokenStream) -> tuple[str, OptionValue]:
 
 
 SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
-    (Target,): FieldSyntax("SERVER", "S2", TokenStream.server, target_text, server_words),
+    (Target,): FieldSyntax(
+        "SERVER", "S2", TokenStream.server, target_text, server_words, names_servers=True
+    ),
     (fields.Targets,): FieldSyntax(
-        "SERVERS", "S1 S2 S3 S4", _read_members, targets_text, _servers_words
+        "SERVERS", "S1 S2 S3 S4", _read_members, targets_text, _servers_words, names_servers=True
     ),
     (Target, Target, bool): FieldSyntax(
         "SERVER -> SERVER   (or <-> for both directions)",
@@ -183,13 +188,15 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
         TokenStream.link,
         lambda source, target, both: link_text(source, target, both=both),
         _link_words,
+        names_servers=True,
     ),
     (fields.Link,): FieldSyntax(
         "SERVER <-> SERVER",
         "S1 <-> S2",
         lambda line: line.link()[:2],
         lambda link: link_text(*link),
-        lambda link: f"the link {_link_words(link[0], link[1], both=True)}",
+        lambda link, naming: f"the link {_link_words(link[0], link[1], both=True, naming=naming)}",
+        names_servers=True,
     ),
     (Groups, bool): FieldSyntax(
         "SERVERS | SERVERS …   (or -> for one direction)",
@@ -197,6 +204,7 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
         TokenStream.groups,
         lambda groups, one_way: (" -> " if one_way else " | ").join(map(targets_text, groups)),
         _partition_words,
+        names_servers=True,
     ),
     (MessageSelector,): FieldSyntax(
         "[NTH] MESSAGE SERVER -> SERVER",
@@ -204,6 +212,7 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
         TokenStream.choice,
         selector_text,
         _message_words,
+        names_servers=True,
     ),
     (fields.Duration,): FieldSyntax(
         "DURATION", "40ms", TokenStream.duration, duration_text, ms_words
@@ -357,13 +366,15 @@ def act_to_text(act: Action) -> str:
     return " ".join(filter(None, (act.word, *parts)))
 
 
-def act_phrase(act: Action, **said: str) -> str:
+def act_phrase(act: Action, naming: Naming, **said: str) -> str:
     """Describe an action in plain English, such as “crash the leader”.
 
     ``said`` contains other descriptions of some fields, by the name of the field.
     """
     words = {}
     for part in parts_of(type(act)):
-        text = said.get(part.names[0]) or part.text(act, part.syntax.say)
+        syntax = part.syntax
+        say = partial(syntax.say, naming=naming) if syntax.names_servers else syntax.say
+        text = said.get(part.names[0]) or part.text(act, say)
         words[part.names[0]] = f" {text}" if text and part.is_optional else text
     return act.phrase.format(**words) or " ".join((act.word, *words.values()))

@@ -6,7 +6,7 @@ from typing import Any
 import attrs
 
 from raftviz.checks.properties import Violation
-from raftviz.raft.addresses import known_names, name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.plurals import counted
 from raftviz.raft.server import role_name
 from raftviz.scenario.fingerprint import trace_hash
@@ -146,7 +146,7 @@ def _role(host: Host) -> str | None:
     return None if host.unknown & {"role", "status"} else role_name(host.server)
 
 
-def host_line(host: Host) -> str:
+def host_line(host: Host, naming: Naming) -> str:
     """Return one line about a server: its role, term, last log index, commit index and values.
 
     Unknown values are ``?``.
@@ -156,9 +156,9 @@ def host_line(host: Host) -> str:
         for key in ("current_term", "last_log_index", "commit_index", "machine")
     )
     values = ", ".join(f"{k}={v}" for k, v in sorted(host.server.replica.values.items()))
-    width = max(map(len, known_names().values()), default=3)
+    width = max(map(len, naming.given), default=3)
     return (
-        f"{name(host.id):{width}} {_role(host) or '?':10} term {term:<4} "
+        f"{naming.name(host.id):{width}} {_role(host) or '?':10} term {term:<4} "
         f"log {last:<5} commit_index {commit_index:<5} {replica if replica == '?' else values}"
     )
 
@@ -174,7 +174,7 @@ def summary(outcome: ScenarioResult, violations: list[Violation]) -> Iterator[st
     if history.settings.variants:
         yield f"  enabled bugs: {', '.join(history.settings.variants)}"
     for host in _hosts(history, root):
-        yield f"  {host_line(host)}"
+        yield f"  {host_line(host, outcome.history.naming)}"
     for branch in history.branches[1:]:
         yield f"  branch “{branch.name}”: {counted(len(branch) - branch.fork, 'event')}"
     for note in outcome.notes:

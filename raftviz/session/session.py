@@ -4,7 +4,7 @@ If the window shows the end of a branch, an action continues this branch. If it 
 time, an action creates a new branch, and the old branch does not change.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 import attrs
@@ -128,12 +128,6 @@ class Session(HistoryCursor):
                 session.compared.switch_to_branch(player.compared)
                 session.is_right = player.is_right
         return session
-
-    @property
-    def server_names(self) -> Mapping[int, str]:
-        """The names that a recording or a log gives to its servers. Other servers are S1, S2 and so on."""
-        recording = self.history.recording
-        return recording.names if recording is not None else {}
 
     @property
     def known_bookmarks(self) -> tuple[Bookmark, ...]:

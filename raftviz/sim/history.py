@@ -17,7 +17,7 @@ from typing import Any
 
 import attrs
 
-from raftviz.raft.addresses import Address
+from raftviz.raft.addresses import STANDARD_NAMING, Address, Naming
 from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.reasons import Explanation
 from raftviz.sim.client import Client
@@ -355,6 +355,9 @@ class Recording:
     untold: frozenset[str]
     complete: bool
     is_live: bool = False
+    naming: Naming = attrs.field(
+        init=False, default=attrs.Factory(lambda self: Naming.of(self.names), takes_self=True)
+    )
 
 
 class History:
@@ -402,6 +405,11 @@ class History:
     def own_rules(self, rules: Mapping[str, Callable[..., Any]]) -> None:
         self._own_rules = rules
         self.needs_own_rules = self.needs_own_rules or bool(rules)
+
+    @property
+    def naming(self) -> Naming:
+        """The names of the servers in all texts and pictures of this history."""
+        return STANDARD_NAMING if self.recording is None else self.recording.naming
 
     @property
     def is_recording(self) -> bool:
@@ -519,6 +527,11 @@ class Moment:
     def state(self) -> State:
         """The complete state at this moment."""
         return self.history.state_at(self.branch, self.count, self.time_us)
+
+    @property
+    def naming(self) -> Naming:
+        """The names of the servers."""
+        return self.history.naming
 
     @property
     def variants(self) -> tuple[str, ...]:

@@ -10,7 +10,7 @@ from typing import Any
 
 import attrs
 
-from raftviz.raft.addresses import name, names
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.immutable import value
 from raftviz.raft.server import FollowerRead, role_name
@@ -26,8 +26,8 @@ class PartField:
     - ``name``: the name of the field in the code, in recordings and in reports. Usually, it is the
       last attribute in ``path``.
     - ``label``: the name that users read. Usually, it is the same as ``name``.
-    - ``text``: returns the value as users read it. It is None if the type of the value determines the
-      text.
+    - ``text``: returns the value as users read it, with the names of the servers. It is None if the type
+      of the value determines the text.
     - ``fact``: the kind of fact (see ``explain/fact_index.py``) that says which event set the value.
     - ``unknown``: the name in ``Host.unknown`` if a recording does not contain the value.
     - ``shown``: whether the inspector shows the value in a row of its own if it is neither 0 nor empty.
@@ -38,7 +38,7 @@ class PartField:
 
     path: str
     label: str = ""
-    text: Callable[[Any], str] | None = None
+    text: Callable[[Any, Naming], str] | None = None
     name: str = attrs.Factory(lambda self: self.path.rpartition(".")[2], takes_self=True)
     fact: str = ""
     unknown: str = attrs.Factory(lambda self: self.name, takes_self=True)
@@ -64,15 +64,19 @@ _CONTAINERS = {"server.role.": "role", "server.log.": "log", "disk.durable.": "d
 """Objects whose fields are all unknown if the object is unknown, with their names in ``Host.unknown``."""
 
 
-def _time_text(time_us: int) -> str:
+def _server_text(server: Address, naming: Naming) -> str:
+    return naming.name(server)
+
+
+def _time_text(time_us: int, _: Naming) -> str:
     return f"{in_ms(time_us):,.1f} ms" if time_us < NEVER else "never"
 
 
-def _votes_text(voters: frozenset[int]) -> str:
-    return f"from {names(voters)}"
+def _votes_text(voters: frozenset[int], naming: Naming) -> str:
+    return f"from {naming.names(voters)}"
 
 
-def _reads_text(reads: Iterable[PendingRead | FollowerRead]) -> str:
+def _reads_text(reads: Iterable[PendingRead | FollowerRead], _: Naming) -> str:
     return ", ".join(read.command.text for read in reads)
 
 
@@ -84,8 +88,8 @@ SERVER_FIELDS = _by_name(
     PartField("status"),
     PartField("server.current_term", fact="term"),
     PartField("server.role", read=lambda host: role_name(host.server)),
-    PartField("server.voted_for", text=name, fact="vote"),
-    PartField("server.role.leader_id", text=name, name="leader", fact="follows"),
+    PartField("server.voted_for", text=_server_text, fact="vote"),
+    PartField("server.role.leader_id", text=_server_text, name="leader", fact="follows"),
     PartField("server.role.granted", "votes", _votes_text, fact="granted", unknown="votes"),
     PartField("server.role.refused", "rejected by", fact="refused", unknown="votes"),
     PartField("server.log", fact="stored"),
@@ -123,7 +127,7 @@ SERVER_FIELDS = _by_name(
     PartField("server.role.tasks.confirmed", "confirmed heartbeats"),
     PartField("server.role.tasks.rounds", "open rounds"),
     PartField("server.role.tasks.change", "change of the members"),
-    PartField("server.role.tasks.transfer.target", "next leader", name),
+    PartField("server.role.tasks.transfer.target", "next leader", _server_text),
     PartField(
         "server.role.reads",
         "pending reads",
@@ -139,7 +143,7 @@ SERVER_FIELDS = _by_name(
     ),
     PartField("timer_us", "end of the timer", _time_text, "timer", fact="timer"),
     PartField("disk.durable.current_term", "term on disk", name="term_on_disk"),
-    PartField("disk.durable.voted_for", "vote on disk", name, "vote_on_disk"),
+    PartField("disk.durable.voted_for", "vote on disk", _server_text, "vote_on_disk"),
     PartField("disk.durable.log", "log on disk", name="log_on_disk"),
     PartField("disk.durable.snapshot", "snapshot on disk", name="snapshot_on_disk"),
     PartField("disk.durable", "data on disk", fact="durable"),
@@ -186,7 +190,7 @@ SERVER_FIELDS = _by_name(
 
 CLIENT_FIELDS = _by_name(
     PartField("operation", "request", fact="asked"),
-    PartField("leader", text=name),
+    PartField("leader", text=_server_text),
     PartField("serial", unknown="operation"),
     PartField("wake_us", "end of the request timeout", _time_text, unknown="operation"),
     PartField("next_us", "time of the next request", _time_text),

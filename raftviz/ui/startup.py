@@ -239,7 +239,10 @@ def _summary(session: Session) -> list[str]:
         f"The state of the servers after {time_ms:,.0f} ms and {counted(session.count, 'event')}:"
     ]
     hosts = session.moment.state.hosts.values()
-    lines += [f"  {host_line(h) if h.unknown else server_text(h.server)}" for h in hosts]
+    lines += [
+        f"  {host_line(h, session.history.naming) if h.unknown else server_text(h.server)}"
+        for h in hosts
+    ]
     broken = session.checker.violations
     lines += [f"  VIOLATED: {v.property.title}: {v.explanation}" for v in broken]
     return lines if broken else [*lines, "  No property was violated."]

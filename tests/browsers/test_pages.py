@@ -18,7 +18,7 @@ from selenium.webdriver.common.actions.action_builder import ActionBuilder
 from selenium.webdriver.common.actions.pointer_input import PointerInput
 
 from raftviz.files.startup_document import open_session
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.sim.units import ms
 from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common.theme import DARK, LIGHT
@@ -105,7 +105,7 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
             first = min((int(at) for at in re.findall(r"entry (\d+):", " ".join(shown))), default=1)
             assert first <= max(1, max(row.log.last_index for row in rows) - 4)
             entries = [
-                f"{name(row.server)}, entry {cell.index}: {entry_words(cell)}"
+                f"{name(row.server)}, entry {cell.index}: {entry_words(cell, STANDARD_NAMING)}"
                 for row in rows
                 for cell in cells(row, first, 100)
             ]

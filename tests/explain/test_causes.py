@@ -7,6 +7,7 @@ from raftviz.explain.causes import causes_of
 from raftviz.explain.event_text import event_sentence
 from raftviz.explain.outcomes import join_clauses, outcome
 from raftviz.raft import reasons as why
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Log
 from raftviz.raft.reasons import Reason
@@ -292,7 +293,7 @@ class TestOutcomes:
         wait(world, "leader == S1")
         voted = world.branch[one(world, why.GRANT_VOTE)]
         assert len(voted.because) == 2
-        assert outcome(voted).count(f"S{voted.part}") == 1
+        assert outcome(voted, STANDARD_NAMING).count(f"S{voted.part}") == 1
 
     def test_only_clauses_about_the_same_server_are_merged(self) -> None:
         assert join_clauses(["S1 crashed", "S1 restarted"]) == "S1 crashed and restarted"
@@ -302,6 +303,6 @@ class TestOutcomes:
     def test_an_action_without_a_result_is_described_as_an_action(self) -> None:
         world = led_by(1, 3)
         loss = do(world, "loss 10%")
-        assert outcome(loss) == event_sentence(loss).rstrip(".")
+        assert outcome(loss, STANDARD_NAMING) == event_sentence(loss, STANDARD_NAMING).rstrip(".")
         crash = do(world, "crash S1")
-        assert outcome(crash) != event_sentence(crash).rstrip(".")
+        assert outcome(crash, STANDARD_NAMING) != event_sentence(crash, STANDARD_NAMING).rstrip(".")

@@ -10,7 +10,7 @@ from raftviz.explain.event_text import event_sentence
 from raftviz.explain.outcomes import headline
 from raftviz.explain.page_builder import build_page
 from raftviz.explain.tooltips import item_lines
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.raft.cluster import READS, Options
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.messages import PreVoteRequest
@@ -82,7 +82,7 @@ def test_every_event_and_message_can_be_explained(reads: str) -> None:
         page = build_page(causality, moment, PickedEvent(number))
         assert page is not None
         assert "{" not in page.title
-        assert 10 < len(headline(record).sentence) < 120
+        assert 10 < len(headline(record, STANDARD_NAMING).sentence) < 120
         for flight in record.flights:
             assert build_page(causality, moment, PickedMessage(flight.id)) is not None
             assert item_lines(
@@ -98,8 +98,8 @@ def test_an_action_names_the_next_leader_and_not_the_old_one() -> None:
     world = eventful()
     started = world.branch[first(world, why.START_TRANSFER)]
     successor = started.because[0].values["other"]
-    assert f"S{successor}" in event_sentence(started)
-    assert f"S{started.part}" not in event_sentence(started)
+    assert f"S{successor}" in event_sentence(started, STANDARD_NAMING)
+    assert f"S{started.part}" not in event_sentence(started, STANDARD_NAMING)
 
 
 def test_a_new_configuration_is_caused_by_the_previous_one() -> None:

@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.explain.outcomes import headline
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.reasons import GRANT_VOTE, LEADER_COMMITS, Reason
 from tests.sim.worlds import a_world, do, run
 
@@ -20,5 +21,8 @@ def test_the_explanation_of_an_event_does_not_reveal_the_hidden_bug(
     told = [one for one in world.branch.records() for why in one.because if why.reason is reason]
     assert told
     for record in told:
-        texts = (headline(record).sentence, *(because.sentence for because in record.because))
+        texts = (
+            headline(record, STANDARD_NAMING).sentence,
+            *(because.sentence for because in record.because),
+        )
         assert not any("because" in text or "although" in text for text in texts)

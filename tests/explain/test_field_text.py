@@ -5,6 +5,7 @@ import pytest
 
 from raftviz.compare.state_differences import StateField
 from raftviz.explain.field_text import value_words
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.sim.network import LinkQuality
 from raftviz.sim.units import ms
 
@@ -20,4 +21,6 @@ QUALITY = LinkQuality((ms(5), ms(80)))
     ],
 )
 def test_different_link_qualities_have_different_texts(other: LinkQuality) -> None:
-    assert value_words(StateField("quality"), QUALITY) != value_words(StateField("quality"), other)
+    assert value_words(StateField("quality"), QUALITY, STANDARD_NAMING) != value_words(
+        StateField("quality"), other, STANDARD_NAMING
+    )

@@ -5,6 +5,7 @@ import pytest
 from raftviz.explain.outcomes import headline
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.raft import reasons as why
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.reasons import Reason
 from raftviz.session.session import Session
 from raftviz.sim.actions import types as acts
@@ -23,7 +24,7 @@ def first(session: Session, reason: Reason) -> Record:
 def test_headlines_of_an_election_and_a_commit() -> None:
     session = Session.of_settings(Settings(seed=4))
     told = [
-        headline(first(session, reason)).sentence
+        headline(first(session, reason), STANDARD_NAMING).sentence
         for reason in (why.START_ELECTION, why.GRANT_VOTE, why.WIN_ELECTION, why.LEADER_COMMITS)
     ]
     assert told == [
@@ -38,7 +39,7 @@ def test_a_commit_names_the_command_and_the_section() -> None:
     session = Session.of_settings(Settings(seed=4))
     session.play_to(ms(400))
     session.dispatch(acts.Request("y=7"))
-    told = headline(first(session, why.LEADER_COMMITS))
+    told = headline(first(session, why.LEADER_COMMITS), STANDARD_NAMING)
     assert "(y=7)" in told.sentence
     assert told.section == "§5.3"
 
@@ -48,7 +49,9 @@ def test_the_headline_does_not_mention_sending_if_the_leader_waits_for_responses
     session.play_to(ms(400))
     for command in ("a=1", "b=2"):
         session.dispatch(acts.Request(command))
-    told = [headline(first(session, why.LEADER_APPENDS)).sentence for _ in range(2)]
+    told = [
+        headline(first(session, why.LEADER_APPENDS), STANDARD_NAMING).sentence for _ in range(2)
+    ]
     assert ["sends" in sentence for sentence in told] == [True, False]
 
 
@@ -56,4 +59,4 @@ def test_the_headline_does_not_mention_sending_if_the_leader_waits_for_responses
 def test_every_event_of_a_scenario_has_a_short_sentence(scenario: str) -> None:
     for branch in Session.of_scenario(read_scenario(scenario)).history.branches:
         for record in branch.records():
-            assert 10 < len(headline(record).sentence) < 110
+            assert 10 < len(headline(record, STANDARD_NAMING).sentence) < 110

@@ -8,6 +8,7 @@ from raftviz.checks.durability import lost_entries_advice
 from raftviz.explain.causality_index import CausalityIndex
 from raftviz.explain.page_builder import build_page
 from raftviz.raft import reasons as why
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.reasons import Reason
 from raftviz.session.selection import PickedEvent
 from raftviz.sim import fault_reasons as faults
@@ -16,7 +17,7 @@ from raftviz.sim.world import World
 from tests.checks.forged_records import WatchedWorld, watched_with_leader
 from tests.sim.worlds import do, led_by, run, wait
 
-ADVICE = lost_entries_advice(leader=1, follower=3)
+ADVICE = lost_entries_advice(leader=1, follower=3, naming=STANDARD_NAMING)
 
 
 @cache

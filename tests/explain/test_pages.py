@@ -13,6 +13,7 @@ from raftviz.explain.page import ExplanationPage
 from raftviz.explain.page_builder import build_page
 from raftviz.files.trace_files import open_recording
 from raftviz.raft import reasons as why
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.log import Log
 from raftviz.raft.server import Persistent
@@ -85,9 +86,9 @@ class TestEvents:
     ) -> None:
         number = event_that(answered, why.LEADER_COMMITS)
         page = page_of(answered, PickedEvent(number))
-        assert page.title == outcome(answered.branch[number])
+        assert page.title == outcome(answered.branch[number], STANDARD_NAMING)
         assert page.about.startswith(f"Event {number + 1} at ")
-        assert event_sentence(answered.branch[number]).rstrip(".") in page.about
+        assert event_sentence(answered.branch[number], STANDARD_NAMING).rstrip(".") in page.about
 
     def test_each_reason_has_its_sections_and_its_rule(self, answered: World) -> None:
         number = event_that(answered, why.LEADER_COMMITS)
@@ -511,8 +512,8 @@ class TestNavigation:
         )
 
     def test_every_subject_has_a_name_in_the_breadcrumbs(self) -> None:
-        assert breadcrumb_text(PickedEvent(41)) == "event 42"
-        assert breadcrumb_text(PickedEntry(2, 4, 1)) == "entry 4 of S2"
-        assert breadcrumb_text(PickedVote(1, 3, 2)) == "S3's vote"
-        assert breadcrumb_text(PickedViolation(0)) == "violation"
-        assert breadcrumb_text(PickedMessage(7)) == "a message"
+        assert breadcrumb_text(PickedEvent(41), naming=STANDARD_NAMING) == "event 42"
+        assert breadcrumb_text(PickedEntry(2, 4, 1), naming=STANDARD_NAMING) == "entry 4 of S2"
+        assert breadcrumb_text(PickedVote(1, 3, 2), naming=STANDARD_NAMING) == "S3's vote"
+        assert breadcrumb_text(PickedViolation(0), naming=STANDARD_NAMING) == "violation"
+        assert breadcrumb_text(PickedMessage(7), naming=STANDARD_NAMING) == "a message"

@@ -12,6 +12,7 @@ from raftviz.explain.outcomes import headline
 from raftviz.explain.page import ExplanationPage
 from raftviz.explain.page_builder import build_page
 from raftviz.explain.role_text import role_sentence
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.cluster import Options
 from raftviz.session.selection import (
     PickedEntry,
@@ -115,7 +116,7 @@ def test_a_cluster_with_one_server_has_no_text_about_other_servers() -> None:
     moment = Moment(world.history, world.branch, len(world.branch), world.time_us)
     pages = [build_page(causality, moment, PickedEvent(n)) for n in range(len(world.branch))]
     lines = [line for page in pages if page is not None for line in _lines(page)]
-    lines += [headline(record).sentence for record in world.branch.records()]
+    lines += [headline(record, STANDARD_NAMING).sentence for record in world.branch.records()]
     assert len(lines) > 20
     about_others = re.compile(
         r"other servers?|followers|sent heartbeats|sends heartbeats|majority \("

@@ -4,6 +4,7 @@ import pytest
 
 from raftviz.explain.event_text import event_sentence
 from raftviz.files.session_writer import SessionWriter, outline_of
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.recordings.writer import recording_lines
 from raftviz.scenario.parser import parse_scenario
 from raftviz.scenario.variant_codes import code_of
@@ -32,7 +33,9 @@ def test_a_saved_session_has_the_same_bug_but_does_not_name_it(session: Session)
     again.go_to_end()
     assert again.moment.variants == (BUG,)
     assert again.moment.named_variants == ()
-    assert not any(BUG in event_sentence(record) for record in again.branch.records())
+    assert not any(
+        BUG in event_sentence(record, STANDARD_NAMING) for record in again.branch.records()
+    )
     assert written(again) == text
 
 

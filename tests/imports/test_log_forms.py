@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.imports.log_file import read_log
-from raftviz.imports.log_pattern import shipped_patterns
+from raftviz.imports.log_pattern import read_time, shipped_patterns
 from tests.imports.sample_logs import etcd_lines, report, write_etcd_logs
 from tests.work_counter import work_of
 
@@ -136,3 +136,9 @@ def test_a_log_without_recognized_lines_is_read_in_small_steps(tmp_path: Path) -
     path = write(tmp_path, "x.log", "GET / 200\n" * 10_000)
     (etcd,) = (one for one in shipped_patterns() if one.name == "etcd")
     assert sum(1 for _ in read_log(path, etcd)) >= 5
+
+
+def test_a_time_does_not_depend_on_the_times_that_were_read_before() -> None:
+    times = [read_time(b"20260304T100001.250Z") for _ in range(2)]
+
+    assert times == [read_time(b"2026-03-04T10:00:01.250Z")] * 2

@@ -4,6 +4,7 @@ from raftviz.checks.properties import LEADER_COMPLETENESS
 from raftviz.explain.event_text import event_sentence
 from raftviz.lessons.hidden_variants import hidden_variants
 from raftviz.lessons.runner import LessonRun
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.sim.events import Acted
 from tests.lessons.sample_lessons import HEAD, start_lesson
 
@@ -90,5 +91,5 @@ def test_the_event_that_enables_a_bug_does_not_name_it() -> None:
     record = run.session.moment.last
     assert record is not None
     assert isinstance(record.event, Acted)
-    assert BUG not in event_sentence(record)
+    assert BUG not in event_sentence(record, STANDARD_NAMING)
     assert not record.because

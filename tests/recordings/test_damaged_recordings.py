@@ -16,6 +16,7 @@ from raftviz.explain.causality_index import causality_indexes
 from raftviz.explain.event_text import event_sentence
 from raftviz.explain.page_builder import build_page
 from raftviz.explain.tooltips import item_lines
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.messages import MESSAGE_TYPES
 from raftviz.recordings.schema import ROLES
 from raftviz.resources import asset_path
@@ -139,7 +140,7 @@ def show_moment(moment: Moment) -> None:
     things += [PickedClient(client) for client in state.clients]
     things += [PickedMessage(flight) for flight in state.flights]
     if moment.last is not None:
-        assert event_sentence(moment.last).endswith(".")
+        assert event_sentence(moment.last, STANDARD_NAMING).endswith(".")
         ended = getattr(moment.last.event, "flight", None)
         things += [PickedMessage(ended.id)] if isinstance(ended, Flight) else []
     for thing in things:

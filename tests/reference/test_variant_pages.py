@@ -9,6 +9,7 @@ from raftviz.explain.field_text import field_words, value_words, whose_words
 from raftviz.explain.page_builder import build_page
 from raftviz.explain.tooltips import rules_lines
 from raftviz.lessons.catalog import all_lessons
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.rules import RULES
 from raftviz.raft.variants import VARIANTS
 from raftviz.reference.rulebook import RULES as BOOK
@@ -146,12 +147,12 @@ def test_the_variant_badge_has_an_accessible_description() -> None:
 
 def test_a_comparison_shows_different_bugs_as_a_difference_of_all_servers() -> None:
     field = StateField("variants")
-    assert whose_words(0, field) == "all servers"
-    assert field_words(field) == "enabled bugs"
-    assert value_words(field, ("no_sessions", "no_log_check")) == (
+    assert whose_words(0, field, STANDARD_NAMING) == "all servers"
+    assert field_words(field, STANDARD_NAMING) == "enabled bugs"
+    assert value_words(field, ("no_sessions", "no_log_check"), STANDARD_NAMING) == (
         f"the bugs “{title_of('no_sessions')}” and “{title_of('no_log_check')}”"
     )
-    assert value_words(field, ()) == "no bug"
+    assert value_words(field, (), STANDARD_NAMING) == "no bug"
 
 
 def test_the_page_of_a_violation_names_the_enabled_bugs() -> None:

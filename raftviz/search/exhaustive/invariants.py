@@ -13,6 +13,7 @@ from raftviz.checks import properties
 from raftviz.checks.check_context import is_correct
 from raftviz.checks.durability import has_confirmed_entries, unsaved_content
 from raftviz.checks.properties import Property
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Entry, Log
@@ -226,7 +227,9 @@ def _is_sound(states: Sequence[ServerState], leader: Server) -> bool:
 def violated_by_server(cluster: Cluster, outcome: InputOutcome) -> tuple[str, ...]:
     """Return the names of the properties that this server has violated in a step."""
     durable = outcome.after.durable
-    sends_unsaved = any(unsaved_content(message, to, durable) for to, message in outcome.sent)
+    sends_unsaved = any(
+        unsaved_content(message, to, durable, STANDARD_NAMING) for to, message in outcome.sent
+    )
     is_violated = {
         properties.VOTE_ONCE: _votes_twice(outcome),
         properties.MONOTONIC_TERM: _goes_back(outcome),

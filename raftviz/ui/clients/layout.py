@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from raftviz.raft.addresses import Address, name
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.immutable import value
 from raftviz.sim.units import in_ms
 from raftviz.ui.clients.model import Operation, Operations
@@ -101,26 +101,28 @@ def next_operation(
     return known[min(max(wanted, 0), len(known) - 1)] if known else None
 
 
-def operation_words(operation: Operation, head_us: int) -> str:
+def operation_words(operation: Operation, head_us: int, naming: Naming) -> str:
     """Return the tooltip that describes a client's operation."""
     is_waiting, asked_us = operation.answer is None, operation.call_us
     ended_us = head_us if is_waiting else operation.answer_us
     response = "No response" if is_waiting else _response(operation)
     lines = [
-        f"{name(operation.client)}: {operation.text}",
+        f"{naming.name(operation.client)}: {operation.text}",
         f"Requested at {_ms(asked_us)}. {response} after {_ms(ended_us - asked_us)}.",
-        f"Sent to {', then '.join(name(attempt.server) for attempt in operation.attempts)}.",
+        f"Sent to {', then '.join(naming.name(attempt.server) for attempt in operation.attempts)}.",
     ]
     if operation.unexplained:
         lines.append("Not linearizable: no order of the operations explains this response.")
     return "\n".join(lines)
 
 
-def steps(operation: Operation) -> list[tuple[int, str]]:
+def steps(operation: Operation, naming: Naming) -> list[tuple[int, str]]:
     """Return the events of an operation, such as the response, with numbers and descriptions."""
     first, *again = operation.attempts
-    told = [(first.event, f"{_ms(first.time_us)}  Request to {name(first.server)}")]
-    told += [(a.event, f"{_ms(a.time_us)}  Request sent again to {name(a.server)}") for a in again]
+    told = [(first.event, f"{_ms(first.time_us)}  Request to {naming.name(first.server)}")]
+    told += [
+        (a.event, f"{_ms(a.time_us)}  Request sent again to {naming.name(a.server)}") for a in again
+    ]
     if operation.answer is not None:
         told.append((operation.answer, f"{_ms(operation.answer_us)}  {_response(operation)}"))
     return told

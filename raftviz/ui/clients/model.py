@@ -11,7 +11,7 @@ import attrs
 from raftviz.checks import client_operations
 from raftviz.checks.branch_facts import BranchFacts
 from raftviz.checks.linearizability import Verdict
-from raftviz.raft.addresses import Address, name
+from raftviz.raft.addresses import Address
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
 from raftviz.raft.state_machine import command_words
@@ -208,7 +208,7 @@ def verdict_words(operations: Operations, count: int) -> str:
         return f"{many}. All responses are consistent (linearizable)."
     response = f"the response “{because.result}”" if because.result else "an empty response"
     return (
-        f"The responses are not consistent (not linearizable): {name(because.client)} received "
+        f"The responses are not consistent (not linearizable): {operations.history.naming.name(because.client)} received "
         f"{response} to the request “{command_words(because.text)}”. No order of the operations explains "
         "this response."
     )

@@ -3,7 +3,7 @@
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QFontMetricsF, QPainter
 
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
 from raftviz.ui.clients.layout import Bar, Chart, Crowd
@@ -67,6 +67,7 @@ def paint_chart(
     seen: Chart,
     rows: Rows,
     selected: Operation | None,
+    naming: Naming,
     *,
     head_us: int,
     cursor_us: int,
@@ -99,7 +100,7 @@ def paint_chart(
         high = QFontMetricsF(style.bold).height()
         for row, client in enumerate(seen.clients):
             box = QRectF(0, rows.y(row) - high / 2, style.gutter - 10, high)
-            write(painter, box, name(client), style.bold, style.theme.text, RIGHT)
+            write(painter, box, naming.name(client), style.bold, style.theme.text, RIGHT)
 
 
 def _paint_bar(painter: QPainter, bar: Bar, rows: Rows, *, selected: bool) -> None:

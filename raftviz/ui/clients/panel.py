@@ -7,7 +7,7 @@ from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QWheel
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QSizePolicy, QWidget
 
 from raftviz.checks.linearizability import Verdict
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.session.branch_index import Indexes
 from raftviz.sim.history import Moment
 from raftviz.ui.clients.layout import Chart, bar_at, chart, next_operation, operation_words, steps
@@ -45,6 +45,7 @@ class ClientsChart(TimeChart):
         super().__init__()
         self._operations: Operations | None = None
         self._moment: Moment | None = None
+        self.naming = STANDARD_NAMING
         self._chart: Chart | None = None
         self._made_of: tuple[object, ...] = ()
         self.chosen: Operation | None = None
@@ -65,7 +66,7 @@ class ClientsChart(TimeChart):
             self._choose(None)
         if self.chosen is not None and operations is not self._operations:
             self._choose(_same(operations, self.chosen))
-        self._operations, self._moment = operations, moment
+        self._operations, self._moment, self.naming = operations, moment, moment.naming
         head = max(moment.branch.time_at(len(moment.branch)), moment.time_us)
         self._window.begins_us = moment.branch.begins_us
         self._window.show(moment.time_us, head)
@@ -106,7 +107,9 @@ class ClientsChart(TimeChart):
     def _paint(self, painter: QPainter, area: QRectF) -> None:
         if self._operations is not None and self._moment is not None:
             times = {"head_us": self._window.head_us, "cursor_us": self._moment.time_us}
-            paint_chart(painter, area, self._seen(), self._rows(), self.chosen, **times)
+            paint_chart(
+                painter, area, self._seen(), self._rows(), self.chosen, self.naming, **times
+            )
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -167,7 +170,11 @@ class ClientsChart(TimeChart):
     def words_at(self, at: QPointF) -> str:
         """Describe the operation at a position in the widget. Return "" if there is no operation."""
         operation = self.operation_at(at)
-        return operation_words(operation, self._window.head_us) if operation is not None else ""
+        return (
+            operation_words(operation, self._window.head_us, self.naming)
+            if operation is not None
+            else ""
+        )
 
     def choose_next(self, step: int) -> None:
         """If ``step`` is 1, select the next operation.
@@ -276,7 +283,7 @@ class ClientsView(IndexedPage[Operations]):
     # User input
 
     def _show_steps(self, operation: Operation | None) -> None:
-        told = (operation, steps(operation) if operation is not None else [])
+        told = (operation, steps(operation, self.chart.naming) if operation is not None else [])
         if told == self._told:
             return
         self._told = told
@@ -284,7 +291,7 @@ class ClientsView(IndexedPage[Operations]):
         self.steps.clear()
         if operation is None:
             return
-        title = QListWidgetItem(f"{name(operation.client)}: {operation.text}")
+        title = QListWidgetItem(f"{self.chart.naming.name(operation.client)}: {operation.text}")
         title.setFont(changed_font(title.font(), bold=True))
         title.setFlags(Qt.ItemFlag.ItemIsEnabled)
         self.steps.addItem(title)

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from typing import Any
 
-from raftviz.raft.addresses import name
 from raftviz.sim.actions import types as acts
 from raftviz.sim.actions.targets import selector_of
 from raftviz.sim.history import Moment
@@ -75,7 +74,7 @@ def naming_server(text: str, otherwise: str) -> Says:
 
     def says(context: AppContext) -> str:
         server = context.session.selected_server
-        return otherwise if server is None else text.format(name(server))
+        return otherwise if server is None else text.format(context.session.naming.name(server))
 
     return says
 

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from math import hypot
 
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.sim.actions.types import Deliver
 from raftviz.sim.events import Acted, Lost
@@ -68,6 +69,7 @@ class Trajectories:
 
     plan: Layout
     tags: bool
+    naming: Naming
     ways: dict[int, _Laid]
     flying: tuple[Way, ...]
     courses: tuple[LinearMotion, ...]
@@ -86,7 +88,11 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
     flights = moment.branch.flights(moment.count)
     tags = len(flights) <= MOST_WITH_TAGS
     old: Mapping[int, _Laid] = {}
-    if known is not None and known.plan is plan and known.tags == tags:
+    if (
+        known is not None
+        and known.plan is plan
+        and (known.tags, known.naming) == (tags, moment.naming)
+    ):
         old = known.ways
     every: dict[int, _Laid] = {}
 
@@ -114,6 +120,7 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
     return Trajectories(
         plan,
         tags,
+        moment.naming,
         every,
         tuple([way for _, way, _, _ in laid]),
         tuple([course for _, _, course, _ in laid]),
@@ -131,7 +138,11 @@ def _course(way: Way) -> LinearMotion:
 
 def _way(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
     message = flight.message
-    shape, text, term = shape_of(message), text_of(message), getattr(message, "term", 0)
+    shape, text, term = (
+        shape_of(message),
+        text_of(message, moment.naming),
+        getattr(message, "term", 0),
+    )
     if flight.unknown & SHAPED_BY:
         shape, text = "box", "?"
     look = face(shape, text, term, plan.message, tags=tags)

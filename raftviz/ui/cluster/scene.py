@@ -10,7 +10,7 @@ from typing import NamedTuple
 import attrs
 
 from raftviz.explain.vote_states import Votes, votes_for, votes_of
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
@@ -73,6 +73,7 @@ class LabelContext:
     cluster: Cluster
     members: Mapping[int, Members]
     broken: Mapping[int, str]
+    naming: Naming
 
 
 def cluster_picture(
@@ -153,7 +154,7 @@ def _static_parts(
     sides = partition_sides(state.hosts, network, cluster)
     walls = partition_lines(plan, tuple([frozenset(side.servers) for side in sides]))
     badge = mark(plan, state.network.variants, is_named=names_bugs)
-    context = LabelContext(cluster, members, broken)
+    context = LabelContext(cluster, members, broken, moment.naming)
     pips, labels = _words(plan, state, context)
     marks = [badge.box] if badge is not None else []
     known = [side.configuration for side in members.values()]
@@ -169,7 +170,7 @@ def _static_parts(
         Messages((), [], [], 0.0),
         (),
         tuple(_server(host, plan, context) for host in state.hosts.values()),
-        tuple(_client(plan, client) for client in state.clients.values()),
+        tuple(_client(plan, client, moment.naming) for client in state.clients.values()),
         pips,
         labels,
         laid.tags,
@@ -217,7 +218,7 @@ def _server(host: Host, plan: Layout, context: LabelContext) -> ServerSign:
     number = "?" if "current_term" in host.unknown and not on_disk else str(term)
     face = _face(
         host.id,
-        name(host.id),
+        context.naming.name(host.id),
         term,
         f"term {number}" if plan.slots else number,
         "follower" if crashed else role_in_cluster(host, members.configuration),
@@ -241,12 +242,12 @@ def _timer(host: Host, time_us: float, *, reduced_motion: bool) -> float | None:
     return round(left * _TIMER_STEPS) / _TIMER_STEPS if reduced_motion else left
 
 
-def _client(plan: Layout, client: Client) -> ClientSign:
+def _client(plan: Layout, client: Client, naming: Naming) -> ClientSign:
     spot, operation = plan.clients[client.id], client.operation
     command = "" if operation is None else operation.command.text
     command = command if len(command) <= 8 else command[:7] + "…"
     size = plan.client_width, plan.client
-    return ClientSign(client.id, name(client.id), command, spot.x, spot.y, size)
+    return ClientSign(client.id, naming.name(client.id), command, spot.x, spot.y, size)
 
 
 def _server_words(host: Host, context: LabelContext, broken: str, most: int) -> list[Words]:

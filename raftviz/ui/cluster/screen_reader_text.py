@@ -5,7 +5,7 @@ from functools import partial
 
 from raftviz.explain.bug_text import bug_sentence
 from raftviz.explain.tooltips import HIDDEN_BUG, item_lines, server_lines
-from raftviz.raft.addresses import name, names
+from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import message_name
 from raftviz.raft.plurals import counted
 from raftviz.raft.server import role_name
@@ -28,7 +28,7 @@ def summary(moment: Moment) -> str:
     hosts = moment.state.hosts.values()
     parts = [f"{counted(len(hosts), 'server')}."]
     parts += [
-        f"{name(host.id)} is the leader of term {host.server.current_term}."
+        f"{moment.naming.name(host.id)} is the leader of term {host.server.current_term}."
         for host in hosts
         if host.is_up and role_name(host.server) == "leader" and "current_term" not in host.unknown
     ]
@@ -51,11 +51,11 @@ def _state_words(moment: Moment) -> Iterator[str]:
         ([s for s in members if s not in members[s].members], "is not a member", "are not members"),
     ):
         if those:
-            yield f"{names(those)} {singular if len(those) == 1 else plural}."
+            yield f"{moment.naming.names(those)} {singular if len(those) == 1 else plural}."
     changes = [(side.old_voters, side.configuration.voters) for side in sides.values()]
     for old, new in dict.fromkeys(changes):
         if old:
-            yield f"The members change from {names(old)} to {names(new)}."
+            yield f"The members change from {moment.naming.names(old)} to {moment.naming.names(new)}."
 
 
 def accessible_things(
@@ -77,7 +77,9 @@ def accessible_things(
 
     state, sides = moment.state, side_members_at(moment)
     for server in picture.servers:
-        lines = server_lines(state.hosts[server.id], time_us, sides[server.id].configuration)
+        lines = server_lines(
+            state.hosts[server.id], time_us, sides[server.id].configuration, moment.naming
+        )
         yield thing(server.picked, "\n".join(lines), server.box, _on_server(state, server.id))
     for pip in picture.pips:
         yield thing(
@@ -89,15 +91,15 @@ def accessible_things(
         flight = state.flights.get(sign.id)
         if flight is not None:
             _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
-            words = "\n".join([_message_name(flight), *rest])
+            words = "\n".join([_message_name(flight, moment.naming), *rest])
             yield thing(sign.picked, words, sign.box, _on_message(flight))
 
 
-def _message_name(flight: Flight) -> str:
+def _message_name(flight: Flight, naming: Naming) -> str:
     held = ", held" if isinstance(flight, HeldFlight) else ""
     term = getattr(flight.message, "term", None)
     in_term = "" if term is None else f", term {term}"
-    ends = f"from {name(flight.source)} to {name(flight.target)}"
+    ends = f"from {naming.name(flight.source)} to {naming.name(flight.target)}"
     return f"{message_name(flight.message)} {ends}{in_term}{held}"
 
 

@@ -1,7 +1,7 @@
 """What each message looks like: its symbol in the diagram, and its line on the timeline."""
 
 from raftviz.raft import messages as raft
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.ui.common.event_codes import Kind
 
 Shape = str
@@ -64,7 +64,7 @@ def shape_of(message: raft.Message) -> Shape:
     return shape if not field or getattr(message, field) else other
 
 
-def text_of(message: raft.Message) -> str:
+def text_of(message: raft.Message, naming: Naming) -> str:
     """Return the text in a message's symbol, or an empty text."""
     match message:
         case raft.RequestVoteRequest() | raft.PreVoteRequest():
@@ -74,5 +74,5 @@ def text_of(message: raft.Message) -> str:
         case raft.ClientRequest(command=command):
             return command.text if len(command.text) <= 6 else command.text[:5] + "…"
         case raft.NotLeader(leader_id=leader):
-            return f"{name(leader)}?" if leader else "?"
+            return f"{naming.name(leader)}?" if leader else "?"
     return ""

@@ -14,7 +14,7 @@ from raftviz.compare.state_differences import (
     value_of,
 )
 from raftviz.explain.field_text import field_words, value_words
-from raftviz.raft.addresses import Address, name, names
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Log
 from raftviz.raft.server import Candidate, Leader
@@ -77,21 +77,22 @@ class StateDifference:
     field: StateField
     left: str
     right: str
+    naming: Naming
 
     @property
     def title(self) -> str:
         """The subject of the difference: ``S2 and S3``, ``S2, from entry 5`` or ``partition``."""
         if self.parts == (NETWORK,):
-            return field_words(self.field)
+            return field_words(self.field, self.naming)
         start = f", from entry {self.field.of}" if self.field.name == ENTRY else ""
-        return f"{names(self.parts)}{start}"
+        return f"{self.naming.names(self.parts)}{start}"
 
     def sentence(self, sides: Sides) -> str:
         """Return a sentence that describes the difference, without a period at the end."""
         start = _SENTENCE_STARTS.get(self.field.name, f"{self.title}:")
         if self.field.name == ENTRY:
             has = "has" if len(self.parts) == 1 else "have"
-            start = f"From entry {self.field.of}, {names(self.parts)} {has}"
+            start = f"From entry {self.field.of}, {self.naming.names(self.parts)} {has}"
         return f"{start} {sides.both(self.left, self.right)}"
 
 
@@ -104,13 +105,13 @@ def difference_groups(left: Moment, right: Moment) -> Groups:
     found: dict[str, dict[tuple[StateField, str, str], tuple[Address, ...]]]
     found = {title: {} for title in _GROUPS}
     for part, a, b in parts_at(left, right):
-        for group, field, here, there in _differences(a, b):
+        for group, field, here, there in _differences(a, b, left.naming):
             is_hidden = field == RULES and left.history.hidden_variants
             if here != there and not is_hidden:
                 alike = found[group]
                 alike[field, here, there] = (*alike.get((field, here, there), ()), part)
     return {
-        title: tuple(StateDifference(parts, *shown) for shown, parts in alike.items())
+        title: tuple(StateDifference(parts, *shown, left.naming) for shown, parts in alike.items())
         for title, alike in found.items()
         if alike
     }
@@ -165,7 +166,8 @@ def _leaders(moment: Moment) -> str:
         if host.is_up and isinstance(host.server.role, Leader)
     ]
     leading = (
-        f"{name(server.id)} is the leader of term {server.current_term}" for server in leaders
+        f"{moment.naming.name(server.id)} is the leader of term {server.current_term}"
+        for server in leaders
     )
     return " and ".join(leading) or "no server is the leader"
 
@@ -179,7 +181,7 @@ def _failures(moment: Moment) -> str:
     stopped = [host for host in hosts_at(moment).values() if not host.is_up]
     return (
         ", ".join(
-            f"{name(host.id)} {'has crashed' if host.status is Status.CRASHED else 'is paused'}"
+            f"{moment.naming.name(host.id)} {'has crashed' if host.status is Status.CRASHED else 'is paused'}"
             for host in stopped
         )
         or "all servers are running"
@@ -212,30 +214,32 @@ differ, the list of differences contains only the second field.
 """
 
 
-def _differences(a: Part | None, b: Part | None) -> _Differences:
+def _differences(a: Part | None, b: Part | None, naming: Naming) -> _Differences:
     fields = differing_fields(a, b)
     if isinstance(a, Host | None) and isinstance(b, Host | None):
-        yield from _server_differences(a, b, {field.name for field in fields})
+        yield from _server_differences(a, b, {field.name for field in fields}, naming)
     elif isinstance(a, Network):
         for field in fields:
-            here, there = (value_words(field, value_of(part, field)) for part in (a, b))
+            here, there = (value_words(field, value_of(part, field), naming) for part in (a, b))
             yield NETWORK_SETTINGS, field, here, there
     elif requests := [field for field in fields if field.name in ("operation", "last_result")]:
-        yield REQUESTS, requests[0], _request_text(a), _request_text(b)
+        yield REQUESTS, requests[0], _request_text(a, naming), _request_text(b, naming)
 
 
-def _request_text(client: Part | None) -> str:
+def _request_text(client: Part | None, naming: Naming) -> str:
     """Return the request to which a client expects an answer, or the last response it received."""
     if isinstance(client, Client):
         if client.operation is not None:
             operation = client.operation
-            return f"waits for {name(operation.asked)} to answer “{operation.command.text}”"
+            return f"waits for {naming.name(operation.asked)} to answer “{operation.command.text}”"
         if client.last_result:
             return f"received “{client.last_result}”"
     return "none"
 
 
-def _server_differences(a: Host | None, b: Host | None, differing: Set[str]) -> _Differences:
+def _server_differences(
+    a: Host | None, b: Host | None, differing: Set[str], naming: Naming
+) -> _Differences:
     role = next((field for field in ("status", "role", "current_term") if field in differing), None)
     if role is not None:
         yield LEADERS, StateField(role), _role_text(a), _role_text(b)
@@ -247,12 +251,12 @@ def _server_differences(a: Host | None, b: Host | None, differing: Set[str]) -> 
             if shown in differing and _FOLLOWS.get(shown) not in differing:
                 field = StateField(shown)
                 here, there = (
-                    f"{field_words(field)} {value_words(field, value_of(host, field))}"
+                    f"{field_words(field, naming)} {value_words(field, value_of(host, field), naming)}"
                     for host in (a, b)
                 )
                 yield group, field, here, there
     if "log" in differing:
-        yield from _log_difference(a.server.log, b.server.log)
+        yield from _log_difference(a.server.log, b.server.log, naming)
 
 
 def _role_text(host: Host | None) -> str:
@@ -269,14 +273,19 @@ def _role_text(host: Host | None) -> str:
     return "follower"
 
 
-def _log_difference(a: Log, b: Log) -> _Differences:
+def _log_difference(a: Log, b: Log, naming: Naming) -> _Differences:
     first = next(differing_entries(a, b, 1, max(a.last_index, b.last_index)), None)
     if first is not None:
-        yield LOGS, StateField(ENTRY, first), _entries_text(a, first), _entries_text(b, first)
+        yield (
+            LOGS,
+            StateField(ENTRY, first),
+            _entries_text(a, first, naming),
+            _entries_text(b, first, naming),
+        )
 
 
-def _entries_text(log: Log, first: int) -> str:
+def _entries_text(log: Log, first: int, naming: Naming) -> str:
     entries = log.slice(first, first + _MAX_ENTRIES - 1)
     more = log.last_index - first + 1 - len(entries)
-    shown = ", ".join(f"{entry.text} (term {entry.term})" for entry in entries)
+    shown = ", ".join(f"{entry.text_in(naming)} (term {entry.term})" for entry in entries)
     return f"{shown} and {more:,} more" if more > 0 else shown or "none"

@@ -10,7 +10,7 @@ from raftviz.compare.state_differences import RULES, differing_fields, value_of
 from raftviz.explain.action_text import act_sentence, event_words
 from raftviz.explain.event_text import capitalized, event_sentence, lost_words, message_words
 from raftviz.explain.field_text import field_words, value_words, whose_words
-from raftviz.raft.addresses import Address, name
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import Message
 from raftviz.raft.reasons import Explanation
@@ -50,7 +50,9 @@ def divergence_text(comparison: Comparison, sides: Sides) -> str:
         return ""
     label = divergence_label(comparison, sides)
     when, kind = ms_text(comparison.time_us(0)), comparison[0].kind
-    text = f"The branches diverge at {when} ms. {capitalized(label)}."
+    text = (
+        f"The branches diverge at {when} ms. {capitalized(label, comparison.left.history.naming)}."
+    )
     action = "" if kind is Side.BOTH else _first_action(comparison, kind.other)
     return f"{text} Only in {sides.of(kind.other)}: {action}." if action else text
 
@@ -60,7 +62,7 @@ def _first_action(comparison: Comparison, kind: Side) -> str:
     others = _actions(comparison, kind.other)
     for key, (event, part) in _actions(comparison, kind).items():
         if key not in others:
-            return event_words(event, part)
+            return event_words(event, part, naming=comparison.left.history.naming)
     return ""
 
 
@@ -93,11 +95,15 @@ def _settings_words(comparison: Comparison, unlike: tuple[str, ...], sides: Side
     for field in unlike[:3]:
         here, there = getattr(left, field), getattr(right, field)
         if field == RULES.name:
-            values = (value_words(RULES, value) for value in (here, there))
+            values = (
+                value_words(RULES, value, comparison.left.history.naming) for value in (here, there)
+            )
             words.append(f"the servers have {sides.both(*values)}")
         else:
             title = field.removesuffix("_us").replace("_", " ")
-            words.append(f"{title} {sides.both(_short(here), _short(there))}")
+            words.append(
+                f"{title} {sides.both(_short(here, comparison.left.history.naming), _short(there, comparison.left.history.naming))}"
+            )
     return "; ".join(words)
 
 
@@ -131,7 +137,7 @@ def _sentence(comparison: Comparison, index: int, sides: Sides) -> str:
         return here or there
     if here != there:
         return f"In {sides.of(Side.LEFT)}: {here} In {sides.of(Side.RIGHT)}: {there}"
-    return f"{here} {_event_difference(left, right, sides)}"
+    return f"{here} {_event_difference(left, right, sides, comparison.left.history.naming)}"
 
 
 def _said(comparison: Comparison, index: int, kind: Side, record: Record | None) -> str:
@@ -139,13 +145,13 @@ def _said(comparison: Comparison, index: int, kind: Side, record: Record | None)
         return ""
     event = record.event
     if not isinstance(event, Acted) or not isinstance(event.act, MessageAction):
-        return event_sentence(record)
+        return event_sentence(record, comparison.left.history.naming)
     flying = comparison.branch_on(kind).branch.flights(comparison[index].at(kind))
     flight = flying.get(event.act.choice.id or 0)
     if flight is None:
-        return event_sentence(record)
-    message = f"{message_words(flight.message)} {name(flight.source)} → {name(flight.target)}"
-    return act_sentence(event, record.part, message)
+        return event_sentence(record, comparison.left.history.naming)
+    message = f"{message_words(flight.message)} {comparison.left.history.naming.name(flight.source)} → {comparison.left.history.naming.name(flight.target)}"
+    return act_sentence(event, record.part, message, naming=comparison.left.history.naming)
 
 
 def _reasons(left: Record | None, right: Record | None, sides: Sides) -> str:
@@ -210,7 +216,7 @@ def _fate_words(comparison: Comparison, sides: Sides, index: int) -> str:
         return f"In {other}, this message has neither arrived nor been lost yet"
     ending, when = branch[number], ms_text(branch[number].time_us)
     if isinstance(ending.event, Lost):
-        return f"In {other}, this message {lost_words(ending.event.flight, ending.event.why)} at {when} ms"
+        return f"In {other}, this message {lost_words(ending.event.flight, ending.event.why, comparison.left.history.naming)} at {when} ms"
     return f"In {other}, this message arrived at {when} ms"
 
 
@@ -224,48 +230,50 @@ def _state_words(comparison: Comparison, sides: Sides, index: int, link: CauseLi
         value_words(
             link.field,
             value_of(line.history.part_at(line.branch, link.part, difference.at(kind)), link.field),
+            comparison.left.history.naming,
         )
         for kind, line in ((Side.LEFT, comparison.left), (Side.RIGHT, comparison.right))
     ]
     if link.field == RULES:
         return f"The servers had {sides.both(*values)}"
-    whose = capitalized(whose_words(link.part, link.field))
-    return f"{whose}: {field_words(link.field)} was {sides.both(*values)}"
+    naming = comparison.left.history.naming
+    whose = capitalized(whose_words(link.part, link.field, naming), naming)
+    return f"{whose}: {field_words(link.field, comparison.left.history.naming)} was {sides.both(*values)}"
 
 
 # Describe the differences between two matching events
 
 
-def _event_difference(left: Record, right: Record, sides: Sides) -> str:
+def _event_difference(left: Record, right: Record, sides: Sides, naming: Naming) -> str:
     """Describe how two events differ: in the received message, the new state or the sent messages."""
     f, g = left.event, right.event
     if (
         isinstance(f, Delivered | Lost)
         and isinstance(g, Delivered | Lost)
-        and (difference := _message_difference(f.flight.message, g.flight.message, sides))
+        and (difference := _message_difference(f.flight.message, g.flight.message, sides, naming))
     ):
         return f"The messages differ: {difference}."
-    if difference := _change_difference(left, right, sides):
+    if difference := _change_difference(left, right, sides, naming):
         return f"The event had different effects: {difference}."
     here, there = (_sent_words(record) for record in (left, right))
     if here != there:
         return f"The sent messages differ: {sides.both(here, there)}."
     for first, second in zip(left.flights, right.flights, strict=False):
-        if difference := _message_difference(first.message, second.message, sides):
+        if difference := _message_difference(first.message, second.message, sides, naming):
             return f"The sent messages differ: {difference}."
     return "The event had different effects."
 
 
-def _message_difference(f: Message, g: Message, sides: Sides) -> str:
+def _message_difference(f: Message, g: Message, sides: Sides, naming: Naming) -> str:
     """Describe the first field in which two messages of the same kind differ."""
     for field in attrs.fields(type(f)):
         here, there = getattr(f, field.name), getattr(g, field.name, None)
         if here != there:
-            return f"{field.name} {sides.both(_short(here), _short(there))}"
+            return f"{field.name} {sides.both(_short(here, naming), _short(there, naming))}"
     return ""
 
 
-def _change_difference(left: Record, right: Record, sides: Sides) -> str:
+def _change_difference(left: Record, right: Record, sides: Sides, naming: Naming) -> str:
     """Describe the most important field whose value differs after the two events."""
     changed = (
         *differing_fields(left.before, left.after),
@@ -276,11 +284,11 @@ def _change_difference(left: Record, right: Record, sides: Sides) -> str:
         was = [value_of(record.before, field) for record in (left, right)]
         became = [value_of(record.after, field) for record in (left, right)]
         if became[0] != became[1]:
-            here, there = (value_words(field, value) for value in became)
-            return f"{field_words(field)} {sides.both(here, there)}"
+            here, there = (value_words(field, value, naming) for value in became)
+            return f"{field_words(field, naming)} {sides.both(here, there)}"
         if (was[0] == became[0]) != (was[1] == became[1]):
-            here, there = (value_words(field, value) for value in was)
-            return f"{field_words(field)} was {sides.both(here, there)}"
+            here, there = (value_words(field, value, naming) for value in was)
+            return f"{field_words(field, naming)} was {sides.both(here, there)}"
     return ""
 
 
@@ -291,10 +299,10 @@ def _sent_words(record: Record) -> str:
     )
 
 
-def _short(value: object) -> str:
+def _short(value: object, naming: Naming) -> str:
     """Return a short text for the value of a field or of a setting."""
     if isinstance(value, tuple) and all(isinstance(each, Entry) for each in value):
-        return ", ".join(entry.text for entry in value) or "none"
+        return ", ".join(entry.text_in(naming) for entry in value) or "none"
     if isinstance(value, tuple) and all(isinstance(each, str) for each in value):
         return ", ".join(value)
     if isinstance(value, Command):

@@ -2,7 +2,6 @@
 
 from raftviz.explain.navigation import subject_at
 from raftviz.explain.vote_states import vote_title, votes_for
-from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words
 from raftviz.session.selection import PickedEntry, PickedViolation, PickedVote
@@ -137,7 +136,7 @@ def choose_entry(controller: SessionController, step: int) -> None:
     log = host.disk.durable.log if host.status is Status.CRASHED else host.server.log
     first, last = log.snapshot_index + 1, log.last_index
     if first > last:
-        controller.show_status(f"{name(host.id)} has no log entries.")
+        controller.show_status(f"{controller.naming.name(host.id)} has no log entries.")
         return
     picked = controller.selected
     at = picked.index + step if isinstance(picked, PickedEntry) else last
@@ -148,7 +147,7 @@ def choose_entry(controller: SessionController, step: int) -> None:
     else:
         what = "a no-op" if entry.command is None else command_words(entry.command.text)
     controller.show_status(
-        f"Entry {entry.index} in the log of {name(host.id)}: {what}. Press Q to explain this entry."
+        f"Entry {entry.index} in the log of {controller.naming.name(host.id)}: {what}. Press Q to explain this entry."
     )
 
 
@@ -182,4 +181,4 @@ def choose_vote(controller: SessionController, step: int) -> None:
         at = votes.index(picked) + step
     vote = votes[at % len(votes)]
     controller.select(vote)
-    controller.show_status(f"{vote_title(vote)}. Press Q to explain this vote.")
+    controller.show_status(f"{vote_title(vote, controller.naming)}. Press Q to explain this vote.")

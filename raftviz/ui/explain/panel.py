@@ -13,7 +13,6 @@ from raftviz.explain.message_page import flight_of
 from raftviz.explain.navigation import NavigationHistory, breadcrumb_text, subject_at
 from raftviz.explain.page import MAX_LINKS_SHOWN, ExplanationPage
 from raftviz.explain.page_builder import build_page
-from raftviz.raft.addresses import name
 from raftviz.session.selection import (
     Picked,
     PickedEvent,
@@ -136,7 +135,7 @@ class WhyView(IndexedView[CausalityIndex]):
             self.look_at(PickedEvent(number))
             return
         self.said.emit(
-            f"{name(field.owner)}: the selected value has not changed since the start of the simulation."
+            f"{moment.naming.name(field.owner)}: the selected value has not changed since the start of the simulation."
         )
 
     def renew(self) -> None:
@@ -192,7 +191,7 @@ class WhyView(IndexedView[CausalityIndex]):
             self._show_page(page)
         elif self._note.text():
             say(self._note, "" if self.page is not None else NOTHING_YET)
-        self._show_breadcrumbs(moment.branch)
+        self._show_breadcrumbs(moment)
 
     def _show_page(self, page: ExplanationPage | None) -> None:
         other = self.page is None or page is None or page.subject != self.page.subject
@@ -252,12 +251,12 @@ class WhyView(IndexedView[CausalityIndex]):
 
     # Show the history of explanations
 
-    def _show_breadcrumbs(self, branch: Branch) -> None:
+    def _show_breadcrumbs(self, moment: Moment) -> None:
         self._back.setEnabled(self.walk.can_go_back)
         self._forward.setEnabled(self.walk.can_go_forward)
         first = max(1, self.walk.place - _CRUMBS + 1)
         places = [(0, "Current")] + [
-            (place, breadcrumb_text(subject, _flight(branch, subject)))
+            (place, breadcrumb_text(subject, _flight(moment.branch, subject), naming=moment.naming))
             for place, subject in enumerate(self.walk.steps, 1)
             if first <= place <= self.walk.place
         ]

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from raftviz.explain.unknown_values import UNKNOWN
-from raftviz.raft.addresses import name, names
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Leader
@@ -34,7 +34,7 @@ def inspect_cluster(moment: Moment, marked: Sequence[Bookmark]) -> Inspection:
         ),
         InspectorRow(
             "leader" if len(leaders) < 2 else "leaders",
-            " and ".join(map(_leader_words, leaders)) or no_leader,
+            " and ".join(_leader_words(one, moment.naming) for one in leaders) or no_leader,
         ),
         InspectorRow("highest term", str(max(terms)) if terms else UNKNOWN),
         InspectorRow("committed", _committed_words(hosts, moment.committed.last_index)),
@@ -67,10 +67,10 @@ def _count_running(running: int, servers: int) -> str:
     return f"{servers}, all running" if running == servers else f"{running} of {servers} running"
 
 
-def _leader_words(host: Host) -> str:
+def _leader_words(host: Host, naming: Naming) -> str:
     if "current_term" in host.unknown:
-        return name(host.id)
-    return f"{name(host.id)} (term {host.server.current_term})"
+        return naming.name(host.id)
+    return f"{naming.name(host.id)} (term {host.server.current_term})"
 
 
 def _committed_words(hosts: Iterable[Host], last_index: int) -> str:
@@ -126,4 +126,4 @@ def _members(moment: Moment) -> Iterator[tuple[str, str]]:
     )
     for title, servers in groups:
         if servers:
-            yield title, names(servers)
+            yield title, moment.naming.names(servers)

@@ -68,7 +68,7 @@ def event_text(moment: Moment, number: int | None, label: str = "Last event") ->
     """
     if number is None or number < 0:
         return ""
-    sentence = event_sentence(moment.branch[number])
+    sentence = event_sentence(moment.branch[number], moment.naming)
     if sentence.startswith(_ACTION):
         label = label.replace("event", "action")
     return f"{label}: {sentence.removeprefix(_ACTION)}"

@@ -13,7 +13,7 @@ from raftviz.explain.event_text import (
 from raftviz.explain.field_text import value_words
 from raftviz.explain.unknown_values import UNKNOWN, value_or_unknown
 from raftviz.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
-from raftviz.raft.addresses import name, names
+from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions.leader_tasks import LeaderTasks
 from raftviz.raft.messages import Message
 from raftviz.raft.plurals import counted
@@ -78,18 +78,20 @@ def _inspect_client(moment: Moment, client: Client) -> Inspection:
         rows += [
             _client_row(client, "operation", operation.command.text, "command"),
             InspectorRow("serial number", str(operation.command.serial)),
-            _client_row(client, "operation", name(operation.asked), "sent to"),
+            _client_row(client, "operation", moment.naming.name(operation.asked), "sent to"),
             _client_row(client, "operation", str(operation.attempts), "attempt"),
             InspectorRow("waiting for", f"{in_ms(moment.time_us - operation.invoked_us):.1f} ms"),
         ]
-    leader = name(client.leader) if client.leader else NO_VALUE
+    leader = moment.naming.name(client.leader) if client.leader else NO_VALUE
     rows.append(_client_row(client, "leader", leader, "known leader"))
     if client.every_us:
         rows.append(_client_row(client, "every_us", f"{in_ms(client.every_us):g} ms"))
     last = moment.branch.last_change(client.id, moment.count)
     waits = "waits for a response" if operation else "no current request"
     subtitle = "current request unknown" if "operation" in client.unknown else waits
-    return Inspection(name(client.id), f"client, {subtitle}", tuple(rows), event_text(moment, last))
+    return Inspection(
+        moment.naming.name(client.id), f"client, {subtitle}", tuple(rows), event_text(moment, last)
+    )
 
 
 def _client_row(client: Client, field: str, text: str, title: str = "") -> InspectorRow:
@@ -112,7 +114,9 @@ def _inspect_flight(moment: Moment, flight_id: int) -> Inspection | None:
     event = moment.branch[number].event
     if isinstance(event, Lost):
         untold = event.why == "untold"
-        fate = InspectorRow("result", UNKNOWN if untold else lost_words(event.flight, event.why))
+        fate = InspectorRow(
+            "result", UNKNOWN if untold else lost_words(event.flight, event.why, moment.naming)
+        )
         return _flight_page(moment, event.flight, "result unknown" if untold else "lost", fate)
     ended = getattr(event, "flight", None)
     if not isinstance(ended, Flight):
@@ -129,7 +133,9 @@ def _since(held: HeldFlight) -> str:
 def _flight_page(moment: Moment, flight: Flight, state: str, fate: InspectorRow) -> Inspection:
     message = flight.message
     rows = [
-        InspectorRow(field, value_or_unknown(flight, field, _field_words(message, field)))
+        InspectorRow(
+            field, value_or_unknown(flight, field, _field_words(message, field, moment.naming))
+        )
         for field in message_fields(message)
     ]
     rows += [
@@ -139,7 +145,7 @@ def _flight_page(moment: Moment, flight: Flight, state: str, fate: InspectorRow)
         fate,
     ]
     return Inspection(
-        flight_title(flight),
+        flight_title(flight, moment.naming),
         f"message, {state}",
         tuple(rows),
         event_text(moment, flight.cause, "Sent after this event"),
@@ -162,12 +168,17 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
     rows = [
         InspectorRow("index", str(index)),
         InspectorRow("term", str(picked.term)),
-        InspectorRow("command" if entry.configuration is None else "members", entry.text),
+        InspectorRow(
+            "command" if entry.configuration is None else "members", entry.text_in(moment.naming)
+        ),
     ]
     command = entry.command
     if command is not None and command.client:
         rows.append(
-            InspectorRow("requested by", f"{name(command.client)}, serial number {command.serial}")
+            InspectorRow(
+                "requested by",
+                f"{moment.naming.name(command.client)}, serial number {command.serial}",
+            )
         )
     held = host.disk.durable.log
     durable = index <= held.snapshot_index or held.term_at(index) == picked.term
@@ -180,7 +191,9 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
     ]
     if index <= server.log.snapshot_index:
         rows.append(InspectorRow("in the snapshot", "yes"))
-    return Inspection(f"Entry {index} of {name(picked.server)}", "log entry", tuple(rows))
+    return Inspection(
+        f"Entry {index} of {moment.naming.name(picked.server)}", "log entry", tuple(rows)
+    )
 
 
 def _committed_words(moment: Moment, host: Host, picked: selection.PickedEntry) -> str:
@@ -191,7 +204,7 @@ def _committed_words(moment: Moment, host: Host, picked: selection.PickedEntry) 
     knows = picked.index <= host.server.commit_index
     if knows is is_committed or host.status is Status.CRASHED:
         return _yes(is_committed)
-    server = name(picked.server)
+    server = moment.naming.name(picked.server)
     return (
         f"yes, but {server} does not know yet"
         if is_committed
@@ -218,29 +231,36 @@ def _inspect_vote(moment: Moment, vote: selection.PickedVote) -> Inspection:
     if vote in votes_for(candidate.server, moment.history.settings.cluster):
         state = Votes.of(moment.state).of_voter(candidate, vote.voter)
         rows.insert(0, InspectorRow("vote", VOTE_STATES[state]))
-    return Inspection(vote_title(vote), "vote", tuple(rows))
+    return Inspection(vote_title(vote, moment.naming), "vote", tuple(rows))
 
 
-def _field_words(message: Message, field: str) -> str:
+def _field_words(message: Message, field: str, naming: Naming) -> str:
     if is_unused_field(message, field):
         return NO_VALUE
     value = getattr(message, field)
     if isinstance(value, tuple):
-        entries = first_lines(f"{e.text} (index {e.index}, term {e.term})" for e in value)
+        entries = first_lines(
+            f"{e.text_in(naming)} (index {e.index}, term {e.term})" for e in value
+        )
         return entries or "none (heartbeat)"
-    return message_field_text(field, value)
+    return message_field_text(field, value, naming)
 
 
 def _inspect_link(moment: Moment, source: int, target: int) -> Inspection:
     network, rows = moment.state.network, []
     for a, b in ((source, target), (target, source)):
-        state = value_words(StateField("quality"), network.quality_of(a, b))
+        state = value_words(StateField("quality"), network.quality_of(a, b), moment.naming)
         if "quality" in network.unknown and (a, b) not in network.links:
             state = "latency unknown"
         rows.append(
-            InspectorRow(f"{name(a)} → {name(b)}", "cut" if network.is_cut(a, b) else state)
+            InspectorRow(
+                f"{moment.naming.name(a)} → {moment.naming.name(b)}",
+                "cut" if network.is_cut(a, b) else state,
+            )
         )
-    return Inspection(f"{name(source)} ↔ {name(target)}", "link", tuple(rows))
+    return Inspection(
+        f"{moment.naming.name(source)} ↔ {moment.naming.name(target)}", "link", tuple(rows)
+    )
 
 
 # The state of a server
@@ -252,7 +272,7 @@ def inspect_server(moment: Moment, server_id: int) -> Inspection:
     last = moment.branch.last_change(server_id, moment.count)
     members = side_members_at(moment)[server_id].configuration
     return Inspection(
-        name(server_id),
+        moment.naming.name(server_id),
         _server_subtitle(host, role_in_cluster(host, members)),
         tuple(_server_rows(host, moment)),
         event_text(moment, last),
@@ -275,7 +295,7 @@ def _server_subtitle(host: Host, role: str) -> str:
 
 def _server_rows(host: Host, moment: Moment) -> Iterator[InspectorRow]:
     server, role = host.server, host.server.role
-    voted = name(server.voted_for) if server.voted_for else NO_VALUE
+    voted = moment.naming.name(server.voted_for) if server.voted_for else NO_VALUE
     yield _row(host, "current_term", str(server.current_term))
     yield _row(host, "voted_for", voted)
     yield _row(host, "log", log_words(host))
@@ -284,8 +304,8 @@ def _server_rows(host: Host, moment: Moment) -> Iterator[InspectorRow]:
         yield _row(host, "commit_index", str(server.commit_index))
         yield _row(host, "last_applied", str(server.last_applied))
         if server.log.configuration is not None:
-            yield InspectorRow("members", server.log.configuration.text)
-        yield from _role_rows(host)
+            yield InspectorRow("members", server.log.configuration.text_in(moment.naming))
+        yield from _role_rows(host, moment.naming)
         if isinstance(role, Leader):
             yield from _task_rows(role.tasks, moment)
     if host.is_up and (host.timer_us < NEVER or "timer" in host.unknown):
@@ -295,7 +315,7 @@ def _server_rows(host: Host, moment: Moment) -> Iterator[InspectorRow]:
     yield _row(host, "durable", _disk_words(host), "on disk")
     for field in SERVER_FIELDS.values():
         if field.shown and (value := field.value_in(host)):
-            yield field_row(host, field, value_words(StateField(field.name), value))
+            yield field_row(host, field, value_words(StateField(field.name), value, moment.naming))
     if not is_crashed:
         values = ", ".join(f"{k}={v}" for k, v in sorted(server.replica.values.items()))
         yield _row(host, "machine", values or "empty")
@@ -315,14 +335,14 @@ def log_words(host: Host) -> str:
     return f"{entries} from term {log.last_term}{hidden}"
 
 
-def _role_rows(host: Host) -> Iterator[InspectorRow]:
+def _role_rows(host: Host, naming: Naming) -> Iterator[InspectorRow]:
     role = host.server.role
     if isinstance(role, Follower):
-        yield _row(host, "leader", name(role.leader_id) if role.leader_id else "none known")
+        yield _row(host, "leader", naming.name(role.leader_id) if role.leader_id else "none known")
     elif isinstance(role, Candidate | PreCandidate):
         title = "votes from" if isinstance(role, Candidate) else "pre-votes from"
-        yield _row(host, "granted", names(role.granted), title)
-        yield _row(host, "refused", names(role.refused) if role.refused else NO_VALUE)
+        yield _row(host, "granted", naming.names(role.granted), title)
+        yield _row(host, "refused", naming.names(role.refused) if role.refused else NO_VALUE)
     else:
         for follower in sorted({*role.next_index, *role.match_index} - {host.id}):
             following = role.next_index.get(follower, UNKNOWN)
@@ -330,7 +350,7 @@ def _role_rows(host: Host) -> Iterator[InspectorRow]:
             is_known = isinstance(match, int) and match > 0
             asked = selection.PickedField(host.id, "match_index", follower) if is_known else None
             yield InspectorRow(
-                name(follower), f"match_index {match}, next_index {following}", asked
+                naming.name(follower), f"match_index {match}, next_index {following}", asked
             )
         if not role.next_index and not role.match_index and "next_index" in host.unknown:
             yield InspectorRow("next_index", UNKNOWN)
@@ -340,10 +360,11 @@ def _role_rows(host: Host) -> Iterator[InspectorRow]:
 def _task_rows(tasks: LeaderTasks, moment: Moment) -> Iterator[InspectorRow]:
     """Yield the leader's current tasks besides log replication, such as a membership change."""
     if tasks.transfer is not None:
-        yield InspectorRow("leadership transfer", f"to {name(tasks.transfer.target)}")
+        yield InspectorRow("leadership transfer", f"to {moment.naming.name(tasks.transfer.target)}")
     if tasks.change is not None:
         yield InspectorRow(
-            "new members", f"{names(tasks.change.voters)} (catch-up round {tasks.change.round})"
+            "new members",
+            f"{moment.naming.names(tasks.change.voters)} (catch-up round {tasks.change.round})",
         )
     if cluster_at(moment).options.reads == "lease":
         beats = max(0, tasks.lease_until - tasks.beats)

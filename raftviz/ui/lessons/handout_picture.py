@@ -44,7 +44,7 @@ def _image(moment: Moment) -> QImage:
     font = QFont()
     font.setPixelSize(_FONT_PX)
     style = Style.of(LIGHT, font)
-    table = table_of(hosts_at(moment), moment.last, moment.committed, 0)
+    table = table_of(hosts_at(moment), moment.last, moment.committed, 0, moment.naming)
     grid = _grid(table, style)
     width, height = max(_WIDTH, round(grid.width)), _DIAGRAM_HEIGHT
     is_beside = bool(table.last_index) and grid.width <= _WIDTH - _DIAGRAM_WIDTH

@@ -3,7 +3,7 @@
 from math import ceil, floor
 
 from raftviz.explain.unknown_values import UNKNOWN, value_or_unknown
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Entry
 from raftviz.raft.state_machine import command_words
@@ -146,36 +146,38 @@ def tooltip_at(table: LogsTable, grid: LogGrid, x: float, y: float) -> str:
 def cell_words(table: LogsTable, row: LogRow, index: int) -> str:
     """Describe the entry at ``index`` in a server's log. If there is no such entry, return an empty text."""
     if "log" in row.unknown:
-        return f"The recording does not contain the log of {name(row.server)}."
+        return f"The recording does not contain the log of {row.naming.name(row.server)}."
     if 0 < index <= row.log.snapshot_index and "entries" in row.unknown:
-        return f"The recording does not contain the entries of {name(row.server)} up to entry {row.log.snapshot_index}."
+        return f"The recording does not contain the entries of {row.naming.name(row.server)} up to entry {row.log.snapshot_index}."
     if 0 < index <= row.log.snapshot_index:
-        return f"{name(row.server)} has a snapshot of all entries up to entry {row.log.snapshot_index}."
+        return f"{row.naming.name(row.server)} has a snapshot of all entries up to entry {row.log.snapshot_index}."
     for cell in cells(row, index, index):
         lines = []
         if cell.entry is not None:
-            committed = _committed(table, cell.entry, is_committed=cell.committed)
-            lines += [_title(cell.entry), committed, _disk(row, cell.durable)]
+            committed = _committed(table, cell.entry, row.naming, is_committed=cell.committed)
+            lines += [_title(cell.entry, row.naming), committed, _disk(row, cell.durable)]
             if cell.conflicts:
                 lines.append(_conflict(table, row, cell.entry))
             if cell.known_committed and not cell.applied:
-                lines.append(f"{name(row.server)} has not applied the entry yet.")
+                lines.append(f"{row.naming.name(row.server)} has not applied the entry yet.")
         if cell.gone is not None:
-            lines.append(f"Just deleted from the log of {name(row.server)}: {_title(cell.gone)}.")
+            lines.append(
+                f"Just deleted from the log of {row.naming.name(row.server)}: {_title(cell.gone, row.naming)}."
+            )
         return "\n".join(lines)
     return ""
 
 
-def entry_words(cell: Cell) -> str:
+def entry_words(cell: Cell, naming: Naming) -> str:
     """Describe a log entry in a few words, without its index."""
     if cell.entry is None:
         return "just deleted"
     state = "committed" if cell.committed else "not committed"
-    return f"{_title(cell.entry).partition(', ')[2]}, {state}"
+    return f"{_title(cell.entry, naming).partition(', ')[2]}, {state}"
 
 
 def _conflict(table: LogsTable, row: LogRow, entry: Entry) -> str:
-    leader, log = name(table.newest_leader or table.leader), row.leader_log
+    leader, log = row.naming.name(table.newest_leader or table.leader), row.leader_log
     term = log.term_at(entry.index) if log is not None else None
     if term is None:
         return (
@@ -188,16 +190,16 @@ def _conflict(table: LogsTable, row: LogRow, entry: Entry) -> str:
     )
 
 
-def _title(entry: Entry) -> str:
+def _title(entry: Entry, naming: Naming) -> str:
     changes = "" if entry.configuration is None else "members "
-    words = command_words(entry.text) if entry.command is not None else entry.text
+    words = command_words(entry.text) if entry.command is not None else entry.text_in(naming)
     return f"Entry {entry.index}, term {entry.term}, {changes}{words}"
 
 
-def _committed(table: LogsTable, entry: Entry, *, is_committed: bool) -> str:
+def _committed(table: LogsTable, entry: Entry, naming: Naming, *, is_committed: bool) -> str:
     """Return a text that says whether an entry is committed, and which servers know this."""
     knowing = [
-        name(row.server)
+        naming.name(row.server)
         for row in table.rows
         if entry.index <= row.commit_index
         and row.log.snapshot_index < entry.index <= row.log.last_index
@@ -228,7 +230,7 @@ def mark_words(table: LogsTable, row: LogRow, index: int) -> str:
         return ""
     marks = (row.match_index, row.next_index)
     match, following = (UNKNOWN if mark is None else mark for mark in marks)
-    values = f"The leader {name(table.leader)} stores for {name(row.server)}"
+    values = f"The leader {row.naming.name(table.leader)} stores for {row.naming.name(row.server)}"
     return f"{values}: match_index {match}, next_index {following}"
 
 
@@ -247,4 +249,4 @@ def row_words(row: LogRow) -> str:
     last = value_or_unknown(row, "log", row.log.last_index)
     commit = value_or_unknown(row, "commit_index", row.commit_index)
     applied = f"commit_index {commit}, last_applied {value_or_unknown(row, 'last_applied', row.last_applied)}"
-    return f"{name(row.server)}: {what}, term {term}, last entry {last}, {applied}"
+    return f"{row.naming.name(row.server)}: {what}, term {term}, last entry {last}, {applied}"

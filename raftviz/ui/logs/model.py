@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 import attrs
 
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.immutable import NOTHING, value
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.rules import RULES
@@ -47,6 +48,7 @@ class LogRow:
     gone_after: int = 0
     unknown: frozenset[str] = NOTHING
     leader_log: Log | None = attrs.field(default=None, eq=id)
+    naming: Naming = STANDARD_NAMING
 
 
 @value
@@ -95,6 +97,7 @@ def table_of(
     last: Record | None,
     committed: Committed,
     selected: int = 0,
+    naming: Naming = STANDARD_NAMING,
 ) -> LogsTable:
     """Collect the data that the logs panel shows. ``last`` is the last event."""
     leader = _leader(hosts, selected)
@@ -103,7 +106,7 @@ def table_of(
     newest = _leader(hosts, 0)
     log = hosts[newest].server.log if newest else None
     rows = tuple(
-        _row(host, leads, last, committed, None if host.id == newest else log)
+        _row(host, leads, last, committed, None if host.id == newest else log, naming)
         for host in hosts.values()
     )
     ends = [max(row.log.last_index, (row.next_index or 1) - 1) for row in rows]
@@ -137,6 +140,7 @@ def _row(
     last: Record | None,
     committed: Committed,
     leader_log: Log | None,
+    naming: Naming,
 ) -> LogRow:
     server = host.server
     view = leads.role if leads is not None and isinstance(leads.role, Leader) else None
@@ -157,6 +161,7 @@ def _row(
         gone_after,
         host.unknown,
         leader_log,
+        naming,
     )
 
 

@@ -8,7 +8,7 @@ from collections.abc import Hashable
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QFontMetricsF, QPainter
 
-from raftviz.raft.addresses import name as server_name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Entry
 from raftviz.raft.quorum import Configuration
@@ -146,7 +146,7 @@ class LogParts:
         painter, style, theme, unit = self.painter, self.style, self.style.theme, self.style.unit
         height, left = self.grid.entry_height, self.grid.left
         name = QFontMetricsF(style.bold).elidedText(
-            server_name(row.server), Qt.TextElideMode.ElideMiddle, left - 18 * unit
+            row.naming.name(row.server), Qt.TextElideMode.ElideMiddle, left - 18 * unit
         )
         color = theme.muted if row.status is Status.CRASHED else theme.text
         write(painter, QRectF(14 * unit, y, left, height), name, style.bold, color, LEFT)
@@ -238,8 +238,8 @@ def cell_key(row: LogRow, cell: Cell) -> Hashable:
     entry, gone = cell.entry, cell.gone
     states = cell.committed, cell.known_committed, cell.applied, cell.durable, cell.conflicts
     return (
-        entry and (entry.text, entry.term),
-        gone and gone.text,
+        entry and (entry.text_in(row.naming), entry.term),
+        gone and gone.text_in(row.naming),
         row.status is Status.CRASHED,
         *states,
     )
@@ -250,7 +250,9 @@ def paint_cell(
 ) -> None:
     """Paint a log entry. If the entry has just replaced another entry, paint both entries side by side."""
     down, key = row.status is Status.CRASHED, cell_key(row, cell)
-    kept.paint(painter, box, key, lambda p, room: _Cell(p, cell, style).paint(room, down=down))
+    kept.paint(
+        painter, box, key, lambda p, room: _Cell(p, cell, style, row.naming).paint(room, down=down)
+    )
 
 
 @value(eq=False)
@@ -260,6 +262,7 @@ class _Cell:
     painter: QPainter
     cell: Cell
     style: Style
+    naming: Naming
 
     def paint(self, box: QRectF, *, down: bool) -> None:
         """Paint the entry. If the server has crashed, ``down`` is True."""
@@ -301,7 +304,7 @@ class _Cell:
         if members is not None and members.members[-1] <= _MOST_DOTS:
             self.members(members, room, ink)
         else:
-            self.elided(entry.text, room, room.width(), ink)
+            self.elided(entry.text_in(self.naming), room, room.width(), ink)
 
     def elided(self, text: str, box: QRectF, width: float, ink: str) -> None:
         """Write a command. If it is wider than ``width``, shorten it."""
@@ -344,7 +347,7 @@ class _Cell:
             return
         colored(painter, pen(theme.muted, 1.2, 1.5, 2.0), theme.surface)
         painter.drawRoundedRect(box, 4 * unit, 4 * unit)
-        self.elided(gone.text, box, box.width() - 2, theme.muted)
+        self.elided(gone.text_in(self.naming), box, box.width() - 2, theme.muted)
         painter.setPen(pen(theme.text, 1.6 * unit))
         y = box.center().y()
         painter.drawLine(QLineF(box.left() + 3, y, box.right() - 3, y))

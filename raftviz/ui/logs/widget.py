@@ -6,7 +6,6 @@ import attrs
 from PySide6.QtCore import QPointF, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QAccessible, QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QWheelEvent
 
-from raftviz.raft.addresses import name
 from raftviz.reference.panel_titles import panel_title
 from raftviz.session.selection import PickedEntry, PickedServer
 from raftviz.sim.history import Moment, hosts_at
@@ -71,7 +70,9 @@ class LogsView(PaintedArea):
         if self._moment is None or moment.history is not self._moment.history:
             self._follows, self._marked = True, 0
         self._moment = moment
-        table = table_of(hosts_at(moment), moment.last, moment.committed, self._selected)
+        table = table_of(
+            hosts_at(moment), moment.last, moment.committed, self._selected, moment.naming
+        )
         if table == self.table:  # No log has changed, for example after a heartbeat.
             return
         self.table = table
@@ -325,7 +326,7 @@ class LogsView(PaintedArea):
             for index in range(first, min(last, table.last_index) + 1):
                 words = layout.cell_words(table, row, index)
                 if words:
-                    words = f"{name(server)}: {words}"
+                    words = f"{row.naming.name(server)}: {words}"
                     box = Box(grid.x(index), y, grid.column, grid.pitch)
                     pick = partial(self.picked.emit, layout.item_in_row(row, index))
                     role = QAccessible.Role.Cell

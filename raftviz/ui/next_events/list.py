@@ -6,7 +6,7 @@ from PySide6.QtCore import QEvent, QPointF, QRect, QRectF, QSignalBlocker, QSize
 from PySide6.QtGui import QColor, QFocusEvent, QFont, QFontMetrics, QKeyEvent, QPainter
 from PySide6.QtWidgets import QStyleOptionViewItem
 
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.sim.network import HeldFlight
 from raftviz.sim.pending_events import PendingEvent, PendingEventKind
 from raftviz.ui.cluster import glyphs as signs
@@ -94,7 +94,11 @@ class NextDelegate(RowDelegate):
         theme, family = self.theme, self._list.font().family()
         if row.flight is not None:
             sent, held = row.flight.message, isinstance(row.flight, HeldFlight)
-            shape, text, term = shape_of(sent), text_of(sent), getattr(sent, "term", 0)
+            shape, text, term = (
+                shape_of(sent),
+                text_of(sent, STANDARD_NAMING),
+                getattr(sent, "term", 0),
+            )
             look = face(shape, text, term, size, held=held)
             message(painter, look, theme, family, tag=True)
         elif row.address < 0:

@@ -7,7 +7,7 @@ at different speeds, and disks can be slow.
 from collections.abc import Callable
 
 from raftviz.explain.event_text import flight_title, message_words
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions.rules import may_start_election
 from raftviz.raft.immutable import value
@@ -151,7 +151,7 @@ def about(row: PendingEvent) -> str:
     flight = row.flight
     if flight is not None:
         term = getattr(flight.message, "term", 0)
-        return f"{flight_title(flight)}{f', term {term}' if term else ''}"
+        return f"{flight_title(flight, STANDARD_NAMING)}{f', term {term}' if term else ''}"
     kind = f"{_KINDS[row.kind].name} of" if row.address > 0 else "client"
     return f"{kind} {name(row.address)}"
 

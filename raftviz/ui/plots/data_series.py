@@ -5,7 +5,6 @@ from collections.abc import Callable
 import attrs
 import numpy as np
 
-from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
 from raftviz.session.branch_index import BranchIndex
 from raftviz.session.int_columns import Columns, Floats, Ints
@@ -59,6 +58,7 @@ class Measures(BranchIndex):
 
     def __init__(self, history: History, branch: Branch, parent: "Measures | None") -> None:
         super().__init__(branch, parent)
+        self.naming = history.naming
         self._start = history.start.hosts
         self.servers: dict[int, Columns] = {}
         self.all = Columns("event", "time", *_ALL)
@@ -344,7 +344,7 @@ def words_at(plot: Plot, measures: Measures, time_us: int, server: int) -> str:
         )
         if server in measures.servers:
             mine = value_at(measures.of_server(server, plot.measure), time_us)
-            lines.append(f"{name(server)}: {mine}")
+            lines.append(f"{measures.naming.name(server)}: {mine}")
     elif plot.id == "flying":
         lines.append(str(value_at(measures.in_flight(), time_us)))
     elif plot.id == "latency":

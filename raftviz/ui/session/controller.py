@@ -11,7 +11,7 @@ from PySide6.QtCore import QSignalBlocker, Signal
 from PySide6.QtGui import QUndoStack
 
 from raftviz.garbage_collection import scan_everything
-from raftviz.raft.addresses import use_names
+from raftviz.raft.addresses import Naming
 from raftviz.session.held_event import HeldEvent
 from raftviz.session.notability import last_important_event
 from raftviz.session.selection import (
@@ -67,7 +67,6 @@ class SessionController(SessionPlayer):
 
     def __init__(self, session: Session, clock: Callable[[], float] = time.monotonic) -> None:
         super().__init__(session, clock)
-        use_names(session.server_names)
         self._timer.timeout.connect(self.tick)
         self._undo_stack = QUndoStack(self)
         self._undo_stack.indexChanged.connect(self.edited)
@@ -118,6 +117,11 @@ class SessionController(SessionPlayer):
         self.state_changed.emit()
 
     @property
+    def naming(self) -> Naming:
+        """The names of the servers in the open session."""
+        return self.session.history.naming
+
+    @property
     def explained_moment(self) -> Moment:
         """The state of the simulation after the event that is explained below the diagram.
 
@@ -137,7 +141,6 @@ class SessionController(SessionPlayer):
         self.comparing.stop()
         self.session.on_edit = lambda _: None
         self.session = session
-        use_names(session.server_names)
         session.on_edit = self._push
         if self._chosen_speed is not None:
             session.playback.speed = self._chosen_speed

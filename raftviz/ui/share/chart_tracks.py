@@ -7,7 +7,6 @@ import attrs
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QFont, QPainter
 
-from raftviz.raft.addresses import name
 from raftviz.session.bookmarks import Bookmark
 from raftviz.session.branch_index import SLICE
 from raftviz.session.stretch import Stretch
@@ -90,7 +89,7 @@ class LogTracks:
         return {
             "grid": [grid.left, grid.top, grid.column, grid.pitch, style.small.pixelSize()],
             "first": self._first,
-            "names": [name(row.server) for row in self._table.rows],
+            "names": [row.naming.name(row.server) for row in self._table.rows],
             "ends": self._ends,
             "rows": self._rows,
             "cells": self._cells,
@@ -121,7 +120,7 @@ class LogTracks:
         """Add the logs after the first ``count`` events of the page, like ``DiagramTracks.note``."""
         if is_quiet and all(row.gone is None for row in self._table.rows):
             return
-        table = table_of(moment.state.hosts, moment.last, moment.committed)
+        table = table_of(moment.state.hosts, moment.last, moment.committed, naming=moment.naming)
         before, self._table = self._table, table
         last = table.last_committed
         label = self._part(last, Box(0, 0, self._grid.left, self._grid.top), LogParts.committed)
@@ -138,7 +137,7 @@ class LogTracks:
 
     def _note_row(self, count: int, at: int, row: LogRow) -> None:
         grid, log = self._grid, row.log
-        key = name(row.server), row.status, row.leads and row.term
+        key = row.naming.name(row.server), row.status, row.leads and row.term
         title = self._part(
             key, Box(0, grid.top, grid.left, grid.pitch), lambda parts: parts.name(row, grid.top)
         )
@@ -179,7 +178,7 @@ class LogTracks:
             key,
             box.grown(2, 2),
             lambda p, style: paint_cell(p, row, cell, QRectF(*box), style, NoCache()),
-            entry_words(cell),
+            entry_words(cell, row.naming),
         )
 
 
@@ -255,7 +254,9 @@ def _timeline(
         marker_painter.paint_terms(painter, pills, style, NoCache())
 
     def paint_frame(painter: QPainter, style: Style) -> None:
-        marker_painter.paint_names(painter, picture, style, clients=index.has_clients)
+        marker_painter.paint_names(
+            painter, picture, style, index.history.naming, clients=index.has_clients
+        )
         painter.translate(left, 0)
         marker_painter.paint_axis(painter, picture, style, -NEVER)
 

@@ -27,6 +27,7 @@ from raftviz.files import page_file
 from raftviz.files.session_writer import UnwritableError
 from raftviz.lessons.markdown import markdown
 from raftviz.lessons.shared_run import Prediction, SharedRun, ShareError
+from raftviz.raft.addresses import Naming
 from raftviz.raft.reasons import WIN_ELECTION
 from raftviz.raft.variants import VARIANTS
 from raftviz.reference.variant_pages import story_of
@@ -184,7 +185,12 @@ class PageExport:
             texts = map(number, (told.sentence, told.section, details))
             events.append((moment.time_us - before_us, level, *texts))
             before_us = moment.time_us
-            if count and last and len(chapters) < _MOST_CHAPTERS and (chapter := _chapter(last)):
+            if (
+                count
+                and last
+                and len(chapters) < _MOST_CHAPTERS
+                and (chapter := _chapter(last, moment.naming))
+            ):
                 chapters.append((count, before_us - start_us, *chapter, "event"))
             if count % _AT_A_TIME == 0:
                 self._check_size()
@@ -259,7 +265,7 @@ def _is_quiet(record: Record) -> bool:
     return all(map(is_, _BESIDE_TIMERS(before), _BESIDE_TIMERS(after)))
 
 
-def _chapter(record: Record) -> tuple[str, str] | None:
+def _chapter(record: Record, naming: Naming) -> tuple[str, str] | None:
     """Return the title and the note of the chapter for an action, a crash or a won election."""
     event, before, after = record.event, record.before, record.after
     is_stopped = (
@@ -267,10 +273,12 @@ def _chapter(record: Record) -> tuple[str, str] | None:
     )
     if isinstance(event, Acted):
         moved = record.flights if isinstance(event.act, MessageAction) else ()
-        words = event_words(event, record.part, flight_words(moved[0]) if moved else "")
-        return capitalized(words), headline(record).sentence if is_stopped else ""
+        words = event_words(
+            event, record.part, flight_words(moved[0], naming) if moved else "", naming=naming
+        )
+        return capitalized(words), headline(record, naming).sentence if is_stopped else ""
     if is_stopped or any(one.reason is WIN_ELECTION for one in record.because):
-        return headline(record).sentence, ""
+        return headline(record, naming).sentence, ""
     return None
 
 
@@ -310,7 +318,7 @@ def _bugs(moment: Moment) -> Iterator[tuple[str, ...]]:
 
 def _question(prediction: Prediction, stretch: Stretch) -> dict[str, object]:
     question = prediction.question
-    choices = question.choices(len(stretch.history.start.hosts))
+    choices = question.choices(len(stretch.history.start.hosts), naming=stretch.history.naming)
     return {
         "question": question.question,
         "choices": [(value, text, question.why_wrong(value)) for value, text in choices.items()],

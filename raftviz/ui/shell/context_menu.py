@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from PySide6.QtGui import QAction
 
-from raftviz.raft.addresses import name
 from raftviz.raft.immutable import value
 from raftviz.session import selection
 from raftviz.sim.actions import types as acts
@@ -82,7 +81,10 @@ def _link_actions(context: AppContext, link: selection.PickedLink) -> Iterator[Q
             ("Restore", acts.Restore) if (source, target) in network.cuts else ("Cut", acts.Cut)
         )
         arrow = "↔" if both else "→"
-        action = QAction(f"{verb} {name(source)} {arrow} {name(target)}", context.window)
+        action = QAction(
+            f"{verb} {context.session.naming.name(source)} {arrow} {context.session.naming.name(target)}",
+            context.window,
+        )
         obstacle = controller.session.obstacle(kind)
         is_whole = kind is acts.Restore or not network.is_cut(source, target)
         action.setEnabled(is_whole and not obstacle)

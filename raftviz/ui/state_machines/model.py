@@ -10,7 +10,7 @@ from enum import Enum
 
 import attrs
 
-from raftviz.raft.addresses import name as named
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Entry
 from raftviz.raft.plurals import counted
@@ -77,6 +77,7 @@ class MachineRow:
     was: Mapping[str, str | None] = attrs.field(factory=dict)
     applied_at: int | None = None
     just_now: bool = False
+    naming: Naming = STANDARD_NAMING
 
 
 @value(eq=False)
@@ -167,6 +168,7 @@ def _row(host: Host, best: Server | None, moment: Moment, index: EventIndex) -> 
         server.replica.values,
         server.replica.sessions,
         Compared.DOWN,
+        naming=moment.naming,
     )
     if host.status is not Status.CRASHED and host.unknown & _TOLD:
         return attrs.evolve(row, compared=Compared.UNTOLD)
@@ -272,7 +274,7 @@ def value_words(row: MachineRow, name: str) -> str:
 
 def cell_words(row: MachineRow, name: str, yardstick: int) -> str:
     """Return the tooltip for one value in the table."""
-    me, value = named(row.server), row.values.get(name)
+    me, value = row.naming.name(row.server), row.values.get(name)
     if row.compared is Compared.UNTOLD:
         return f"The recording does not contain the state of {me}."
     if row.compared is Compared.DOWN:
@@ -288,7 +290,9 @@ def cell_words(row: MachineRow, name: str, yardstick: int) -> str:
         was = "There was no previous value." if before is None else f"Previous value: {before}."
         lines.append(f"Changed by entry {row.entry.index}. {was}")
     if name in row.stale:
-        lines.append(f"{me} is {counted(row.behind, 'entry')} behind {named(yardstick)}.")
+        lines.append(f"{me} is {counted(row.behind, 'entry')} behind {row.naming.name(yardstick)}.")
     if name in row.wrong:
-        lines.append(f"{named(yardstick)} has applied the same entries, but has a different value.")
+        lines.append(
+            f"{row.naming.name(yardstick)} has applied the same entries, but has a different value."
+        )
     return "\n".join(lines)

@@ -7,7 +7,7 @@ from PySide6 import QtWidgets
 from PySide6.QtCore import QAbstractTableModel, QObject, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPen
 
-from raftviz.raft.addresses import name as named
+from raftviz.raft.addresses import standard_name
 from raftviz.raft.immutable import value
 from raftviz.session.branch_index import EventIndex, Indexes
 from raftviz.session.selection import PickedServer
@@ -40,7 +40,9 @@ _FIXED: tuple[tuple[str, Callable[[model.MachineRow], str], str], ...] = (
     ),
     (
         "last entry",
-        lambda row: f"{row.entry.index}: {row.entry.text}" if row.entry is not None else "",
+        lambda row: (
+            f"{row.entry.index}: {row.entry.text_in(row.naming)}" if row.entry is not None else ""
+        ),
         "The index and the command of the last applied entry",
     ),
     (
@@ -72,7 +74,7 @@ def _columns(table: model.MachinesTable, *, sessions: bool) -> Iterator[_Column]
         yield _Column(name, partial(model.value_words, name=name), about, value=name)
     for key in table.sessions if sessions else ():
         # A client has a number only if it has registered its session.
-        title = f"session {key if key > 0 else named(key)}"
+        title = f"session {key if key > 0 else standard_name(key)}"
         yield _Column(title, partial(_response, key), partial(_about_response, key))
 
 
@@ -81,7 +83,7 @@ def _fixed(text: Callable[[model.MachineRow], str], row: model.MachineRow) -> st
 
 
 def _about_fixed(title: str, text: Callable[[model.MachineRow], str], row: model.MachineRow) -> str:
-    return f"{named(row.server)}, {title}: {_fixed(text, row) or 'none'}"
+    return f"{row.naming.name(row.server)}, {title}: {_fixed(text, row) or 'none'}"
 
 
 def _response(key: int, row: model.MachineRow) -> str:
@@ -90,8 +92,8 @@ def _response(key: int, row: model.MachineRow) -> str:
 
 
 def _about_response(key: int, row: model.MachineRow) -> str:
-    server, said = named(row.server), row.sessions.get(key)
-    client = f"client session {key}" if key > 0 else f"client {named(key)}"
+    server, said = row.naming.name(row.server), row.sessions.get(key)
+    client = f"client session {key}" if key > 0 else f"client {row.naming.name(key)}"
     if said is None:
         return f"{server} stores no response for {client}."
     response = f"“{said[1]}”" if said[1] else "empty"
@@ -143,7 +145,7 @@ class MachinesModel(QAbstractTableModel):
         if orientation is Qt.Orientation.Vertical:
             row = self.rows[section]
             words = model.standing_words(row) or ("leader" if row.leads else "")
-            title, tip = f"{named(row.server)}  {words}".rstrip(), None
+            title, tip = f"{row.naming.name(row.server)}  {words}".rstrip(), None
         else:
             title, tip = self._columns[section].title, self._columns[section].tip
         return {

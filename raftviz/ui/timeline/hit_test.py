@@ -7,7 +7,6 @@ import numpy as np
 from raftviz.explain.action_text import event_words
 from raftviz.explain.event_text import flight_title, message_title
 from raftviz.explain.unknown_values import value_or_unknown
-from raftviz.raft.addresses import name
 from raftviz.raft.immutable import value
 from raftviz.sim.actions.types import MessageAction
 from raftviz.sim.events import Acted, Lost
@@ -105,9 +104,9 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> str:
     flight = flight_of(index, row)
     ended = index.legs.value(row, "ended")
     fate = Fate(index.legs.value(row, "fate"))
-    lines = [message_title(flight), f"Sent at {ms_text(flight.sent_us)} ms"]
+    lines = [message_title(flight, index.history.naming), f"Sent at {ms_text(flight.sent_us)} ms"]
     end = ms_text(index.legs.value(row, "end"))
-    receiver = name(flight.target)
+    receiver = index.history.naming.name(flight.target)
     match fate:
         case Fate.ARRIVED:
             lines.append(f"Received at {end} ms")
@@ -137,7 +136,7 @@ def _sent_on(index: TimelineIndex, row: int) -> str:
     if index.legs.value(after, "end") == end and fate is not Fate.SENT_ON:
         ended = index.branch[index.legs.value(after, "ended")]
         if fate is Fate.LOST:
-            return f"Lost {at}: {_why_lost(ended, name(flight_of(index, row).target))}"
+            return f"Lost {at}: {_why_lost(ended, index.history.naming.name(flight_of(index, row).target))}"
         return f"Delivered early {at} by an action"
     if index.legs.value(after, "held"):
         return f"Held since {ms_text(end)} ms"
@@ -173,9 +172,9 @@ def mark_words(index: TimelineIndex, mark: Mark) -> str:
     if isinstance(act, MessageAction) and act.choice.id is not None:
         rows = np.flatnonzero(index.legs.column("id") == act.choice.id)
         if len(rows):
-            meant = flight_title(flight_of(index, int(rows[0])))
-            return event_words(event, record.part, meant)
-    return event_words(event, record.part)
+            meant = flight_title(flight_of(index, int(rows[0])), index.history.naming)
+            return event_words(event, record.part, meant, naming=index.history.naming)
+    return event_words(event, record.part, naming=index.history.naming)
 
 
 def mark_tip(index: TimelineIndex, mark: Mark) -> str:
@@ -192,7 +191,7 @@ def _host_of(index: TimelineIndex, band: Band) -> Host:
 
 def band_words(index: TimelineIndex, band: Band) -> str:
     """Describe a part of a server's line: the server's role, term and status, and why this part begins."""
-    who, since = name(band.lane), f"since {ms_text(band.start_us)} ms"
+    who, since = index.history.naming.name(band.lane), f"since {ms_text(band.start_us)} ms"
     host = _host_of(index, band)
     if band.status == StatusCode.CRASHED and "durable" in host.unknown:
         return f"{who}: crashed at {ms_text(band.start_us)} ms"

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Protocol
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QColor, QFontMetricsF, QPainter, QPainterPath
 
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.sim.units import ms_text
 from raftviz.ui.common.chart_style import LEFT, RIGHT, Style, colored, pen, write
@@ -249,14 +249,16 @@ def paint_cursor(painter: QPainter, picture: OverTime, style: Style, cursor_us: 
     painter.drawPolygon([QPointF(x + dx * style.unit, top + dy * style.unit) for dx, dy in handle])
 
 
-def lane_name(server: int, style: Style) -> str:
+def lane_name(server: int, style: Style, naming: Naming) -> str:
     """Return the name of a server. If it is too long for the room beside the line, shorten it."""
     room = style.gutter - 12 * style.unit
-    return QFontMetricsF(style.bold).elidedText(name(server), Qt.TextElideMode.ElideMiddle, room)
+    return QFontMetricsF(style.bold).elidedText(
+        naming.name(server), Qt.TextElideMode.ElideMiddle, room
+    )
 
 
 def paint_names(
-    painter: QPainter, picture: "TimelinePicture", style: Style, *, clients: bool
+    painter: QPainter, picture: "TimelinePicture", style: Style, naming: Naming, *, clients: bool
 ) -> None:
     """Paint the servers' names beside their lines.
 
@@ -269,7 +271,7 @@ def paint_names(
     every, height = ceil((metrics.capHeight() + 2) / max(lanes.pitch, 1)), metrics.height()
     for server in range(1, lanes.servers + 1, every):
         box = QRectF(0, lanes.y(server) - height / 2, right, height)
-        write(painter, box, lane_name(server, style), style.bold, theme.text, RIGHT)
+        write(painter, box, lane_name(server, style, naming), style.bold, theme.text, RIGHT)
     unit = QRectF(0, lanes.foot + 4, right, style.axis - 5)
     write(painter, unit, "ms", style.small, theme.muted, RIGHT)
     if clients:

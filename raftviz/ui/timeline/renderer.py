@@ -8,7 +8,6 @@ import numpy as np
 from PySide6.QtCore import QLineF, QPointF, QRectF
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter
 
-from raftviz.raft.addresses import name
 from raftviz.session.bookmarks import bookmarks_text
 from raftviz.sim.actions.types import Crash
 from raftviz.sim.events import Acted
@@ -200,9 +199,11 @@ class TimelineRenderer:
 
         def paint_names_in(p: QPainter, room: QRectF) -> None:
             p.translate(room.topLeft() - box.topLeft())
-            marker_painter.paint_names(p, picture, style, clients=clients)
+            marker_painter.paint_names(
+                p, picture, style, self.index.history.naming, clients=clients
+            )
 
-        names = tuple(map(name, range(1, lanes.servers + 1)))
+        names = tuple(map(self.index.history.naming.name, range(1, lanes.servers + 1)))
         self._kept.paint(painter, box, (lanes, clients, names), paint_names_in)
         marker_painter.paint_beside(painter, picture, style)
 
@@ -245,7 +246,9 @@ class TimelineRenderer:
         """Paint a frame around the name of the selected server."""
         style, metrics = self.style, QFontMetricsF(self.style.bold)
         wide, high = (
-            metrics.horizontalAdvance(marker_painter.lane_name(server, style)),
+            metrics.horizontalAdvance(
+                marker_painter.lane_name(server, style, self.index.history.naming)
+            ),
             metrics.capHeight() + 2,
         )
         right, y = style.gutter - 10 * style.unit, self.picture.lanes.y(server)

@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.checks.linearizability import Verdict
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.log import Log
 from raftviz.raft.server import Persistent
 from raftviz.raft.variants import variant_rules
@@ -61,9 +62,11 @@ class TestReading:
         (only,) = read(world).all
 
         assert len(only.attempts) > 1
-        assert "S1" in next(words for _, words in steps(only))
-        assert "“ok”" in [words for _, words in steps(only)][-1]
-        assert [event for event, _ in steps(only)] == sorted(event for event, _ in steps(only))
+        assert "S1" in next(words for _, words in steps(only, STANDARD_NAMING))
+        assert "“ok”" in [words for _, words in steps(only, STANDARD_NAMING)][-1]
+        assert [event for event, _ in steps(only, STANDARD_NAMING)] == sorted(
+            event for event, _ in steps(only, STANDARD_NAMING)
+        )
 
     def test_clients_are_sorted(self) -> None:
         world = led_by(1)
@@ -222,7 +225,7 @@ class TestTheChart:
         world = led_by(1)
         do(world, "request x=1 to S1")
         wait(world, "answered == 1")
-        words = operation_words(read(world).all[0], world.time_us)
+        words = operation_words(read(world).all[0], world.time_us, STANDARD_NAMING)
 
         assert all(fact in words for fact in ("C1: x=1", "“ok”", "S1"))
 

@@ -15,6 +15,7 @@ from raftviz.explain.outcomes import headline, silence
 from raftviz.explain.page import PageLink, ReasonText
 from raftviz.files.scenario_files import read_scenario
 from raftviz.raft import reasons as why
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.messages import AppendEntriesResponse, ClientRequest
 from raftviz.raft.server import Candidate
 from raftviz.session.notability import Notability, notability
@@ -344,7 +345,7 @@ class TestWaysToOpen:
         person.press("Space")
         last = person.session.moment.last
         assert last is not None
-        assert band.accessibleDescription() == headline(last).sentence != notable
+        assert band.accessibleDescription() == headline(last, STANDARD_NAMING).sentence != notable
 
     def test_the_band_says_whose_timer_expires_after_a_crash_of_the_leader(
         self, person: Person

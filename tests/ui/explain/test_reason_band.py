@@ -5,6 +5,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 from pytestqt.qtbot import QtBot
 
 from raftviz.explain.outcomes import headline
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.sim.history import Moment
 from raftviz.ui.explain.reason_band import ReasonBand
 from tests.ui.worlds import world
@@ -17,7 +18,9 @@ def texts(band: ReasonBand) -> list[str]:
 
 def test_a_band_that_becomes_wider_shows_the_whole_sentence_at_once(qtbot: QtBot) -> None:
     seen = world(until_ms=1_500, requests_us=60_000)
-    sentences = [headline(seen.branch[at]).sentence for at in range(len(seen.branch))]
+    sentences = [
+        headline(seen.branch[at], STANDARD_NAMING).sentence for at in range(len(seen.branch))
+    ]
     longest = max(range(len(sentences)), key=lambda number: len(sentences[number]))
     band = ReasonBand()
     qtbot.addWidget(band)

@@ -19,6 +19,7 @@ from raftviz.files.startup_document import open_session
 from raftviz.lessons import shared_run
 from raftviz.lessons.catalog import find_lesson, read_file
 from raftviz.lessons.model import Notes
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.variants import VARIANTS
 from raftviz.resources import asset_path
 from raftviz.scenario.variant_codes import code_of
@@ -156,7 +157,7 @@ class TestContents:
                     for one in columns.values()
                 )
                 shown = [data["symbols"][symbol][4] for symbol in symbols if symbol]
-                assert shown == [entry_words(cell) for cell in cells(row, 1, 1000)]
+                assert shown == [entry_words(cell, STANDARD_NAMING) for cell in cells(row, 1, 1000)]
 
     @pytest.mark.parametrize("name", ["page.js", "page.css"])
     def test_the_script_and_the_styles_are_the_same_in_each_encoding(self, name):

@@ -6,6 +6,7 @@ import numpy as np
 import pytest
 
 from raftviz.explain.action_text import event_words
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Follower
 from raftviz.scenario.action_grammar import act_from_text, example_of
@@ -444,14 +445,16 @@ def test_the_description_of_a_drop_action_names_the_message() -> None:
 def test_actions_are_described_without_the_symbols_of_the_scenario_language(
     kind: type[acts.Action],
 ) -> None:
-    words = event_words(Acted(act_from_text(example_of(kind), 5)), 0)
+    words = event_words(Acted(act_from_text(example_of(kind), 5)), 0, naming=STANDARD_NAMING)
     assert " " in words
     assert not re.search(r"->|\*|\.\.|\dms|\b\w+-(on|off|disk|write|apply|batch)\b", words)
 
 
 def test_the_description_of_a_crash_of_the_leader_names_the_server() -> None:
-    assert event_words(Acted(acts.Crash("leader")), 3) == "crash S3"
+    assert event_words(Acted(acts.Crash("leader")), 3, naming=STANDARD_NAMING) == "crash S3"
 
 
 def test_the_description_of_an_action_without_effect_gives_the_reason() -> None:
-    assert "nothing is cut" in event_words(Acted(acts.Heal(), note="nothing is cut"), 0)
+    assert "nothing is cut" in event_words(
+        Acted(acts.Heal(), note="nothing is cut"), 0, naming=STANDARD_NAMING
+    )
