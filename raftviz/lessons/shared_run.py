@@ -17,6 +17,7 @@ from raftviz.session.stretch import Stretch
 from raftviz.session.undo import Cursor
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.history import Moment
+from raftviz.sim.secrecy import OPEN_QUESTION
 from raftviz.sim.units import US_PER_S, ms_text
 
 MAX_SHARED_EVENTS = 100_000
@@ -42,6 +43,12 @@ class Prediction:
     known: Cursor
     correct: float | None
 
+    def is_open_at(self, moment: Moment) -> bool:
+        """Return whether readers can see a moment before they see the answer."""
+        if moment.branch is self.known.branch:
+            return moment.count <= self.asked.count or moment.count < self.known.count
+        return moment.time_us <= self.known.time_us
+
 
 @attrs.frozen
 class SharedRun:
@@ -58,6 +65,13 @@ class SharedRun:
     is_whole: bool = False
     shows_notes: bool = True
     """Whether the page shows the bookmarks and the notes of the branches."""
+
+    def moments(self, stretch: Stretch) -> Iterator[Moment]:
+        """Yield the moments of a stretch. Those that readers can see before an answer keep it secret."""
+        questions = [one for one in self.passages if isinstance(one, Prediction)]
+        for moment in stretch.moments():
+            is_open = any(one.is_open_at(moment) for one in questions)
+            yield attrs.evolve(moment, secrecy=OPEN_QUESTION) if is_open else moment
 
 
 def sides_of(session: Session) -> tuple[HistoryCursor, ...]:

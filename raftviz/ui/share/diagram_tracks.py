@@ -11,6 +11,7 @@ from PySide6.QtGui import QPainter
 
 from raftviz.sim.events import Acted, Lost
 from raftviz.sim.history import Moment
+from raftviz.sim.secrecy import NO_SECRETS
 from raftviz.sim.units import NEVER
 from raftviz.ui.cluster import message_layout, shapes, symbol_data
 from raftviz.ui.cluster.scene import cluster_picture, trajectories
@@ -156,6 +157,7 @@ class DiagramTracks:
         self._lists = Table()
         self._layers = {layer: Track() for layer in _LAYERS}
         self._picture: ClusterPicture | None = None
+        self._secrecy = NO_SECRETS
         self._timers: dict[int, Track] = {}
         self._hosts: dict[int, object] = {}
         self._routes = Table()
@@ -183,7 +185,8 @@ class DiagramTracks:
         """
         picture, time_us = self._picture, moment.time_us
         # The symbols of votes depend on messages.
-        if picture is None or picture.pips or not is_quiet:
+        if picture is None or picture.pips or not is_quiet or moment.secrecy != self._secrecy:
+            self._secrecy = moment.secrecy
             picture = cluster_picture(moment, time_us, SIZE, broken=broken, text_scale=TEXT_SCALE)
             for layer, source in _LAYERS.items():
                 if self._picture is None or source(picture) != source(self._picture):

@@ -124,14 +124,11 @@ class PageExport:
 
     def _slide(self, run: SharedRun) -> Generator[None, None, dict[str, object]]:
         first, panes = run.stretches[0], []
-        asks = any(isinstance(one, Prediction) for one in run.passages)
         session = next(one.cursor for one in run.stretches if isinstance(one.cursor, Session))
         for stretch in run.stretches:
             owner = stretch.cursor if isinstance(stretch.cursor, Session) else session
             marks = [one for one in owner.bookmarks if run.shows_notes and _contains(stretch, one)]
-            pane = yield from self._pane(
-                stretch, sorted(marks, key=lambda one: one.time_us), asks=asks
-            )
+            pane = yield from self._pane(run, stretch, sorted(marks, key=lambda one: one.time_us))
             label = stretch.branch.label
             name = label.name if len(run.stretches) > 1 else ""
             panes.append({**pane, "name": name, "note": label.note if run.shows_notes else ""})
@@ -155,7 +152,7 @@ class PageExport:
         }
 
     def _pane(
-        self, stretch: Stretch, marks: Sequence[Bookmark], *, asks: bool
+        self, run: SharedRun, stretch: Stretch, marks: Sequence[Bookmark]
     ) -> Generator[None, None, dict[str, object]]:
         """Return everything that the page shows about one branch."""
         start, number = stretch.start, self._texts.number
@@ -170,15 +167,14 @@ class PageExport:
         for one in violations:
             by_count.setdefault(max(start.count, one.event + 1), []).append(one)
         before_us = start_us
-        for count, moment in enumerate(stretch.moments()):
+        for count, moment in enumerate(run.moments(stretch)):
             violated = by_count.get(moment.count, ())
             broken |= {server: one.property.title for one in violated for server in one.servers}
             told, last = moment_headline(moment, violated), moment.last
             is_quiet = bool(count and last and not violated and _is_quiet(last))
             diagram.note(count, moment, broken, is_quiet=is_quiet)
             logs.note(count, moment, is_quiet=is_quiet)
-            # The second sentence names the next candidate, which could answer a question.
-            silent.note(count, number("".join(silence(moment).partition(".")[: 2 if asks else 3])))
+            silent.note(count, number(silence(moment)))
             level = notability(last) if last else Notability.ROUTINE
             level = Notability.VIOLATION if told.is_violation else level
             details = " ".join(one.sentence for one in last.because) if last else ""

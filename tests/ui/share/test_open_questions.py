@@ -1,0 +1,35 @@
+"""A page hides conclusions until its question is answered."""
+
+from pathlib import Path
+
+import attrs
+import pytest
+
+from raftviz.lessons.shared_run import predicted, suggested_questions
+from raftviz.ui.cluster.symbol_data import ClusterPicture
+from raftviz.ui.share.diagram_tracks import DiagramSymbols
+from tests.ui.share.pages import session_of, whole, write_page
+
+
+@pytest.mark.usefixtures("qapp")
+def test_a_side_says_whether_it_can_commit_only_after_the_answer(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    session = session_of(
+        "cluster 3\nat 0ms timeout S1\nat 100ms partition S1 | S2 S3\nat 120ms timeout S3\nat 200ms"
+    )
+    session.seek(101_000)
+    question = next(suggested_questions(session.moment))
+    passages = (predicted(session, session.cursor, question),)
+    run = attrs.evolve(whole(session, 101_000, 200_000), passages=passages)
+    said, resting = [], DiagramSymbols.resting
+
+    def note(symbols: DiagramSymbols, picture: ClusterPicture) -> object:
+        if len(picture.servers) == 3 and picture.walls:
+            said.append(any("commit" in label.text for label in picture.labels))
+        return resting(symbols, picture)
+
+    monkeypatch.setattr(DiagramSymbols, "resting", note)
+    write_page(tmp_path / "page.html", run)
+    assert not said[0]
+    assert said[-1]
