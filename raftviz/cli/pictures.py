@@ -179,19 +179,15 @@ def export(
     with exit_on(AnimationError, ShareError), writing(file) as path:
         length = ""
         if not is_page:
-            length = _save_animation(_open(source), from_ms, to_ms, path, theme, size)
+            length = _save_animation(source.session(), from_ms, to_ms, path, theme, size)
         elif source.kind in LESSONS and (from_ms, to_ms) == (None, None):
             own_title, runs = source.shared_steps()
             _save_page(runs, title or own_title, path)
         else:
-            shared = _run(_open(source), from_ms, to_ms)
+            shared = _run(source.session(), from_ms, to_ms)
             _save_page([shared], title or shared.title, path)
         written = path.stat().st_size
     print_saved(file, f"Saved {out}: {length}{written:,} bytes.")
-
-
-def _open(source: RunSource) -> "Session":
-    return source.session()
 
 
 def _run(session: "Session", from_ms: float | None, to_ms: float | None) -> "SharedRun":
