@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QColor
+from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem
 
 from raftviz.lab.exercises import ERROR, MARKS, SURVIVED, UNTRIED, VIOLATES
 from raftviz.ui.common.qt_guard import guarded
@@ -39,6 +40,21 @@ class RuleModel(RowModel):
         return None
 
 
+class _EvenRows(QStyledItemDelegate):
+    """Gives a row the same height with each mark. A mark can come from another font with higher lines."""
+
+    @guarded(default=QSize())
+    def sizeHint(self, option: QStyleOptionViewItem, index: AnyIndex) -> QSize:
+        marked = QStyleOptionViewItem(option)
+        self.initStyleOption(marked, index)
+        # Qt hides the second line unless it has as much room as the first line.
+        marks = "".join(MARKS.values())
+        marked.text = "\u2028".join(marks + line for line in marked.text.splitlines())
+        kind, widget = QStyle.ContentsType.CT_ItemViewItem, option.widget
+        height = widget.style().sizeFromContents(kind, marked, QSize(), widget).height()
+        return QSize(super().sizeHint(option, index).width(), height)
+
+
 class RuleList(RowList):
     """The list of exercises with their results."""
 
@@ -48,6 +64,7 @@ class RuleList(RowList):
     def __init__(self) -> None:
         self.rules = RuleModel()
         super().__init__("Exercises", self.rules)
+        self.setItemDelegate(_EvenRows(self))
         self.setSpacing(2)
 
     def set_theme(self, theme: Theme) -> None:
