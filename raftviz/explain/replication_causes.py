@@ -8,7 +8,7 @@ from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.phrases import entries_up_to
 from raftviz.raft.plurals import counted
 from raftviz.raft.server import Follower, Leader, Server
-from raftviz.sim.client import RETRY, WAIT_FOR_LEADER, Client
+from raftviz.sim.client import IGNORE_HINT, RETRY, WAIT_FOR_LEADER, Client
 from raftviz.sim.events import Delivered, Lost, Woke
 from raftviz.sim.host import Host
 
@@ -243,6 +243,7 @@ MAKERS = {
     why.SEND_BATCH: send_batch,
     RETRY: ask_again,
     WAIT_FOR_LEADER: ask_again,
+    IGNORE_HINT: ask_again,
 }
 """For each reason why a server did something, the function that finds the earlier events that caused
 it.

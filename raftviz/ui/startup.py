@@ -193,6 +193,7 @@ def show_run(seed: int, events: int) -> int:
     run = run_seed(seed, events)
     session = Session(run.history, run.checker, f"Random search, seed {seed}")
     if run.violations:
+        session.switch_to_branch(run.history.branches[run.violations[0].branch])
         session.seek_event(run.violations[0].event)
     return _show_session(session, play=False)
 
