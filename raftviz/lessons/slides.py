@@ -106,7 +106,11 @@ class PreparedSlide:
         """Return what a page shows of the slide. The session must be at the first stop. Raises ScriptError."""
         if self.moment is None:
             assert self.run is not None
-            return [shared_step(self.run.lesson, number) for number in self.steps]
+            lesson = self.run.lesson
+            # The title of a step on a page begins with the title of its lesson.
+            if all(title != lesson.steps[number].title for number in self.steps):
+                lesson = attrs.evolve(lesson, title=title)
+            return [shared_step(lesson, number) for number in self.steps]
         start, end = self.stops[0].cursor, self.moment.end
         stretches = tuple(
             Stretch(side, start, end)

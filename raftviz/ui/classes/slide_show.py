@@ -3,6 +3,7 @@
 from collections.abc import Callable, Generator, Sequence
 from pathlib import Path
 
+import attrs
 from PySide6.QtCore import QObject, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QPixmap
 
@@ -83,7 +84,15 @@ class SlideShow(QObject):
         contents = {slide.content for slide in slides}
         self._prepared = {key: one for key, one in self._prepared.items() if key in contents}
         self._background.begin(self._preparing_all())
+        self._retitle()
         self.changed.emit()
+
+    def _retitle(self) -> None:
+        """Give the question about a moment the slide's title. Slides with other titles can share a run."""
+        shown = self.shown
+        if shown and shown.moment and shown.run and self._opened == self.slide.content:
+            shown.run.lesson = attrs.evolve(shown.run.lesson, title=self.slide.title)
+            self._lessons.changed.emit()
 
     def end(self) -> None:
         """Stop showing slides."""
@@ -198,6 +207,7 @@ class SlideShow(QObject):
         def show() -> None:
             self.number, self._opened = number, slide.content
             self.shown = self._prepared.get(slide.content)
+            self._retitle()
             if self.shown is not None:
                 self._enter(self.shown, index)
             self.slide_shown.emit()

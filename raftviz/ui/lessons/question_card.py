@@ -18,7 +18,7 @@ from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.widgets.buttons import CodeButton, OptionButton, WrappingButton
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import row_layout
-from raftviz.ui.widgets.number_input import NumberInput
+from raftviz.ui.widgets.number_input import DigitsInput, NumberInput
 
 _LARGEST_NUMBER = 1_000_000
 
@@ -257,7 +257,7 @@ class PollForm(QWidget):
 
         for row, answer in enumerate(answers.values()):
             words = text_label(answer)
-            hands = NumberInput(MOST_HANDS)
+            hands = DigitsInput(MOST_HANDS)
             hands.setValue(sum(run.poll.hands[row : row + 1]))
             hands.setAccessibleName(f"Number of students for: {answer}")
             words.setBuddy(hands)

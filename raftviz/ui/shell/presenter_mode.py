@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QByteArray, QObject, QPoint, QPointF, QRect, QRectF, Qt, QTimer
+from PySide6.QtCore import QByteArray, QEvent, QObject, QPoint, QPointF, QRect, QRectF, Qt, QTimer
 from PySide6.QtGui import QGuiApplication, QPainterPath
 from PySide6.QtWidgets import QLabel
 
@@ -68,8 +68,7 @@ class PresenterMode(QObject):
         self.showing = False
         self._reasons = 1.0
         self._before: tuple[Qt.WindowState, QRect, QByteArray] | None = None
-        self.blank = Overlay(window, _BLACK)
-        self.blank.setAccessibleName("The screen is blank")
+        self.blank = _Blank(window)
         self.spotlight = _Spotlight(window)
         self.note = _Note(window, lambda: self.showing)
         self.title_card = _TitleCard(window)
@@ -158,7 +157,9 @@ class PresenterMode(QObject):
             dock.setVisible(panel == "lessons" and teaches)
         self._lessons.set_polling(polling=teaches, enlarged=teaches)
         window.headline.setText(show.slide.title if show else "")
-        window.headline.setVisible(show is not None and not teaches)
+        # The panel *Lessons* shows the title of the lesson, or of a question about a moment.
+        in_panel = self._lessons.run.lesson.title if self._lessons.run else None
+        window.headline.setVisible(show is not None and show.slide.title != in_panel)
         title = show.slide.title if show and show.is_only_title else ""
         # The status bar is hidden, so say here why a slide has no cluster.
         self.title_card.show_title(title, show.faults.get(show.slide.content, "") if show else "")
@@ -258,6 +259,33 @@ class PresenterMode(QObject):
         """If the speaker notes are visible, show the notes for the current lesson step or the current time."""
         if self.note.isVisible():
             self.note.update_text()
+
+
+class _Blank(Overlay):
+    """The blank screen. It stays in front when a slide or a poll shows or raises other widgets."""
+
+    def __init__(self, window: WindowParts) -> None:
+        super().__init__(window, _BLACK)
+        self.setAccessibleName("The screen is blank")
+        self._window = window
+
+    def cover(self) -> None:
+        """Show the blank screen, and watch the widgets that it covers."""
+        for other in self._window.children():
+            if other is not self and other.isWidgetType():
+                other.installEventFilter(self)
+        super().cover()
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if self.isVisible() and event.type() in (QEvent.Type.ZOrderChange, QEvent.Type.ChildAdded):
+            QTimer.singleShot(0, self, self._cover_again)
+            self.raise_()
+        return watched is self._window and super().eventFilter(watched, event)
+
+    def _cover_again(self) -> None:
+        if self.isVisible():
+            self.cover()
 
 
 class _TitleCard(Overlay):

@@ -2,7 +2,7 @@
 
 from math import inf
 
-from PySide6.QtCore import QObject, QRect, Qt, QTimer
+from PySide6.QtCore import QEvent, QObject, QRect, Qt, QTimer
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QPainter, QPaintEvent, QValidator, QWheelEvent
 from PySide6.QtWidgets import QLineEdit, QSpinBox, QStyle, QStyleOptionSpinBox
 
@@ -79,6 +79,19 @@ class NumberInput(QLineEdit):
         if self.isEnabled() and event.angleDelta().y():
             self.step(1 if event.angleDelta().y() > 0 else -1)
         event.accept()
+
+
+class DigitsInput(NumberInput):
+    """A number field that leaves all characters except digits to the shortcuts of the window."""
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
+            text, is_command = event.text(), event.modifiers() & Qt.KeyboardModifier.ControlModifier
+            if text and text.isprintable() and not text.isdigit() and not is_command:
+                event.ignore()
+                return False
+        return super().event(event)
 
 
 class SpinBox(QSpinBox):

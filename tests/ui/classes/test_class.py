@@ -352,6 +352,53 @@ class TestScreens:
         assert person.window.screen() is QGuiApplication.primaryScreen()
         assert person.window.findChild(PollForm).hands[0].value() == 7
 
+    @pytest.mark.parametrize("screens", [1, 2])
+    def test_the_point_blanks_the_projector_during_a_poll(
+        self, person: Person, request: pytest.FixtureRequest, screens: int
+    ) -> None:
+        if screens == 1:
+            request.getfixturevalue("one_screen")
+        begin(person)
+        press(person, "present")
+        presenter = person.window.presenter
+        field = (presenter.console or person.window).findChild(PollForm).hands[0]
+        field.activateWindow()
+        field.setFocus()
+        QApplication.processEvents()
+        field.clear()
+        QTest.keyClicks(field, "12.")
+        assert (presenter.blank.isVisible(), field.value()) == (True, 12)
+
+    def test_the_projector_stays_blank_when_the_slide_changes(self, person: Person) -> None:
+        show = begin(person)
+        press(person, "present", "blank")
+        for number in (1, 0):
+            show.open(number)
+            QApplication.processEvents()
+            image = person.window.grab().toImage()
+            assert (
+                image.convertToFormat(image.Format.Format_Grayscale8)
+                .constBits()
+                .tobytes()
+                .strip(b"\0")
+                == b""
+            )
+
+    def test_the_projector_shows_the_title_of_a_lesson_slide(self, person: Person) -> None:
+        show = begin(person)
+        press(person, "present")
+        headline = person.window.headline
+        assert (headline.isVisible(), headline.text()) == (True, show.slide.title)
+
+    def test_the_projector_shows_the_changed_title_of_a_question(self, person: Person) -> None:
+        add_crash(person, asks=True).open(0)
+        edit_slide(person.window.context, person.window.class_plans, 0)
+        dialog_of(person).title.setText("Who is next?")
+        dialog_of(person).buttons.accepted.emit()
+        press(person, "present")
+        assert "The leader crashes" not in projected(person)
+        assert projected(person).count("Who is next?") == 1
+
     def test_the_projector_shows_the_panels_of_the_slide(self, person: Person) -> None:
         add_crash(person)
         press(person, "present")
@@ -401,6 +448,7 @@ class TestExports:
         data = block_of(saved, "data")
         assert len(data["slides"]) == 2
         assert "On paper." in str(data)
+        assert "Predict: " in str(data["slides"][1])
         assert "SECRET" not in everything_in(saved)
 
     @pytest.mark.parametrize("saved", [exports.ask_for_class_page], indirect=True)
