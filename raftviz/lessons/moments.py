@@ -4,6 +4,7 @@
 question.
 """
 
+import contextlib
 import re
 from collections.abc import Generator, Mapping, Sequence
 from fractions import Fraction
@@ -19,6 +20,7 @@ from raftviz.lessons.question_parser import parse_question
 from raftviz.lessons.shared_run import Prediction, ShareError, predicted, sides_of, yes_or_no
 from raftviz.reference.panel_titles import PANEL_TITLES, panel_id
 from raftviz.scenario.condition_parser import Condition, parse_condition
+from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.typed_text import TypedTextError, duration_us, keyword, whole_number
 from raftviz.session.history_cursor import HistoryCursor
 from raftviz.session.selection import Picked, PickedServer, has_servers_of
@@ -145,6 +147,15 @@ def _opening(
     if opening.notice:
         raise moment.error(f"the run has changed. {opening.notice}", at)
     return opening.session
+
+
+def own_scenario(directives: Sequence[Directive], folder: Path) -> Path | None:
+    """Return the scenario of a slide if its file is in ``folder``, beside the class plan."""
+    for moment in (one for one in directives if one.name == "moment"):
+        with contextlib.suppress(ScriptError, scenario_files.UnreadableError):
+            path = _scenario_path(moment.settings(SETTINGS).get("scenario", ("", -1))[0], folder)
+            return path if path.parent == folder else None
+    return None
 
 
 def _scenario_path(name: str, folder: Path | None) -> Path:

@@ -89,7 +89,7 @@ def _refusal(lesson: Lesson, source: str, reason: object) -> ScriptError:
 def picture_files(lesson: Lesson) -> list[Path]:
     """Return the paths of the pictures that a lesson shows."""
     folder = Path(lesson.folder or ".")
-    return [_file_in(folder, one) for one in _shown(lesson) if is_safe_picture(one)]
+    return [file_in(folder, one) for one in _shown(lesson) if is_safe_picture(one)]
 
 
 def _shown(lesson: Lesson) -> Iterator[str]:
@@ -119,7 +119,7 @@ def _read(folder: Path, source: str) -> _Picture | None:
     try:
         if not is_safe_picture(source):
             return None
-        path = _file_in(folder, source)
+        path = file_in(folder, source)
         if not path.exists():
             return None
         if not path.resolve().is_relative_to(folder.resolve()):
@@ -136,7 +136,7 @@ def _read(folder: Path, source: str) -> _Picture | None:
     return _checked(data)
 
 
-def _file_in(folder: Path, source: str) -> Path:
+def file_in(folder: Path, source: str) -> Path:
     """Return the path of a picture. The names of the file and its folders can use another Unicode form.
 
     macOS often stores “î” as two characters, “i” and its accent.

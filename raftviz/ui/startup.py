@@ -139,11 +139,12 @@ def _run(window: MainWindow) -> int:
 
 
 def _show(window: MainWindow) -> None:
-    """Show the window, and regularly save copies of changed sessions.
+    """Show the window, and regularly save copies of changed sessions and lessons.
 
     After a crash, offer to restore these copies.
     """
     from raftviz.ui.files.autosave import AutosaveController
+    from raftviz.ui.lessons.drafts import LessonDrafts
 
     window.show()
     autosave = AutosaveController(
@@ -152,6 +153,8 @@ def _show(window: MainWindow) -> None:
     window.class_plans.spare_folder = data_folder() / "class plans"
     window.filing.autosave = autosave
     QTimer.singleShot(_RECOVERY_MS, window, autosave.offer)
+    drafts = LessonDrafts(window.context, data_folder() / "lesson drafts")
+    QTimer.singleShot(_RECOVERY_MS, window, drafts.offer)
     QTimer.singleShot(_RECOVERY_MS, window, lambda: _tell_problems(window))
 
 

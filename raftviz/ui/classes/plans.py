@@ -14,11 +14,13 @@ from raftviz.files.scenario_files import file_name_for, path_exists
 from raftviz.scenario.errors import ScriptError
 from raftviz.ui.common.file_watcher import FileWatcher
 from raftviz.ui.common.qt_guard import guarded
+from raftviz.ui.files.controller import DocumentController, nothing
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.plain_text import literal, with_full_stop
 
 if TYPE_CHECKING:
     from raftviz.lessons.class_plan import ClassPlan, Slide
+    from raftviz.lessons.needed_files import FileCopy
     from raftviz.ui.classes.slide_show import SlideShow
 
 # Imports inside functions make the window open faster.
@@ -160,12 +162,51 @@ class ClassPlans(QObject):
         self._save(plan.title, data)
 
     def save_as(self, path: Path) -> None:
-        """Save the plan to another file, and continue with this file."""
-        assert self.plan is not None
-        data = self.plan.text.encode()
-        self._context.save_file(path, lambda: self._write(path, data))
+        """Save the plan to another file, and continue with this file. Copy the files that the plan needs."""
+        from raftviz.ui.lessons.copy_question import confirm_copies, copied_text
 
-    def _write(self, path: Path, data: bytes) -> None:
+        assert self.plan is not None
+        data, filing = self.plan.text.encode(), self._context.get(DocumentController)
+
+        def save(copies: Sequence["FileCopy"]) -> None:
+            written: list[FileCopy] = []
+
+            def write() -> None:
+                self._write(path, data, copies)
+                written.extend(copies)
+
+            self._context.save_file(path, write)
+            if written:
+                self._say(f"The class plan was saved in {path}. {copied_text(written)}")
+
+        needed = self._copies_for(path.absolute().parent, self._context.preferences.lesson_folders)
+        confirm_copies(
+            needed, lambda *parts: filing.ask(*parts, ("cancel", "Cancel", nothing)), save
+        )
+
+    def _copies_for(self, target: Path, lesson_folders: Sequence[Path] = ()) -> list["FileCopy"]:
+        """Return the files that the plan needs and that the folder ``target`` lacks."""
+        from raftviz.lessons.needed_files import copies_for_plan
+
+        assert self.plan is not None
+        folders = [*(path.parent for path in self._own_path()), *lesson_folders]
+        return copies_for_plan(self.plan, [*dict.fromkeys(folders)], target)
+
+    def _write_new(self, folder: Path, title: str, data: bytes) -> str:
+        """Write the plan to a new file. Return sentences about the files that it needs. Raises OSError."""
+        from raftviz.lessons.needed_files import names_text
+        from raftviz.ui.lessons.copy_question import copied_text
+
+        needed = self._copies_for(folder)
+        copies = [one for one in needed if not one.replaces]
+        others = names_text(one for one in needed if one not in copies)
+        self._write(next(_free_paths(folder, title)), data, copies)
+        kept = others and f"The plan now shows other files with the same names: {others}."
+        return f"{copied_text(copies)} {kept}".strip()
+
+    def _write(self, path: Path, data: bytes, copies: Sequence["FileCopy"] = ()) -> None:
+        for copy in copies:
+            copy.write()
         write_atomically(path, data)
         self._remember(path, data)
         self._context.preferences.add_recent(str(path))
@@ -197,11 +238,11 @@ class ClassPlans(QObject):
         folders = self._context.preferences.folder_for_own_files, spare_folder
         for folder in folders[: 2 if self.spare_folder else 1]:
             try:
-                self._write(next(_free_paths(folder(), title)), data)
+                about = self._write_new(folder(), title, data)
             except OSError as error:
                 fault = fault or f"Your lessons folder cannot be written: {_reason(error)}. "
             else:
-                self._say(f"{fault}The class plan was saved in {self.path}")
+                self._say(f"{fault}The class plan was saved in {self.path}. {about}".rstrip())
                 return
         self._say(f"{fault}To keep the slides, click More below them, and choose “Save as…”")
 

@@ -1,10 +1,10 @@
 """The window in which a teacher edits a lesson, beside the panel that shows the lesson.
 
 The editor is a window and not a panel, because a small screen has no room for another large panel. It
-keeps its file and its text when another lesson opens.
+keeps its file and its text when another lesson opens. ``LessonDrafts`` protects unsaved text from a crash.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QListWidget, QListWidgetItem, QPushButton
 
 from raftviz.atomic_write import write_atomically
 from raftviz.lessons import templates
+from raftviz.lessons.needed_files import FileCopy, copies_for_text
 from raftviz.lessons.remarks import Remarks, send_remarks
 from raftviz.raft.plurals import counted
 from raftviz.scenario.errors import ScriptError
@@ -24,6 +25,8 @@ from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.screens import place
 from raftviz.ui.common.theme import LIGHT
 from raftviz.ui.lessons.controller import LessonController
+from raftviz.ui.lessons.copy_question import confirm_copies, copied_text
+from raftviz.ui.lessons.drafts import NO_COPIES, LessonDrafts, checksum
 from raftviz.ui.lessons.lesson_text import ERROR, WARNING, LessonText
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.background_job import BackgroundJob
@@ -34,6 +37,7 @@ from raftviz.ui.widgets.layouts import column_layout, row_layout
 from raftviz.ui.widgets.plain_text import with_full_stop
 
 CHANGED_ELSEWHERE = "Another program has changed the file. Your text here is not saved yet."
+RESTORED = "Your text was restored. It is not saved yet."
 CHECK_FAILED = "The check ended unexpectedly. To check the lesson again, save it."
 
 
@@ -64,6 +68,11 @@ class LessonEditor(Dialog):
         self._watcher.changed.connect(self._file_changed)
         QShortcut(QKeySequence.StandardKey.Save, self).activated.connect(self.save)
         context.window.installEventFilter(self)
+        self._drafts = context.window.findChild(LessonDrafts)
+        if self._drafts is not None:
+            self._drafts.failed.connect(self._warn_of_no_copies)
+        for signal in (self.text.textChanged, self.text.modificationChanged):
+            signal.connect(self._update_draft)
         self._lay_out()
 
     def _lay_out(self) -> None:
@@ -115,15 +124,38 @@ class LessonEditor(Dialog):
             if self._load(path):
                 self.bring_up()
                 then()
+                if self._drafts is not None:
+                    self._drafts.offer_for(path)
 
-        if not self.is_modified:
-            load()
-            return
-        self.bring_up()
-        if path.resolve() == self.path.resolve():
+        if self.is_modified and path.resolve() == self.path.resolve():
+            self.bring_up()
             then()
         else:
-            self._ask_to_save(load)
+            self.after_saving(load)
+
+    def after_saving(self, then: Callable[[], object]) -> None:
+        """Call ``then``. If the text has unsaved changes, first ask the user."""
+        self._ask_to_save(then) if self.is_modified else then()
+
+    def restore(self, path: Path, base: str, text: str) -> None:
+        """Show a draft as unsaved text. ``base`` is the checksum that the file had when the draft began."""
+        if not self._load(path):
+            self._use_file(path, b"")
+        self._replace_text(text)
+        is_outdated = base != checksum(self._data) and path.is_file()
+        if is_outdated:
+            self._data = b""  # so that ``save`` asks before it replaces the file
+        self.bring_up()
+        self.say(CHANGED_ELSEWHERE if is_outdated else RESTORED)
+
+    def _update_draft(self) -> None:
+        if self._drafts is not None and self.is_modified:
+            self._drafts.keep(lambda: (self.path, self._data, self.text.source))
+        elif self._drafts is not None:
+            self._drafts.drop()
+
+    def _warn_of_no_copies(self) -> None:
+        self.say(self.note.text() if self.note.text() == CHANGED_ELSEWHERE else NO_COPIES)
 
     def bring_up(self) -> None:
         """Show the editor in front of the main window."""
@@ -148,15 +180,18 @@ class LessonEditor(Dialog):
             say(with_full_stop(f"{path.name} cannot be edited: {reason}"))
             return False
         if path == self.path:
-            # Keep the position. With Ctrl+Z, the user can still get the previous text back.
-            cursor, line = self.text.textCursor(), self.text.textCursor().blockNumber() + 1
-            cursor.select(QTextCursor.SelectionType.Document)
-            cursor.insertText(text)
-            self.text.setTextCursor(self.text.cursor_at(line))
+            self._replace_text(text)
         else:
             self.text.setPlainText(text)
         self._use_file(path, data)
         return True
+
+    def _replace_text(self, text: str) -> None:
+        """Replace the text, and keep the position. With Ctrl+Z, the user gets the previous text back."""
+        cursor, line = self.text.textCursor(), self.text.textCursor().blockNumber() + 1
+        cursor.select(QTextCursor.SelectionType.Document)
+        cursor.insertText(text)
+        self.text.setTextCursor(self.text.cursor_at(line))
 
     def _use_file(self, path: Path, data: bytes) -> None:
         """Note that the text is the same as in this file, and start to check the file."""
@@ -196,11 +231,20 @@ class LessonEditor(Dialog):
 
     def _ask_for_file(self) -> None:
         name = str(templates.free_path(self.path.parent, self.path.stem))
-        self._context.ask_for_new_file("Save lesson", "Lessons (*.md)", name, self._write)
+        self._context.ask_for_new_file("Save lesson", "Lessons (*.md)", name, self._save_as)
 
-    def _write(self, path: Path, then: Callable[[], object] | None = None) -> None:
+    def _save_as(self, path: Path) -> None:
+        """Save the text in another file, with the pictures that it shows."""
+        copies = copies_for_text(self.text.source, self.path.parent, path.parent)
+        confirm_copies(copies, self._ask, lambda chosen: self._write(path, None, chosen))
+
+    def _write(
+        self, path: Path, then: Callable[[], object] | None = None, copies: Sequence[FileCopy] = ()
+    ) -> None:
         data = self.text.source.replace("\n", "\r\n" if b"\r\n" in self._data else "\n").encode()
         try:
+            for copy in copies:
+                copy.write()
             write_atomically(path, data)
         except OSError as error:
             reason = error.strerror or error
@@ -209,6 +253,7 @@ class LessonEditor(Dialog):
             )
             return
         self._use_file(path, data)
+        self.say(copied_text(copies))
         if then is not None:
             then()
         elif self._lessons.path is None or self._lessons.path.resolve() != path.resolve():
