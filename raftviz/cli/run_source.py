@@ -118,7 +118,7 @@ class RunSource:
             return run.session
 
     def shared_steps(self) -> tuple[str, list[SharedRun]]:
-        """Return the title and the slides of a page that shows a lesson or a class plan, or its chosen step."""
+        """Return the title and the slides of a page for all steps, or for the chosen step."""
         path = Path(self.name)
         with _as_unreadable(path):
             if self.kind is DocumentKind.LESSON:

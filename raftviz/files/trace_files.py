@@ -29,7 +29,7 @@ _AT_A_TIME = 200
 
 
 class ExportFormat(NamedTuple):
-    """How a history is written to a file: its lines, its number of events, the lines for each event, and its kind."""
+    """How a history is written to a file: its lines, their number, and the kind of the file."""
 
     lines: Callable[[History, str], Iterator[str]]
     event_count: Callable[[History], int]

@@ -249,8 +249,8 @@ class TestBadInput:
         [
             (("new-leader", "--from", 300, "--to", 200), "nothing happens between"),
             (("why-agree", "--step", 99), "has no step 99"),
-            (("why-agree", "--step", 1, "--to", 5), "cannot be used with"),
-            ((find_lesson("why-agree"),), "--step"),
+            (("why-agree", "--step", 1, "--to", 5), "--to"),
+            (("new-leader", "--step", 1), "--step"),
         ],
     )
     def test_the_command_explains_wrong_arguments_and_writes_no_file(self, out, arguments, words):
