@@ -44,6 +44,8 @@ CRASHED = "this code makes Python crash"
 VANISHED = "this code ends the program, or needs too much memory"
 TOO_MUCH_MEMORY = "this rule needs too much memory"
 
+_CONTROL_RUNS = 32
+
 _INTERNAL = "raftviz has an internal error: "
 
 RuleSearch = Generator[Progress, None, Finding | SearchFailed]
@@ -90,12 +92,19 @@ class RuleProcess(SearchProcess):
 
     def _reason_of_end(self) -> SearchFailed:
         """Return why the process ended without a report."""
+        try:
+            self._crash.recv_bytes()
+        except (EOFError, OSError):
+            return SearchFailed(f"{_INTERNAL}the process ended before it ran the rule")
         text = ""
         while self._crash.poll() and (part := os.read(self._crash.fileno(), 1 << 16)):
             text += part.decode(errors="replace")
-        line = own_rule.line_of_crash(text, self._request.file_name) or self._request.line
+        own_line = own_rule.line_of_crash(text, self._request.file_name)
+        line = own_line or self._request.line
         if text.startswith("Timeout"):
             return SearchFailed(ENDLESS, line)
+        if text and not own_line:
+            return SearchFailed(f"{_INTERNAL}{text.splitlines()[0]}")
         return SearchFailed(CRASHED if text else VANISHED, line)
 
 
@@ -120,16 +129,27 @@ def search_with_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSea
         return SearchFailed(str(error), error.line)
     except MemoryError:
         return SearchFailed(TOO_MUCH_MEMORY, line)
-    except AssertionError:
-        # The search repeats each run that violates a property. This error means that the second run
-        # was different. So the rule is not repeatable, although ``OwnRule`` did not notice this.
-        return SearchFailed(f"{name} {own_rule.NOT_REPEATABLE}", line)
     except Exception as error:  # noqa: BLE001 - a wrong result can cause any exception in the algorithm
+        yield from _search_without_rule(request)
+        if isinstance(error, AssertionError):
+            # The search repeats each run that violates a property. This error means that the second run
+            # was different. So the rule is not repeatable, although ``OwnRule`` did not notice this.
+            return SearchFailed(f"{name} {own_rule.NOT_REPEATABLE}", line)
         reason = f"{type(error).__name__}: {error}"
         return SearchFailed(f"a result of {name} causes an error in the algorithm: {reason}", line)
     if wrong and not finding.found:
         return SearchFailed(wrong, line)
     return attrs.evolve(finding, says=f"{finding.says} {wrong}".rstrip())
+
+
+def _search_without_rule(request: RuleRequest) -> Iterator[Progress]:
+    """Repeat the first runs with the correct rules. An exception in these runs is a bug in raftviz."""
+    runs = min(request.runs, _CONTROL_RUNS)
+    goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, {})
+    try:
+        yield from search_randomly(goal, seed=request.seed, limit_s=request.limit_s, runs=runs)
+    except ValueError as error:  # ``report_search`` would report it as a mistake in the request
+        raise RuntimeError(repr(error)) from error
 
 
 def _work(news: Connection, order: tuple[RuleRequest, Connection]) -> None:
@@ -146,6 +166,7 @@ def _work(news: Connection, order: tuple[RuleRequest, Connection]) -> None:
         own_rule.protect_process(
             request.file_name, clock, request.call_s, report, pipe, request.blocked_s
         )
+        crash.send_bytes(b"")  # From now on, the student's code can end the process.
         report_search(news, request, partial(search_with_rule, clock=clock))
     except Exception as error:  # noqa: BLE001 - ``search_with_rule`` reports all errors of the student's code
         news.send(SearchFailed(f"{_INTERNAL}{error!r}"))

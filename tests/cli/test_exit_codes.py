@@ -5,7 +5,6 @@ import os
 import subprocess
 import sys
 from collections.abc import Iterator
-from pathlib import Path
 
 import click
 import pytest
@@ -113,11 +112,29 @@ def work_with_a_bug(*arguments) -> None:
     rule_search._work(*arguments)
 
 
+def work_that_cannot_start(*_) -> None:
+    os._exit(1)
+
+
+def work_that_crashes(*arguments) -> None:
+    rule_search.search_randomly = lambda *_, **__: os.abort()
+    rule_search._work(*arguments)
+
+
+def work_with_a_bug_in_the_search(*arguments) -> None:
+    rule_search.search_randomly = lambda *_, **__: int("bug")
+    rule_search._work(*arguments)
+
+
 @pytest.mark.usefixtures("quick_processes")
-def test_an_error_of_raftviz_is_no_mistake_of_the_student(tmp_path: Path, monkeypatch) -> None:
+@pytest.mark.parametrize(
+    "work",
+    [work_with_a_bug, work_that_cannot_start, work_that_crashes, work_with_a_bug_in_the_search],
+)
+def test_an_error_of_raftviz_is_no_mistake_of_the_student(tmp_path, monkeypatch, work) -> None:
     rules = tmp_path / "rules.py"
-    rules.write_text("def quorum(voters):\n    return True\n")
-    monkeypatch.setattr(rule_search, "_work", work_with_a_bug)
+    rules.write_text("def may_vote(v, c):\n    return v in (0, c)\n")
+    monkeypatch.setattr(rule_search, "_work", work)
     assert raftviz("lab", "check", rules).exit_code == INTERNAL_ERROR
 
 
