@@ -272,7 +272,7 @@ class LessonRun:
         first = before + 1 if branch == before_branch and count > before else count
         self._seen = self._position
         line = self.session.branch
-        changed = self._reveal()
+        changed = self._reveal(has_played=branch == before_branch and count > before)
         # If an action of the lesson created a new branch, continue on this branch.
         if self.session.branch is not line:
             self._seen = branch, count = self._position
@@ -416,7 +416,7 @@ class LessonRun:
         for at, action in self._actions_after_question().items():
             run.early_blocks.add(at)
             self._perform(action.statements)
-        made.branch = session.branch
+        made.branch, made.branch_count = session.branch, len(session.history.branches)
         if correct.events == 0:
             self._reveal()
         return made
@@ -441,9 +441,10 @@ class LessonRun:
         names = session.server_aliases
         return find_correct_answer(session.history, session.cursor, question, first, names)
 
-    def _reveal(self) -> bool:
-        """Show the correct answer if it is certain now, or if the student has switched to another branch.
+    def _reveal(self, *, has_played: bool = False) -> bool:
+        """Show the correct answer if it is certain now, or if the student has acted since the answer.
 
+        A switch to another branch shows nothing until the student plays it to the time of the result.
         Return whether the answer is now shown.
         """
         run = self.current
@@ -460,9 +461,12 @@ class LessonRun:
             )
             if is_experiment or not is_known:
                 return False
-        elif (
-            not (self._guard.check_result(waiting) or is_known) and session.branch is waiting.branch
-        ):
+        elif session.branch is waiting.branch:
+            if not (self._guard.check_result(waiting) or is_known):
+                return False
+        elif has_played and session.time_us >= waiting.correct.time_us:
+            self._guard.check_result(waiting)
+        elif session.branch.number < waiting.branch_count or not self._guard.check_result(waiting):
             return False
         waiting.is_revealed = True
         self._advance()

@@ -91,6 +91,8 @@ class Answer:
     """Whether this answer comes from the lesson's solution, and not from the student."""
     departure: Departure | None = None
     """Why the explanation does not fit the student's run, or None if it fits."""
+    branch_count: int = 0
+    """The number of branches that the session had at the time of the answer."""
 
     @property
     def is_scored(self) -> bool:

@@ -1,6 +1,10 @@
 """What a lesson keeps secret while a question is open."""
 
+import pytest
+
 from raftviz.lessons.runner import LessonRun
+from raftviz.lessons.step_progress import Poll
+from raftviz.sim.actions.types import Crash
 from raftviz.sim.secrecy import NO_SECRETS
 from tests.lessons.sample_lessons import lesson
 
@@ -33,3 +37,32 @@ def test_the_past_of_a_question_stays_known_when_students_go_back() -> None:
     session.advance_to(session.time_us + 200_000)
     session.go_to_start()
     assert len(session.moment.known.branch) == asked < len(session.branch)
+
+
+def answered_beside_an_experiment(poll=None):
+    """Return an answered question whose session has switched to an earlier experiment."""
+    run = LessonRun(lesson(f"\n# S\n{WHO}"))
+    session = run.session
+    session.open_branch_without_undo("experiment")
+    experiment = session.branch
+    session.dispatch(Crash(3))
+    session.restore_cursor(run.current.position)
+    run.observe()
+    run.answer(1, poll)
+    run.observe()
+    session.switch_to_branch(experiment)
+    run.observe()
+    run.observe()
+    return run
+
+
+@pytest.mark.parametrize("poll", [None, Poll((1, 2, 3))])
+def test_a_switch_to_another_branch_reveals_no_answer(poll) -> None:
+    assert answered_beside_an_experiment(poll).current.hidden_answer is not None
+
+
+def test_a_student_who_plays_another_branch_gets_the_answer() -> None:
+    run = answered_beside_an_experiment()
+    run.session.advance_to(run.session.time_us + 500_000)
+    run.observe()
+    assert run.current.is_revealed(0)

@@ -89,6 +89,8 @@ class LessonController(QObject):
         self._file_watcher = FileWatcher(self)
         self._file_watcher.changed.connect(self._reread)
         self._looking = self._is_slide = False
+        self._withheld: tuple[ViewDirective, frozenset[int]] | None = None
+        """The latest directive and the servers that must stay unmarked, if it highlights any of them."""
         self._interrupted: tuple[LessonRun, Path, bytes] | None = None
         """The interrupted lesson, and the path and the contents of its file.
 
@@ -363,6 +365,8 @@ class LessonController(QObject):
         if run.view_directive is not None:
             self._watch(run.view_directive)
             run.view_directive = None
+        elif self._withheld and self._withheld[1] != run.secrecy.unmarked_servers:
+            self._highlight(self._withheld[0])
         run.accept_rules(self._correct_rules())
         if run.current.question is not None or run.current.is_done:
             self._controller.pause()
@@ -394,13 +398,18 @@ class LessonController(QObject):
             self._controller.suggest_speed(watch.speed)
         if watch.pause:
             self._controller.pause()
+        self._highlight(watch)
+
+    def _highlight(self, watch: "ViewDirective") -> None:
+        """Show the panels and servers of a directive. A server that can be an answer waits for the answer."""
         hosts = self._controller.session.moment.state.hosts
         leader = leader_of(hosts)
         known = {f"S{number}": number for number in hosts}
         if leader is not None:
             known["leader"] = leader.id
         unmarked = self._controller.session.spoilers.secrecy.unmarked_servers
-        named = (known[word] for word in watch.highlight if word in known)
+        named = [known[word] for word in watch.highlight if word in known]
+        self._withheld = None if unmarked.isdisjoint(named) else (watch, unmarked)
         servers = [PickedServer(server) for server in named if server not in unmarked]
         self.view_directed.emit(watch.panels, servers)
 
@@ -504,6 +513,7 @@ class LessonController(QObject):
     def _forget_view(self) -> None:
         """Close the panels that the previous step opened, and remove the highlights of that step."""
         if self.run is not None and self.run.view_directive is None:
+            self._withheld = None
             self.view_directed.emit((), [])
 
     def compare_runs(self) -> None:

@@ -12,6 +12,8 @@ from raftviz.session.session import Session
 from raftviz.sim.actions.types import Crash
 from raftviz.sim.secrecy import NO_SECRETS
 from raftviz.sim.settings import Settings
+from tests.lessons.sample_lessons import HEAD
+from tests.lessons.test_open_questions import WHO
 from tests.ui.classes.test_class import begin, press
 from tests.ui.user import Person, open_window
 
@@ -131,3 +133,16 @@ def test_nothing_is_secret_after_the_class(person: Person) -> None:
     person.window.lessons.close()
     assert person.session.moment.secrecy == NO_SECRETS
     assert says_who_commits(person)
+
+
+def test_a_withheld_highlight_returns_after_the_answer(qtbot: QtBot, tmp_path: Path) -> None:
+    file = tmp_path / "own.md"
+    file.write_text(f"{HEAD}\n# S\n\n```{{watch}}\nhighlight: S1, S2\n```\n{WHO}", encoding="utf-8")
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as user:
+        lessons, shown = user.window.lessons, []
+        lessons.view_directed.connect(lambda _, servers: shown.append({one.id for one in servers}))
+        assert lessons.open(str(file))
+        lessons.answer(1)
+        assert shown[-1] == {2}
+        user.window.controller.travel(lambda: user.session.advance_to(500_000))
+        assert shown[-1] == {1, 2}
