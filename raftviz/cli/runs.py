@@ -84,7 +84,9 @@ def run(
         with output.writing(out) as path, atomic_file(path) as file:
             for branch in outcome.history.branches:
                 file.write(f"branch “{branch.name}” from event {branch.fork}\n".encode())
-                lines = trace_lines(branch, branch.fork, explained=True)
+                lines = trace_lines(
+                    branch, branch.fork, explained=True, naming=outcome.history.naming
+                )
                 file.writelines(f"{line}\n".encode() for line in lines)
     if json_wanted:
         output.print_json(as_json(outcome, checker.violations))

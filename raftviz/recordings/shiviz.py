@@ -38,7 +38,7 @@ def shiviz_lines(history: History) -> Iterator[str]:
         yield f"=== {place}: {' '.join(branch.name.split())} ==="
         for record, clock in clocks(branch):
             ms, us = divmod(record.time_us, US_PER_MS)
-            yield f"{ms}.{us:03d} {_on_one_line(event_text(record.event))}"
+            yield f"{ms}.{us:03d} {_on_one_line(event_text(record.event, history.naming))}"
             yield _on_one_line(" ".join(because.sentence for because in record.because))
             counts = {name(process): count for process, count in sorted(clock.items())}
             yield f"{name(record.part)} {json.dumps(counts)}"

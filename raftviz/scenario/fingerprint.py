@@ -97,7 +97,7 @@ def trace_hash(history: History) -> str:
     digest = sha256()
     for branch in history.branches:
         digest.update(f"branch {branch.name} {branch.fork}\n".encode())
-        for line in trace_lines(branch, branch.fork):
+        for line in trace_lines(branch, branch.fork, naming=history.naming):
             digest.update(line.encode())
             digest.update(b"\n")
     return digest.hexdigest()

@@ -1,12 +1,14 @@
 """Write the events of a run as text, in the format of ``raftviz run --trace``.
 
 The text contains every decision of the algorithm and the simulator. If two runs have the same text,
-the runs are equal. Equal runs have the same text on every computer.
+the runs are equal. Equal runs have the same text on every computer. Only lists of members use the names
+that a recording gives to its servers.
 """
 
 from collections.abc import Collection, Iterator
 
 from raftviz.raft import messages
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.addresses import standard_name as name
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.reasons import Explanation
@@ -19,12 +21,12 @@ from raftviz.sim.network import Flight
 from raftviz.sim.units import US_PER_MS
 
 
-def message_text(message: messages.Message) -> str:
+def message_text(message: messages.Message, naming: Naming = STANDARD_NAMING) -> str:
     """Describe a message in one line: its type and its fields."""
-    return f"{messages.message_name(message)} {_fields(message)}"
+    return f"{messages.message_name(message)} {_fields(message, naming)}"
 
 
-def _fields(message: messages.Message) -> str:  # noqa: C901, PLR0911 - one line for each type
+def _fields(message: messages.Message, naming: Naming) -> str:  # noqa: C901, PLR0911 - one line for each type
     if isinstance(message, messages.RequestVoteRequest | messages.PreVoteRequest):
         last = f"term={message.term} last={message.last_log_index}:{message.last_log_term}"
         is_transfer = (
@@ -32,7 +34,7 @@ def _fields(message: messages.Message) -> str:  # noqa: C901, PLR0911 - one line
         )
         return f"{last} transfer" if is_transfer else last
     if isinstance(message, messages.AppendEntriesRequest):
-        entries = ",".join(f"{e.index}:{e.term}:{e.text}" for e in message.entries)
+        entries = ",".join(f"{e.index}:{e.term}:{e.text_in(naming)}" for e in message.entries)
         return (
             f"term={message.term} prev={message.prev_log_index}:{message.prev_log_term} "
             f"entries=[{entries}] commit={message.leader_commit}{_round(message)}"
@@ -45,7 +47,9 @@ def _fields(message: messages.Message) -> str:  # noqa: C901, PLR0911 - one line
     if isinstance(message, messages.InstallSnapshotRequest):
         last = f"{message.last_included_index}:{message.last_included_term}"
         size = f"{message.offset}+{len(message.data)}{' done' if message.done else ''}"
-        return f"term={message.term} last={last} data={size}{_members(message.configuration)}"
+        return (
+            f"term={message.term} last={last} data={size}{_members(message.configuration, naming)}"
+        )
     if isinstance(message, messages.InstallSnapshotResponse):
         state = "installed" if message.installed else f"has={message.offset}"
         return f"term={message.term} last={message.last_included_index} {state}"
@@ -68,16 +72,16 @@ def _round(message: messages.AppendEntriesRequest | messages.AppendEntriesRespon
     return f" round={message.round}" if message.round else ""
 
 
-def _members(configuration: Configuration | None) -> str:
-    return f" members=[{configuration.text}]" if configuration is not None else ""
+def _members(configuration: Configuration | None, naming: Naming) -> str:
+    return f" members=[{configuration.text_in(naming)}]" if configuration is not None else ""
 
 
-def event_text(event: Event) -> str:  # noqa: PLR0911 - one line for each type
+def event_text(event: Event, naming: Naming = STANDARD_NAMING) -> str:  # noqa: PLR0911 - one line for each type
     """Describe an event in one line."""
     if isinstance(event, Delivered):
-        return f"{'waits' if event.waits else 'deliver'} {_flight(event.flight)}"
+        return f"{'waits' if event.waits else 'deliver'} {_flight(event.flight, naming)}"
     if isinstance(event, Lost):
-        return f"lost ({event.why}) {_flight(event.flight)}"
+        return f"lost ({event.why}) {_flight(event.flight, naming)}"
     if isinstance(event, TimedOut):
         return f"timer {name(event.server)}"
     if isinstance(event, Wrote):
@@ -89,12 +93,12 @@ def event_text(event: Event) -> str:  # noqa: PLR0911 - one line for each type
     return f"action {act_to_text(event.act)}{' (no effect)' if event.note else ''}"
 
 
-def _flight(flight: Flight) -> str:
+def _flight(flight: Flight, naming: Naming) -> str:
     ends = f"{name(flight.source)} -> {name(flight.target)}"
-    return f"{ends} {message_text(flight.message)}"
+    return f"{ends} {message_text(flight.message, naming)}"
 
 
-def server_text(server: Server) -> str:
+def server_text(server: Server, naming: Naming = STANDARD_NAMING) -> str:
     """Describe the state of a server in one line."""
     role = server.role
     vote = name(server.voted_for) if server.voted_for else "-"
@@ -105,7 +109,7 @@ def server_text(server: Server) -> str:
     )
     if server.log.snapshot_index:
         text += f" snapshot={server.log.snapshot_index}:{server.log.snapshot_term}"
-    text += _members(server.log.configuration)
+    text += _members(server.log.configuration, naming)
     if isinstance(role, PreCandidate | Candidate):
         text += " votes=" + ",".join(name(voter) for voter in sorted(role.granted))
     elif isinstance(role, Leader):
@@ -113,20 +117,22 @@ def server_text(server: Server) -> str:
     return text
 
 
-def record_lines(record: Record, *, explained: bool = False) -> Iterator[str]:
+def record_lines(
+    record: Record, naming: Naming = STANDARD_NAMING, *, explained: bool = False
+) -> Iterator[str]:
     """Yield the lines that describe an event: its time and type, the changed server, and the reasons.
 
     Usually, a reason consists of its id and some values. If ``explained`` is True, it is a
     sentence.
     """
     ms, us = divmod(record.time_us, US_PER_MS)
-    yield f"{ms:6d}.{us:03d} {event_text(record.event)}"
+    yield f"{ms:6d}.{us:03d} {event_text(record.event, naming)}"
     before, after = record.before, record.after
     if isinstance(after, Host) and isinstance(before, Host):
         if after.status is not before.status:
             yield f"           {name(after.id)} is {after.status.value}"
         if after.server is not before.server:
-            yield f"           {server_text(after.server)}"
+            yield f"           {server_text(after.server, naming)}"
     for because in record.because:
         reason = because.reason
         text = f"{reason.section}: {because.sentence}" if explained else _reason_text(because)
@@ -146,7 +152,9 @@ def _reason_text(because: Explanation) -> str:
     return f"{because.reason.id}{''.join(values)}"
 
 
-def trace_lines(branch: Branch, first: int = 0, *, explained: bool = False) -> Iterator[str]:
+def trace_lines(
+    branch: Branch, first: int = 0, *, explained: bool = False, naming: Naming = STANDARD_NAMING
+) -> Iterator[str]:
     """Yield the lines of all events of a branch, starting with the event at the index ``first``."""
     for record in branch.records(first):
-        yield from record_lines(record, explained=explained)
+        yield from record_lines(record, naming, explained=explained)

@@ -12,6 +12,7 @@ from raftviz.explain.outcomes import headline
 from raftviz.explain.page_builder import build_page
 from raftviz.explain.tooltips import item_lines
 from raftviz.recordings.reader import RecordingReader
+from raftviz.scenario.fingerprint import trace_hash
 from raftviz.scenario.report import host_line
 from raftviz.session import selection
 from raftviz.sim.history import Moment, Recording
@@ -127,3 +128,7 @@ def test_a_simulation_has_the_standard_names_beside_a_recording(two_leaders):
     record = played("cluster 3\ntimeout S1\n").history.root[0]
 
     assert record.because[0].sentence.startswith("S1")
+
+
+def test_the_checksum_of_a_recording_with_named_members_is_that_of_earlier_versions() -> None:
+    assert trace_hash(read_bytes(recording("node")).history).startswith("b3c9fe94c9c843fb")
