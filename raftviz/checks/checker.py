@@ -97,7 +97,7 @@ class Checker:
                     record.time_us,
                     broken.explanation,
                     broken.servers,
-                    broken.earlier,
+                    broken.earlier if broken.earlier < number else -1,
                     broken.index,
                 )
             )

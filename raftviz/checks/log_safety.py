@@ -106,12 +106,15 @@ def _lacks(context: CheckContext, leader: Server, index: int) -> Breach | None:
         return None
     if index <= log.last_index and log[index] == known.value[1]:
         return None
+    # If the entry is committed in this event, the earlier event is the election of the leader.
+    elected = context.find(("leader", leader.current_term))
+    earlier = elected if elected is not None and known.event == context.number else known
     return Breach(
         f"{context.naming.name(leader.id)} is the leader of term {leader.current_term}, but its log does not have the "
         f"committed entry {index}. {context.naming.name(known.server)} knew in term {known.value[0]} that this "
         "entry was committed.",
         frozenset({leader.id, known.server}),
-        known.event,
+        earlier.event,
         index,
     )
 

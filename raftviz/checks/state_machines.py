@@ -60,7 +60,7 @@ def exactly_once_execution(context: CheckContext) -> Breach | None:
         f"{context.naming.name(context.new.id)} executed the command “{command.text}” of {context.naming.name(command.client)} a second "
         f"time. The log contains this command twice: as entry {first_index} and as entry {entry.index}.",
         frozenset({context.new.id}),
-        -1 if first is None else _before(context, first.event),
+        -1 if first is None else first.event,
         entry.index,
     )
 
@@ -118,15 +118,10 @@ def correct_snapshots(context: CheckContext) -> Breach | None:
     return Breach(
         f"The snapshot of {context.naming.name(me)} ends at entry {index} (term {term}), but {why}.",
         frozenset(servers),
-        -1 if known is None else _before(context, known.event),
+        -1 if known is None else known.event,
         index,
     )
 
 
 def _earlier(context: CheckContext) -> int:
-    return -1 if context.replayed is None else _before(context, context.replayed.event)
-
-
-def _before(context: CheckContext, event: int) -> int:
-    """Return the number ``event`` if this event happened before the checked event, or else -1."""
-    return event if event < context.number else -1
+    return -1 if context.replayed is None else context.replayed.event

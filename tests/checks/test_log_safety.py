@@ -4,8 +4,13 @@ from typing import Any
 
 import pytest
 
-from raftviz.checks.properties import LEADER_COMPLETENESS, ORDERING, STATE_MACHINE_SAFETY
-from raftviz.raft.log import Entry, Log
+from raftviz.checks.properties import (
+    LEADER_COMPLETENESS,
+    LOG_MATCHING,
+    ORDERING,
+    STATE_MACHINE_SAFETY,
+)
+from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.server import Candidate
 from tests.checks.forged_records import watched, watched_with_leader
 from tests.raft.builders import leader
@@ -112,3 +117,32 @@ def test_a_late_commit_is_compared_with_the_leader_of_a_higher_term() -> None:
     it.forge(2, current_term=5, role=leader(me=2).role)
     it.forge(1, current_term=1, log=Log.of_terms(1), commit_index=1)
     assert LEADER_COMPLETENESS.name in it.violated
+
+
+def test_a_late_commit_names_the_election_of_the_leader_as_the_earlier_event() -> None:
+    it = watched()
+    it.forge(2, current_term=5, role=leader(me=2).role)
+    election = len(it.world.branch) - 1
+    it.forge(1, current_term=1, log=Log.of_terms(1), commit_index=1)
+    assert it.first(LEADER_COMPLETENESS).earlier == election
+
+
+def test_no_violation_names_its_own_event_as_the_earlier_event() -> None:
+    it = watched()
+    log = Log(Entry(index, 1, Command("y=1", -5, 1)) for index in (1, 2))
+    it.forge(1, current_term=1, log=log, commit_index=2, last_applied=2)
+    assert {violation.earlier for violation in it.checker.violations} == {-1}
+
+
+def test_the_entry_after_a_snapshot_is_compared_with_the_term_of_the_snapshot() -> None:
+    it, log = watched(), Log.of_terms(1, 1, 1, 2)
+    it.forge(1, current_term=2, log=log)
+    it.forge(2, current_term=2, log=log.compact(2).without_shared_memory())
+    assert LOG_MATCHING.name not in it.violated
+
+
+def test_entries_after_a_compacted_entry_with_an_unknown_predecessor_are_compared() -> None:
+    it = watched()
+    it.forge(1, current_term=1, log=Log.of_terms(1, 1, 1))
+    it.forge(2, current_term=1, log=Log.of_terms(1, 1).append((Entry(3, 1),)).compact(2))
+    assert it.first(LOG_MATCHING).index == 3
