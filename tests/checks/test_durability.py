@@ -294,3 +294,24 @@ def test_a_committed_entry_counts_on_a_disk_that_lacks_later_committed_entries()
 
     violations = [one for one in it.checker.violations if one.property is DURABLE_COMMITS]
     assert [one.index for one in violations] == [3, 2]
+
+
+def test_a_disk_may_lose_an_entry_that_differs_from_the_committed_entry() -> None:
+    """The committed entry is on too few disks, but S2 is not the cause."""
+    it = watched()
+    it.forge(1, current_term=2, log=Log.of_terms(2), commit_index=1)
+    it.forge(2, Persistent(1, log=Log.of_terms(1)), current_term=1)
+    before = list(it.checker.violations)
+    it.forge(2, Persistent(1))
+    assert it.checker.violations == before
+
+
+@pytest.mark.parametrize("follower", [1, 3])
+def test_a_lost_acknowledged_entry_is_reported_for_every_follower(follower: int) -> None:
+    it, log = watched(), Log.of_terms(1)
+    for server in (2, follower):
+        it.forge(server, Persistent(1, log=log), current_term=1, log=log)
+    it.forge(2, role=builders.leader(1, log, me=2, match={follower: 1}).role)
+    assert CORRECT_MATCH_INDEX.name not in it.violated
+    it.forge(follower, Persistent(1))
+    assert it.first(CORRECT_MATCH_INDEX).servers == {2, follower}

@@ -1,11 +1,16 @@
-"""Tests of the checks of PreVote and CheckQuorum."""
+"""Tests of the checks of PreVote, CheckQuorum, leadership transfers and reads."""
 
 import attrs
 import pytest
 
-from raftviz.checks.properties import LEADER_KEEPS_A_MAJORITY, PRE_VOTE_BEFORE_ELECTION
+from raftviz.checks.properties import (
+    CURRENT_READS,
+    LEADER_KEEPS_A_MAJORITY,
+    PRE_VOTE_BEFORE_ELECTION,
+    SUCCESSOR_HAS_ALL_ENTRIES,
+)
 from raftviz.raft.cluster import Options
-from raftviz.raft.messages import PreVoteResponse
+from raftviz.raft.messages import ClientResponse, PreVoteResponse
 from raftviz.raft.server import Candidate, PreCandidate
 from raftviz.sim.events import Delivered
 from tests.checks.forged_records import rules_with, watched, watched_with_leader
@@ -36,3 +41,25 @@ def test_a_leader_gets_new_time_for_responses_after_a_pause() -> None:
 
     run(it.world, 2_000)
     assert LEADER_KEEPS_A_MAJORITY.name in it.violated
+
+
+def test_a_successor_without_the_last_entry_is_reported() -> None:
+    it = watched_with_leader()
+    do(it.world, "cut S1 -> S2", "request y=2 to S1")
+    run(it.world, 50)
+    do(it.world, "transfer S2")
+    leader = it.world.hosts[1].server
+    tasks = leader.role.tasks
+    asked = attrs.evolve(tasks, transfer=attrs.evolve(tasks.transfer, is_asked=True))
+    it.forge(1, role=leader.with_tasks(asked).role)
+    assert it.first(SUCCESSOR_HAS_ALL_ENTRIES).servers == {1, 2}
+
+
+def test_a_stale_read_is_found_behind_another_response_of_the_same_event() -> None:
+    it = watched_with_leader(options=Options(reads="index"))
+    do(it.world, "cut S1 -> S3", "request x=2 to S1")
+    run(it.world, 100)
+    do(it.world, "request get x to S3 from C5")
+    it.world.send(3, -1, ClientResponse(1, "ok"))
+    it.say(3, -5, ClientResponse(1, "1"))
+    assert it.first(CURRENT_READS).servers == {1, 3}

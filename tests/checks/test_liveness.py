@@ -3,10 +3,16 @@
 import attrs
 import pytest
 
-from raftviz.checks.liveness import check_liveness, heal_all, waits_for_new_command
+from raftviz.checks.liveness import (
+    _missing_progress,
+    check_liveness,
+    heal_all,
+    waits_for_new_command,
+)
 from raftviz.checks.properties import LIVENESS
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command, Entry
+from raftviz.raft.server import Follower
 from raftviz.sim.host import Status
 from raftviz.sim.world import World
 from tests.checks.forged_records import rules_with, watched, watched_with_leader
@@ -207,3 +213,21 @@ def test_different_logs_are_reported() -> None:
     assert dead is not None
     assert dead.servers == {1, 3}
     assert "logs of S1 and S3 were different" in dead.explanation
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [{"role": Follower()}, {"role": Follower(2)}, {"current_term": 0}, {"current_term": 2}],
+    ids=["no leader", "other leader", "lower term", "higher term"],
+)
+def test_a_server_follows_the_leader_only_with_its_id_and_its_term(changes) -> None:
+    it = watched_with_leader()
+    assert _missing_progress(it.world) is None
+    it.forge(3, **changes)
+    assert _missing_progress(it.world)[1] == [1, 3]
+
+
+def test_a_follower_with_more_entries_than_the_leader_has_not_caught_up() -> None:
+    it = watched_with_leader()
+    it.forge(3, log=it.world.hosts[3].server.log.append((Entry(3, 1),)))
+    assert _missing_progress(it.world)[1] == [1, 3]

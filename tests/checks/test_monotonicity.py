@@ -202,3 +202,19 @@ def test_a_snapshot_may_replace_a_log_that_ends_with_the_same_committed_entry() 
     it = watched_with_leader()
     it.forge(2, log=Log(snapshot_index=2, snapshot_term=1))
     assert COMMITTED_ENTRIES_KEPT.name not in it.violated
+
+
+def test_a_disk_that_lags_behind_the_commits_has_lost_nothing() -> None:
+    it, log = watched(), Log.of_terms(1, 1, 1)
+    it.forge(1, current_term=1, log=log, commit_index=2)
+    it.forge(2, current_term=1, log=log)
+    it.forge(2, Persistent(1, log=log.truncate_from(2)), log=log.truncate_from(3))
+    assert COMMITTED_ENTRIES_KEPT.name not in it.violated
+
+
+def test_losing_the_last_entry_of_a_snapshot_is_reported() -> None:
+    it = watched_with_leader()
+    log = it.world.hosts[2].server.log
+    it.forge(2, log=log.compact(2))
+    it.forge(2, log=log.truncate_from(2))
+    assert it.first(COMMITTED_ENTRIES_KEPT).index == 2

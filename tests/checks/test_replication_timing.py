@@ -172,3 +172,20 @@ def test_after_a_change_of_the_match_index_the_leader_may_resend_a_chunk() -> No
     it.forge(1, role=attrs.evolve(role, match_index={**role.match_index, 2: 0}))
     _send_chunk_after(it, LATE, 40)
     assert BOUNDED_MESSAGES.name not in it.violated
+
+
+def test_a_network_action_that_changes_nothing_does_not_extend_the_time_limit() -> None:
+    it = _with_missing_entry()
+    for _ in range(10):
+        do(it.world, "heal")
+        run(it.world, 200)
+    assert it.first(TIMELY_REPLICATION).servers == {1, 3}
+
+
+def test_events_of_the_lagging_follower_do_not_extend_the_time_limit() -> None:
+    it = _with_missing_entry()
+    do(it.world, "heal")
+    for _ in range(10):
+        it.forge(3)
+        run(it.world, 200)
+    assert it.first(TIMELY_REPLICATION).servers == {1, 3}

@@ -12,13 +12,13 @@ from raftviz.checks.properties import (
 )
 from raftviz.checks.state_machines import _remembers
 from raftviz.raft.cluster import Options
-from raftviz.raft.log import Command
+from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.rules import execute
 from raftviz.raft.server import Snapshot
 from raftviz.raft.state_machine import KeyValueMachine, Replica
 from raftviz.raft.variants import variant_rules
 from raftviz.sim.world import World
-from tests.checks.forged_records import WatchedWorld, rules_with, watched_with_leader
+from tests.checks.forged_records import WatchedWorld, rules_with, watched, watched_with_leader
 from tests.sim.worlds import do, run, wait
 
 SKIP_FAILED = rules_with(applied_after_failure=lambda last_applied, index: index)
@@ -194,3 +194,10 @@ def test_each_branch_has_its_own_state_machines() -> None:
         do(world, "compact S2")
 
     assert it.violated == set()
+
+
+def test_a_repeated_command_is_found_behind_a_no_op_of_the_same_event() -> None:
+    it, command = watched(), Command("y=1", -5, 1)
+    log = Log([Entry(1, 1), Entry(2, 1, command), Entry(3, 1, command)])
+    it.forge(1, current_term=1, log=log, commit_index=3, last_applied=3)
+    assert it.first(EXACTLY_ONCE_EXECUTION).index == 3

@@ -201,3 +201,10 @@ def test_only_a_log_without_a_snapshot_is_shown_as_the_call_that_creates_it() ->
 def test_a_log_keeps_its_entries_if_it_leaves_the_shared_memory_twice() -> None:
     log = Log.of_terms(1, 1, 2, 2).compact(1).without_shared_memory().compact(2)
     assert tuple(log.without_shared_memory()) == entries(3, (2, 2))
+
+
+def test_a_log_keeps_its_entries_when_it_releases_memory_twice() -> None:
+    log = Log.of_terms(1, 2, 3, 4, 5)
+    released = log.compact(1).without_shared_memory().compact(2).without_shared_memory()
+    assert tuple(released) == log.slice(3, 5)
+    assert released.slice_with_compacted(1, 5) == log.slice(3, 5)

@@ -768,3 +768,9 @@ def test_a_snapshot_transfer_completes_although_the_leader_compacts_after_every_
             net.deliver(0)
     assert net.up[1].log.snapshot_index > 40
     assert net.up[3].log.snapshot_index > 2
+
+
+@pytest.mark.parametrize("known", [0, 3])
+def test_a_snapshot_that_a_follower_does_not_need_still_names_the_leader(known: int) -> None:
+    follower = server(1, (1, 1), Follower(known), commit=2)
+    assert receive(THREE, follower, 2, chunk(1, (1, 1), 0, "")).server.leader_id == 2

@@ -17,6 +17,7 @@ from raftviz.raft.messages import (
     ReadIndexResponse,
 )
 from raftviz.raft.quorum import Configuration
+from raftviz.raft.replication_requests import heartbeats_to
 from raftviz.raft.server import Candidate, Follower, Role
 from raftviz.raft.state_machine import CounterMachine, Replica, registration
 from raftviz.raft.transition import Transition
@@ -30,6 +31,7 @@ from tests.raft.builders import (
     request,
     sent,
     server,
+    with_snapshot,
 )
 from tests.raft.extensions.clusters import cluster_with, leaders, reasons, violations
 from tests.sim.worlds import do, flights, note_of, run, wait
@@ -273,3 +275,9 @@ def test_a_follower_answers_each_of_several_reads_once() -> None:
     told = receive(THREE, follower, 2, ReadIndexResponse(1, second.command, 1))
     assert answered(told) == [-2]
     assert answered(receive(THREE, told.server, 2, ReadIndexResponse(1, first.command, 1))) == [-1]
+
+
+def test_the_heartbeat_for_a_read_is_empty_and_starts_after_the_snapshot() -> None:
+    compacted = with_snapshot(leader(1, (1, 1, 1, 1), commit=4, next_index={2: 1}), 2)
+    ((_, heartbeat),) = heartbeats_to(THREE, compacted, (2,))
+    assert (heartbeat.prev_log_index, heartbeat.entries) == (2, ())
