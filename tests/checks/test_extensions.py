@@ -63,3 +63,12 @@ def test_a_stale_read_is_found_behind_another_response_of_the_same_event() -> No
     it.world.send(3, -1, ClientResponse(1, "ok"))
     it.say(3, -5, ClientResponse(1, "1"))
     assert it.first(CURRENT_READS).servers == {1, 3}
+
+
+def test_the_time_for_responses_starts_again_in_a_new_term() -> None:
+    it = watched_with_leader(3, NEVER_STEPS_DOWN, options=Options(check_quorum=True))
+    do(it.world, "crash S2", "crash S3")
+    for term in range(2, 8):
+        run(it.world, it.world.settings.quorum_timeout_us // 1_000)
+        it.forge(1, current_term=term)
+    assert LEADER_KEEPS_A_MAJORITY.name not in it.violated

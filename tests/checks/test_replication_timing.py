@@ -189,3 +189,23 @@ def test_events_of_the_lagging_follower_do_not_extend_the_time_limit() -> None:
         it.forge(3)
         run(it.world, 200)
     assert it.first(TIMELY_REPLICATION).servers == {1, 3}
+
+
+def _time_until_report(known: int, missing: int) -> int:
+    """Return how long after the end of a cut S3 is reported, given the entries that it has and lacks."""
+    it = watched_with_leader(election_timeout_us=LONG_TIMEOUTS, options=Options(max_entries=1))
+    do(it.world, *(f"request y={n} to S1 from C{n + 2}" for n in range(known)))
+    run(it.world, 500)
+    it.world.cluster = attrs.evolve(it.world.cluster, rules=SILENT)
+    do(it.world, "cut S1 -> S3", *(f"request z={n} to S1 from C{n + 2}" for n in range(missing)))
+    run(it.world, 400)
+    do(it.world, "heal")
+    healed_us = it.world.time_us
+    run(it.world, 3000)
+    return it.first(TIMELY_REPLICATION).time_us - healed_us
+
+
+def test_the_time_limit_grows_with_the_missing_entries_and_not_with_the_log() -> None:
+    usual = _time_until_report(known=1, missing=1)
+    assert _time_until_report(known=1, missing=8) > usual + ms(200)
+    assert _time_until_report(known=8, missing=1) < usual + ms(200)

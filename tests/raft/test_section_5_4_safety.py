@@ -10,7 +10,7 @@ from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.inputs import Persisted
 from raftviz.raft.log import Log
-from raftviz.raft.messages import RequestVoteResponse
+from raftviz.raft.messages import AppendEntriesResponse, RequestVoteResponse
 from raftviz.raft.rules import RULES, log_is_up_to_date
 from raftviz.raft.server import Leader
 from tests.raft.builders import (
@@ -18,6 +18,7 @@ from tests.raft.builders import (
     PLAIN,
     THREE,
     answer,
+    append,
     append_success,
     leader,
     reasons,
@@ -195,3 +196,8 @@ def test_two_leaders_of_the_same_term_do_not_exchange_messages_endlessly() -> No
     net.settle(1, 2)
     assert isinstance(net.up[1].role, Leader)
     assert isinstance(net.up[2].role, Leader)
+
+
+def test_a_follower_that_keeps_a_committed_entry_asks_for_the_entries_after_it() -> None:
+    refused = receive(THREE, server(4, (1, 1), commit=2), 2, append(4, (0, 0), (4,)))
+    assert answer(refused, AppendEntriesResponse).conflict_index == 3

@@ -1,14 +1,17 @@
 """Tests that a variant makes only the mistake that its description names."""
 
 from collections.abc import Callable
+from itertools import permutations
 from typing import Any
 
 import attrs
 import pytest
 
+from raftviz.raft.log import Log
 from raftviz.raft.quorum import Configuration
-from raftviz.raft.variants import VARIANTS
-from tests.raft.builders import append, entries, server, with_snapshot
+from raftviz.raft.server import IDLE
+from raftviz.raft.variants import VARIANTS, with_variant
+from tests.raft.builders import append, entries, leader, server, with_snapshot
 
 FOLLOWER = server(1, (1, 1), commit=2)
 COMPACTED = with_snapshot(FOLLOWER, 2)
@@ -61,3 +64,26 @@ def test_a_lease_that_never_ends_must_still_begin() -> None:
 
 def test_a_follower_that_deletes_too_much_keeps_its_snapshot() -> None:
     assert rule("unconditional_truncate")(COMPACTED.log, entries(2, [1])) is COMPACTED.log
+
+
+def test_a_candidate_that_asks_one_by_one_asks_the_first_server_without_a_response() -> None:
+    assert rule("votes_one_by_one")((2, 3, 4), frozenset({2})) == (3,)
+
+
+def test_heartbeats_end_at_the_first_follower_that_has_not_responded() -> None:
+    waiting = leader(1, (1,), of=4, flow={3: attrs.evolve(IDLE, in_flight=(1,))})
+    assert rule("heartbeats_one_by_one")(waiting.role, (2, 3, 4)) == (2, 3)
+
+
+def test_only_the_term_at_the_end_of_the_snapshot_is_lost() -> None:
+    log = Log.of_terms(1, 1, 1).compact(1)
+    assert [rule("boundary_term_lost")(log, first) for first in (2, 3)] == [0, 1]
+
+
+def test_two_bugs_exclude_each_other_only_if_they_change_the_same_rule() -> None:
+    for one, other in permutations(VARIANTS, 2):
+        if VARIANTS[one].rule == VARIANTS[other].rule:
+            with pytest.raises(ValueError, match=one):
+                with_variant((one,), other)
+        else:
+            assert set(with_variant((one,), other)) == {one, other}
