@@ -21,7 +21,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
-from raftviz import file_lock
+from raftviz.system import file_lock
 
 PACKAGE = Path(__file__).resolve().parent
 

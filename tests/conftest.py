@@ -27,7 +27,7 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 from shiboken6 import Shiboken
 
-from raftviz import process_context
+from raftviz.system import process_context
 
 # Draw the same few examples in every run and ignore the machine's speed. Hypothesis defines the profile "ci".
 settings.register_profile("dev", settings.get_profile("ci"), max_examples=15)

@@ -284,8 +284,9 @@ def small_clone(tmp_path: Path, clone: Path) -> Path:
     cli.mkdir(parents=True)
     for module in clone.glob("raftviz/*.py"):
         shutil.copy(module, small / "raftviz")
-    for name in ("__init__.py", "entry_point.py"):
+    for name in ("__init__.py", "entry_point.py", "exit_codes.py"):
         shutil.copy(clone / "raftviz" / "cli" / name, cli)
+    shutil.copytree(clone / "raftviz" / "system", small / "raftviz" / "system")
     (cli / "open_window.py").write_text("from raftviz.cli.commands import main as open_window\n")
     (cli / "commands.py").write_text(
         "import sys\n"

@@ -32,9 +32,9 @@ from raftviz.live.connections import HOST, BufferedConnection, connect
 from raftviz.live.folder import Folder, create_or_open
 from raftviz.live.message_format import CommandFields, FrameReader, frame
 from raftviz.live.settings import live_settings
-from raftviz.progress_bar import progress_bar
 from raftviz.raft.state_machine import registration
-from raftviz.sqlite_connection import connect as open_sqlite
+from raftviz.system.progress_bar import progress_bar
+from raftviz.system.sqlite_connection import connect as open_sqlite
 
 _SERVERS = 3
 _OUTSTANDING = 1_000

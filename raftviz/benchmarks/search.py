@@ -5,12 +5,12 @@ import time
 from collections.abc import Iterator
 
 from raftviz.benchmarks.workload import Figures
-from raftviz.progress_bar import progress_bar
 from raftviz.raft.variants import VARIANTS
 from raftviz.search.random.search import search_randomly
 from raftviz.search.results import SHRINKING, Finding, Progress, run_search
 from raftviz.search.run_plan import ANY_PROPERTY, NO_VARIANT, PROPERTY_NAMES, SearchGoal
 from raftviz.search.worker_pools import ProcessPool, WorkerPool, create_pool
+from raftviz.system.progress_bar import progress_bar
 
 SEEDS = 10
 """The number of searches for each bug. Each search uses different random numbers."""

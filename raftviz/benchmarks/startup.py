@@ -21,7 +21,7 @@ window.show()
 """
 
 _RUNNING_CLUSTER = """
-from raftviz.garbage_collection import relax_gc
+from raftviz.system.garbage_collection import relax_gc
 relax_gc()
 from raftviz.ui.common.faster_imports import make_imports_faster
 make_imports_faster()

@@ -28,11 +28,11 @@ from raftviz.files.scenario_files import (
     path_of,
     shipped_scenarios,
 )
-from raftviz.progress_bar import progress_bar
 from raftviz.raft.plurals import counted
 from raftviz.scenario.errors import check_name, did_you_mean
 from raftviz.scenario.typed_text import keyword
-from raftviz.terminal_command import terminal_command
+from raftviz.system.progress_bar import progress_bar
+from raftviz.system.terminal_command import terminal_command
 from raftviz.version import version
 
 

@@ -12,10 +12,10 @@ from pathlib import Path
 
 import click
 
-from raftviz.atomic_write import write_atomically
 from raftviz.cli.output import exit_with_error, writing
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.resources import asset_path
+from raftviz.system.atomic_write import write_atomically
 
 _ENTRY = """\
 [Desktop Entry]

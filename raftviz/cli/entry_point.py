@@ -11,8 +11,8 @@ from raftviz import bootstrap
 from raftviz.cli import CLUSTER_COMMANDS
 from raftviz.cli.exit_codes import exit_on_any_error, exit_on_errors_in_qt
 from raftviz.cli.open_window import open_window
-from raftviz.garbage_collection import relax_gc
-from raftviz.terminal_command import program
+from raftviz.system.garbage_collection import relax_gc
+from raftviz.system.terminal_command import program
 
 
 @exit_on_any_error()

@@ -7,7 +7,6 @@ from pathlib import Path
 import attrs
 import click
 
-from raftviz.atomic_write import write_atomically
 from raftviz.checks.properties import PROPERTIES
 from raftviz.cli import option_types
 from raftviz.cli.output import exit_on, print_json, writing
@@ -17,7 +16,8 @@ from raftviz.lab.rule_file import RuleFileError, WrittenRule, find_rules, read_r
 from raftviz.lab.rule_search import LIMIT_S, RuleResult, check_rules
 from raftviz.lab.starting_code import starting_file
 from raftviz.raft.plurals import counted
-from raftviz.terminal_command import terminal_command
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.terminal_command import terminal_command
 
 RUNS = 500
 """The default number of random runs for each rule."""

@@ -6,7 +6,6 @@ from pathlib import Path
 import attrs
 import click
 
-from raftviz.atomic_write import write_atomically
 from raftviz.cli import output
 from raftviz.cli.open_window import open_lesson
 from raftviz.cli.option_types import FILE, IntRange, json_option
@@ -20,7 +19,8 @@ from raftviz.lessons.student_progress import ProgressStore
 from raftviz.lessons.templates import example_lesson
 from raftviz.raft.plurals import counted
 from raftviz.scenario.errors import ScriptError
-from raftviz.terminal_command import terminal_command
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.terminal_command import terminal_command
 
 _SAMPLE_TESTS = (1, 2)
 """The numbers of two examples of the final test. The command ``raftviz lessons check`` also checks

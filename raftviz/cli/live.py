@@ -26,7 +26,7 @@ from raftviz.raft.plurals import counted
 from raftviz.scenario.errors import did_you_mean
 from raftviz.scenario.typed_text import keyword
 from raftviz.sim.settings import MAX_SERVERS
-from raftviz.terminal_command import terminal_command
+from raftviz.system.terminal_command import terminal_command
 
 NO_VALUE = 1
 """The exit code of ``raftviz get`` if the key has no value."""

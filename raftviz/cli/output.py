@@ -37,7 +37,7 @@ def checked(out: "OutputFile") -> "OutputFile":
 
 @contextlib.contextmanager
 def writing(out: "OutputFile", *, creates_folder: bool = False) -> Iterator[Path]:
-    """Yield the path to write with ``raftviz.atomic_write``. All commands write their files in this block.
+    """Yield the path to write with ``raftviz.system.atomic_write``. All commands write their files in this block.
 
     If the file must not or cannot be written, print an error and exit.
     """

@@ -15,9 +15,9 @@ from raftviz.files.document_kind import LESSONS, DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.lessons.catalog import LessonNotFoundError, find_lesson
-from raftviz.progress_bar import run_with_progress
 from raftviz.scenario.typed_text import keyword, whole_number
 from raftviz.sim.units import ms
+from raftviz.system.progress_bar import run_with_progress
 from raftviz.ui.common.layout_names import LAYOUTS
 from raftviz.ui.common.theme import LIGHT, THEMES
 

@@ -11,10 +11,10 @@ from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.log_files import LogOpening
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.imports.log_pattern import pattern_in
-from raftviz.progress_bar import run_with_progress
 from raftviz.scenario.errors import ScriptError
-from raftviz.terminal_command import terminal_command
-from raftviz.text_rules import without_control_characters
+from raftviz.system.progress_bar import run_with_progress
+from raftviz.system.terminal_command import terminal_command
+from raftviz.system.text_rules import without_control_characters
 
 pattern_option = click.option(
     "--pattern",

@@ -28,7 +28,7 @@ from raftviz.lessons.runner import LessonRun
 from raftviz.lessons.shared_run import SharedRun, shared_step
 from raftviz.lessons.slides import PreparedSlide, SharedSlides, SlideError, preparing
 from raftviz.scenario.errors import ScriptError, did_you_mean
-from raftviz.terminal_command import terminal_command
+from raftviz.system.terminal_command import terminal_command
 
 if TYPE_CHECKING:
     from raftviz.session.session import Session

@@ -6,7 +6,6 @@ from pathlib import Path
 import attrs
 import click
 
-from raftviz.atomic_write import atomic_file
 from raftviz.checks.checker import Checker
 from raftviz.cli import option_types, output
 from raftviz.cli.report import pattern_option
@@ -15,7 +14,6 @@ from raftviz.files.document_kind import DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.trace_files import FORMATS, Export, format_of
-from raftviz.progress_bar import progress_bar
 from raftviz.raft.plurals import counted
 from raftviz.scenario.errors import ScriptError, check_name
 from raftviz.scenario.parser import parse_scenario
@@ -23,8 +21,10 @@ from raftviz.scenario.report import ScenarioResult, as_json, summary
 from raftviz.scenario.runner import ScenarioRunner
 from raftviz.scenario.syntax_tree import Trace
 from raftviz.scenario.trace_text import trace_lines
-from raftviz.terminal_command import terminal_command
-from raftviz.text_rules import without_control_characters
+from raftviz.system.atomic_write import atomic_file
+from raftviz.system.progress_bar import progress_bar
+from raftviz.system.terminal_command import terminal_command
+from raftviz.system.text_rules import without_control_characters
 
 FAILED = 1
 """The exit code if a property of Raft was violated, or if a check in the scenario failed."""

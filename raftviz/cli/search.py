@@ -7,12 +7,10 @@ from pathlib import Path
 import attrs
 import click
 
-from raftviz.atomic_write import write_atomically
 from raftviz.cli import option_types
 from raftviz.cli.output import checked, exit_on, print_json, writing
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_file import SessionLoader
-from raftviz.progress_bar import progress_bar
 from raftviz.raft.plurals import counted
 from raftviz.search.exhaustive.bounds import (
     BoundsError,
@@ -25,6 +23,8 @@ from raftviz.search.random.search import LIMIT_S, search_randomly
 from raftviz.search.results import SHRINKING, Finding, Progress, Search, run_search, stopped
 from raftviz.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
 from raftviz.search.worker_pools import WorkerPoolError, create_pool
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.progress_bar import progress_bar
 
 UNEXPECTED = 1
 """The exit code if the result of a search is unexpected: no violation although a bug is enabled, or

@@ -13,10 +13,10 @@ import uuid
 from io import BufferedWriter
 from pathlib import Path
 
-from raftviz.atomic_write import write_atomically
-from raftviz.file_lock import lock
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.file_lock import lock
 
 MOST_KEPT = 10
 """The maximum number of backups for sessions that are not open."""

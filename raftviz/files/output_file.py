@@ -18,11 +18,11 @@ from typing import BinaryIO
 
 import attrs
 
-from raftviz.atomic_write import check_replaceable
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.recordings.schema import SCHEMA
 from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.text_file import MAX_SIZE, encoding_of
+from raftviz.system.atomic_write import check_replaceable
 
 _STANDARD_OUTPUTS = (1, 2)
 
@@ -80,7 +80,7 @@ class OutputFile:
 
     @contextlib.contextmanager
     def writing(self) -> Iterator[Path]:
-        """Check the file, and yield the path to write with ``raftviz.atomic_write``. Raises OSError.
+        """Check the file, and yield the path to write with ``raftviz.system.atomic_write``. Raises OSError.
 
         A pipe or a device cannot be replaced. It receives the data at the end of the block.
         """

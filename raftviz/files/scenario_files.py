@@ -7,8 +7,8 @@ from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.resources import asset_path
 from raftviz.scenario.errors import ScriptError, did_you_mean
 from raftviz.scenario.text_file import MAX_SIZE, decode_text
-from raftviz.terminal_command import terminal_command
-from raftviz.text_rules import words_in
+from raftviz.system.terminal_command import terminal_command
+from raftviz.system.text_rules import words_in
 
 if TYPE_CHECKING:
     from raftviz.scenario.syntax_tree import Scenario

@@ -3,13 +3,13 @@
 from collections.abc import Generator
 from pathlib import Path
 
-from raftviz.atomic_write import write_atomically
 from raftviz.checks.checker import Checker
 from raftviz.files.scenario_files import UnreadableError, path_exists, read_text
 from raftviz.files.session_writer import SessionWriter, UnwritableError, outline_of
 from raftviz.scenario.parser import ScenarioParser
 from raftviz.scenario.runner import ScenarioRunner
 from raftviz.session.session import Session
+from raftviz.system.atomic_write import write_atomically
 
 _READ, _PLAYED = 0.05, 0.97
 """The progress of opening a session, from 0 to 1, after two steps: when the file has been read, and

@@ -38,7 +38,7 @@ from raftviz.sim.history import Branch, BranchLabel, History, Record
 from raftviz.sim.lineage import lineage_of
 from raftviz.sim.next_event_time import NextEventTime
 from raftviz.sim.units import instant_text
-from raftviz.text_rules import LONGEST_NAME, without_control_characters
+from raftviz.system.text_rules import LONGEST_NAME, without_control_characters
 
 
 class UnwritableError(ValueError):

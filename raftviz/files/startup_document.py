@@ -4,11 +4,11 @@ from typing import TYPE_CHECKING
 
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import UnreadableError, read_text
-from raftviz.progress_bar import run_with_progress
 from raftviz.scenario.errors import ScriptError
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
+from raftviz.system.progress_bar import run_with_progress
 
 if TYPE_CHECKING:
     from raftviz.files.session_file import SessionLoader

@@ -9,7 +9,6 @@ from collections.abc import Callable, Generator, Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from raftviz.atomic_write import atomic_file
 from raftviz.checks.checker import Checker
 from raftviz.files.output_file import OutputKind
 from raftviz.files.scenario_files import UnreadableError, path_exists
@@ -22,6 +21,7 @@ from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.text_file import encoded_lines
 from raftviz.session.session import Session
 from raftviz.sim.history import History
+from raftviz.system.atomic_write import atomic_file
 
 _AT_A_TIME = 200
 """The number of lines to write before the window can respond again. This takes a few milliseconds.

@@ -7,11 +7,11 @@ from multiprocessing.connection import Connection, wait
 from multiprocessing.context import SpawnProcess
 from pathlib import Path
 
-from raftviz.garbage_collection import relax_gc
 from raftviz.imports.log_file import LogFile, read_log
 from raftviz.imports.log_pattern import LogPattern
-from raftviz.process_context import process_context
 from raftviz.scenario.errors import ScriptError
+from raftviz.system.garbage_collection import relax_gc
+from raftviz.system.process_context import process_context
 
 _LARGE = 50_000_000
 """Smaller logs are read faster than a new process starts."""

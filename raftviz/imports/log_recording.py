@@ -18,7 +18,7 @@ from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import majority
 from raftviz.recordings.schema import MAX_EVENTS, NOBODY, ROLES, SCHEMA, VERSION
 from raftviz.scenario.errors import ScriptError
-from raftviz.text_rules import for_display
+from raftviz.system.text_rules import for_display
 
 Told = dict[str, Any]
 

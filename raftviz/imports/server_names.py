@@ -14,7 +14,7 @@ from raftviz.imports.observations import Observation
 from raftviz.recordings.address_map import is_reserved
 from raftviz.recordings.schema import NOBODY
 from raftviz.scenario.errors import ScriptError
-from raftviz.text_rules import LONGEST_NAME, without_control_characters
+from raftviz.system.text_rules import LONGEST_NAME, without_control_characters
 
 MAX_SERVERS = 51
 """The maximum number of servers in a recording."""

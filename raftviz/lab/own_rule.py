@@ -24,9 +24,9 @@ from types import FrameType, UnionType
 from typing import Any, get_args, get_origin, get_type_hints
 
 from raftviz.lab.rule_file import RuleError, error_in_file
-from raftviz.memory_limit import limit_memory
 from raftviz.raft.log import Log
 from raftviz.raft.rules import RULES
+from raftviz.system.memory_limit import limit_memory
 
 _FIRST_CALLS, _LATER_CALLS = 200, 16
 """The first 200 calls of a student's function are checked completely. After that, only every 16th

@@ -12,7 +12,6 @@ import attrs
 from raftviz.lab import own_rule
 from raftviz.lab.exercises import ERROR, NOT_WRITTEN, SURVIVED, VIOLATES, wrong_example
 from raftviz.lab.rule_file import RuleError, WrittenRule, load_rule
-from raftviz.process_context import process_context
 from raftviz.raft.immutable import value
 from raftviz.search.random.search import search_randomly
 from raftviz.search.results import Finding, Progress
@@ -24,6 +23,7 @@ from raftviz.search.search_process import (
     SearchProcess,
     report_search,
 )
+from raftviz.system.process_context import process_context
 
 RUNS = 5000
 """The default number of random runs in which a rule is tried."""

@@ -19,10 +19,10 @@ from typing import Any
 
 from raftviz.lab.own_rule import CallClock, OwnRule, protect_process
 from raftviz.lab.rule_file import RuleError, WrittenRule, load_rule
-from raftviz.process_context import process_context
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.rules import RULES
+from raftviz.system.process_context import process_context
 
 
 class LogSender:

@@ -13,8 +13,8 @@ from raftviz.lab.exercises import EXERCISES, NAMES, Exercise, correct_results, e
 from raftviz.raft.rules import RULES
 from raftviz.raft.variants import VARIANTS
 from raftviz.reference.source_code import source_of
-from raftviz.terminal_command import program
-from raftviz.text_rules import without_control_characters
+from raftviz.system.terminal_command import program
+from raftviz.system.text_rules import without_control_characters
 
 _WIDTH = 88
 

@@ -115,7 +115,7 @@ class DatabaseFile:
 
     @contextmanager
     def _connected(self) -> "Iterator[sqlite3.Connection]":
-        from raftviz.sqlite_connection import connect
+        from raftviz.system.sqlite_connection import connect
 
         wait_s = 0 if self.problem else LOCK_WAIT_S
         with closing(connect(self.path, timeout_s=wait_s)) as base:
@@ -189,7 +189,7 @@ def _check_folder(path: Path) -> None:
 
 
 def _connect_to_memory() -> "sqlite3.Connection":
-    from raftviz.sqlite_connection import connect
+    from raftviz.system.sqlite_connection import connect
 
     memory = connect(":memory:", timeout_s=0, check_same_thread=False)
     memory.text_factory = _decode

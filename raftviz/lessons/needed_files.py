@@ -8,7 +8,6 @@ from pathlib import Path
 
 import attrs
 
-from raftviz.atomic_write import write_atomically
 from raftviz.lessons import catalog
 from raftviz.lessons.class_plan import ClassPlan
 from raftviz.lessons.markdown import is_safe_picture, references
@@ -17,6 +16,7 @@ from raftviz.lessons.outline import name_of
 from raftviz.lessons.pictures import file_in
 from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.text_file import decode_text
+from raftviz.system.atomic_write import write_atomically
 
 
 @attrs.frozen

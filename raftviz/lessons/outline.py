@@ -20,7 +20,7 @@ import attrs
 from raftviz.resources import lesson_path
 from raftviz.scenario.errors import ScriptError, did_you_mean
 from raftviz.scenario.typed_text import QUOTES, keyword, whole_number
-from raftviz.text_rules import words_in
+from raftviz.system.text_rules import words_in
 
 _KEYS = (
     "title", "part", "order", "minutes", "servers", "seed", "cluster", "start", "goals", "challenge",

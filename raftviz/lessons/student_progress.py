@@ -11,7 +11,7 @@ from raftviz.lessons.database_file import DatabaseFile
 from raftviz.lessons.final_test.numbers import number_of_test
 from raftviz.lessons.outline import LessonIds
 from raftviz.lessons.progress_tables import FINISHED, REMOVED, give_ids, id_of
-from raftviz.text_rules import name_fault
+from raftviz.system.text_rules import name_fault
 
 _FOUND = "found "
 """Bugs that a student has found are stored like finished steps, under ids that begin with this

@@ -5,7 +5,6 @@ import re
 from itertools import count
 from pathlib import Path
 
-from raftviz.atomic_write import write_atomically
 from raftviz.lessons import catalog
 from raftviz.lessons.outline import FrontMatter, name_of
 from raftviz.lessons.parser import decode_lesson
@@ -16,6 +15,7 @@ from raftviz.scenario.errors import ScriptError
 from raftviz.session.session import Session
 from raftviz.session.undo import Cursor
 from raftviz.sim.actions.targets import leader_of
+from raftviz.system.atomic_write import write_atomically
 
 _HEADER = """---
 title: {title}

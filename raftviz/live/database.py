@@ -18,14 +18,14 @@ from zlib import crc32
 
 import msgspec
 
-from raftviz.atomic_write import sync_folder
 from raftviz.live.event_file import DiskState
 from raftviz.live.message_format import ENTRIES
 from raftviz.raft.log import Log
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Persistent
 from raftviz.raft.state_machine import Replica
-from raftviz.sqlite_connection import connect, connect_read_only
+from raftviz.system.atomic_write import sync_folder
+from raftviz.system.sqlite_connection import connect, connect_read_only
 
 VERSION = 1
 """The version of the tables. A server refuses a database with another version."""

@@ -15,8 +15,6 @@ from typing import Any, BinaryIO
 
 import msgspec
 
-from raftviz.atomic_write import sync_file, sync_folder, write_atomically
-from raftviz.file_lock import lock
 from raftviz.live.database import DatabaseError, check_sqlite, create_database
 from raftviz.live.open_files import is_limit
 from raftviz.raft.addresses import standard_name
@@ -26,7 +24,9 @@ from raftviz.recordings.settings import decode_settings, encode_settings
 from raftviz.sim.network import Network
 from raftviz.sim.settings import MAX_SERVERS, Settings
 from raftviz.sim.units import ms
-from raftviz.terminal_command import terminal_command
+from raftviz.system.atomic_write import sync_file, sync_folder, write_atomically
+from raftviz.system.file_lock import lock
+from raftviz.system.terminal_command import terminal_command
 
 VERSION = 1
 """The version of the file format. raftviz refuses folders with another version."""

@@ -38,7 +38,7 @@ from raftviz.raft.log import Log
 from raftviz.raft.quorum import majority
 from raftviz.raft.server import Persistent, Snapshot
 from raftviz.raft.state_machine import Replica
-from raftviz.terminal_command import terminal_command
+from raftviz.system.terminal_command import terminal_command
 
 _ELECTION_S = 5.0
 """How long ``replace_server`` waits until the cluster has a leader."""

@@ -14,7 +14,6 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from raftviz.garbage_collection import relax_gc
 from raftviz.live import event_file as events
 from raftviz.live import message_format
 from raftviz.live.actions import input_of
@@ -37,6 +36,7 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.messages import ClientResponse, Message, NotLeader
 from raftviz.raft.server import role_name
 from raftviz.scenario.action_grammar import act_from_text
+from raftviz.system.garbage_collection import relax_gc
 
 try:
     # With the event loop of asyncio, a request needs a tenth more processor time.

@@ -9,8 +9,8 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from raftviz.file_lock import lock
-from raftviz.sqlite_connection import is_locked
+from raftviz.system.file_lock import lock
+from raftviz.system.sqlite_connection import is_locked
 
 _PREFIX = "raftviz-live-"
 

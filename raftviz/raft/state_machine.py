@@ -14,7 +14,7 @@ import attrs
 from raftviz.raft.immutable import value
 from raftviz.raft.large_map import MutableMap, with_item, with_last_item, without_item
 from raftviz.raft.log import Command
-from raftviz.text_rules import for_display
+from raftviz.system.text_rules import for_display
 
 
 class Machine(Protocol):

@@ -13,7 +13,7 @@ from raftviz.recordings.schema import MAX_NUMBER, MAX_SENTENCE, MAX_TIME_US
 from raftviz.scenario.errors import did_you_mean
 from raftviz.scenario.typed_text import known_word
 from raftviz.sim.units import NEVER
-from raftviz.text_rules import name_fault, without_control_characters
+from raftviz.system.text_rules import name_fault, without_control_characters
 
 Json = Any
 """A value from JSON data, such as a number, a text, a list or a dictionary."""

@@ -32,7 +32,7 @@ from raftviz.sim.host import Host
 from raftviz.sim.network import Network
 from raftviz.sim.settings import Settings
 from raftviz.sim.world import Watcher
-from raftviz.text_rules import without_control_characters
+from raftviz.system.text_rules import without_control_characters
 
 Lines = Callable[[], Iterable[bytes]]
 """A function that returns the lines of a recording. To read the lines again, call the function again."""

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable
 
-from raftviz.text_rules import without_control_characters
+from raftviz.system.text_rules import without_control_characters
 
 
 class ScriptError(ValueError):

@@ -19,7 +19,7 @@ from raftviz.scenario.tokens import Token, TokenStream
 from raftviz.sim.branch_statistics import BranchStatisticsCache
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import US_PER_S, instant_text
-from raftviz.text_rules import name_fault, without_control_characters
+from raftviz.system.text_rules import name_fault, without_control_characters
 
 MAX_BRANCHES = 1_000
 """The maximum number of branches in a file. The same limit applies to bookmarks."""

@@ -13,7 +13,7 @@ from raftviz.sim.actions.action import ROLES, MessageSelector, Target
 from raftviz.sim.actions.targets import KIND_WORDS
 from raftviz.sim.settings import MAX_SERVERS
 from raftviz.sim.units import US_PER_S, duration_text
-from raftviz.terminal_command import terminal_command
+from raftviz.system.terminal_command import terminal_command
 
 MAX_LINE = 2_000
 """The maximum length of a line, in characters."""

@@ -12,8 +12,6 @@ from typing import Any
 
 import attrs
 
-from raftviz.garbage_collection import relax_gc
-from raftviz.process_context import process_context
 from raftviz.raft.cluster import Options
 from raftviz.raft.immutable import value
 from raftviz.search.exhaustive.bounds import PLAIN, Bounds
@@ -22,6 +20,8 @@ from raftviz.search.random.search import LIMIT_S, search_randomly
 from raftviz.search.results import Finding, Progress, Search, run_search
 from raftviz.search.run_plan import SearchGoal
 from raftviz.search.worker_pools import WorkerPoolError
+from raftviz.system.garbage_collection import relax_gc
+from raftviz.system.process_context import process_context
 
 _EVERY_S = 0.05
 """The time in seconds between two progress reports."""

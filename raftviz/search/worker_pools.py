@@ -9,8 +9,8 @@ from collections.abc import Callable, Iterator
 from concurrent import futures
 from typing import Any, Generic, TypeVar
 
-from raftviz.garbage_collection import relax_gc
-from raftviz.process_context import process_context
+from raftviz.system.garbage_collection import relax_gc
+from raftviz.system.process_context import process_context
 
 P = TypeVar("P")
 R = TypeVar("R")

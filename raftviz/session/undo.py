@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from raftviz.raft.immutable import value
 from raftviz.sim.history import Branch
-from raftviz.text_rules import LONGEST_NAME, name_fault
+from raftviz.system.text_rules import LONGEST_NAME, name_fault
 
 LONGEST_NOTE = 2_000
 """The maximum number of characters in a note."""

@@ -8,8 +8,8 @@ from PySide6.QtCore import QMessageLogContext, QtMsgType, qInstallMessageHandler
 from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QApplication
 
-from raftviz.garbage_collection import limit_pauses
 from raftviz.resources import asset_path
+from raftviz.system.garbage_collection import limit_pauses
 
 _SCREENLESS = ("offscreen", "minimal", "vnc")
 

@@ -14,7 +14,7 @@ from raftviz.lessons.student_progress import ProgressStore
 from raftviz.raft.plurals import counted
 from raftviz.session.session import Session
 from raftviz.sim.units import ms
-from raftviz.text_rules import without_control_characters
+from raftviz.system.text_rules import without_control_characters
 from raftviz.ui.common.preferences import Preferences
 from raftviz.ui.common.theme import LIGHT
 from raftviz.ui.qapplication import application, dead_display_sentence, has_screen

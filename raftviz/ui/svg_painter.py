@@ -12,7 +12,7 @@ import sys
 from PySide6.QtCore import QBuffer, QIODevice
 from PySide6.QtGui import QImage, QImageWriter
 
-from raftviz.memory_limit import limit_memory
+from raftviz.system.memory_limit import limit_memory
 from raftviz.ui.qapplication import application
 
 _CPU_S = 1.0

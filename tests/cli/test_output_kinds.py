@@ -10,12 +10,12 @@ from pathlib import Path
 
 import pytest
 
-from raftviz import atomic_write
 from raftviz.cli import lab, search
 from raftviz.lab.exercises import VIOLATES
 from raftviz.lab.rule_search import RuleResult
 from raftviz.resources import asset_path
 from raftviz.search.results import Finding
+from raftviz.system import atomic_write
 from tests.cli.test_run import raftviz
 
 pytestmark = pytest.mark.usefixtures("qapp")

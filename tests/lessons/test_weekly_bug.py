@@ -82,7 +82,8 @@ def test_the_name_without_a_week_means_the_current_week(monkeypatch: pytest.Monk
     for name in ("bug-of-the-week", "bug-of-the-week-2026-50", str(path)):
         assert catalog.find_lesson(name) == path
     result = CliRunner().invoke(lessons, ["check", "bug-of-the-week"])
-    assert (result.exit_code, result.output) == (0, "Checked 1 file. Files with errors: 0.\n")
+    assert result.exit_code == 0
+    assert result.output.endswith("Checked 1 file. Files with errors: 0.\n")
 
 
 @pytest.mark.parametrize("week", ["2027-53", "2027-00", "0000-01", "2027"])

@@ -4,16 +4,16 @@ import re
 
 from hypothesis import example, given
 from hypothesis import strategies as st
+from tests.test_text_rules import EMOJI, PERSIAN, SINHALA
 
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.server import Persistent
 from raftviz.scenario.action_grammar import act_from_text
 from raftviz.sim.actions.apply import perform
 from raftviz.sim.history import Recording
-from raftviz.text_rules import name_fault, without_control_characters
+from raftviz.system.text_rules import name_fault, without_control_characters
 from tests.recordings.recording_builder import assert_same_histories, read_bytes, write_recording
 from tests.sim.worlds import a_world, do, run
-from tests.test_text_rules import EMOJI, PERSIAN, SINHALA
 
 TEXT = st.text(max_size=300)
 RESERVED = re.compile(r"[SC]\d+|nobody|network")

@@ -20,7 +20,7 @@ from raftviz.session.session import Session
 from raftviz.session.undo import EditError, free_name
 from raftviz.sim.history import FLIGHTS_PER_EVENT, Branch, BranchLabel
 from raftviz.sim.units import ms_text
-from raftviz.text_rules import LONGEST_NAME
+from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.ui.common.icons import branch_icon
 from raftviz.ui.common.theme import BRANCH_COLORS, LIGHT, Theme, shape_words
 from raftviz.ui.session.app_context import AppContext

@@ -9,9 +9,9 @@ import attrs
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QMenu
 
-from raftviz.atomic_write import write_atomically
 from raftviz.files.scenario_files import file_name_for, path_exists
 from raftviz.scenario.errors import ScriptError
+from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.common.file_watcher import FileWatcher
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.files.controller import DocumentController, nothing

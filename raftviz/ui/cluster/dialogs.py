@@ -10,7 +10,7 @@ from raftviz.scenario.typed_text import keyword
 from raftviz.sim.actions.types import BY_WORD, SetLatency, SetRequests
 from raftviz.sim.history import State
 from raftviz.sim.units import US_PER_MS, US_PER_S
-from raftviz.text_rules import without_control_characters
+from raftviz.system.text_rules import without_control_characters
 from raftviz.ui.common.fonts import mono_font
 from raftviz.ui.widgets.buttons import push_button
 from raftviz.ui.widgets.dialog import ScrollingDialog

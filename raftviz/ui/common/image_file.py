@@ -5,7 +5,7 @@ from pathlib import Path
 from PySide6.QtCore import QBuffer, QIODevice
 from PySide6.QtGui import QPixmap
 
-from raftviz.atomic_write import write_atomically
+from raftviz.system.atomic_write import write_atomically
 
 
 def save_png(image: QPixmap, path: Path) -> None:

@@ -234,7 +234,7 @@ class LabController(QObject):
             self.changed.emit()
 
     def _write(self, path: Path, data: bytes) -> bool:
-        from raftviz.atomic_write import write_atomically
+        from raftviz.system.atomic_write import write_atomically
 
         try:
             write_atomically(path, data)

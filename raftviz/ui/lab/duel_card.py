@@ -6,10 +6,10 @@ from pathlib import Path
 import attrs
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from raftviz.atomic_write import write_atomically
 from raftviz.lab.duel import SIZES, Record, attempt_on, code_to_read
 from raftviz.lab.exercises import exercise_of
 from raftviz.raft.plurals import counted
+from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.lab.controller import LabController
 from raftviz.ui.session.app_context import AppContext

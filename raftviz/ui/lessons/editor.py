@@ -12,7 +12,6 @@ from PySide6.QtCore import QCoreApplication, QEvent, QObject, QPoint, QRect, Qt
 from PySide6.QtGui import QKeySequence, QShortcut, QShowEvent, QTextCursor
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QPushButton
 
-from raftviz.atomic_write import write_atomically
 from raftviz.lessons import templates
 from raftviz.lessons.needed_files import FileCopy, copies_for_text
 from raftviz.lessons.remarks import Remarks, send_remarks
@@ -20,6 +19,7 @@ from raftviz.raft.plurals import counted
 from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.text_file import MAX_SIZE, decode_text
 from raftviz.search.search_process import SearchFailed, SearchProcess
+from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.common.file_watcher import FileWatcher
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.screens import place

@@ -8,9 +8,9 @@ from PySide6.QtCore import QBuffer, QIODevice, QMarginsF, QRectF, QSizeF, Qt
 from PySide6.QtGui import QPageSize, QPainter, QPdfWriter
 from PySide6.QtWidgets import QApplication
 
-from raftviz.atomic_write import write_atomically
 from raftviz.lessons import model
 from raftviz.scenario.errors import ScriptError
+from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.lessons.handout_content import HandoutPart, HandoutSection, composing
 from raftviz.ui.lessons.handout_picture import PAGE_WIDTH
 from raftviz.ui.session.app_context import AppContext

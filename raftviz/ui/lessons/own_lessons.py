@@ -6,8 +6,8 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QPushButton
 
-from raftviz.atomic_write import write_atomically
 from raftviz.lessons import catalog, templates
+from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.files.controller import DocumentController
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.lessons.editor import editor_of

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtWidgets import QLineEdit, QListWidget, QPushButton
 
-from raftviz.atomic_write import write_atomically
 from raftviz.lessons.student_progress import ProgressStore, StudentNameError
-from raftviz.text_rules import LONGEST_NAME
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import push_button

@@ -9,7 +9,6 @@ from PySide6.QtCore import QTimer
 from PySide6.QtGui import QColor, QTextCharFormat, QTextCursor
 from PySide6.QtWidgets import QFileDialog, QPlainTextEdit, QSplitter, QWidget
 
-from raftviz.atomic_write import write_atomically
 from raftviz.imports.log_file import possible_patterns, read_log, some_lines
 from raftviz.imports.log_pattern import (
     FACTS,
@@ -25,7 +24,8 @@ from raftviz.raft.plurals import counted
 from raftviz.resources import asset_path
 from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.text_file import decode_text
-from raftviz.text_rules import for_display
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.text_rules import for_display
 from raftviz.ui.common.fonts import CODE_POINTS, mono_font
 from raftviz.ui.common.theme import LIGHT, THEMES
 from raftviz.ui.session.app_context import AppContext

@@ -13,7 +13,7 @@ from raftviz.raft.immutable import value
 from raftviz.raft.log import Entry
 from raftviz.raft.quorum import Configuration
 from raftviz.sim.host import Status
-from raftviz.text_rules import for_display
+from raftviz.system.text_rules import for_display
 from raftviz.ui.common.chart_style import (
     LEFT,
     Style,

@@ -8,10 +8,10 @@ from PySide6.QtGui import QPainter
 from PySide6.QtSvg import QSvgGenerator
 from PySide6.QtWidgets import QFileDialog
 
-from raftviz.atomic_write import write_atomically
 from raftviz.session.branch_index import Indexes
 from raftviz.session.session import Session
 from raftviz.sim.history import Moment
+from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.common.image_file import save_png
 from raftviz.ui.common.indexed_panel import IndexedPage
 from raftviz.ui.common.theme import Theme

@@ -10,7 +10,6 @@ from collections.abc import Callable
 from PySide6.QtCore import QSignalBlocker, Signal
 from PySide6.QtGui import QUndoStack
 
-from raftviz.garbage_collection import scan_everything
 from raftviz.raft.addresses import Naming
 from raftviz.session.held_event import HeldEvent
 from raftviz.session.notability import last_important_event
@@ -31,6 +30,7 @@ from raftviz.sim.events import Acted
 from raftviz.sim.history import FLIGHTS_PER_EVENT, Branch, Moment, Record
 from raftviz.sim.host import Host
 from raftviz.sim.network import Flight
+from raftviz.system.garbage_collection import scan_everything
 from raftviz.ui.session.player import SessionPlayer
 from raftviz.ui.session.second_branch import SecondBranch, Undoable
 

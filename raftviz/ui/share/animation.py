@@ -8,12 +8,12 @@ from PySide6.QtCore import QPoint
 from PySide6.QtGui import QColor, QImage, QPalette
 from PySide6.QtWidgets import QWidget
 
-from raftviz.atomic_write import write_atomically
 from raftviz.checks.properties import Violation
 from raftviz.session.held_event import HeldEvent
 from raftviz.session.session import Session
 from raftviz.session.undo import Cursor
 from raftviz.sim.history import Moment
+from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common.fonts import word_scale
 from raftviz.ui.common.stylesheet import palette_of, sheet_of

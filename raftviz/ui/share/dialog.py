@@ -10,9 +10,9 @@ from PySide6.QtGui import QGuiApplication, QImage, QPainter
 from PySide6.QtWidgets import QDialogButtonBox, QFormLayout, QWidget
 
 from raftviz.lessons.shared_run import ShareError
-from raftviz.progress_bar import Work
 from raftviz.session.session import Session
 from raftviz.sim.units import US_PER_MS
+from raftviz.system.progress_bar import Work
 from raftviz.ui.common.theme import LIGHT, THEMES, Theme
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.share.animation import SIZE, AnimationExport, AnimationPicture

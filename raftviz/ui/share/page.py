@@ -17,7 +17,6 @@ import attrs
 from markdown_it.tree import SyntaxTreeNode
 from PySide6.QtGui import QFont
 
-from raftviz.atomic_write import write_atomically
 from raftviz.checks.properties import FIGURE_3, Violation
 from raftviz.explain.action_text import event_words
 from raftviz.explain.event_text import capitalized, flight_words
@@ -45,6 +44,7 @@ from raftviz.sim.actions.types import MessageAction
 from raftviz.sim.events import Acted
 from raftviz.sim.history import Moment, Record
 from raftviz.sim.host import Host
+from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.cluster.symbol_data import ClusterPicture
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.help import legend_samples

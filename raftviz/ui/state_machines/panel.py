@@ -13,7 +13,7 @@ from raftviz.session.branch_index import EventIndex, Indexes
 from raftviz.session.selection import PickedServer
 from raftviz.sim.history import Moment, hosts_at
 from raftviz.sim.host import Host
-from raftviz.text_rules import for_display
+from raftviz.system.text_rules import for_display
 from raftviz.ui.common.chart_style import LEFT, colored, write
 from raftviz.ui.common.indexed_panel import IndexedPage
 from raftviz.ui.common.qt_guard import guarded

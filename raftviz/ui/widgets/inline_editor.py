@@ -6,7 +6,7 @@ from PySide6.QtCore import QEvent, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from raftviz.text_rules import LONGEST_NAME
+from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.ui.common.menu_keys import keep_from_shortcuts
 from raftviz.ui.common.qt_guard import guarded
 

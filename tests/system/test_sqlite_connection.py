@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.sqlite_connection import connect
+from raftviz.system.sqlite_connection import connect
 
 
 def test_only_begin_starts_a_transaction() -> None:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.terminal_command import terminal_command
+from raftviz.system.terminal_command import terminal_command
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,12 @@
 
 import pytest
 
-from raftviz.text_rules import LONGEST_NAME, for_display, name_fault, without_control_characters
+from raftviz.system.text_rules import (
+    LONGEST_NAME,
+    for_display,
+    name_fault,
+    without_control_characters,
+)
 
 PERSIAN = "علی\u200cرضا"  # with a zero-width non-joiner
 SINHALA = "ශ්\u200dරී"  # with a zero-width joiner

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.process_context import process_context
+from raftviz.system.process_context import process_context
 from tests.lessons.sample_lessons import CRASH, HEAD
 
 POOL = """
@@ -88,7 +88,7 @@ def test_a_lesson_can_lie_beside_files_with_the_names_of_modules(
 def test_a_progress_bar_starts_no_process(run: Callable[[Path, str], str], tmp_path: Path) -> None:
     program = """
 from multiprocessing.resource_tracker import _resource_tracker
-from raftviz.progress_bar import progress_bar
+from raftviz.system.progress_bar import progress_bar
 list(progress_bar([1], disable=True))
 print(_resource_tracker._fd)
 """

@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from raftviz.memory_limit import limit_memory
+from raftviz.system.memory_limit import limit_memory
 
 
 def run(program: str) -> str:
@@ -21,7 +21,7 @@ def run(program: str) -> str:
 
 
 def test_a_process_cannot_use_more_memory_than_its_limit() -> None:
-    program = "from raftviz.memory_limit import limit_memory; limit_memory(1 << 30); bytes(1 << 31)"
+    program = "from raftviz.system.memory_limit import limit_memory; limit_memory(1 << 30); bytes(1 << 31)"
     assert "MemoryError" in run(program)
 
 

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 import pytest
 from pytestqt.qtbot import QtBot
 
-from raftviz.garbage_collection import limit_pauses
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
+from raftviz.system.garbage_collection import limit_pauses
 from raftviz.ui.session.controller import SessionController
 
 

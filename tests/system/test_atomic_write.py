@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.atomic_write import temporary_beside, write_atomically
+from raftviz.system.atomic_write import temporary_beside, write_atomically
 
 
 @pytest.fixture
@@ -134,7 +134,7 @@ def kill_during_save(path: Path) -> Path:
     """Save in another process that is killed before its data has the file's name."""
     script = (
         "import os, pathlib, sys\n"
-        "from raftviz.atomic_write import write_atomically\n"
+        "from raftviz.system.atomic_write import write_atomically\n"
         "pathlib.Path.replace = lambda *_: os.kill(os.getpid(), 9)\n"
         "write_atomically(pathlib.Path(sys.argv[1]), b'lost')\n"
     )
