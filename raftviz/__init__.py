@@ -1,15 +1,37 @@
-"""raftviz, a desktop app in which people learn the Raft consensus algorithm."""
+"""raftviz, a desktop app in which people learn the Raft consensus algorithm.
+
+Python programs can use ``raftviz.Simulation``, ``raftviz.open`` and ``raftviz.Error``::
+
+    sim = raftviz.Simulation(servers=5, seed=7)
+    sim.run_until("leader")
+    sim.do("crash leader")
+"""
 
 from typing import TYPE_CHECKING
 
+# Each start of raftviz imports this module. So it imports other modules only when a name is used.
+# ruff: noqa: PLC0415
+
 if TYPE_CHECKING:
+    from raftviz.api.errors import Error as Error
+    from raftviz.api.simulation import Simulation as Simulation
+    from raftviz.api.simulation import open as open  # noqa: A004 - programs write “raftviz.open”
+
     __version__: str
 else:
+    # Without ``open``, so that ``from raftviz import *`` does not hide the built-in function.
+    __all__ = ["Error", "Simulation"]
 
     def __getattr__(name):
-        """Determine ``__version__`` only when it is used, because this can start Git."""
-        if name == "__version__":
-            from raftviz.version import version  # noqa: PLC0415 - see above
+        if name == "__version__":  # this can start Git
+            from raftviz.version import version
 
             return version()
+        if name in ("Error", "Simulation", "open"):
+            from raftviz.api import simulation
+
+            return getattr(simulation, name)
         raise AttributeError(f"module 'raftviz' has no attribute {name!r}")
+
+    def __dir__():
+        return [*globals(), *__all__, "open"]

@@ -151,7 +151,7 @@ def _outcome_of(
     """
     if (text := source.scenario_text()) is not None:
         try:
-            player, checker = _play(text, seed, variants)
+            player, checker = play_scenario(text, seed, variants)
         except ScriptError as error:
             raise UnreadableError(f"{source.name}: {error}") from error
         return ScenarioResult.of_player(player), checker
@@ -166,7 +166,9 @@ def _outcome_of(
     return ScenarioResult.of_recording(session.history, session.title), session.checker
 
 
-def _play(text: str, seed: int | None, variants: tuple[str, ...]) -> tuple[ScenarioRunner, Checker]:
+def play_scenario(
+    text: str, seed: int | None, variants: tuple[str, ...]
+) -> tuple[ScenarioRunner, Checker]:
     """Run a scenario and check all properties of Raft. Raises ScriptError."""
     read = parse_scenario(text)
     settings = read.settings if seed is None else attrs.evolve(read.settings, seed=seed)

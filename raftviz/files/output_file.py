@@ -33,8 +33,14 @@ class OutputKind(Enum):
     EVENT_LIST = "a list of events", r"branch “"
     RECORDING = "a recording", rf'\s*\{{.*"schema"\s*:\s*"{SCHEMA}"'
     SHIVIZ = "a log for ShiViz that raftviz has written", re.escape(r"(?<ms>\S+) (?<event>.*)")
-    # Unlike a scenario that a user has written, a saved session contains checksums.
-    SESSION = "a saved session", r"(?s:raft \d.*\ntrace \d+ events? [0-9a-f]+\s)"
+    # Unlike a scenario that a user has written, a saved session contains checksums, unless it has no events.
+    SESSION = (
+        "a saved session",
+        (
+            r"(?s:raft \d.*\ntrace \d+ events? [0-9a-f]+\s)"
+            r'|raft \d+\nlook "main" at \S+\n(?:(?:title|cluster|variant|server) [^#\n]*\n)+\nbranch "main"\nat \S+\n\nend\n\Z'
+        ),
+    )
     PAGE = "a shared page", r"""(?is:\s*<[!h].*<script\b[^<>]{0,200}\bid=["']?raftviz-runs\b)"""
     HTML_HANDOUT = (
         "a handout",

@@ -76,14 +76,14 @@ def as_json(outcome: ScenarioResult, violations: list[Violation]) -> dict[str, A
         "time_ms": in_ms(outcome.end_us),
         "events": sum(len(branch) - branch.fork for branch in history.branches),
         "trace_hash": trace_hash(history),
-        "servers": [_server(host) for host in _hosts(history, root)],
+        "servers": [server_as_json(host) for host in _hosts(history, root)],
         "other_branches": [
             {
                 "name": branch.name,
                 "parent": branch.parent and branch.parent.name,
                 "time_ms": in_ms(max(branch.forked_us, branch.time_at(len(branch)))),
                 "events": len(branch) - branch.fork,
-                "servers": [_server(host) for host in _hosts(history, branch)],
+                "servers": [server_as_json(host) for host in _hosts(history, branch)],
             }
             for branch in history.branches[1:]
         ],
@@ -117,11 +117,12 @@ def _hosts(history: History, branch: Branch) -> list[Host]:
     return [history.host_at(branch, server, len(branch)) for server in history.start.hosts]
 
 
-def _server(host: Host) -> dict[str, Any]:
+def server_as_json(host: Host) -> dict[str, Any]:
+    """Return the state of a server as JSON data. ``as_json`` describes the values."""
     server = host.server
     told = {
         "id": server.id,
-        "role": _role(host),
+        "role": known_role(host),
         "current_term": server.current_term,
         "voted_for": server.voted_for or None,
         "commit_index": server.commit_index,
@@ -137,10 +138,11 @@ def _server(host: Host) -> dict[str, Any]:
     fields = SERVER_FIELDS | {"state_machine": SERVER_FIELDS["machine"]}
     hidden = [key for key in told if key in fields and not fields[key].is_known(host)]
     nulls = dict.fromkeys(hidden)
-    return {**told, **nulls, "role": _role(host), "unknown": sorted(host.unknown)}
+    return {**told, **nulls, "role": known_role(host), "unknown": sorted(host.unknown)}
 
 
-def _role(host: Host) -> str | None:
+def known_role(host: Host) -> str | None:
+    """Return the role of a server, or ``"crashed"``. If a recording does not contain it, return None."""
     if host.status is Status.CRASHED:
         return "crashed"
     return None if host.unknown & {"role", "status"} else role_name(host.server)
@@ -158,7 +160,7 @@ def host_line(host: Host, naming: Naming) -> str:
     values = ", ".join(f"{k}={v}" for k, v in sorted(host.server.replica.values.items()))
     width = max(map(len, naming.given), default=3)
     return (
-        f"{naming.name(host.id):{width}} {_role(host) or '?':10} term {term:<4} "
+        f"{naming.name(host.id):{width}} {known_role(host) or '?':10} term {term:<4} "
         f"log {last:<5} commit_index {commit_index:<5} {replica if replica == '?' else values}"
     )
 

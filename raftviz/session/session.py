@@ -255,23 +255,29 @@ class Session(HistoryCursor):
         branch. Return the conditions that did not become true. Raises ScriptError if a statement
         cannot be run.
         """
-        from raftviz.scenario.runner import ScenarioRunner
-        from raftviz.scenario.syntax_tree import Scenario
-
         if not statements:
             return []
-        world = self._world() if self.can_extend_branch else self._open_world("lesson")
-        if self.time_us > world.time_us:
-            world.run_until_before(self.time_us)
-        scenario = Scenario(self.history.settings, statements)
-        player = ScenarioRunner(
-            scenario, world, self.server_aliases, self.named_positions, MAX_EVENTS_OF_A_LESSON
-        )
+        if not self.can_extend_branch:
+            self._open_world("lesson")
+        player = self.runner_for(statements, MAX_EVENTS_OF_A_LESSON)
         player.play()
         self._use_world(player.world)
         self.count = len(self.branch)
         self._time_us = float(player.world.time_us)
         return player.failures
+
+    def runner_for(
+        self, statements: "tuple[NumberedStatement, ...]", most: int = 0
+    ) -> "ScenarioRunner":
+        """Return a runner that continues the current branch. ``ScenarioRunner`` describes ``most``."""
+        from raftviz.scenario.runner import ScenarioRunner
+        from raftviz.scenario.syntax_tree import Scenario
+
+        world = self._world()
+        if self.time_us > world.time_us:
+            world.run_until_before(self.time_us)
+        scenario = Scenario(self.history.settings, statements)
+        return ScenarioRunner(scenario, world, self.server_aliases, self.named_positions, most)
 
     def open_branch_without_undo(self, name: str) -> Branch:
         """Create a new branch at the displayed time, and show the new branch.

@@ -63,22 +63,22 @@ def show(scenario: str | None, *others: str, in_window: bool = False) -> int:
             return _print_report(scenario, *others)
         if is_log or in_window:
             files = [scenario, *others]
-            return _show_session(Session.of_settings(FIRST_CLUSTER), play=False, files=files)
+            return show_session(Session.of_settings(FIRST_CLUSTER), play=False, files=files)
     if scenario is not None and kind_of_file(scenario) in LESSONS:
         return show_lesson(scenario)
     session, opening = open_document(scenario)
     if scenario is None or opening is None:
-        return _show_session(session, play=True, welcome=scenario is None)
+        return show_session(session, play=True, welcome=scenario is None)
     from raftviz.files.session_file import SessionFile
 
     path = path_of(scenario)
     filed = None if is_bundled(path) else SessionFile(opening.session, opening, path.absolute())
-    return _show_session(
+    return show_session(
         opening.session, play=not opening.has_cursor, filed=filed, words=opening.notice
     )
 
 
-def _show_session(
+def show_session(
     session: Session,
     *,
     play: bool,
@@ -87,6 +87,7 @@ def _show_session(
     welcome: bool = False,
     files: Sequence[str] = (),
 ) -> int:
+    """Open the window with a session, wait until it is closed, and return the exit status."""
     if not has_screen():
         return _show_without_screen(session)
     window = _window(session)
@@ -198,7 +199,7 @@ def show_run(seed: int, events: int) -> int:
     if run.violations:
         session.switch_to_branch(run.history.branches[run.violations[0].branch])
         session.seek_event(run.violations[0].event)
-    return _show_session(session, play=False)
+    return show_session(session, play=False)
 
 
 def _show_without_screen(session: Session) -> int:

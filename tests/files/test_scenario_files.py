@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from tests.test_text_rules import SINHALA
 
 from raftviz.files.scenario_files import (
     UnreadableError,
@@ -10,7 +11,6 @@ from raftviz.files.scenario_files import (
     read_scenario,
     shipped_scenarios,
 )
-from tests.test_text_rules import SINHALA
 
 
 def test_a_built_in_scenario_is_found_by_its_name() -> None:

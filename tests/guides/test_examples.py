@@ -139,7 +139,8 @@ def test_commands_and_programs_run(page: Path, terminal: Terminal) -> None:
                 if command.split()[:1] != ["test"]:  # these tests
                     terminal.run(command)
         elif kind == "python":
-            terminal.use("my-cluster")
+            if "my-cluster" in text or "raftviz.live" in text:
+                terminal.use("my-cluster")
             exec(compile(text, page.name, "exec"), {"__name__": "__main__"})
 
 

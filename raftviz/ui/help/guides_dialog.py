@@ -18,7 +18,7 @@ from raftviz.ui.widgets.safe_html import PageBrowser
 
 GUIDES = (
     "teaching", "sharing", "writing-lessons", "write-raft", "real-clusters", "debug-your-raft", "sessions-and-recordings",
-    "scenario-language", "counterexample-search", "election-timeouts", "commands",
+    "scenario-language", "python", "counterexample-search", "election-timeouts", "commands",
 )  # fmt: skip
 """The file names of the guides, in the order in which the dialog lists them."""
 

@@ -1,0 +1,91 @@
+"""Convert the arguments of Python programs. The parser of the scenario language checks all values."""
+
+import os
+from collections.abc import Iterable, Mapping, Sequence
+from numbers import Integral, Real
+
+import attrs
+
+from raftviz.api.errors import Error, as_error
+from raftviz.scenario.cluster_grammar import SETTINGS, read_settings, read_variant
+from raftviz.scenario.errors import ScriptError, check_name
+from raftviz.scenario.tokens import Token, TokenStream
+from raftviz.sim.settings import MAX_SERVERS, Settings
+
+SettingValue = bool | float | str | Sequence[float] | None
+"""The value of a setting, such as ``True``, ``50``, ``(150, 300)`` or ``"10%"``."""
+
+FileName = str | os.PathLike[str]
+
+
+def settings_of(
+    servers: int, variants: str | Iterable[str], keywords: Mapping[str, SettingValue]
+) -> Settings:
+    """Return the settings of a cluster. Raises Error."""
+    fields = {setting.key: setting.field for setting in SETTINGS}
+    settings = Settings(servers=number_of("servers", servers, 1, MAX_SERVERS))
+    words = []
+    with as_error(ValueError):
+        for key, value in keywords.items():
+            check_name("setting", key, (*fields, "servers", "variants", "title"))
+            words.append(f"{key}={_text(value, 'ms' if fields[key].endswith('_us') else '')}")
+    try:
+        settings = read_settings(_line(*words), Token("cluster", 0), settings)
+    except ScriptError as error:
+        where = f"{words[error.column - 1]}: " if 0 < error.column <= len(words) else ""
+        raise Error(where + error.message) from None
+    is_list = isinstance(variants, Iterable) and not isinstance(variants, str)
+    with as_error(ScriptError):
+        for name in variants if is_list else filter(None, [variants]):
+            enabled = read_variant(_line(str(name)), settings.variants)
+            settings = attrs.evolve(settings, variants=enabled)
+    return settings
+
+
+def number_of(name: str, value: int, low: int, high: int) -> int:
+    """Return the argument ``name`` as a whole number from ``low`` to ``high``. Raises Error."""
+    try:
+        return _line(_text(value, "")).count(low, high)
+    except ScriptError as error:
+        raise Error(f"{name}={value!r}: {error.message}") from None
+
+
+def duration_us(time_ms: float) -> int:
+    """Return a number of milliseconds in µs. Raises Error."""
+    with as_error(ScriptError):
+        return _line(_text(time_ms, "ms")).duration()
+
+
+def text_of(value: object, expected: str) -> str:
+    """Return an argument that must be a text. Raises Error."""
+    if not isinstance(value, str):
+        raise Error(f"expected {expected}, but found {value!r}")
+    return value
+
+
+def file_name(path: object) -> str:
+    """Return a path as a text, with the home folder instead of ``~``. Raises Error."""
+    name = os.fspath(path) if isinstance(path, os.PathLike) else path
+    name = text_of(name or None, "the name of a file")
+    return os.path.expanduser(name)  # noqa: PTH111 - Path raises an error for “~unknown”
+
+
+def _line(*words: str) -> TokenStream:
+    """Return a line with these words. The column of a word is its number, from 1."""
+    return TokenStream([Token(word, at) for at, word in enumerate(words, 1)], 0, 0, MAX_SERVERS)
+
+
+def _text(value: object, unit: str) -> str:
+    """Return a value as a scenario would contain it. Numbers get the unit ``unit``."""
+    if hasattr(value, "tolist"):  # a number or an array of NumPy
+        value = value.tolist()
+    if value is None or isinstance(value, bool):
+        return "on" if value else "off"
+    if isinstance(value, tuple | list) and len(value) == 2:
+        return "..".join(_text(end, unit) for end in value)
+    if isinstance(value, Integral):
+        return f"{value}{unit}"
+    if isinstance(value, Real):
+        whole, _, part = f"{float(value):.10f}".partition(".")
+        return f"{whole}.{part.rstrip('0') or 0}{unit}" if part else whole
+    return str(value)

@@ -1,0 +1,148 @@
+"""Save a simulation in a file, or show it in a window.
+
+Everything that needs Qt runs in another process, which reads a temporary copy of the run. A process can have
+only one Qt application, with one platform, in its main thread. So Qt in the user's process would conflict with
+the user's own windows, with Matplotlib, and with a later ``show`` after a ``save`` without a display.
+"""
+
+import contextlib
+import os
+import subprocess
+import sys
+import tempfile
+import threading
+from collections.abc import Iterator
+from pathlib import Path
+from typing import IO
+
+from raftviz.api.arguments import duration_us
+from raftviz.api.errors import Error, as_error
+from raftviz.cli.exit_codes import BAD_INPUT
+from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.files.session_writer import SessionWriter, UnwritableError, outline_of
+from raftviz.files.trace_files import FORMATS, Export
+from raftviz.raft.plurals import counted
+from raftviz.session.session import Session
+from raftviz.sim.units import in_ms
+from raftviz.system.atomic_write import write_atomically
+
+KINDS = {
+    "raft": OutputKind.SESSION,
+    **{ending: form.kind for ending, form in FORMATS.items()},
+    "html": OutputKind.PAGE,
+    "htm": OutputKind.PAGE,
+    "gif": OutputKind.GIF,
+    "png": OutputKind.PNG,
+}
+"""What a file contains, by the ending of its name."""
+
+
+def save(session: Session, path: Path, from_ms: float | None, to_ms: float | None) -> None:
+    """Save a run in the format that the ending of ``path`` names. Raises Error."""
+    ending = path.suffix.lower().removeprefix(".")
+    if (kind := KINDS.get(ending)) is None:
+        endings = ", ".join(f".{known}" for known in KINDS)
+        raise Error(f"the name of the new file must end in one of {endings}, not “{path.name}”")
+    times = {"from": from_ms, "to": to_ms}
+    period = [f"--{key}={in_ms(duration_us(at))}" for key, at in times.items() if at is not None]
+    if period and kind not in (OutputKind.PAGE, OutputKind.GIF):
+        raise Error("from_ms and to_ms are for pages (.html) and animations (.gif)")
+    if kind is OutputKind.SESSION and session.is_recording:
+        raise Error("a recording cannot be saved as a session; choose a name that ends in .jsonl")
+    try:
+        with OutputFile(path, kind).writing() as out:
+            if kind is OutputKind.SESSION or ending in FORMATS:
+                _write(session, out, ending)
+            else:
+                write_atomically(out, _drawn(session, ending, period))
+    except (OSError, ValueError) as error:  # ValueError: the name is not valid
+        reason = error.strerror if isinstance(error, OSError) else None
+        raise Error(f"{path} cannot be written: {reason or error}") from None
+
+
+def page_of(session: Session) -> str:
+    """Return the page that plays a run. Raises Error."""
+    with as_error(OSError):
+        return _drawn(session, "html", []).decode()
+
+
+def session_text(session: Session) -> str:
+    """Return the text of a session file. Raises Error."""
+    with as_error(UnwritableError):
+        return SessionWriter(session.history).write(outline_of(session))
+
+
+def show(session: Session, *, wait: bool) -> None:
+    """Open a window, which stays open after this process has ended. Raises Error."""
+    with as_error(OSError), _copy_of(session) as copy, tempfile.TemporaryFile() as errors:
+        # In a session of its own, the window does not receive Ctrl+C from a terminal or a notebook.
+        process = _start(["show", str(copy)], errors, start_new_session=True)
+        assert process.stdout is not None
+        with process.stdout:
+            is_open = bool(process.stdout.readline())
+        if not is_open:
+            raise _failure(process.wait(), errors)
+    waiter = threading.Thread(target=process.wait, daemon=True)
+    waiter.start()
+    if wait:
+        waiter.join()
+
+
+def _write(session: Session, path: Path, ending: str) -> None:
+    if ending not in FORMATS:
+        write_atomically(path, session_text(session).encode())
+        return
+    for _ in Export(session.history, session.title, path, ending).working():
+        pass
+
+
+@contextlib.contextmanager
+def _copy_of(session: Session) -> Iterator[Path]:
+    """Yield a file with the run, in a temporary folder."""
+    ending = "raft" if session.history.is_repeatable else "jsonl"
+    with tempfile.TemporaryDirectory(prefix="raftviz-") as folder:
+        path = Path(folder, f"run.{ending}")
+        _write(session, path, ending)
+        yield path
+
+
+def _drawn(session: Session, ending: str, options: list[str]) -> bytes:
+    """Return the page, the animation or the screenshot that the command line creates."""
+    settings = session.history.settings
+    with _copy_of(session) as copy, tempfile.TemporaryFile() as errors:
+        # The name of a page is its title if the run has no title.
+        out = copy.with_name(
+            f"{counted(settings.servers, 'server')}, seed {settings.seed}.{ending}"
+        )
+        command = ["screenshot", "--session"] if ending == "png" else ["export"]
+        with _start([*command, str(copy), str(out), *options], errors) as process:
+            try:
+                process.communicate()
+            finally:
+                process.kill()  # after Ctrl+C, the process may still run
+        if process.returncode:
+            raise _failure(process.returncode, errors)
+        return out.read_bytes()
+
+
+def _start(
+    words: list[str], errors: IO[bytes], *, start_new_session: bool = False
+) -> "subprocess.Popen[bytes]":
+    """Start ``qt_process``. It finds the same modules as this process, also after a change of the folder."""
+    folders = [*filter(os.path.isabs, map(str, sys.path)), str(Path(__file__).parents[2])]
+    return subprocess.Popen(
+        [sys.executable, "-P", "-m", "raftviz.api.qt_process", *words],
+        env={**os.environ, "PYTHONPATH": os.pathsep.join(folders), "PYTHONIOENCODING": "utf-8"},
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=errors,
+        start_new_session=start_new_session,
+    )
+
+
+def _failure(code: int, errors: IO[bytes]) -> Error:
+    """Return the error with the message that the process has printed."""
+    errors.seek(0)
+    text = errors.read().decode(errors="replace").strip()
+    message = text.rpartition("raftviz: ")[2] if code == BAD_INPUT else text
+    return Error(message or f"the process that draws the run ended with the code {code}")

@@ -1,0 +1,270 @@
+"""The class ``raftviz.Simulation`` and the function ``raftviz.open``.
+
+A simulation is a session that always shows the end of its branch. Each change is a statement of the scenario
+language, so a program can do what a scenario can do, and gets the same error messages.
+"""
+
+import textwrap
+import warnings
+from collections.abc import Callable, Iterable, Mapping
+from html import escape
+from pathlib import Path
+
+from raftviz.api import arguments
+from raftviz.api.arguments import FileName, SettingValue
+from raftviz.api.errors import Error, as_error
+from raftviz.api.results import (
+    EventRow,
+    ServerInfo,
+    ServersByName,
+    ViolationInfo,
+    event_row,
+    server_info,
+)
+from raftviz.raft.plurals import counted
+from raftviz.scenario import syntax_tree
+from raftviz.scenario.condition_parser import Condition, parse_condition
+from raftviz.scenario.errors import ScriptError
+from raftviz.scenario.parser import parse_scenario, read_statements
+from raftviz.scenario.statement_grammar import ScenarioDraft
+from raftviz.session.bookmarks import Bookmark
+from raftviz.session.session import RECORDING, Session
+from raftviz.sim.actions.targets import leader_of
+from raftviz.sim.branch_statistics import BranchStatisticsCache
+from raftviz.sim.history import hosts_at
+from raftviz.sim.units import in_ms
+
+# Many programs need no files and no sentences, so these modules are imported when they are used.
+# ruff: noqa: PLC0415
+
+_FRAME_STYLE = "width: 100%; height: 640px; border: 1px solid #8884; border-radius: 6px"
+
+
+class Simulation:
+    """A simulated Raft cluster. The same arguments and calls always give the same events.
+
+    ``settings`` are those of the ``cluster`` line of a scenario, such as ``seed=7``, ``pre_vote=True``,
+    ``election_timeout=(150, 300)`` or ``loss=0.1``. Times are in ms. ``variants`` are the names of the bugs to
+    enable. All methods raise ``raftviz.Error`` after a mistake.
+    """
+
+    def __init__(
+        self,
+        servers: int = 5,
+        *,
+        variants: str | Iterable[str] = (),
+        title: str = "",
+        **settings: SettingValue,
+    ) -> None:
+        cluster = arguments.settings_of(servers, variants, settings)
+        self._use(Session.of_settings(cluster, arguments.text_of(title, "a title")))
+
+    def _use(self, session: Session) -> None:
+        self._session, self._cache = session, BranchStatisticsCache()
+        session.go_to_end()
+
+    @classmethod
+    def _of(cls, session: Session) -> "Simulation":
+        simulation = cls.__new__(cls)
+        simulation._use(session)  # noqa: SLF001 - an object of this class
+        return simulation
+
+    # Change the cluster
+
+    def do(self, statements: str) -> None:
+        """Run lines of the scenario language, such as ``crash leader``.
+
+        If a line cannot be read, no line runs. An action without an effect causes a warning.
+        """
+        text = arguments.text_of(statements, "lines of a scenario, such as “crash leader”")
+        session = self._changeable_session()
+        draft = ScenarioDraft(
+            session.history.settings,
+            names=set(session.server_aliases),
+            bookmarks={mark.name for mark in session.bookmarks},
+            cache=self._cache,
+        )
+        with as_error(ScriptError, has_lines="\n" in text.strip()):
+            read = read_statements(text, draft, 1)
+            for one in read:
+                if isinstance(one.statement, syntax_tree.OpenBranch | syntax_tree.Trace):
+                    message = "only files can contain this line. To create a branch, call branch()"
+                    raise ScriptError(message, one.line, 1)
+            for warning in draft.warnings:
+                warnings.warn(warning.sentence, stacklevel=2)
+            for one in read:
+                self._run(one.statement, one.line)
+
+    def run(self, ms: float) -> None:
+        """Run the cluster for this number of simulated milliseconds."""
+        with as_error(ScriptError):
+            self._run(syntax_tree.RunFor(arguments.duration_us(ms)))
+
+    def run_until(
+        self, condition: "str | Callable[[Simulation], object]", *, within_ms: float = 60_000
+    ) -> float:
+        """Run the cluster until a condition is true, and return how many simulated ms have passed.
+
+        The condition is a text such as ``leader.term >= 3``, or a function that gets this simulation. If it
+        is not true after ``within_ms``, raise ``raftviz.Error``. The simulation can then continue.
+        """
+        start_us, within_us = self._session.time_us, arguments.duration_us(within_ms)
+        with as_error(ScriptError):
+            self._run(syntax_tree.RunUntilCondition(self._condition(condition), within_us))
+        return in_ms(self._session.time_us - start_us)
+
+    def branch(self) -> "Simulation":
+        """Return a simulation with the same past. Later changes of one do not affect the other."""
+        from raftviz.api.saving import session_text
+
+        session = self._changeable_session()
+        copy = Session.of_scenario(parse_scenario(session_text(session)))
+        copy.server_aliases = dict(session.server_aliases)
+        return self._of(copy)
+
+    __copy__ = branch
+
+    def __deepcopy__(self, _: object) -> "Simulation":
+        return self.branch()
+
+    def _changeable_session(self) -> Session:
+        if self._session.is_recording:
+            raise Error(RECORDING)
+        return self._session
+
+    def _condition(self, condition: "str | Callable[[Simulation], object]") -> Condition:
+        if not callable(condition):
+            text = arguments.text_of(condition, "a condition, such as “leader”, or a function")
+            servers = self._session.history.settings.servers
+            return parse_condition(text.strip(), servers, cache=self._cache)
+
+        def holds(_: object) -> bool:
+            self._session.go_to_end()
+            return bool(condition(self))
+
+        return Condition(getattr(condition, "__name__", repr(condition)), holds)
+
+    def _run(self, statement: syntax_tree.Statement, line: int = 0) -> None:
+        """Run a statement. Raises ScriptError, also if a condition fails."""
+        session = self._changeable_session()
+        runner = session.runner_for((syntax_tree.NumberedStatement(statement, line),))
+        try:
+            runner.play()
+        finally:
+            session.go_to_end()
+        for name, note in runner.bookmark_notes.items():
+            mark = Bookmark(session.branch, session.count, session.time_us, name, note)
+            session.bookmarks += (mark,)
+        for ineffective in runner.notes:
+            warnings.warn(f"the action had no effect: {ineffective.sentence}", stacklevel=3)
+        if runner.failures:
+            raise ScriptError(runner.failures[0].sentence, line, 1)
+
+    # Read the state
+
+    @property
+    def time_ms(self) -> float:
+        """The simulated time in ms."""
+        return in_ms(self._session.time_us)
+
+    @property
+    def leader(self) -> str | None:
+        """The name of the running leader with the highest term, such as ``"S2"``, or None."""
+        moment = self._session.moment
+        leader = leader_of(hosts_at(moment))
+        return None if leader is None else moment.naming.name(leader.id)
+
+    @property
+    def servers(self) -> Mapping[str, ServerInfo]:
+        """The current state of each server, by name."""
+        moment = self._session.moment
+        servers = (server_info(host, moment.naming) for host in hosts_at(moment).values())
+        return ServersByName((server.name, server) for server in servers)
+
+    @property
+    def violations(self) -> list[ViolationInfo]:
+        """All violations of properties of Raft so far."""
+        return [
+            ViolationInfo(one.property.name, in_ms(one.time_us), one.explanation)
+            for one in self._session.violations
+        ]
+
+    @property
+    def events(self) -> list[EventRow]:
+        """All events so far, as dictionaries with the keys time_ms, server, role, term and sentence."""
+        from raftviz.explain.outcomes import headline
+
+        naming = self._session.history.naming
+        return [
+            event_row(record, naming, headline(record, naming).sentence)
+            for record in self._session.branch.records()
+        ]
+
+    # Save and show
+
+    def save(
+        self, path: FileName, *, from_ms: float | None = None, to_ms: float | None = None
+    ) -> None:
+        """Save the run as a .raft, .jsonl, .shiviz, .html, .gif or .png file. This needs no display.
+
+        ``from_ms`` and ``to_ms`` choose the period of a page or an animation.
+        """
+        from raftviz.api.saving import save
+
+        save(self._session, Path(arguments.file_name(path)), from_ms, to_ms)
+
+    def show(self, *, wait: bool = False) -> None:
+        """Open a window with a copy of the run. With ``wait``, return only after the window is closed."""
+        from raftviz.api.saving import show
+
+        show(self._session, wait=wait)
+
+    def __repr__(self) -> str:
+        session = self._session
+        facts = [
+            *([repr(textwrap.shorten(session.title, 60))] if session.title else []),
+            counted(len(session.history.start.hosts), "server"),
+            "recording" if session.is_recording else f"seed {session.history.settings.seed}",
+            f"at {self.time_ms:.1f} ms",
+            f"leader {self.leader}" if self.leader else "no leader",
+            counted(len(session.violations), "violation"),
+        ]
+        return f"<Simulation: {', '.join(facts)}>"
+
+    def _repr_html_(self) -> str:
+        """Return the page that plays the run, for Jupyter.
+
+        The frame separates the script and the styles of the page from the notebook and from other pages.
+        """
+        from raftviz.api.saving import page_of
+
+        text = escape(repr(self))
+        if not self._session.count:
+            return f"<pre>{text}</pre>"
+        try:
+            page = page_of(self._session)
+        except Error as error:
+            return f"<pre>{text}\nThe run cannot be shown: {escape(str(error))}</pre>"
+        return (
+            f'<div><iframe title="{text}" sandbox="allow-scripts" style="{_FRAME_STYLE}" '
+            f'srcdoc="{escape(page)}"></iframe><pre>{text}</pre></div>'
+        )
+
+
+def open(  # noqa: A001 - programs write “raftviz.open”
+    path: FileName,
+    *more: FileName,
+    seed: int | None = None,
+    branch: str | None = None,
+    step: int | None = None,
+    pattern: FileName | None = None,
+) -> Simulation:
+    """Open a scenario, a session, a recording, a page, a lesson, a class plan or logs, and go to its end.
+
+    ``seed`` replaces the seed of a scenario, and ``branch`` is the name of a branch. ``step`` is the number of
+    a step or a slide. Only logs can have ``more`` files and a ``pattern``. Raises ``raftviz.Error``.
+    """
+    from raftviz.api.opening import open_run
+
+    session = open_run((path, *more), seed, branch, step, pattern)
+    return Simulation._of(session)  # noqa: SLF001 - the second way to create a simulation

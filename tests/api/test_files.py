@@ -1,0 +1,153 @@
+"""Tests of opening, saving and showing simulations, and of the example notebook."""
+
+import ast
+import html
+import json
+import re
+import subprocess
+import sys
+
+import pytest
+from PIL import Image
+
+import raftviz
+from raftviz import Error, Simulation
+from raftviz.api.qt_process import NO_SCREEN
+from raftviz.resources import asset_path
+from raftviz.session.session import RECORDING
+
+TWO_LEADERS = asset_path("traces", "two-leaders.jsonl")
+
+
+@pytest.fixture
+def sim():
+    sim = Simulation(3, seed=7)
+    sim.do("until leader\nrequest x=1\nrun 100ms")
+    return sim
+
+
+@pytest.mark.parametrize("ending", ["raft", "jsonl", "html"])
+def test_a_saved_branch_opens_with_its_own_state(sim, tmp_path, ending):
+    other = sim.branch()
+    other.do("crash leader\nuntil leader")
+    other.save(tmp_path / f"run.{ending}")
+    assert raftviz.open(tmp_path / f"run.{ending}").servers == other.servers
+
+
+def test_an_opened_session_continues_like_the_original(sim, tmp_path):
+    sim.do('bookmark "here"')
+    sim.save(tmp_path / "run.raft")
+    opened = raftviz.open(tmp_path / "run.raft")
+    for one in (sim, opened):
+        one.do("crash leader\nrun 1s")
+    assert opened.events == sim.events
+    assert [mark.name for mark in opened._session.bookmarks] == ["here"]
+
+
+def test_images_need_no_display_and_load_no_qt(tmp_path, monkeypatch):
+    monkeypatch.delenv("DISPLAY", raising=False)
+    monkeypatch.setenv("QT_QPA_PLATFORM", "xcb")
+    code = (
+        "import raftviz, sys, os; sim = raftviz.open('new-leader'); os.chdir(sys.argv[1]);"
+        "sim.save('a.png'); sim.save('a.gif', from_ms=300, to_ms=305); assert 'PySide6' not in sys.modules"
+    )
+    subprocess.run([sys.executable, "-c", code, tmp_path], check=True)
+    with Image.open(tmp_path / "a.png") as png, Image.open(tmp_path / "a.gif") as gif:
+        assert (png.format, gif.format) == ("PNG", "GIF")
+
+
+def test_a_session_without_events_can_be_replaced(tmp_path):
+    sim = Simulation(title="Empty")
+    sim.save(tmp_path / "run.raft")
+    sim.run(300)
+    sim.save(tmp_path / "run.raft")
+    assert raftviz.open(tmp_path / "run.raft").time_ms == 300
+
+
+@pytest.mark.parametrize("name", ["mine.raft", "mine.html", "mine.png", "mine.docx"])
+def test_saving_keeps_another_kind_of_file(sim, tmp_path, name):
+    (tmp_path / name).write_text("raft 1\ncluster 3\n")
+    with pytest.raises(Error, match=name):
+        sim.save(tmp_path / name)
+    assert (tmp_path / name).read_text() == "raft 1\ncluster 3\n"
+
+
+def test_the_error_of_the_other_process_is_raised(sim, tmp_path):
+    with pytest.raises(Error, match=r"^[^\n]*90[^\n]*$"):
+        sim.save(tmp_path / "a.html", from_ms=90, to_ms=80)
+    assert not [*tmp_path.iterdir()]
+
+
+def test_show_without_a_screen_is_an_error(sim, monkeypatch):
+    monkeypatch.setenv("QT_QPA_PLATFORM", "offscreen")
+    with pytest.raises(Error, match=re.escape(NO_SCREEN)):
+        sim.show()
+
+
+def test_a_recording_has_its_violations():
+    assert "election_safety" in [one.property for one in raftviz.open(TWO_LEADERS).violations]
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        lambda s: s.do("heal"),
+        lambda s: s.run(1),
+        lambda s: s.run_until("leader"),
+        Simulation.branch,
+    ],
+)
+def test_a_recording_cannot_change(change):
+    with pytest.raises(Error, match=RECORDING):
+        change(raftviz.open(TWO_LEADERS))
+
+
+def test_a_lesson_opens_and_continues():
+    sim = raftviz.open("split-votes", step=1)
+    start_ms = sim.time_ms
+    sim.run(10)
+    assert sim.branch().time_ms == pytest.approx(start_ms + 10)
+
+
+def test_open_chooses_a_seed_and_a_branch(tmp_path):
+    file = tmp_path / "a.raft"
+    file.write_text('raft 1\ncluster 5\nbookmark "a"\nbranch "b" from "a"\nuntil leader')
+    assert raftviz.open(file).time_ms == 0
+    assert raftviz.open(file, seed=9, branch="b").time_ms == Simulation(seed=9).run_until("leader")
+
+
+def test_open_warns_about_a_failed_expectation(tmp_path):
+    (tmp_path / "a.raft").write_text("raft 1\ncluster 5\nexpect leader")
+    with pytest.warns(UserWarning, match="line 3"):
+        raftviz.open(tmp_path / "a.raft")
+
+
+@pytest.mark.parametrize(
+    ("path", "keywords", "named"),
+    [
+        ("new-leeder", {}, "new-leader"),
+        ("new-leader", {"branch": "b"}, "main"),
+        ("split-votes", {"step": 0}, "step"),
+        (TWO_LEADERS, {"seed": 1}, "seed"),
+        (None, {}, "None"),
+    ],
+)
+def test_open_names_a_mistake(path, keywords, named):
+    with pytest.raises(Error, match=named):
+        raftviz.open(path, **keywords)
+
+
+def test_the_notebook_runs_and_shows_two_different_pages(tmp_path):
+    notebook = json.loads(asset_path("raft-in-python.ipynb").read_text(encoding="utf-8"))
+    names, shown = {}, []
+    for cell in (cell for cell in notebook["cells"] if cell["cell_type"] == "code"):
+        *statements, last = ast.parse("".join(cell["source"])).body
+        exec(compile(ast.Module(statements, []), "cell", "exec"), names)
+        result = eval(ast.unparse(last), names)
+        if isinstance(result, Simulation):
+            page = re.search(r'srcdoc="([^"]*)"', result._repr_html_())[1]
+            (tmp_path / "page.html").write_text(html.unescape(page))
+            assert raftviz.open(tmp_path / "page.html").servers == result.servers
+            shown.append(result.servers)
+    assert len(shown) == 2
+    assert shown[0] != shown[1]
