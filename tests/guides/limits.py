@@ -26,7 +26,7 @@ LIMITS = {
             "",
         ),
         "maximum length of the name of a branch or a bookmark": (
-            "text_rules.LONGEST_NAME",
+            "system.text_rules.LONGEST_NAME",
             "characters",
         ),
         "maximum length of a note that you write in the window": (
@@ -66,7 +66,7 @@ LIMITS = {
         "maximum number of branches": ("recordings.schema.MAX_BRANCHES", ""),
         "maximum number of servers": ("sim.settings.MAX_SERVERS", ""),
         "maximum length of the name of a server or a branch": (
-            "text_rules.LONGEST_NAME",
+            "system.text_rules.LONGEST_NAME",
             "characters",
         ),
         "maximum length of an explanation": ("recordings.schema.MAX_SENTENCE", "characters"),
@@ -118,7 +118,7 @@ LIMITS = {
         "longest wait for the end of a slide": ("lessons.moments.LONGEST_US", "s"),
         "maximum size of a class plan": ("lessons.class_plan.MAX_SIZE", "bytes"),
         "maximum number of parts of a class plan": ("lessons.class_plan.MAX_SLIDES", ""),
-        "maximum length of the name of a student": ("text_rules.LONGEST_NAME", "characters"),
+        "maximum length of the name of a student": ("system.text_rules.LONGEST_NAME", "characters"),
     },
 }
 """The limits in each table of the guides, with the constant in the code and the unit of the value."""
