@@ -3,7 +3,6 @@
 import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
-from tests.test_text_rules import EMOJI, PERSIAN
 
 from raftviz.compare.event_differences import Side
 from raftviz.files import session_writer
@@ -38,6 +37,7 @@ from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
 from raftviz.system.text_rules import name_fault, without_control_characters
 from tests.session.random_editor import RandomEditor
+from tests.system.test_text_rules import EMOJI, PERSIAN
 
 CLUSTER = (
     "cluster 5 seed=4 latency=10ms..15ms election_timeout=150ms..300ms heartbeat=50ms disk=1ms..2ms "

@@ -4,7 +4,6 @@ import re
 
 from hypothesis import example, given
 from hypothesis import strategies as st
-from tests.test_text_rules import EMOJI, PERSIAN, SINHALA
 
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.server import Persistent
@@ -14,6 +13,7 @@ from raftviz.sim.history import Recording
 from raftviz.system.text_rules import name_fault, without_control_characters
 from tests.recordings.recording_builder import assert_same_histories, read_bytes, write_recording
 from tests.sim.worlds import a_world, do, run
+from tests.system.test_text_rules import EMOJI, PERSIAN, SINHALA
 
 TEXT = st.text(max_size=300)
 RESERVED = re.compile(r"[SC]\d+|nobody|network")
