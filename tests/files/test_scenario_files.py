@@ -3,7 +3,6 @@
 from pathlib import Path
 
 import pytest
-from tests.test_text_rules import SINHALA
 
 from raftviz.files.scenario_files import (
     UnreadableError,
@@ -11,6 +10,7 @@ from raftviz.files.scenario_files import (
     read_scenario,
     shipped_scenarios,
 )
+from tests.system.test_text_rules import SINHALA
 
 
 def test_a_built_in_scenario_is_found_by_its_name() -> None:

@@ -7,7 +7,6 @@ from contextlib import closing
 from pathlib import Path
 
 import pytest
-from tests.test_text_rules import NAMES
 
 from raftviz.lessons.catalog import all_lessons
 from raftviz.lessons.final_test.numbers import ids_of_test
@@ -15,6 +14,7 @@ from raftviz.lessons.outline import LessonIds
 from raftviz.lessons.progress_tables import FINISHED
 from raftviz.lessons.student_progress import ProgressStore, StudentNameError
 from raftviz.resources import asset_path
+from tests.system.test_text_rules import NAMES
 
 TERMS = LessonIds("terms", (), ("one", "two", "three"), {"first": (0, 12), "second": (0, 30)})
 VOTES = LessonIds("votes", (), ("one", "two"))
