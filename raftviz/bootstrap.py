@@ -5,7 +5,7 @@ also runs at every later start, so it must be fast.
 
 ``look`` collects facts about the system, ``plan`` chooses the necessary steps from these facts, and
 ``prepare`` runs the steps. If the current interpreter already has all dependencies, nothing is
-installed.
+installed. The tools for the tests are installed only by ``raftviz test``.
 """
 
 import os
@@ -52,6 +52,8 @@ WAYLAND_LIBRARIES = {
 # file contains the Python version, the folder of the Git clone and a hash of the dependencies. If the
 # file is empty, the first installation has not finished.
 STAMP = "raftviz-stamp"
+# The marker file ends with this line if raftviz has installed only the dependencies of the app.
+APP_ONLY = "\nwithout the tools for the tests"
 
 # Common causes of a failed installation. Each key is a regular expression for the output of pip or apt-get,
 # and its value says what the user can do. If several expressions match, the first one is right.
@@ -99,12 +101,15 @@ class Venv(Enum):
     UNFINISHED = "created by raftviz, but the installation was interrupted"
     MISPLACED = "created by raftviz for a different Python version or folder"
     OUTDATED = "created by raftviz for other dependencies"
-    READY = "created by raftviz and complete"
+    WITHOUT_TEST_TOOLS = "created by raftviz for the app, but the user has started the tests"
+    READY = "created by raftviz and complete for the goal"
     FOREIGN = "not created by raftviz, so raftviz does not change it"
 
 
 # If the virtual environment is in one of these states, raftviz creates a new one.
 MUST_BE_CREATED = frozenset({Venv.ABSENT, Venv.UNFINISHED, Venv.MISPLACED})
+# In these states, raftviz keeps the virtual environment and installs more packages in it.
+MUST_BE_UPDATED = frozenset({Venv.OUTDATED, Venv.WITHOUT_TEST_TOOLS})
 
 
 class Facts(NamedTuple):
@@ -167,7 +172,7 @@ def plan(facts: Facts) -> list[Step]:
         steps.append(Step.INSTALL_PACKAGES)
     if facts.venv in MUST_BE_CREATED:
         steps.append(Step.MAKE_VENV)
-    if facts.venv in MUST_BE_CREATED or facts.venv is Venv.OUTDATED:
+    if facts.venv in MUST_BE_CREATED | MUST_BE_UPDATED:
         steps.append(Step.INSTALL_PROJECT)
     return [*steps, Step.GO_INSIDE]
 
@@ -244,13 +249,13 @@ def look(goal: Goal) -> Facts:
         goal,
         clone,
         inside=Path(sys.prefix).resolve() == clone / ".venv",
-        venv=venv_state(clone),
+        venv=venv_state(clone, goal),
         apt=Path("/usr/bin/apt-get").exists(),
         root=_is_root(),
     )
     # In an outdated environment, packages can be too old, even if none is missing.
     complete = facts.inside and facts.venv is Venv.READY
-    if not complete and not (facts.inside and facts.venv is Venv.OUTDATED):
+    if not complete and not (facts.inside and facts.venv in MUST_BE_UPDATED):
         complete = has_everything(clone, goal)
     if complete and goal is not Goal.TEST:
         return facts._replace(complete=True)
@@ -333,8 +338,8 @@ def _distributions(requirements: Sequence[str]) -> Iterator[tuple[str, str]]:
             yield name.partition("[")[0].rstrip("<>=!~.,0123456789 "), pinned
 
 
-def venv_state(clone: Path) -> Venv:
-    """Return the state of the folder ``.venv``.
+def venv_state(clone: Path, goal: Goal = Goal.WINDOW) -> Venv:
+    """Return the state of the folder ``.venv`` for a goal.
 
     In this folder, raftviz creates an empty marker file before the installation and fills the file
     after the installation. So if the file is still empty, the installation was interrupted.
@@ -351,11 +356,13 @@ def venv_state(clone: Path) -> Venv:
         return Venv.UNFINISHED
     if stamp.split("\n")[0] != wanted.split("\n")[0] or not venv_python(clone).exists():
         return Venv.MISPLACED
-    return Venv.READY if stamp == wanted else Venv.OUTDATED
+    if stamp.removesuffix(APP_ONLY) != wanted:
+        return Venv.OUTDATED
+    return Venv.WITHOUT_TEST_TOOLS if goal is Goal.TEST and stamp != wanted else Venv.READY
 
 
 def stamp_of(clone: Path) -> str:
-    """Return the content of the marker file in a complete ``.venv``.
+    """Return the content of the marker file in a ``.venv`` for both the app and the tests.
 
     If the Python version, the folder of the clone or the dependencies change, the content changes,
     too. Then the dependencies must be installed again.
@@ -393,9 +400,6 @@ def prepare(arguments: Sequence[str]) -> int | None:
             steps = _set_up(facts.clone, goal)
         if steps:
             return _become([os.fspath(venv_python(facts.clone)), *sys.orig_argv[1:]])
-        if arguments[:1] == ["--version"] and facts.inside and facts.venv is Venv.READY:
-            with suppress(OSError):  # for example, if only root can write to .venv
-                _update_version(facts.clone)
         return _run_tests(facts.clone, arguments[1:]) if goal is Goal.TEST else None
     except Refused as refusal:
         _say(str(refusal))
@@ -415,7 +419,10 @@ def _set_up(clone: Path, goal: Goal) -> list[Step]:
         facts = look(goal)
         steps = plan(facts)
         if Step.MAKE_VENV in steps:
-            _say("Setting up raftviz. This is necessary only once and needs about 450 MB.")
+            size_mb = 450 if goal is Goal.TEST else 400
+            _say(f"Setting up raftviz. This is necessary only once and needs about {size_mb} MB.")
+        elif Step.INSTALL_PROJECT in steps and facts.venv is Venv.WITHOUT_TEST_TOOLS:
+            _say("The tests need more packages. Adding them to .venv.")
         elif Step.INSTALL_PROJECT in steps:
             _say("This version of raftviz has other dependencies. Updating .venv.")
         for step in steps:
@@ -426,7 +433,7 @@ def _set_up(clone: Path, goal: Goal) -> list[Step]:
             elif step is Step.MAKE_VENV:
                 _make_venv(clone)
             elif step is Step.INSTALL_PROJECT:
-                _install_project(clone, lock)
+                _install_project(clone, goal, lock)
         return steps
 
 
@@ -461,21 +468,22 @@ def _make_venv(clone: Path) -> None:
         raise Refused(_failure("Cannot create the virtual environment", done.stdout))
 
 
-def _install_project(clone: Path, lock: BinaryIO) -> None:
+def _install_project(clone: Path, goal: Goal, lock: BinaryIO) -> None:
+    extra, mark = ("[test]", "") if goal is Goal.TEST else ("", APP_ONLY)
     venv = clone / ".venv"
     python = os.fspath(venv_python(clone))
     # If the virtual environment has no pip, use the pip of the running Python.
     own = _run([python, "-P", "-c", "import pip"]).returncode == 0
     pip = ["-m", "pip"] if own else ["-m", "pip", "--python", python]
     options = ["--disable-pip-version-check", "--no-input", "--progress-bar", "off"]
-    options += ["--editable", f"{clone}[test]"]
+    options += ["--editable", f"{clone}{extra}"]
     log = venv / "set-up.log"
     command = [python if own else sys.executable, "-P", *pip, "install", *options]
     if _run_pip(command, log, _site_packages(clone), lock) != 0:
         output = log.read_text(encoding="utf-8", errors="replace")
         failure = _failure("Cannot install the packages that raftviz needs", output)
         raise Refused(f"The complete output of pip is in {log}.\n{failure}")
-    (venv / STAMP).write_text(stamp_of(clone), encoding="utf-8")
+    (venv / STAMP).write_text(stamp_of(clone) + mark, encoding="utf-8")
 
 
 def _run_pip(command: Sequence[str], log: Path, packages: Path, lock: BinaryIO) -> int:
@@ -543,26 +551,6 @@ def _site_packages(clone: Path) -> Path:
     import sysconfig  # noqa: PLC0415 - needed only during an installation
 
     return Path(sysconfig.get_path("purelib", "venv", {"base": os.fspath(clone / ".venv")}))
-
-
-def _update_version(clone: Path) -> None:
-    """Write the version of the clone to the metadata of raftviz in ``.venv``.
-
-    Each commit changes the version, but pip writes the metadata only when it installs raftviz.
-    """
-    from raftviz.version import version  # noqa: PLC0415 - needed only for this command
-
-    new = _site_packages(clone) / f"raftviz-{version()}.dist-info"
-    for old in new.parent.glob("raftviz-*.dist-info"):
-        if old == new:
-            continue
-        before, after = (path.name[len("raftviz-") : -len(".dist-info")] for path in (old, new))
-        shutil.copytree(old, new, dirs_exist_ok=True)
-        for name, text in (("METADATA", "\nVersion: {}\n"), ("RECORD", "raftviz-{}.dist-info/")):
-            content = (old / name).read_text(encoding="utf-8")
-            content = content.replace(text.format(before), text.format(after))
-            (new / name).write_text(content, encoding="utf-8")
-        shutil.rmtree(old)
 
 
 def _run(

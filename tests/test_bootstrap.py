@@ -4,6 +4,7 @@ The plan is tested as a function. The installation is tested with processes in a
 because the real pip needs a network.
 """
 
+import hashlib
 import os
 import shutil
 import signal
@@ -17,7 +18,6 @@ import pytest
 
 from raftviz import bootstrap
 from raftviz.bootstrap import Facts, Goal, Refused, Step, Venv, plan
-from raftviz.version import RELEASE
 
 CLONE = Path("/somewhere/raftviz")
 FRESH = [Step.MAKE_VENV, Step.INSTALL_PROJECT, Step.GO_INSIDE]
@@ -136,8 +136,9 @@ def test_the_active_environment_is_not_replaced(venv: Venv, advice: str) -> None
         plan(facts(inside=True, venv=venv))
 
 
-def test_the_active_environment_can_be_updated() -> None:
-    steps = plan(facts(inside=True, venv=Venv.OUTDATED))
+@pytest.mark.parametrize("venv", [Venv.OUTDATED, Venv.WITHOUT_TEST_TOOLS])
+def test_the_active_environment_can_be_updated(venv: Venv) -> None:
+    steps = plan(facts(inside=True, venv=venv))
 
     assert steps == [Step.INSTALL_PROJECT, Step.GO_INSIDE]
 
@@ -353,6 +354,8 @@ def test_an_environment_without_its_interpreter_is_unusable(small_clone: Path) -
 
 LIMIT_S = 300
 
+(NO_NETWORK,) = (advice for sign, advice in bootstrap.CAUSES.items() if "NameResolution" in sign)
+
 # A fake pip: `python -m pip` in a new environment finds it first, through PYTHONPATH.
 PIP = """
 import os, sys, time
@@ -389,6 +392,7 @@ class Start:
         modules = clone.parent / "modules"
         modules.mkdir()
         (modules / "pip.py").write_text(PIP)
+        (modules / "pytest.py").write_text("import sys\nprint('pytest in', sys.prefix)\n")
         (modules / "sitecustomize.py").write_text(SITE)
         self.environ = {
             **os.environ,
@@ -435,8 +439,13 @@ class Start:
         assert "Traceback" not in err
         return process.returncode, out, err
 
+    def installed(self) -> list[str]:
+        """Return what each call of pip has installed."""
+        calls = self.calls.read_text().splitlines() if self.calls.exists() else []
+        return [call.partition("--editable ")[2] for call in calls]
+
     def installs(self) -> int:
-        return len(self.calls.read_text().splitlines()) if self.calls.exists() else 0
+        return len(self.installed())
 
 
 @pytest.fixture
@@ -449,9 +458,8 @@ def test_the_first_start_installs_dependencies_and_runs_the_command(start: Start
     code, out, err = start("run", "x.raft")
 
     assert (code, out) == (0, f"raftviz run x.raft in {start.clone / '.venv'}\n")
-    assert "Creating a virtual environment" in err
-    assert start.installs() == 1
-    assert f"--editable {start.clone}[test]" in start.calls.read_text()
+    assert Step.MAKE_VENV.value in err
+    assert start.installed() == [str(start.clone)]
     assert bootstrap.venv_state(start.clone) is Venv.READY
 
 
@@ -515,32 +523,59 @@ def test_a_failed_update_keeps_the_environment(start: Start) -> None:
 
 
 @posix
-def test_the_version_is_printed_even_if_the_environment_cannot_be_changed(start: Start) -> None:
+def test_printing_the_version_does_not_change_the_metadata_of_pip(start: Start) -> None:
     start()
     packages = bootstrap._site_packages(start.clone)
-    (packages / "raftviz-0.1.dist-info").mkdir()
-    (packages / f"raftviz-{RELEASE}.dist-info").touch()  # so that no folder can have this name
+    installed = packages / "raftviz-0.1.dist-info"
+    installed.mkdir()
+    (installed / "METADATA").write_text("Metadata-Version: 2.4\nName: raftviz\nVersion: 0.1\n")
+    (installed / "RECORD").touch()
 
     assert start("--version")[:2] == (0, f"raftviz --version in {start.clone / '.venv'}\n")
+    assert [*packages.glob("*.dist-info")] == [installed]
+    assert metadata.Distribution.at(installed).version == "0.1"
 
 
-def test_the_version_in_the_environment_follows_the_commits(
-    small_clone: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("raftviz.version.version", lambda: "0.2.0.post8")
-    packages = bootstrap._site_packages(small_clone)
-    installed = packages / "raftviz-0.2.0.post7.dist-info"
-    installed.mkdir(parents=True)
-    (installed / "METADATA").write_text(
-        "Metadata-Version: 2.4\nName: raftviz\nVersion: 0.2.0.post7\n"
-    )
-    (installed / "RECORD").write_text("raftviz-0.2.0.post7.dist-info/METADATA,,\n")
+@posix
+@pytest.mark.parametrize("is_first_start", [True, False])
+def test_the_tests_install_their_tools_once(start: Start, is_first_start: bool) -> None:
+    before = [] if is_first_start else [str(start.clone)]
+    if before:
+        start()
 
-    bootstrap._update_version(small_clone)
+    assert start("test")[:2] == (0, f"pytest in {start.clone / '.venv'}\n")
+    assert start("test")[2] == start()[2] == ""
+    assert start.installed() == [*before, f"{start.clone}[test]"]
 
-    (found,) = metadata.distributions(name="raftviz", path=[str(packages)])
-    assert found.version == "0.2.0.post8"
-    assert [file.locate().is_file() for file in found.files or []] == [True]
+
+@posix
+def test_an_environment_of_an_earlier_release_needs_no_installation(start: Start) -> None:
+    venv = start.clone / ".venv"
+    subprocess.run([sys.executable, "-m", "venv", "--without-pip", venv], check=True)
+    digest = hashlib.sha256((start.clone / "pyproject.toml").read_bytes()).hexdigest()
+    python = "{}.{}".format(*sys.version_info)
+    (venv / "raftviz-stamp").write_text(f"Python {python} in {start.clone}\n{digest}")
+
+    assert (start()[0], start("test")[0], start.installs()) == (0, 0, 0)
+
+
+@posix
+def test_the_app_still_starts_if_the_tools_for_the_tests_cannot_be_installed(start: Start) -> None:
+    start()
+
+    assert start("test", PIP_EXITS="1")[0] == 2
+    assert (start()[0], start.installs()) == (0, 2)
+    assert bootstrap.venv_state(start.clone, Goal.TEST) is Venv.WITHOUT_TEST_TOOLS
+
+
+@posix
+def test_after_an_update_for_the_app_the_tests_update_their_tools(start: Start) -> None:
+    start("test")
+    change_dependencies(start.clone)
+    start()
+    start("test")
+
+    assert start.installed()[1:] == [str(start.clone), f"{start.clone}[test]"]
 
 
 @posix
@@ -549,7 +584,7 @@ def test_a_failed_installation_is_reported_and_repeated_by_the_next_start(start:
 
     assert (code, out) == (2, "")
     assert "ERROR: No match" in err
-    assert "Check your network connection." in err.splitlines()[-1]
+    assert NO_NETWORK in err.splitlines()[-1]
     assert "No match" in (start.clone / ".venv" / "set-up.log").read_text()
     assert bootstrap.venv_state(start.clone) is Venv.UNFINISHED
     assert start()[0] == 0

@@ -5,6 +5,7 @@ another worker. After several losses, Dask gives up the task, and the search sta
 """
 
 import logging
+import sys
 import time
 from concurrent.futures import BrokenExecutor
 
@@ -14,7 +15,7 @@ try:
     from distributed import Client, KilledWorker
 except ImportError as error:
     raise WorkerPoolError(
-        "searches on other machines need Dask. Install it with: pip install raftviz[distributed]"
+        f"searches on other machines need Dask. Install it with: {sys.executable} -m pip install distributed"
     ) from error
 
 CONNECT_S = 10
