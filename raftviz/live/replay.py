@@ -34,6 +34,7 @@ from raftviz.sim.actions.apply import perform
 from raftviz.sim.actions.servers import server_reason, unsaved_state_text
 from raftviz.sim.actions.types import Crash, Restart, Resume
 from raftviz.sim.client import Client, Operation
+from raftviz.sim.disk_writer import DiskWriter
 from raftviz.sim.event_queue import EventQueue
 from raftviz.sim.events import Acted, Delivered, Event, Noted, Woke
 from raftviz.sim.history import FLIGHTS_PER_EVENT, History, Part, Record, Recording, State
@@ -101,6 +102,20 @@ def _disk_state(recorded: Any, settings: Settings) -> Persistent:
     return msgspec.convert(recorded, DiskState).state(settings.options.blank)
 
 
+class _RecordedDisks(DiskWriter):
+    """The disks of real servers. A write ends when the recorded events say so."""
+
+    started_writes = 0  # A real server does nothing else after it has started a write.
+
+    def split_messages(self, transition: Transition, disk: Disk) -> tuple[Outgoing, Outgoing]:
+        """Return the same messages as in the real server, which sends new entries while it stores them."""
+        receivers = (target for write in disk.writes for target, _ in write.messages)
+        return split_messages(transition.server, transition.messages, disk.durable, receivers)
+
+    def end_of_write(self, host: Host, time_us: int) -> int:  # noqa: ARG002 - same signature as in DiskWriter
+        return NEVER
+
+
 class LiveWorld(World):
     """The end of the history of a real cluster. It continues with the events that the servers record.
 
@@ -115,6 +130,7 @@ class LiveWorld(World):
         # The servers also use this function, so the history contains their snapshots.
         cluster = attrs.evolve(history.settings.cluster, snapshot_is_due=live_snapshot_is_due)
         super().__init__(history, history.root, state, cluster, watcher)
+        self.disks = _RecordedDisks(self.settings, self._chance)
         self.corrected = 0
         """The number of messages that arrived before they were sent, according to the recorded times."""
         self.checked = 0
@@ -484,7 +500,7 @@ class LiveWorld(World):
             )
         self.checked += 1
 
-    # Differences to the simulator: times are recorded, and disk writes end when the server says so
+    # Differences to the simulator: times are recorded
 
     def heard_recently(self, host: Host) -> bool:  # noqa: ARG002 - same signature as in World
         """Return whether the server had heard from a working leader shortly before the message arrived."""
@@ -503,18 +519,6 @@ class LiveWorld(World):
         if timer_us is not None and isinstance(after, Host) and after.timer_us != timer_us:
             after = attrs.evolve(after, timer_us=timer_us)
         return super().record(event, cause, part, after, because)
-
-    def _split_messages(self, transition: Transition, disk: Disk) -> tuple[Outgoing, Outgoing]:
-        """Return the same messages as in the real server, which sends new entries while it stores them."""
-        receivers = (target for write in disk.writes for target, _ in write.messages)
-        return split_messages(transition.server, transition.messages, disk.durable, receivers)
-
-    def _started_writes(self) -> int:
-        """Return 0, because a real server does nothing else after it has started a write."""
-        return 0
-
-    def _end_of_write(self, host: Host) -> int:  # noqa: ARG002 - same signature as in World
-        return NEVER
 
     def send_all(self, source: Address, messages: Outgoing) -> None:
         """Add messages to the messages in flight."""

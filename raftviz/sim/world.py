@@ -12,29 +12,16 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import receive, step
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.immutable import replace
-from raftviz.raft.inputs import BatchDue, Input, Persisted, TimerFired
-from raftviz.raft.messages import (
-    VOTE_REQUESTS,
-    AppendEntriesRequest,
-    ClientRequest,
-    Message,
-    Outgoing,
-)
-from raftviz.raft.reasons import ALREADY_DURABLE, Explanation
+from raftviz.raft.inputs import BatchDue, Input, TimerFired
+from raftviz.raft.messages import VOTE_REQUESTS, ClientRequest, Message, Outgoing
+from raftviz.raft.reasons import Explanation
 from raftviz.raft.rules import RULES
-from raftviz.raft.server import Follower, Persistent, Server, server_after_restart
-from raftviz.raft.transition import (
-    FOLLOW,
-    HEARTBEAT,
-    KEEP,
-    SAME,
-    Transition,
-    split_messages,
-    split_new_entries,
-)
+from raftviz.raft.server import Persistent, server_after_restart
+from raftviz.raft.transition import FOLLOW, HEARTBEAT, KEEP, SAME, Transition
 from raftviz.sim import client as clients
 from raftviz.sim.client import Client
 from raftviz.sim.client_index import ClientIndex
+from raftviz.sim.disk_writer import DiskWriter, note_durable
 from raftviz.sim.event_queue import EventQueue, QueuedEvent
 from raftviz.sim.events import Acted, Delivered, Event, Lost, TimedOut, Woke, Wrote
 from raftviz.sim.fault_reasons import LOST, PANIC, WRITE_FAILED
@@ -48,7 +35,7 @@ from raftviz.sim.history import (
     Record,
     State,
 )
-from raftviz.sim.host import CRASHED, UP, Disk, Host, Write, host_after_crash
+from raftviz.sim.host import CRASHED, UP, Disk, Host, host_after_crash
 from raftviz.sim.keyed_random import KeyedRandom, Purpose
 from raftviz.sim.network import Flight, Link, Network
 from raftviz.sim.own_rules import OwnRules
@@ -118,6 +105,7 @@ class World:
         self._chance = KeyedRandom(self.settings.seed)
         self._routes: dict[Link, Route] = {}
         self.timeouts = Timeouts(self.settings, self._chance)
+        self.disks = DiskWriter(self.settings, self._chance)
         self._is_single = self.settings.servers == 1
         self._count = len(branch)
         self._new_flights: list[Flight] = []
@@ -321,30 +309,21 @@ class World:
         host = self.hosts[server]
         write, *waiting = host.disk.writes
         if host.disk.fails:
-            return self._write_fails(host, write, tuple(waiting))
+            return self._repeat_write(host, write.cause)
         host = host.with_disk(durable=write.persistent, writes=tuple(waiting))
         self.queue.add_write(host)
         try:
-            transition = self._note_durable(host.server, write.persistent)
+            transition = note_durable(self.cluster, host.server, write.persistent)
         except VARIANT_ERRORS as error:
             return self.panic(Wrote(server), write.cause, host, error)
         self.send_all(server, write.messages)
         return self.apply_transition(Wrote(server), write.cause, host, transition)
 
-    def _write_fails(self, host: Host, write: Write, waiting: tuple[Write, ...]) -> Record:
-        """Repeat a failed disk write. The repetition delays all later writes."""
-        takes_us = self._draw_write(host.id)
-        again = attrs.evolve(write, done_us=self.time_us + takes_us)
-        later = tuple(attrs.evolve(w, done_us=w.done_us + takes_us) for w in waiting)
-        disk = attrs.evolve(host.disk, writes=(again, *later), fails=False)
-        after = attrs.evolve(host, disk=disk)
+    def _repeat_write(self, host: Host, cause: int) -> Record:
+        after = self.disks.repeat_write(host, self.time_us)
         self.queue.add_write(after)
         because = (Explanation(WRITE_FAILED, {"me": host.id}),)
-        return self.record(Wrote(host.id, failed=True), write.cause, host.id, after, because)
-
-    def _note_durable(self, server: Server, written: Persistent) -> Transition:
-        done = Persisted(written.current_term, written.log.last_index)
-        return step(self.cluster, server, done)
+        return self.record(Wrote(host.id, failed=True), cause, host.id, after, because)
 
     # Apply the results of the algorithm
 
@@ -381,14 +360,19 @@ class World:
         """
         server = host.server.id
         if transition.persist is not None or (host.disk.writes and transition.messages):
+            was_idle = not host.disk.writes
             try:
-                disk, transition = self._write(host, transition)
+                disk, transition = self.disks.write(
+                    host, transition, self.cluster, self.send_all, self.time_us, self._count
+                )
             # An enabled bug caused this error after the server had written its data. So keep the
             # data on the disk.
             except VARIANT_ERRORS as error:
                 written = host.with_disk(durable=transition.persist or host.disk.durable)
                 return self.panic(event, cause, written, error)
             host = replace(host, disk=disk)
+            if was_idle and disk.writes:
+                self.queue.add_write(host)
         elif transition.messages:
             self.send_all(server, transition.messages)
         # Many events change nothing, such as most responses to heartbeats. Their records share the host.
@@ -430,79 +414,6 @@ class World:
         """Return a random server for a client that knows no leader (dissertation §6.2)."""
         size = self.settings.servers
         return self._chance.between(1, size, Purpose.CLIENT_CHOICE, client, 0, self.time_us)
-
-    def _write(self, host: Host, transition: Transition) -> tuple[Disk, Transition]:
-        """Start a disk write, if the state has changed, and send the messages that need not wait for it.
-
-        If the disk has no latency, write at once.
-        """
-        disk, persist = host.disk, transition.persist
-        at_once = self.settings.disk_us[1] == 0 and not disk.writes
-        if persist is not None and at_once and host.can_write and not disk.fails:
-            return self._write_at_once(host, transition, persist)
-        now, messages = self._split_messages(transition, disk)
-        self.send_all(host.id, now)
-        if persist is None or len(disk.writes) > self._started_writes():
-            if persist is None and not messages:
-                return disk, transition
-            # Combine all writes that have not started yet. If there is nothing to write, the messages wait
-            # for the last write.
-            last = disk.writes[-1]
-            gathered = Write(
-                persist or last.persistent, last.done_us, last.cause, last.messages + messages
-            )
-            return replace(disk, writes=(*disk.writes[:-1], gathered)), transition
-        write = Write(persist, self._end_of_write(host), self._count, messages)
-        longer = replace(disk, writes=(*disk.writes, write))
-        if not disk.writes:
-            self.queue.add_write(replace(host, disk=longer))
-        return longer, transition
-
-    def _split_messages(self, transition: Transition, disk: Disk) -> tuple[Outgoing, Outgoing]:
-        """Return the messages that a server can send now, and the messages that must wait for its disk."""
-        waiting = [addressed for write in disk.writes for addressed in write.messages]
-        old, new = split_new_entries(transition, disk.durable)
-        # Heartbeats can overtake new entries, because a follower accepts them in any order.
-        behind = (to for to, message in waiting if not isinstance(message, AppendEntriesRequest))
-        now, later = split_messages(transition.server, old, disk.durable, behind)
-        return now, later + tuple(addressed for addressed in new if addressed not in waiting)
-
-    def _started_writes(self) -> int:
-        """Return how many of a server's pending writes have started. A disk writes one after the other."""
-        return 1
-
-    def _end_of_write(self, host: Host) -> int:
-        """Return the time at which the next write of a server will end."""
-        writes = host.disk.writes
-        return (writes[-1].done_us if writes else self.time_us) + self._draw_write(host.id)
-
-    def _draw_write(self, server: int) -> int:
-        low, high = self.settings.disk_us
-        return self._chance.between(low, high, Purpose.DISK, server, 0, self.time_us)
-
-    def _write_at_once(
-        self, host: Host, transition: Transition, persist: Persistent
-    ) -> tuple[Disk, Transition]:
-        """Write to a disk without latency and send the messages, all in one event."""
-        self.send_all(host.id, transition.messages)
-        while not isinstance(transition.server.role, Follower):
-            durable = self._note_durable(transition.server, persist)
-            if durable.server is transition.server:
-                break
-            self.send_all(host.id, durable.messages)
-            # The disk write is part of this event. So do not say separately that the write has
-            # finished.
-            told = tuple(b for b in durable.because if b.reason is not ALREADY_DURABLE)
-            transition = Transition(
-                durable.server,
-                transition.because + told,
-                timer=transition.timer if durable.timer is KEEP else durable.timer,
-                batch=transition.batch or durable.batch,
-            )
-            if durable.persist is None:
-                break
-            persist = durable.persist
-        return replace(host.disk, durable=persist), transition
 
     def send(self, source: Address, target: Address, message: Message) -> None:
         """Send a message, as soon as the current event is recorded."""

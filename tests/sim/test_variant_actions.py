@@ -13,6 +13,7 @@ from raftviz.scenario.parser import parse_scenario
 from raftviz.scenario.runner import ScenarioRunner
 from raftviz.search.random.campaign import random_settings
 from raftviz.search.random.random_user import RandomUser
+from raftviz.sim import disk_writer
 from raftviz.sim import world as worlds
 from raftviz.sim.actions import types as acts
 from raftviz.sim.actions.action import ActionError
@@ -235,7 +236,7 @@ def test_a_disk_without_latency_keeps_writes_from_before_an_exception(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     world = World.at(new_history(Settings(3, disk_us=(0, 0), variants=(ONE,))))
-    monkeypatch.setattr(World, "_note_durable", nonsense)
+    monkeypatch.setattr(disk_writer, "note_durable", nonsense)
     perform(world, acts.Timeout(2))
     host = world.hosts[2]
     assert host.status is Status.CRASHED
