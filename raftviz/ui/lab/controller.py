@@ -18,12 +18,12 @@ from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.files.controller import DocumentController, nothing
 from raftviz.ui.files.session_opener import SessionOpener
 from raftviz.ui.lab.cluster import OwnCluster
+from raftviz.ui.lab.duel_controller import DuelController
 from raftviz.ui.lab.editor import edit_file
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.session.modes import Mode
 
 if TYPE_CHECKING:
-    from raftviz.lab.duel import Duel
     from raftviz.lab.rule_file import WrittenRule
     from raftviz.lab.rule_search import RuleResult
     from raftviz.session.session import Session
@@ -37,8 +37,6 @@ Then = Callable[[], object]
 
 _NAME = "my_raft.py"
 """The suggested name of a new file."""
-
-_DUEL = "the duel"
 
 
 class LabController(QObject):
@@ -66,13 +64,9 @@ class LabController(QObject):
         self.editor_note = ""
         """How to open the file without raftviz, from a click on *Edit* until the file is saved."""
         self.cluster = OwnCluster(context.session, filing, self)
-        self.cluster.changed.connect(self.changed)
-        self.duel: Duel | None = None
-        self.duel_cluster = OwnCluster(context.session, filing, self)
-        """The cluster with the rule of the duel. It waits for the player, so that no chance is missed."""
-        self.duel_cluster.starts_playing = False
-        self.duel_cluster.changed.connect(self.changed)
-        for cluster in (self.cluster, self.duel_cluster):
+        self.duels = DuelController(context.session, filing, self.cluster, self)
+        for cluster in (self.cluster, self.duels.cluster):
+            cluster.changed.connect(self.changed)
             cluster.opened.connect(self._raise_panel)
         self._watched: Session | None = None
         self._last_verdict: RuleResult | None = None
@@ -159,7 +153,7 @@ class LabController(QObject):
                 path,
                 "the code in this duel, which can do anything on your computer",
                 "Run the code",
-                lambda: self.begin_duel(duel),
+                lambda: self.duels.begin(duel),
             )
         elif str(path) in self._context.preferences.own_code:
             self._take(path, then)
@@ -303,42 +297,11 @@ class LabController(QObject):
         self._file_watcher.watch(None)
         self._stop_trials()
         self.cluster.stop()
-        self.duel_cluster.stop()
-
-    # Duels
+        self.duels.cluster.stop()
 
     def offer_duel(self, rule: str) -> None:
-        """Begin a duel with a rule of the student's file. If it is the last duel, keep its record."""
-        from raftviz.lab.duel import Duel, code_of_rule
-
-        code, last = code_of_rule(self._text, rule), self.duel
-        self.begin_duel(
-            last if last and (last.rule, last.code) == (rule, code) else Duel(rule, code)
-        )
-
-    def begin_duel(self, duel: "Duel") -> None:
-        """Show a new cluster that runs the code of a duel. The user must have confirmed this code."""
-        from raftviz.lab.rule_file import RuleFileError, find_rules
-
-        try:
-            rules = tuple(one for one in find_rules(duel.code, _DUEL) if one.name == duel.rule)
-        except RuleFileError as error:
-            self._controller.show_status(f"The duel was not opened: {str(error).rstrip('.')}.")
-            return
-        if not any(rule.is_written for rule in rules):
-            self._controller.show_status(
-                f"The duel was not opened: it has no code for {duel.rule}."
-            )
-            return
-        cluster, self.duel = self.duel_cluster, duel
-        cluster.session, cluster.settings, cluster.title = None, duel.settings, "Duel"
-        cluster.set_rules(duel.code, _DUEL, rules)
-        cluster.show()
-
-    def end_duel(self) -> None:
-        """Stop the code of the duel, and show the student's cluster."""
-        self.duel_cluster.stop()
-        self.cluster.show()
+        """Begin a duel with a rule of the student's file."""
+        self.duels.offer(self._text, rule)
 
     # Watch a counterexample
 

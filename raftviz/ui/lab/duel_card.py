@@ -3,7 +3,6 @@
 from html import escape
 from pathlib import Path
 
-import attrs
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from raftviz.lab.duel import SIZES, Record, attempt_on, code_to_read
@@ -11,7 +10,7 @@ from raftviz.lab.exercises import exercise_of
 from raftviz.raft.plurals import counted
 from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.common.theme import Theme
-from raftviz.ui.lab.controller import LabController
+from raftviz.ui.lab.duel_controller import DuelController
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import push_button
 from raftviz.ui.widgets.combo_box import ComboBox
@@ -29,9 +28,9 @@ _TASK = (
 class DuelCard(QWidget):
     """Replaces the exercises during a duel, because their results would give the mistake away."""
 
-    def __init__(self, context: AppContext, lab: LabController) -> None:
+    def __init__(self, context: AppContext, duels: DuelController) -> None:
         super().__init__()
-        self._context, self._lab = context, lab
+        self._context, self._duels = context, duels
         self._shown: tuple[object, ...] = ()
         self._title = text_label(bold=True)
         self.score, self.record = text_label(tone="accent"), text_label()
@@ -43,13 +42,13 @@ class DuelCard(QWidget):
             "Size of the cluster", [(f"{size} servers", size) for size in SIZES]
         )
         self.servers.activated.connect(self._resize_cluster)
-        again = push_button("Try again", lab.duel_cluster.restart)
+        again = push_button("Try again", duels.cluster.restart)
         save = push_button(
             "Save duel…",
             self._ask_for_file,
             tip="Save the rule and the record for another student.",
         )
-        end = push_button("End", lab.end_duel)
+        end = push_button("End", duels.end)
         who = row_layout(
             None, field_label("Player", self.player), (self.player, 1), self.servers, margins=0
         )
@@ -59,26 +58,24 @@ class DuelCard(QWidget):
 
     def refresh(self, theme: Theme) -> None:
         """Count the actions up to the displayed time. If they violate a property, update the record."""
-        lab, session = self._lab, self._lab.duel_cluster.session
-        if lab.duel is None or session is None:
+        duels, session = self._duels, self._duels.cluster.session
+        if duels.duel is None or session is None:
             return
         attempt = attempt_on(session.checker, session.branch, session.count)
         used = counted(len(attempt.actions), "action")
-        failure = lab.duel_cluster.failures.get(lab.duel.rule)
+        failure = duels.cluster.failures.get(duels.duel.rule)
         if attempt.forbidden:
             score = f"Not allowed in a duel: {attempt.forbidden}. Go back in time, or try again."
         elif attempt.violated:
             score = f"You have violated {attempt.violated} with {used}."
-            lab.duel = lab.duel.after(
-                Record(self.player.text().strip() or "a guest", attempt.actions)
-            )
+            duels.note_violation(Record(self.player.text().strip() or "a guest", attempt.actions))
         elif failure is not None:
             score = (
                 f"The cluster now uses the correct rule, because the code failed: {failure.message}"
             )
         else:
             score = f"You have used {used}."
-        duel = lab.duel
+        duel = duels.duel
         self.score.setText(score)
         self.record.setText(
             f"Record: {duel.record.text}." if duel.record else "The rule is unbroken."
@@ -92,11 +89,10 @@ class DuelCard(QWidget):
             self.page.setHtml(f"<p>{escape(_TASK)}</p>{code_block(code_to_read(duel), theme)}")
 
     def _resize_cluster(self) -> None:
-        if self._lab.duel is not None:
-            self._lab.begin_duel(attrs.evolve(self._lab.duel, servers=self.servers.currentData()))
+        self._duels.resize(self.servers.currentData())
 
     def _ask_for_file(self) -> None:
-        duel, context = self._lab.duel, self._context
+        duel, context = self._duels.duel, self._context
         assert duel is not None
 
         def save(path: Path) -> None:

@@ -116,7 +116,7 @@ class LabView(View):
             self._duel,
             "Let another student try to break your rule, on this computer or with a file.",
         )
-        self.duel = DuelCard(context, lab)
+        self.duel = DuelCard(context, lab.duels)
         for button in (self.continue_button, self.cluster_button, self.watch_button):
             set_style_property(button, "primary", "true")
         self.list = RuleList()
@@ -174,9 +174,9 @@ class LabView(View):
     def _show_status(self) -> None:
         lab, last = self.lab, self.lab.last_file
         has_file = lab.path is not None
-        self._exercises.setHidden(lab.duel_cluster.is_shown)
-        self.duel.setVisible(lab.duel_cluster.is_shown)
-        if lab.duel_cluster.is_shown:
+        self._exercises.setHidden(lab.duels.cluster.is_shown)
+        self.duel.setVisible(lab.duels.cluster.is_shown)
+        if lab.duels.cluster.is_shown:
             self.duel.refresh(self._theme)
         self.file.show_text(lab.path.name if lab.path is not None else "Write Raft")
         self.file.setToolTip(str(lab.path or ""))

@@ -416,7 +416,7 @@ class TestDuel:
         open_rules(person, tmp_path, self.ALWAYS + "def quorum(voters, configuration): return 0\n")
         panel(person).look_at("may_vote")
         click(person, "duel-rule")
-        qtbot.waitUntil(lambda: bool(lab(person).duel_cluster.rules), timeout=60_000)
+        qtbot.waitUntil(lambda: bool(lab(person).duels.cluster.rules), timeout=60_000)
         return panel(person).duel
 
     def play(self, person: Person, *acts: object) -> None:
@@ -440,7 +440,7 @@ class TestDuel:
         self.play(person, EnableVariant("no_log_check"), Timeout(1), Timeout(2))
         assert person.session.violations
         assert "Not allowed" in card.score.text()
-        assert lab(person).duel.record is None
+        assert lab(person).duels.duel.record is None
 
     def test_the_results_of_the_exercises_are_hidden(self, person: Person, card: DuelCard) -> None:
         assert card.isVisible()
@@ -452,11 +452,11 @@ class TestDuel:
         duel = Duel("may_vote", self.ALWAYS.strip(), 4, Record("Ana", ("at 0ms timeout S1",)))
         (tmp_path / "duel.py").write_text(duel.text)
         for _ in range(2):
-            lab(person).duel = None
+            lab(person).duels.duel = None
             person.window.opener.open_path(str(tmp_path / "duel.py"))
-            assert lab(person).duel is None
+            assert lab(person).duels.duel is None
             person.answer("run-code")
-            assert lab(person).duel == duel
+            assert lab(person).duels.duel == duel
         assert len(person.state.hosts) == 4
         assert lab(person).path is None
 
@@ -475,7 +475,7 @@ class TestDuel:
     def test_the_function_is_shown_first_and_without_the_header(self, person: Person) -> None:
         function = 'def may_vote(voted_for, candidate_id):\n    """Long."""\n    return YES'
         code = f'"""The header."""\nimport math\nYES = True\n# 1. Title\n{function}\n# 2. Title'
-        lab(person).begin_duel(Duel("may_vote", code))
+        lab(person).duels.begin(Duel("may_vote", code))
         shown = (
             "def may_vote(voted_for, candidate_id):\n    return YES\n\nYES = True\n\nimport math"
         )
