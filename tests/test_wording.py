@@ -23,7 +23,7 @@ REPLACEMENTS = {
 
 ALLOWED = {
     "raftviz/recordings": {"nobody", "anew"},  # words of the file format
-    "assets/guides/sessions-and-recordings.md": {"nobody", "anew"},
+    "assets/guides/recording-reference.md": {"nobody", "anew"},
     "assets/guides/debug-your-raft.md": {"nobody"},
     "raftviz/ui/cluster": {"mend"},  # the id of a command
 }

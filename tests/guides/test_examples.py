@@ -1,5 +1,6 @@
 """Tests that all examples in the README and the guides work."""
 
+import json
 import os
 import re
 import shlex
@@ -20,14 +21,20 @@ from raftviz.resources import asset_path
 from raftviz.scenario.condition_parser import parse_condition
 from tests.guides.tables import GUIDES
 
-PAGES = [GUIDES.parents[1] / "README.md", *sorted(GUIDES.glob("*.md"))]
+NOT_RUN = ("architecture", "common-changes", "file-formats", "performance", "testing")
+"""Guides for contributors. Their examples are parts of the code, or commands that take minutes."""
+
+PAGES = [
+    GUIDES.parents[1] / "README.md",
+    *(page for page in sorted(GUIDES.glob("*.md")) if page.stem not in NOT_RUN),
+]
 
 BLOCK = re.compile(r"^(```|~~~~)(\w*)\n(.*?)^\1$", re.MULTILINE | re.DOTALL)
 
 OTHER_LANGUAGES = ("go", "java", "rust")
 """The languages of examples that ``python -m tests.guides.recorders`` runs."""
 
-PROGRAM = "python3 -m raftviz"
+PROGRAM = re.compile(r"^(python3 -m )?raftviz")
 
 SHORTER = {
     "experiment failover": "--trials 1 --timeouts 150-300 --jobs 1",
@@ -119,6 +126,8 @@ def terminal(clone: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
         text for kind, text in blocks(GUIDES / "scenario-language.md") if kind == "raft"
     )
     Path("my-scenario.raft").write_text(scenario, encoding="utf-8")
+    recording = dict(blocks(GUIDES / "sessions-and-recordings.md"))["json"]
+    Path("my-cluster.jsonl").write_text(recording, encoding="utf-8")
     Path("runs").mkdir()
     shutil.copy(asset_path("traces") / "two-leaders.jsonl", "runs/may_vote.jsonl")
     for room in (1, 2):
@@ -134,7 +143,7 @@ def test_commands_and_programs_run(page: Path, terminal: Terminal) -> None:
     for kind, text in blocks(page):
         if kind == "sh":
             for line in text.splitlines():
-                command = line.removeprefix(PROGRAM)
+                command = PROGRAM.sub("", line)
                 assert command != line
                 if command.split()[:1] != ["test"]:  # these tests
                     terminal.run(command)
@@ -165,6 +174,21 @@ def test_files_are_valid(page: Path, tmp_path: Path) -> None:
             read_lesson(text + STEP, "a")
         else:
             assert kind in ("sh", "python", "text", "toml", *OTHER_LANGUAGES)
+
+
+@pytest.mark.parametrize("file", ["assets/guides/sharing.md", ".ci/run"])
+def test_the_animation_of_an_election_shows_one(clone: Path, tmp_path: Path, file: str) -> None:
+    example = r"export (\S+) election\.gif --from (\d+) --to (\d+)"
+    ((scenario, start, end),) = re.findall(example, (clone / file).read_text(encoding="utf-8"))
+    recording = tmp_path / "run.jsonl"
+    CliRunner().invoke(commands.main, ["trace", scenario, str(recording)])
+    events = [
+        (event["kind"], event.get("state", {}).get("role"))
+        for event in map(json.loads, recording.read_text(encoding="utf-8").splitlines())
+        if int(start) < event.get("time_us", 0) / 1_000 < int(end)
+    ]
+    assert events[0] == ("timeout", "candidate")
+    assert ("deliver", "leader") in events
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Tests that the tables and links in the guides are correct."""
+"""Tests that the tables in the guides are correct."""
 
 import re
 from pathlib import Path
@@ -28,23 +28,3 @@ def test_each_limit_in_the_code_is_in_a_guide() -> None:
         for constant in CONSTANT.findall(file.read_text(encoding="utf-8"))
     }
     assert found <= known
-
-
-def anchors(page: Path) -> set[str]:
-    """Return the names of a page's headings in links, such as ``exit-codes``."""
-    headings = re.findall(r"^#+ (.*)$", page.read_text(encoding="utf-8"), re.MULTILINE)
-    return {re.sub(r"[^\w-]", "", heading.lower().replace(" ", "-")) for heading in headings}
-
-
-def test_links_lead_to_existing_files_and_headings(clone: Path) -> None:
-    missing = []
-    for page in (clone / "README.md", clone / "CONTRIBUTING.md", *GUIDES.glob("*.md")):
-        text = re.sub(
-            r"^(```|~~~~).*?^\1$|`[^`\n]+`", "", page.read_text("utf-8"), flags=re.M | re.S
-        )
-        for link in re.findall(r"\]\((?!https:)([^)\s]+)\)", text):
-            file, _, heading = link.partition("#")
-            target = page.parent / file if file else page
-            if not target.exists() or (heading and heading not in anchors(target)):
-                missing.append(f"{page.name}: {link}")
-    assert not missing

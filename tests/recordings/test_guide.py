@@ -18,7 +18,7 @@ from tests.recordings.recording_builder import read_bytes
 
 @pytest.fixture
 def guide(clone: Path) -> str:
-    return (clone / "assets" / "guides" / "sessions-and-recordings.md").read_text(encoding="utf-8")
+    return (clone / "assets" / "guides" / "recording-reference.md").read_text(encoding="utf-8")
 
 
 def code_words(text: str) -> set[str]:
@@ -28,10 +28,11 @@ def code_words(text: str) -> set[str]:
 
 def section(guide: str, title: str) -> str:
     """Return the text between a heading and the next heading."""
-    return guide.partition(f"### {title}\n")[2].partition("\n#")[0]
+    return guide.partition(f"## {title}\n")[2].partition("\n#")[0]
 
 
-def test_raftviz_can_read_the_example_in_the_guide(guide: str) -> None:
+def test_raftviz_can_read_the_example_in_the_guide(clone: Path) -> None:
+    guide = (clone / "assets" / "guides" / "sessions-and-recordings.md").read_text(encoding="utf-8")
     example = guide.partition("```json\n")[2].partition("```")[0]
     found = read_bytes(example.encode())
 

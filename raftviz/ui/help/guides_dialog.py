@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable
-from functools import partial
 
 from PySide6.QtCore import QEvent, QUrl
 from PySide6.QtGui import QDesktopServices, QTextCursor
@@ -16,13 +15,20 @@ from raftviz.ui.widgets.layouts import row_layout
 from raftviz.ui.widgets.markdown import rich_text
 from raftviz.ui.widgets.safe_html import PageBrowser
 
-GUIDES = (
-    "teaching", "sharing", "writing-lessons", "write-raft", "real-clusters", "debug-your-raft", "sessions-and-recordings",
-    "scenario-language", "python", "counterexample-search", "election-timeouts", "commands",
+_FIRST = (
+    "teaching", "sharing", "writing-lessons", "lesson-reference", "write-raft", "python", "real-clusters", "debug-your-raft",
+    "sessions-and-recordings", "recording-reference", "scenario-language", "scenario-reference", "counterexample-search",
+    "election-timeouts", "commands",
 )  # fmt: skip
-"""The file names of the guides, in the order in which the dialog lists them."""
+"""The guides for users, in the order of the list. All other files in the folder follow by name."""
 
-_LINK = re.compile(r"(?P<guide>[\w-]+)\.md(#(?P<heading>[\w-]+))?|https://\S+")
+_LINK = re.compile(r"((?P<guide>[\w-]+)\.md)?(#(?P<heading>[\w-]+))?")
+
+
+def guide_names() -> list[str]:
+    """Return the file names of the guides without the ending, in the order of the list."""
+    names = {path.stem for path in asset_path("guides").glob("*.md")}
+    return [*(name for name in _FIRST if name in names), *sorted(names.difference(_FIRST))]
 
 
 class GuidesDialog(Dialog):
@@ -33,8 +39,9 @@ class GuidesDialog(Dialog):
         super().__init__("Guides", parent, width=1000, height=680)
         self._theme = theme
         self._shown: tuple[str, Theme] | None = None
-        texts = [asset_path("guides", f"{guide}.md").read_text("utf-8") for guide in GUIDES]
-        self._texts = dict(zip(GUIDES, texts, strict=True))
+        self._guides = guide_names()
+        texts = [asset_path("guides", f"{guide}.md").read_text("utf-8") for guide in self._guides]
+        self._texts = dict(zip(self._guides, texts, strict=True))
         self.list = QListWidget()
         self.list.setAccessibleName("Guides")
         self.list.addItems([text.splitlines()[0].removeprefix("# ") for text in texts])
@@ -42,16 +49,24 @@ class GuidesDialog(Dialog):
         self.list.setFixedWidth(self.list.sizeHintForColumn(0) + 40)
         self.page = PageBrowser("Guide")
         row_layout(self, self.list, (self.page, 1))
-        self.list.currentRowChanged.connect(lambda at: self._show(GUIDES[at]))
+        self.list.currentRowChanged.connect(lambda at: self._show(self._guides[at]))
         self.page.anchorClicked.connect(self._follow)
         self.list.setCurrentRow(0)
 
+    @property
+    def guide(self) -> str:
+        """The file name of the shown guide, without the ending."""
+        return self._guides[self.list.currentRow()]
+
     def _show(self, guide: str) -> None:
-        is_link, theme = partial(re.fullmatch, _LINK), self._theme()
+        theme = self._theme()
         self._shown = guide, theme
-        self.page.setHtml(
-            rich_text(self._texts[guide], theme, {}, is_link=lambda href: bool(is_link(href)))
-        )
+        self.page.setHtml(rich_text(self._texts[guide], theme, {}, is_link=self._is_link))
+
+    def _is_link(self, href: str) -> bool:
+        """Return whether a link leads to a guide or a website. Links to other files become text."""
+        link = _LINK.fullmatch(href)
+        return link["guide"] in (None, *self._guides) if link else href.startswith("https://")
 
     @guarded
     def changeEvent(self, event: QEvent) -> None:
@@ -64,26 +79,40 @@ class GuidesDialog(Dialog):
                 self.page.verticalScrollBar().setValue(at)
 
     def _follow(self, url: QUrl) -> None:
-        link = _LINK.fullmatch(url.toString())
-        if link is None or link["guide"] not in GUIDES:
+        href = url.toString()
+        if not self._is_link(href):
+            return
+        link = _LINK.fullmatch(href)
+        if link is None:
             QDesktopServices.openUrl(url)
             return
-        self.list.setCurrentRow(GUIDES.index(link["guide"]))
-        if link["heading"]:
-            self._scroll_to(link["heading"])
+        self.list.setCurrentRow(self._guides.index(link["guide"] or self.guide))
+        self.page.moveCursor(QTextCursor.MoveOperation.Start)
+        heading = link["heading"]
+        if heading and not self._scroll_to(heading):
+            # A guide links to each section of its reference, so a link can name either page.
+            moved = re.search(rf"\]\(([\w-]+)\.md#{heading}\)", self._texts[self.guide])
+            if moved and moved[1] in self._guides:
+                self.list.setCurrentRow(self._guides.index(moved[1]))
+                self._scroll_to(heading)
 
-    def _scroll_to(self, heading: str) -> None:
-        """Scroll to a heading. ``heading`` is its name in links, such as ``exit-codes``."""
+    def _scroll_to(self, heading: str) -> bool:
+        """Scroll to a heading, and return whether it exists.
+
+        ``heading`` is its name in links, such as ``exit-codes``.
+        """
         block = self.page.document().begin()
         while block.isValid():
-            if block.blockFormat().headingLevel() and _anchor(block.text()) == heading:
+            if block.blockFormat().headingLevel() and anchor(block.text()) == heading:
                 # Qt scrolls no further than necessary. So scroll to the end of the page first. When
                 # Qt then scrolls back to the heading, the heading is at the top.
                 self.page.moveCursor(QTextCursor.MoveOperation.End)
                 self.page.setTextCursor(QTextCursor(block))
-                return
+                return True
             block = block.next()
+        return False
 
 
-def _anchor(heading: str) -> str:
-    return re.sub(r"[^\w-]", "", heading.lower().replace(" ", "-"))
+def anchor(heading: str) -> str:
+    """Return the name of a heading in links, such as ``exit-codes``."""
+    return re.sub(r"[^\w-]", "", heading.strip().lower().replace(" ", "-"))

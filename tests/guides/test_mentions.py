@@ -1,0 +1,63 @@
+"""Tests that everything exists that the README, CONTRIBUTING and the guides mention."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from tests.guides.mentions import Project, broken_links
+from tests.guides.tables import GUIDES
+
+CLONE = GUIDES.parents[1]
+
+ALL_GUIDES = sorted(GUIDES.glob("*.md"))
+
+PAGES = [CLONE / "README.md", CLONE / "CONTRIBUTING.md", *ALL_GUIDES]
+
+
+@pytest.fixture(scope="module")
+def project() -> Project:
+    return Project(CLONE)
+
+
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+def test_links_lead_to_existing_files_and_headings(page: Path) -> None:
+    assert list(broken_links(page)) == []
+
+
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+def test_paths_commands_and_names_exist(project: Project, page: Path) -> None:
+    assert list(project.unknown(page)) == []
+
+
+@pytest.mark.parametrize("guide", ALL_GUIDES, ids=lambda guide: guide.stem)
+def test_guides_write_the_command_as_raftviz(guide: Path) -> None:
+    assert re.findall(r"(?:-m\s+|bin/|uv run )raftviz(?![\w.])", guide.read_text("utf-8")) == []
+
+
+@pytest.mark.parametrize(
+    "name", ["writing-lessons", "scenario-language", "sessions-and-recordings"]
+)
+def test_introductions_are_short(name: str) -> None:
+    assert len((GUIDES / f"{name}.md").read_text("utf-8").split()) <= 600
+
+
+@pytest.mark.parametrize(
+    "mention",
+    [
+        "ui/widgets/link_label.py", "sim/rules.py", "no_such_file.py", "tests/nowhere", "ui/FEATURE/nothing.py",
+        "NoSuchClass", "no_such_function()", "NO_SUCH_LIMIT", "Session.paintEvent", "raftviz.sim.Nothing", "raftviz.live.client.World",
+        "python -m tests.guides.nothing", "pytest tests/nowhere", "raftviz nothing", "raftviz lessons nothing",
+        "raftviz run --theme dark", "--no-such-option",
+    ],
+)  # fmt: skip
+def test_a_wrong_mention_is_found(project: Project, tmp_path: Path, mention: str) -> None:
+    page = tmp_path / "page.md"
+    page.write_text(f"See `raft/rules.py`, `Session.dispatch` and `{mention}`.")
+    assert list(project.unknown(page)) == [mention]
+
+
+def test_a_wrong_link_is_found(tmp_path: Path) -> None:
+    page = tmp_path / "page.md"
+    page.write_text("# A\n\n```sh\n# B\n```\n\n[`a`](#a) [b](page.md#b) ![c](c.png)")
+    assert list(broken_links(page)) == ["page.md#b", "c.png"]
