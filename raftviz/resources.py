@@ -6,8 +6,10 @@ of the Git repository, they are next to the folder ``raftviz``.
 
 from pathlib import Path
 
-_PACKAGE = Path(__file__).resolve().parent
-_ROOTS = (_PACKAGE / "_data", _PACKAGE.parent)
+PACKAGE_FOLDER = Path(__file__).resolve().parent
+"""The folder of the package ``raftviz``."""
+
+_ROOTS = (PACKAGE_FOLDER / "_data", PACKAGE_FOLDER.parent)
 
 
 class MissingDataError(FileNotFoundError):

@@ -34,10 +34,9 @@ def settings_of(
     except ScriptError as error:
         where = f"{words[error.column - 1]}: " if 0 < error.column <= len(words) else ""
         raise Error(where + error.message) from None
-    is_list = isinstance(variants, Iterable) and not isinstance(variants, str)
     with as_error(ScriptError):
-        for name in variants if is_list else filter(None, [variants]):
-            enabled = read_variant(_line(str(name)), settings.variants)
+        for name in _names(variants):
+            enabled = read_variant(_line(name), settings.variants)
             settings = attrs.evolve(settings, variants=enabled)
     return settings
 
@@ -68,6 +67,13 @@ def file_name(path: object) -> str:
     name = os.fspath(path) if isinstance(path, os.PathLike) else path
     name = text_of(name or None, "the name of a file")
     return os.path.expanduser(name)  # noqa: PTH111 - Path raises an error for “~unknown”
+
+
+def _names(value: object) -> list[str]:
+    """Return the names in an argument that contains one name, several names or none."""
+    if isinstance(value, Iterable) and not isinstance(value, str):
+        return [*map(str, value)]
+    return [str(value)] if value else []
 
 
 def _line(*words: str) -> TokenStream:

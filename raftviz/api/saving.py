@@ -22,6 +22,7 @@ from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_writer import SessionWriter, UnwritableError, outline_of
 from raftviz.files.trace_files import FORMATS, Export
 from raftviz.raft.plurals import counted
+from raftviz.resources import PACKAGE_FOLDER
 from raftviz.session.session import Session
 from raftviz.sim.units import in_ms
 from raftviz.system.atomic_write import write_atomically
@@ -129,7 +130,7 @@ def _start(
     words: list[str], errors: IO[bytes], *, start_new_session: bool = False
 ) -> "subprocess.Popen[bytes]":
     """Start ``qt_process``. It finds the same modules as this process, also after a change of the folder."""
-    folders = [*filter(os.path.isabs, map(str, sys.path)), str(Path(__file__).parents[2])]
+    folders = [*filter(os.path.isabs, map(str, sys.path)), str(PACKAGE_FOLDER.parent)]
     return subprocess.Popen(
         [sys.executable, "-P", "-m", "raftviz.api.qt_process", *words],
         env={**os.environ, "PYTHONPATH": os.pathsep.join(folders), "PYTHONIOENCODING": "utf-8"},

@@ -22,7 +22,6 @@ from contextlib import closing, contextmanager
 from itertools import count
 from pathlib import Path
 
-import raftviz
 from raftviz.benchmarks import MissingLibraryError
 from raftviz.benchmarks.workload import Figures, seconds
 from raftviz.live import message_format
@@ -33,6 +32,7 @@ from raftviz.live.folder import Folder, create_or_open
 from raftviz.live.message_format import CommandFields, FrameReader, frame
 from raftviz.live.settings import live_settings
 from raftviz.raft.state_machine import registration
+from raftviz.resources import PACKAGE_FOLDER
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.sqlite_connection import connect as open_sqlite
 
@@ -226,7 +226,7 @@ def _pysyncobj_per_second(*, durable: bool) -> float:
                     str(_SECONDS),
                 ],
                 stdout=write,
-                env={**os.environ, "PYTHONPATH": str(Path(raftviz.__file__).parents[1])},
+                env={**os.environ, "PYTHONPATH": str(PACKAGE_FOLDER.parent)},
             )
             for number, own in enumerate(addresses)
         ]

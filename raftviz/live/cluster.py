@@ -8,7 +8,6 @@ import time
 from pathlib import Path
 from typing import Any, BinaryIO
 
-import raftviz
 from raftviz.live import event_file as events
 from raftviz.live.actions import CAN_PAUSE
 from raftviz.live.admin import Unreachable, ask, last_known_voters
@@ -20,6 +19,7 @@ from raftviz.raft.addresses import name
 from raftviz.raft.immutable import value
 from raftviz.raft.quorum import majority
 from raftviz.raft.server import Persistent
+from raftviz.resources import PACKAGE_FOLDER
 from raftviz.scenario.action_grammar import act_to_text
 from raftviz.sim.actions.types import Action
 from raftviz.sim.network import Network
@@ -273,7 +273,7 @@ def start_child(module: str, *arguments: str) -> subprocess.Popen[str]:
             "-P",  # do not import modules from the current folder
             "-c",
             _PROGRAM,
-            str(Path(raftviz.__file__).parents[1]),
+            str(PACKAGE_FOLDER.parent),
             f"raftviz.live.{module}",
             *arguments,
         ],

@@ -9,14 +9,13 @@ from collections.abc import Callable, Iterator
 from functools import cache
 from hashlib import blake2b
 from itertools import chain, count, islice
-from pathlib import Path
 
 import attrs
 
-import raftviz
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
 from raftviz.raft.variants import VARIANTS
+from raftviz.resources import PACKAGE_FOLDER
 from raftviz.search.counterexample_session import finding_of
 from raftviz.search.random.run_generator import generate_run
 from raftviz.search.random.shrinker import Shrinker
@@ -98,9 +97,8 @@ def code_version() -> str:
     All workers must have the same version. Otherwise, the result would depend on the worker.
     """
     taken = blake2b(RELEASE.encode(), digest_size=8)
-    home = Path(raftviz.__file__).parent
     for package in PACKAGES_OF_RUNS:
-        for file in sorted((home / package).rglob("*.py")):
+        for file in sorted((PACKAGE_FOLDER / package).rglob("*.py")):
             taken.update(file.read_bytes())
     return f"{RELEASE} ({taken.hexdigest()})"
 
