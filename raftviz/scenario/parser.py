@@ -25,6 +25,8 @@ from raftviz.scenario.variant_codes import variants_in
 from raftviz.sim.actions import types as acts
 from raftviz.sim.settings import MAX_SERVERS
 
+END_IS_MISSING = "the end of the file is missing: a saved session ends with “end”"
+
 VERSION = 1
 """The version of the file format. Files with another version are rejected."""
 
@@ -143,7 +145,7 @@ class ScenarioParser:
             raise ScriptError(_CLUSTER_FIRST, end.number, 1)
         if draft.look is not None:
             if not self._draft.has_ended:
-                raise end.error("the end of the file is missing: a saved session ends with “end”")
+                raise end.error(END_IS_MISSING)
             for branch in filter(None, (draft.look.place.branch, draft.look.compared)):
                 if branch not in draft.branches:
                     message = f"unknown branch “{branch}”"

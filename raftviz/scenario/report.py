@@ -17,6 +17,8 @@ from raftviz.sim.host import Host, Status
 from raftviz.sim.server_fields import SERVER_FIELDS
 from raftviz.sim.units import in_ms
 
+NO_VIOLATION = "No property was violated."
+
 
 @attrs.frozen
 class ScenarioResult:
@@ -195,4 +197,4 @@ def summary(outcome: ScenarioResult, violations: list[Violation]) -> Iterator[st
             f"{violation.explanation}"
         )
     if not violations:
-        yield "  No property was violated."
+        yield f"  {NO_VIOLATION}"

@@ -17,6 +17,8 @@ from raftviz.sim.history import Branch, History, Moment
 from raftviz.sim.units import duration_text, instant_text
 from raftviz.sim.world import Watcher, World, new_history
 
+REPLAYS_DIFFERENTLY = "this session replays differently than when it was saved"
+
 MAX_EVENTS = 2_000_000
 """The maximum number of events in all branches of a scenario.
 
@@ -332,7 +334,7 @@ class ScenarioRunner:
         if not self.replay_difference:
             same_until = instant_text(branch.time_at(branch.fork + known))
             self.replay_difference = (
-                "this session replays differently than when it was saved: the branch "
+                f"{REPLAYS_DIFFERENTLY}: the branch "
                 f"“{branch.name}” has different events after {same_until}"
             )
 

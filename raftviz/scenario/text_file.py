@@ -12,6 +12,8 @@ from pathlib import Path
 
 from raftviz.scenario.errors import ScriptError
 
+NOT_TEXT = "it contains data that is not text"
+
 MAX_SIZE = 1 << 22
 """The maximum size of a ``.raft`` file, in bytes."""
 
@@ -58,7 +60,7 @@ def decode_text(data: bytes, max_size: int = MAX_SIZE, kind: str = "scenario") -
             message = "the encoding of this line is unknown. Save the file with the encoding UTF-8."
             raise ScriptError(message, line, 1) from error
     if "\0" in text:
-        message = f"this file is not a {kind}: it contains data that is not text"
+        message = f"this file is not a {kind}: {NOT_TEXT}"
         raise ScriptError(message, line, 1)
     return text
 

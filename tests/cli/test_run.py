@@ -18,6 +18,10 @@ from raftviz.cli import runs
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.resources import asset_path
 from raftviz.scenario.action_grammar import example_of, usage_of
+from raftviz.scenario.report import NO_VIOLATION
+from raftviz.scenario.runner import REPLAYS_DIFFERENTLY
+from raftviz.scenario.text_file import NOT_TEXT
+from raftviz.sim.actions.network import NO_CUT_LINK
 from raftviz.sim.actions.types import ACTIONS
 
 NAMES = tuple(shipped_scenarios())
@@ -62,7 +66,7 @@ def as_json(*args: str | Path) -> dict[str, Any]:
 def test_each_built_in_scenario_ends_with_the_expected_exit_code(name: str) -> None:
     result = raftviz("run", name)
     assert result.exit_code == (name in VIOLATING)
-    assert ("No property was violated." in result.output) == (name not in VIOLATING)
+    assert (NO_VIOLATION in result.output) == (name not in VIOLATING)
     assert result.stderr == ""
 
 
@@ -76,7 +80,7 @@ def test_the_summary_shows_branches_notes_and_failed_conditions(scenario: Write)
     file = scenario('bookmark "a"\nheal\nbranch "b" from "a"\nrun 1s\nexpect S1.term == 99')
     output = raftviz("run", file).output
     assert "branch “b”: " in output
-    assert "no effect: no link is cut" in output
+    assert f"no effect: {NO_CUT_LINK}" in output
     assert "FAILED in line 7, at 1,000.0 ms: the condition “S1.term == 99” does not hold" in output
 
 
@@ -117,7 +121,7 @@ def test_the_guide_describes_each_key_of_the_json_output(clone: Path, scenario: 
 def test_the_json_output_contains_the_lines_without_effect(scenario: Write) -> None:
     (line,) = as_json(scenario("run 1ms\nheal"))["no_effect"]
     assert line["line"] == 4
-    assert "no link is cut" in line["explanation"]
+    assert NO_CUT_LINK in line["explanation"]
 
 
 def test_the_json_output_contains_the_state_of_each_branch(scenario: Write) -> None:
@@ -253,7 +257,7 @@ def test_a_binary_file_is_rejected(tmp_path: Path) -> None:
     file.write_bytes(b"\x89PNG\r\n\x1a\n\x00\x00\x00")
     result = raftviz("run", file)
     assert result.exit_code == 2
-    assert result.stderr.endswith("it contains data that is not text\n")
+    assert result.stderr.endswith(f"{NOT_TEXT}\n")
 
 
 @pytest.mark.parametrize("name", ["nothing-like-it.raft", "x" * 5_000, "."])
@@ -326,7 +330,7 @@ def test_a_saved_session_that_replays_differently_says_so_but_is_not_a_failure(
     other.write_text(text.replace("drop AppendEntriesResponse S2", "drop AppendEntriesResponse S3"))
     result = raftviz("run", other)
     assert result.exit_code == 0
-    assert "this session replays differently than when it was saved" in result.output
+    assert REPLAYS_DIFFERENTLY in result.output
     assert "branch “one is lost”" in as_json(other)["replay_difference"]
 
 

@@ -11,6 +11,8 @@ from raftviz.cli import commands as cli
 from raftviz.cli import search as cli_search
 from raftviz.files.scenario_files import read_scenario
 from raftviz.files.session_file import SessionLoader
+from raftviz.search.exhaustive.search import NONE_EXISTS
+from raftviz.search.random.search import NONE_FOUND
 from raftviz.search.results import SHRINKING, Finding, Progress
 
 
@@ -66,7 +68,7 @@ def test_a_search_that_does_not_find_the_bug_has_exit_code_1() -> None:
         "--variant", "ack_before_commit", "--property", "election_safety", "--limit", "0.1"
     )
     assert result.exit_code == 1
-    assert "No violation was found" in result.output
+    assert NONE_FOUND in result.output
 
 
 def test_a_variant_that_only_affects_performance_has_exit_code_0() -> None:
@@ -131,7 +133,7 @@ def test_the_within_option_searches_all_states_within_the_bounds() -> None:
     result = search("--variant", "none", "--within", "terms=1 crashes=0")
     assert result.exit_code == 0
     assert "Bounds: 3 servers, 1 term, 1 command, 0 crashes." in result.stderr
-    assert "No violation exists within these bounds" in result.stdout
+    assert NONE_EXISTS in result.stdout
 
 
 def test_a_counterexample_of_the_exhaustive_search_contains_a_session() -> None:

@@ -9,6 +9,7 @@ from raftviz.files.session_writer import outline_of
 from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.fingerprint import trace_hash
 from raftviz.scenario.parser import parse_scenario
+from raftviz.scenario.runner import REPLAYS_DIFFERENTLY
 from raftviz.session.session import Session
 from raftviz.sim.actions.types import Crash
 from raftviz.sim.settings import Settings
@@ -59,7 +60,7 @@ def test_files_without_traces_derive_the_progress_from_statements_and_time() -> 
 
 def test_a_session_that_replays_differently_opens_with_a_warning() -> None:
     opening = opened(written(long_session()).replace("crash S2", "crash S3"))
-    assert "replays differently than when it was saved" in opening.notice
+    assert REPLAYS_DIFFERENTLY in opening.notice.lower()
     assert opening.notice.endswith("3ms.")
     assert len(opening.session.branch) > 500
 

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from raftviz.scenario import runner as playing
 from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.parser import parse_scenario
+from raftviz.scenario.parser import END_IS_MISSING, parse_scenario
 from raftviz.scenario.runner import ScenarioRunner
 from raftviz.scenario.text_file import decode_text
 from tests.sim.worlds import HEAD, played
@@ -61,7 +61,7 @@ def test_the_error_message_says_that_the_end_of_the_file_is_missing() -> None:
     text, _ = WHOLE.split("branch “one is lost”".replace("“", '"').replace("”", '"'))
     error = refusal(text.replace('look "one is lost" at 1207.747ms', 'look "main" at 1ms'))
     assert error is not None
-    assert "the end of the file is missing" in str(error)
+    assert END_IS_MISSING in str(error)
 
 
 @given(st.data())

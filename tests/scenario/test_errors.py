@@ -15,6 +15,7 @@ from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.parser import parse_scenario
 from raftviz.scenario.text_file import MAX_SIZE, decode_text
 from raftviz.scenario.tokens import MAX_LINE
+from raftviz.sim.actions.network import NO_CUT_LINK
 from raftviz.sim.actions.types import BY_WORD
 from tests.golden.regenerate import golden_path
 from tests.sim.worlds import HEAD, played
@@ -269,7 +270,7 @@ def test_a_false_expectation_is_a_failure_but_the_scenario_continues() -> None:
 
 def test_an_action_without_an_effect_adds_a_note_with_its_line() -> None:
     player = played("cluster 5\nheal\n")
-    assert [(note.line, note.sentence) for note in player.notes] == [(3, "no link is cut")]
+    assert [(note.line, note.sentence) for note in player.notes] == [(3, NO_CUT_LINK)]
 
 
 def test_an_action_that_the_leader_rejects_adds_a_note() -> None:

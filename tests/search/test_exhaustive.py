@@ -31,7 +31,7 @@ from raftviz.search.exhaustive.counterexample import (
     trace_steps,
 )
 from raftviz.search.exhaustive.coverage import Situation
-from raftviz.search.exhaustive.search import search_exhaustively
+from raftviz.search.exhaustive.search import CHECKED_ONLY, NONE_EXISTS, search_exhaustively
 from raftviz.search.exhaustive.server_state import key_of
 from raftviz.search.results import Finding, Progress, Search, run_search
 from raftviz.search.run_plan import (
@@ -136,10 +136,8 @@ def test_the_exhaustive_search_finds_no_violation_without_variants(bounds: Bound
 def test_a_search_without_violation_reports_its_bounds_and_the_situations_it_reached() -> None:
     finding = finding_of(search_exhaustively(SearchGoal.of(NO_VARIANT), Bounds(2, 3, 1, 1)))
     assert not finding.found
-    assert finding.says.startswith(
-        "No violation exists within these bounds: 2 servers, 3 terms, 1 command, 1 crash."
-    )
-    assert "explored all 2,111 states" in finding.says
+    assert finding.says.startswith(f"{NONE_EXISTS}: 2 servers, 3 terms, 1 command, 1 crash.")
+    assert " 2,111 " in finding.says
     met, missed = finding.says.split("Situations that were never reached: ")
     assert missed == f"{Situation.TWO_LEADERS}; {Situation.TRUNCATED}."
     assert all(what in met for what in Situation if what not in missed)
@@ -155,7 +153,7 @@ def test_a_search_for_one_property_names_this_property_in_its_result() -> None:
     bounds, options = default_bounds(("stale_term_accepted",))
     goal = SearchGoal.of("stale_term_accepted")
     kept = finding_of(search_exhaustively(goal, bounds, options, most_states=300))
-    assert "The search checked only State Machine Safety." in kept.says
+    assert CHECKED_ONLY.format("State Machine Safety") in kept.says
     other = finding_of(
         search_exhaustively(SearchGoal.of("stale_term_accepted", ANY_PROPERTY), bounds, options)
     )

@@ -15,7 +15,7 @@ from raftviz.scenario.parser import parse_scenario
 from raftviz.scenario.runner import ScenarioRunner
 from raftviz.search.counterexample_session import BROKEN, WHOLE
 from raftviz.search.random.run_generator import generate_run, random_cluster
-from raftviz.search.random.search import APART, PACKAGES_OF_RUNS, search_randomly
+from raftviz.search.random.search import APART, NONE_FOUND, PACKAGES_OF_RUNS, search_randomly
 from raftviz.search.results import SEARCHING, SHRINKING, Finding
 from raftviz.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal, run_to_violation
 from raftviz.sim.actions.types import DisableVariant
@@ -113,7 +113,7 @@ def test_the_random_search_finds_no_violation_without_variants(property_name: st
     assert not finding.found
     assert finding.runs >= 60
     assert finding.session == ""
-    assert "No violation was found" in finding.says
+    assert NONE_FOUND in finding.says
 
 
 def test_the_search_looks_for_the_chosen_property() -> None:

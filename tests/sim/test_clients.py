@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.raft.messages import ClientRequest, ClientResponse
+from raftviz.sim.actions.clients import NO_REGULAR_REQUESTS, STILL_WAITING
 from raftviz.sim.client import Client
 from raftviz.sim.events import Delivered, Woke
 from raftviz.sim.units import ms
@@ -150,7 +151,7 @@ def test_two_simultaneous_requests_are_sent_by_two_clients() -> None:
 def test_a_client_cannot_send_a_second_request_before_the_response() -> None:
     world = led_by(1)
     do(world, "request x=1 from C3")
-    assert note_of(do(world, "request y=1 from C3")) == "C3 is still waiting for a response"
+    assert note_of(do(world, "request y=1 from C3")) == STILL_WAITING.format("C3")
     assert world.clients[-3].serial == 1
 
 
@@ -214,7 +215,7 @@ def test_the_settings_can_add_a_client_with_regular_requests() -> None:
 
 
 def test_stopping_requests_without_any_has_no_effect() -> None:
-    assert note_of(do(led_by(1), "requests off")) == "no client sends regular requests"
+    assert note_of(do(led_by(1), "requests off")) == NO_REGULAR_REQUESTS
 
 
 @pytest.mark.parametrize("servers", [1, 2, 7])

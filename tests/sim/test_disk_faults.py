@@ -18,6 +18,7 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Persistent, Snapshot
 from raftviz.raft.state_machine import Replica
 from raftviz.sim import disk_image as platter
+from raftviz.sim.actions.disks import NO_WRITE
 from raftviz.sim.events import Wrote
 from raftviz.sim.host import Disk, Status
 from raftviz.sim.units import ms
@@ -105,7 +106,7 @@ def test_a_restarted_server_removes_a_torn_write_and_reports_it() -> None:
 def test_tearing_a_write_of_an_idle_disk_has_no_effect() -> None:
     world = led_by(1, 3)
     run(world, 20)
-    assert "no disk write" in note_of(do(world, "tear S2"))
+    assert NO_WRITE.format("S2") in note_of(do(world, "tear S2"))
 
 
 # Damaged bits

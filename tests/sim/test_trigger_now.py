@@ -2,6 +2,9 @@
 
 from raftviz.raft.cluster import Options
 from raftviz.raft.messages import AppendEntriesRequest, ClientRequest, RequestVoteRequest
+from raftviz.sim.actions.clients import NO_REQUEST
+from raftviz.sim.actions.disks import NO_SPACE, NO_WRITE
+from raftviz.sim.actions.servers import NO_BATCH
 from raftviz.sim.events import Acted, Woke, Wrote
 from raftviz.sim.units import ms
 from raftviz.sim.world import World
@@ -78,12 +81,12 @@ def test_a_finish_write_action_does_not_prevent_a_write_error() -> None:
 def test_finish_write_has_no_effect_on_a_full_disk() -> None:
     world = writing()
     do(world, "fill-disk S1")
-    assert note_of(do(world, "finish-write S1")) == "the disk of S1 is full"
+    assert note_of(do(world, "finish-write S1")) == NO_SPACE.format("S1")
 
 
 def test_finish_write_without_a_write_has_no_effect() -> None:
     world = a_world(3)
-    assert note_of(do(world, "finish-write S1")) == "S1 has no disk write in progress"
+    assert note_of(do(world, "finish-write S1")) == NO_WRITE.format("S1")
 
 
 # Batches
@@ -118,7 +121,7 @@ def test_a_batch_that_an_action_sent_is_not_sent_again() -> None:
 
 def test_send_batch_without_waiting_commands_has_no_effect() -> None:
     world = led_by(1)
-    assert note_of(do(world, "send-batch S1")) == "S1 has no new entries to send"
+    assert note_of(do(world, "send-batch S1")) == NO_BATCH.format("S1")
 
 
 # Clients
@@ -151,6 +154,6 @@ def test_waking_a_client_adds_an_action_and_an_event_to_the_history() -> None:
 
 def test_waking_an_idle_client_has_no_effect() -> None:
     world = a_world(3)
-    assert note_of(do(world, "wake C1")) == "C1 has no request to send"
+    assert note_of(do(world, "wake C1")) == NO_REQUEST.format("C1")
     do(world, "request x=1 to S1", "requests off")
     assert not note_of(do(world, "wake C1"))

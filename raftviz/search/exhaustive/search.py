@@ -22,6 +22,10 @@ from raftviz.search.exhaustive.coverage import Situation
 from raftviz.search.results import SHRINKING, Finding, Search
 from raftviz.search.run_plan import ANY_PROPERTY, SNAPSHOT_RULES, SearchGoal
 
+CHECKED_ONLY = "The search checked only {}."
+
+NONE_EXISTS = "No violation exists within these bounds"
+
 _UNTESTED_RULES = {
     "snapshots": SNAPSHOT_RULES,
     "failing commands": {"applied_after_failure"},
@@ -113,7 +117,7 @@ def _coverage_text(goal: SearchGoal, bounds: Bounds, reached: SearchResult) -> I
     level = reached.level
     if reached.complete:
         yield (
-            f"No violation exists within these bounds: {bounds.words}. This includes any number of "
+            f"{NONE_EXISTS}: {bounds.words}. This includes any number of "
             f"delayed, lost and duplicated messages. The search explored all "
             f"{counted(level.states, 'state')}, up to {counted(level.depth, 'step')} from the start."
         )
@@ -125,7 +129,7 @@ def _coverage_text(goal: SearchGoal, bounds: Bounds, reached: SearchResult) -> I
         )
     if goal.property_name != ANY_PROPERTY:
         title = next(one.title for one in PROPERTIES if one.name == goal.property_name)
-        yield f"The search checked only {title}."
+        yield CHECKED_ONLY.format(title)
     for when, is_reached in (("reached", True), ("never reached", False)):
         if some := [one for one in Situation if (one in reached.sometimes) is is_reached]:
             yield f"Situations that were {when}: {'; '.join(some)}."

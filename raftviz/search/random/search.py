@@ -24,6 +24,8 @@ from raftviz.search.run_plan import ANY_PROPERTY, Plan, SearchGoal, run_to_viola
 from raftviz.search.worker_pools import InlinePool, TaskDispatcher, WorkerPool, WorkerPoolError
 from raftviz.version import RELEASE
 
+NONE_FOUND = "No violation was found"
+
 LIMIT_S = 60.0
 """The default time limit of a search, in seconds."""
 
@@ -188,7 +190,7 @@ def _tasks(goal: SearchGoal, first: int, runs: int | None) -> Iterator[SeedRange
 
 
 def _nothing_found(goal: SearchGoal, runs: int, seconds: float) -> Finding:
-    says = f"No violation was found in {counted(runs, 'random run')}."
+    says = f"{NONE_FOUND} in {counted(runs, 'random run')}."
     variant = VARIANTS.get(goal.variant)
     if variant is not None and goal.property_name == ANY_PROPERTY and variant.slowdown:
         says += f" The bug {goal.variant} only affects performance: {variant.slowdown}."

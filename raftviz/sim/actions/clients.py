@@ -13,6 +13,12 @@ from raftviz.sim.events import Acted
 from raftviz.sim.units import NEVER
 from raftviz.sim.world import World
 
+NO_REQUEST = "{} has no request to send"
+
+STILL_WAITING = "{} is still waiting for a response"
+
+NO_REGULAR_REQUESTS = "no client sends regular requests"
+
 
 @value
 class Request(Action):
@@ -50,7 +56,7 @@ def _idle_client(scene: ActionContext, number: int) -> Client:
     """Return the client with this number. Raises NoEffect if it is waiting for a response."""
     asker = scene.clients.get(-number, Client(-number))
     if asker.operation is not None:
-        raise NoEffect(f"{name(asker.id)} is still waiting for a response")
+        raise NoEffect(STILL_WAITING.format(name(asker.id)))
     return asker
 
 
@@ -68,7 +74,7 @@ class Wake(Action):
         """Raise NoEffect if the client has no request to send or to repeat."""
         sleeper = scene.clients.get(-self.client)
         if sleeper is None or sleeper.alarm_us >= NEVER:
-            raise NoEffect(f"{name(-self.client)} has no request to send")
+            raise NoEffect(NO_REQUEST.format(name(-self.client)))
 
     def perform(self, world: World) -> None:
         """Make the client send the request."""
@@ -95,7 +101,7 @@ class SetRequests(Action):
     def check(self, scene: ActionContext) -> None:
         """Raise NoEffect if the action stops the regular requests, but there are none."""
         if not self.every_us and not any(c.every_us for c in scene.clients.values()):
-            raise NoEffect("no client sends regular requests")
+            raise NoEffect(NO_REGULAR_REQUESTS)
 
     def perform(self, world: World) -> None:
         """Start or stop the regular requests of a client."""

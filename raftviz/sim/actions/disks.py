@@ -12,6 +12,10 @@ from raftviz.sim.events import Acted
 from raftviz.sim.host import Host, Status, host_after_crash
 from raftviz.sim.world import World
 
+NO_SPACE = "the disk of {} is full"
+
+NO_WRITE = "{} has no disk write in progress"
+
 _ANY = tuple(Status)
 
 
@@ -41,7 +45,7 @@ class Tear(ServerAction):
     activity = "crash servers during disk writes"
 
     def _obstacle(self, host: Host) -> str:
-        return "" if host.disk.writes else f"{name(host.id)} has no disk write in progress"
+        return "" if host.disk.writes else NO_WRITE.format(name(host.id))
 
     def _change(self, world: World, host: Host) -> None:
         torn = platter.torn_record(host.disk.writes[0].persistent)
@@ -124,8 +128,8 @@ class FinishWrite(ServerAction):
 
     def _obstacle(self, host: Host) -> str:
         if not host.disk.writes:
-            return f"{name(host.id)} has no disk write in progress"
-        return f"the disk of {name(host.id)} is full" if host.disk.full else ""
+            return NO_WRITE.format(name(host.id))
+        return NO_SPACE.format(name(host.id)) if host.disk.full else ""
 
     def _change(self, world: World, host: Host) -> None:
         oldest, *later = host.disk.writes

@@ -16,6 +16,8 @@ from raftviz.sim.network import Flight, HeldFlight, Network
 from raftviz.sim.routes import CUT_PLACE
 from raftviz.sim.world import World
 
+NO_CUT_LINK = "no link is cut"
+
 
 @value
 class NetworkAction(Action):
@@ -108,7 +110,7 @@ class Heal(NetworkAction):
 
     def _network_after(self, scene: ActionContext) -> Network:
         if not scene.network.groups and not scene.network.cuts:
-            raise NoEffect("no link is cut")
+            raise NoEffect(NO_CUT_LINK)
         return attrs.evolve(scene.network, groups=(), cuts=frozenset())
 
     def _because(self) -> tuple[Explanation, ...]:

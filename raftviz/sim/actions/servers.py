@@ -19,6 +19,8 @@ from raftviz.sim.host import Disk, Host, Status, Write, host_after_crash
 from raftviz.sim.units import NEVER
 from raftviz.sim.world import World
 
+NO_BATCH = "{} has no new entries to send"
+
 _STATES = {
     Status.UP: "is running",
     Status.CRASHED: "has already crashed",
@@ -186,7 +188,7 @@ class SendBatch(ServerAction):
     activity = "send collected commands"
 
     def _obstacle(self, host: Host) -> str:
-        return f"{name(host.id)} has no new entries to send" if host.batch_us >= NEVER else ""
+        return NO_BATCH.format(name(host.id)) if host.batch_us >= NEVER else ""
 
     def _change(self, world: World, host: Host) -> None:
         rested = attrs.evolve(host, batch_us=NEVER)

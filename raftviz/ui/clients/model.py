@@ -19,6 +19,8 @@ from raftviz.session.branch_index import BranchIndex
 from raftviz.sim.client import Client
 from raftviz.sim.history import Branch, History, Record
 
+TOO_MANY_ORDERS = "Too many operations overlap in time to check linearizability."
+
 
 @value
 class Attempt:
@@ -201,7 +203,7 @@ def verdict_words(operations: Operations, count: int) -> str:
             "the simulation started. It is unknown when clients sent the commands in these entries."
         )
     if verdict is Verdict.UNKNOWN:
-        return f"{many}. Too many operations overlap in time to check linearizability."
+        return f"{many}. {TOO_MANY_ORDERS}"
     if not told:
         return "No client has received a response yet."
     if because is None:

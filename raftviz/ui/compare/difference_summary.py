@@ -24,6 +24,10 @@ from raftviz.sim.host import Host, Status
 from raftviz.sim.network import Network
 from raftviz.sim.units import ms_text
 
+IDENTICAL = "Both branches are identical so far."
+
+ONLY_TIMERS_DIFFER = "The branches differ only in timers and messages."
+
 LEADERS = "Leaders and failures"
 COMMITS = "Committed entries"
 TERMS = "Terms and votes"
@@ -143,8 +147,8 @@ def summary(
     if first is not None:
         return f"{first.sentence(sides)}."
     if have_diverged:
-        return "The branches differ only in timers and messages."
-    return "Both branches are identical so far."
+        return ONLY_TIMERS_DIFFER
+    return IDENTICAL
 
 
 def violation_text(violation: Violation, branch: str) -> str:

@@ -21,6 +21,8 @@ from raftviz.sim.history import Record
 from raftviz.sim.units import ms_text
 from raftviz.ui.compare.difference_summary import Sides
 
+SETTINGS_DIFFER = "The settings differ"
+
 DIFFERENT_RULES = "The cause is that the branches use different rules of Raft."
 DIFFERENT_START = "The branches already differ at the start of the simulation."
 
@@ -45,7 +47,7 @@ class Step:
 def divergence_text(comparison: Comparison, sides: Sides) -> str:
     """Describe when and how the branches diverge. Return "" if they have not diverged."""
     if unlike := comparison.settings_differ:
-        return f"The settings differ: {_settings_words(comparison, unlike, sides)}."
+        return f"{SETTINGS_DIFFER}: {_settings_words(comparison, unlike, sides)}."
     if not len(comparison):
         return ""
     label = divergence_label(comparison, sides)

@@ -16,6 +16,8 @@ from raftviz.ui.widgets.glossary_label import SCHEME
 from raftviz.ui.widgets.layouts import column_layout
 from raftviz.ui.widgets.safe_html import PageBrowser
 
+NOTHING_FOUND = "No entry contains this text. Try a shorter text."
+
 
 class GlossaryView(View):
     """Shows all entries of the glossary, or only the entries that contain the search text."""
@@ -56,9 +58,7 @@ class GlossaryView(View):
 
     def _fill(self) -> None:
         found = search(self.line.text())
-        text = "".join(map(self._entry, found)) or (
-            "<p>No entry contains this text. Try a shorter text.</p>"
-        )
+        text = "".join(map(self._entry, found)) or (f"<p>{NOTHING_FOUND}</p>")
         self.page.setHtml(text)
 
     def _entry(self, entry: Entry) -> str:

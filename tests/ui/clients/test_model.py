@@ -20,7 +20,7 @@ from raftviz.ui.clients.layout import (
     operation_words,
     steps,
 )
-from raftviz.ui.clients.model import Operations, verdict_words
+from raftviz.ui.clients.model import TOO_MANY_ORDERS, Operations, verdict_words
 from raftviz.ui.common.time_axis import TimeScale, VisibleTimeRange
 from tests.random_runs import runs
 from tests.sim.worlds import do, led_by, wait
@@ -152,7 +152,7 @@ class TestVerdicts:
         do(world, *(f'request "append x {n}" to S1 from C{n}' for n in range(1, 10)))
         wait(world, "answered == 9")
 
-        assert "Too many operations" in verdict_words(read(world), len(world.branch))
+        assert TOO_MANY_ORDERS in verdict_words(read(world), len(world.branch))
 
 
 class TestTheChart:

@@ -29,8 +29,8 @@ from raftviz.sim.units import ms
 from raftviz.ui.common.theme import DARK
 from raftviz.ui.compare.cause_cards import MOST_CARDS, ChainView
 from raftviz.ui.compare.controller import FIRST_CAUSE
-from raftviz.ui.compare.difference_summary import COMMITS, LEADERS
-from raftviz.ui.compare.difference_text import Step
+from raftviz.ui.compare.difference_summary import COMMITS, IDENTICAL, LEADERS
+from raftviz.ui.compare.difference_text import SETTINGS_DIFFER, Step
 from raftviz.ui.compare.page import CompareView
 from raftviz.ui.compare.pane import Pane
 from tests.ui.screenshots.misfits import misfits
@@ -445,7 +445,7 @@ class TestDisplay:
         for kind in BOTH_SIDES:
             one = pane(person, kind)
             assert not list(one._server_marks.places())
-        assert view_of(person).summary.text() == "Both branches are identical so far."
+        assert view_of(person).summary.text() == IDENTICAL
         assert view_of(person).differences.topLevelItemCount() == 0
 
     def test_the_page_names_the_action_that_made_the_branches_diverge(self, person: Person) -> None:
@@ -471,7 +471,7 @@ class TestDisplay:
         old = person.session.branch
         person.press("N")
         person.window.compare.compare_with(old)
-        assert view_of(person).summary.text() == "Both branches are identical so far."
+        assert view_of(person).summary.text() == IDENTICAL
         person.press("I")
         assert f"{MAX_EVENTS_A_TICK:,}" in person.status
 
@@ -547,7 +547,7 @@ class TestTwoSessions:
         two_futures(person)
         home = person.session
         person.window.compare.compare_with_file(str(shipped_scenarios()["leader-crashes"]))
-        assert view_of(person).divergence.text().startswith("The settings differ: ")
+        assert view_of(person).divergence.text().startswith(SETTINGS_DIFFER)
         time_us(person)
         person.press("\\")
         guest = person.session

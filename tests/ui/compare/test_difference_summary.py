@@ -5,9 +5,11 @@ from raftviz.sim.history import Moment
 from raftviz.sim.world import World
 from raftviz.ui.compare.difference_summary import (
     COMMITS,
+    IDENTICAL,
     LEADERS,
     LOGS,
     NETWORK_SETTINGS,
+    ONLY_TIMERS_DIFFER,
     REQUESTS,
     Sides,
     difference_groups,
@@ -93,13 +95,13 @@ def test_otherwise_the_summary_is_the_first_difference_of_the_list() -> None:
 
 def test_identical_branches_are_reported_as_identical() -> None:
     left, right = two_worlds()
-    assert sentence(left, right, have_diverged=False) == "Both branches are identical so far."
+    assert sentence(left, right, have_diverged=False) == IDENTICAL
 
 
 def test_after_equal_states_only_timers_and_messages_can_differ() -> None:
     left, right = two_worlds()
     run(left, 5)
-    assert sentence(left, right) == "The branches differ only in timers and messages."
+    assert sentence(left, right) == ONLY_TIMERS_DIFFER
 
 
 def test_a_server_that_crashed_in_one_branch_differs_in_its_role_and_log_only() -> None:

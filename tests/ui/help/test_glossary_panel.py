@@ -10,7 +10,7 @@ from raftviz.reference.rulebook import RULES
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.ui.common.theme import DARK, contrast
-from raftviz.ui.help.glossary_panel import GlossaryView
+from raftviz.ui.help.glossary_panel import NOTHING_FOUND, GlossaryView
 from raftviz.ui.rules.panel import RulesView
 from raftviz.ui.widgets.glossary_label import GlossaryLabel, with_words
 from tests.ui.user import Person, SharedWindow
@@ -42,7 +42,7 @@ def test_the_key_opens_the_glossary_with_the_focus_in_the_search(
 
 def test_a_search_without_results_says_what_to_do(view: GlossaryView) -> None:
     QTest.keyClicks(view.line, "qqq")
-    assert "Try a shorter text" in view.page.toPlainText()
+    assert NOTHING_FOUND in view.page.toPlainText()
 
 
 def test_a_link_leads_to_its_entry(view: GlossaryView) -> None:

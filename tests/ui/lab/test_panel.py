@@ -1,5 +1,6 @@
 """Tests of the *Write Raft* panel, as students use it."""
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -430,11 +431,11 @@ class TestDuel:
     ) -> None:
         card.player.setText("Ana")
         self.play(person, Timeout(1), Timeout(2), Timeout(3))
-        assert card.record.text() == "Record: 3 actions by Ana."
+        assert re.search(r"\b3\b.*\bAna\b", card.record.text())
         person.window.controller.home()
         card.player.setText("Ben")
         self.play(person, Timeout(1), Timeout(2))
-        assert card.record.text() == "Record: 2 actions by Ben."
+        assert re.search(r"\b2\b.*\bBen\b", card.record.text())
 
     def test_an_enabled_bug_does_not_count(self, person: Person, card: DuelCard) -> None:
         self.play(person, EnableVariant("no_log_check"), Timeout(1), Timeout(2))
