@@ -84,6 +84,8 @@ class Project:
                 pieces += [line.partition(" #")[0].strip() for line in text.splitlines()]
             else:
                 pieces += re.findall(r"(?<![\w/.-])(?:raftviz|tests|assets)[./][\w./-]*\w", text)
+                for module, names in re.findall(r"from (raftviz[\w.]*) import ([\w, ]+)", text):
+                    pieces += [f"{module}.{name.split()[0]}" for name in names.split(",")]
         for piece in dict.fromkeys(pieces):
             if not piece.startswith(NOT_IN_THE_PROJECT) and not self.exists(piece):
                 yield piece
@@ -96,7 +98,7 @@ class Project:
             return all(map(self.exists, inside)) and (
                 words[0] != "raftviz" or self.has_command(words[1:])
             )
-        word = re.split(r"[(\[=]", piece)[0]
+        word = re.split(r"[(\[=]", piece)[0].removeprefix("@")
         if re.search(r"(^|/)(\d+-)?my[-_]|^\.venv", word):
             return True
         if FILE.fullmatch(word) or PATH.fullmatch(word.partition("::")[0]):

@@ -48,13 +48,19 @@ def test_introductions_are_short(name: str) -> None:
         "ui/widgets/link_label.py", "sim/rules.py", "no_such_file.py", "tests/nowhere", "ui/FEATURE/nothing.py",
         "NoSuchClass", "no_such_function()", "NO_SUCH_LIMIT", "Session.paintEvent", "raftviz.sim.Nothing", "raftviz.live.client.World",
         "python -m tests.guides.nothing", "pytest tests/nowhere", "raftviz nothing", "raftviz lessons nothing",
-        "raftviz run --theme dark", "--no-such-option",
+        "raftviz run --theme dark", "--no-such-option", "@no_such_decorator",
     ],
 )  # fmt: skip
 def test_a_wrong_mention_is_found(project: Project, tmp_path: Path, mention: str) -> None:
     page = tmp_path / "page.md"
     page.write_text(f"See `raft/rules.py`, `Session.dispatch` and `{mention}`.")
     assert list(project.unknown(page)) == [mention]
+
+
+def test_a_wrong_import_is_found(project: Project, tmp_path: Path) -> None:
+    page = tmp_path / "page.md"
+    page.write_text("```python\nfrom raftviz.live.client import LiveClient, Nothing\n```")
+    assert list(project.unknown(page)) == ["raftviz.live.client.Nothing"]
 
 
 def test_a_wrong_link_is_found(tmp_path: Path) -> None:
