@@ -292,11 +292,11 @@ def _check_step(
         yield LessonFault(step.line, f"{title} ends without any action of the student")
         return
     for _ in run.solving(step, delay_us):
-        for failure in run.failures:
+        for failure in run.blocks.failures:
             yield LessonFault(failure.line, f"the solution failed: {failure.sentence}")
             return
     rules, left = run.lesson.rules, run.current
-    if rules is not None and (hindrance := run.count_actions().obstacle(rules)):
+    if rules is not None and (hindrance := run.observer.count_actions().obstacle(rules)):
         yield LessonFault(step.line, f"the solution breaks the rules of the challenge: {hindrance}")
     elif left.question is not None:
         message = f"{title} cannot be finished: the last question is not answered"

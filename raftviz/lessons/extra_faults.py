@@ -32,11 +32,11 @@ def find_fragile_answers(lesson: Lesson) -> list[LessonFault]:
 
 def _misfits(run: LessonRun, question: Question) -> Iterator[str]:
     """Yield a sentence for each extra action after which the explanation does not fit the answer."""
-    expected = run.correct_answer(question).value
+    expected = run.questions.correct_answer(question).value
     for words, action in _extra_actions(run):
         extra = NumberedStatement(ActionStatement(action), question.line)
         try:
-            value = run.correct_answer(question, extra).value
+            value = run.questions.correct_answer(question, extra).value
         except ScriptError:
             value = None
         if not fits_explanation(question, value, expected):

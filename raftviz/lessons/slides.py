@@ -14,7 +14,8 @@ from raftviz.lessons.class_plan import Slide
 from raftviz.lessons.correct_answer import CorrectAnswer
 from raftviz.lessons.moments import SPEEDS, ShownMoment, reading_moment
 from raftviz.lessons.pictures import with_pictures
-from raftviz.lessons.runner import LessonRun, LessonState
+from raftviz.lessons.run_progress import LessonState
+from raftviz.lessons.runner import LessonRun
 from raftviz.lessons.shared_run import SharedRun, shared_step, sides_of
 from raftviz.lessons.step_progress import Answer
 from raftviz.scenario.errors import ScriptError

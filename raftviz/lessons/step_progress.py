@@ -235,3 +235,8 @@ class StepProgress:
             for at, task in self.current_tasks.items()
             if isinstance(task, MeasurementTask) and at not in self.done_tasks
         }
+
+
+def shared_events(position: Cursor, branch: Branch) -> int:
+    """Return how many of the events before this position are also on ``branch``."""
+    return min(position.count, position.branch.shared_with(branch))

@@ -92,14 +92,14 @@ def test_the_explanation_stays_if_it_fits_the_actions(actions):
 def test_an_extra_fault_is_reported_before_the_answer_and_costs_no_point(extra):
     run = after(Crash(5), *extra)
     assert run.current.question_departure is not None
-    assert run.answer(NO).departure is not None
-    assert run.own_answers == {}
+    assert run.questions.answer(NO).departure is not None
+    assert run.progress.own_answers == {}
 
 
 def test_the_expected_answer_keeps_its_point_although_the_run_has_another_result():
     run = after(Crash(5), Crash(4), Crash(3))
-    assert run.answer(YES).correct.value == NO
-    assert [*run.own_answers.values()] == [True]
+    assert run.questions.answer(YES).correct.value == NO
+    assert [*run.progress.own_answers.values()] == [True]
 
 
 def test_an_answer_after_a_departure_implies_no_belief():
@@ -116,7 +116,7 @@ def test_another_correct_answer_is_a_departure_even_if_the_cluster_looks_the_sam
     run = start_lesson(body, FIVE)
     act(run, Crash(5), Request("b=1"))
     assert run.current.question_departure is None
-    assert run.answer(YES).departure is not None
+    assert run.questions.answer(YES).departure is not None
 
 
 def test_the_notice_disappears_when_the_student_corrects_the_mistake():
@@ -128,7 +128,7 @@ def test_the_notice_disappears_when_the_student_corrects_the_mistake():
 
 def test_an_action_between_the_answer_and_its_result_is_a_departure():
     run = after(Crash(5))
-    answer = run.answer(NO)
+    answer = run.questions.answer(NO)
     act(run, Crash(1))
     assert answer.is_revealed
     assert answer.departure is not None
@@ -137,7 +137,7 @@ def test_an_action_between_the_answer_and_its_result_is_a_departure():
 
 def test_an_action_after_the_result_changes_nothing():
     run = after(Crash(5))
-    answer = run.answer(NO)
+    answer = run.questions.answer(NO)
     watch(run)
     act(run, Crash(1))
     assert answer.departure is None
@@ -158,7 +158,7 @@ class TestAFaultInAnEarlierStep:
         run.reset()
         act(run, Crash(5))
         assert (run.number, run.current.start_departure) == (1, None)
-        assert run.answer(YES).departure is None
+        assert run.questions.answer(YES).departure is None
 
     def test_is_gone_when_the_lesson_shows_the_solution(self, run):
         run.show_solution()
@@ -197,7 +197,7 @@ def test_the_final_test_does_not_count_a_question_whose_cluster_was_changed():
     test = read_file(final_test_path(1))
     run, (first, *others) = LessonRun(test), test.ids.questions
     act(run, Crash(min(at for at, host in run.session.moment.state.hosts.items() if host.is_up)))
-    assert run.answer(-1).departure is not None
+    assert run.questions.answer(-1).departure is not None
     assert "9 of 9" in result_of_test(test, dict.fromkeys(others, True), {first})
 
 

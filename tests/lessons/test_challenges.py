@@ -56,7 +56,7 @@ class TestActionCount:
         run.session.dispatch(Restart(1))
         run.session.advance_to(ms(500))
         run.session.dispatch(Crash(1))
-        assert run.count_actions().acts == 1
+        assert run.observer.count_actions().acts == 1
 
     def test_only_the_actions_in_the_current_branch_count(self) -> None:
         run = begun()
@@ -66,8 +66,8 @@ class TestActionCount:
         run.session.dispatch(Crash(1))
         run.session.dispatch(Crash(2))
         run.observe()
-        assert run.challenge_result is not None
-        assert run.challenge_result.acts == 2
+        assert run.observer.challenge_result is not None
+        assert run.observer.challenge_result.acts == 2
 
     def test_all_tasks_of_a_challenge_must_be_completed_in_the_same_branch(self) -> None:
         two = BODY.replace(
@@ -83,7 +83,7 @@ class TestActionCount:
         run.session.dispatch(Crash(2))
         run.observe()
         assert len(run.current.done_tasks) == 1
-        assert run.challenge_result is None
+        assert run.observer.challenge_result is None
 
     def test_a_student_can_return_to_an_earlier_branch_and_complete_the_challenge(self) -> None:
         run = begun()
@@ -96,21 +96,21 @@ class TestActionCount:
         run.observe()
         run.session.dispatch(Crash(2))
         run.observe()
-        assert run.challenge_result is not None
+        assert run.observer.challenge_result is not None
 
     def test_undone_actions_do_not_count(self) -> None:
         run = begun("allow: [crash]\n")
         undo = []
         run.session.on_edit = lambda edit: undo.append(edit.undo)
         run.session.dispatch(Request("x=1"))
-        assert run.count_actions().forbidden_actions == ("request",)
+        assert run.observer.count_actions().forbidden_actions == ("request",)
         undo[-1]()
-        assert run.count_actions() == ActionCount()
+        assert run.observer.count_actions() == ActionCount()
         run.session.dispatch(Crash(1))
         run.session.dispatch(Crash(2))
         run.observe()
-        assert run.challenge_result is not None
-        assert run.challenge_result.acts == 2
+        assert run.observer.challenge_result is not None
+        assert run.observer.challenge_result.acts == 2
 
 
 class TestRules:
@@ -120,27 +120,27 @@ class TestRules:
         run.session.dispatch(Crash(1))
         run.session.dispatch(Crash(2))
         run.observe()
-        assert run.challenge_result is None
+        assert run.observer.challenge_result is None
         rules = run.lesson.rules
         assert rules is not None
-        assert Request.activity in run.count_actions().obstacle(rules)
+        assert Request.activity in run.observer.count_actions().obstacle(rules)
         run.session.go_to_start()
         run.session.dispatch(Crash(1))
         run.session.dispatch(Crash(2))
         run.observe()
-        assert run.challenge_result is not None
+        assert run.observer.challenge_result is not None
 
     def test_a_challenge_can_forbid_certain_actions(self) -> None:
         run = begun("forbid: [partition]\n")
         run.session.dispatch(Partition(((1, 2), (3, 4, 5))))
-        assert run.count_actions().forbidden_actions == ("partition",)
+        assert run.observer.count_actions().forbidden_actions == ("partition",)
 
     def test_a_challenge_cannot_be_completed_with_too_many_actions(self) -> None:
         run = begun("acts: 2\n")
         for server in (3, 1, 2):
             run.session.dispatch(Crash(server))
         run.observe()
-        assert run.challenge_result is None
+        assert run.observer.challenge_result is None
 
     @pytest.mark.parametrize(
         ("text", "line", "words"),
@@ -186,14 +186,18 @@ class TestSolutions:
         run.session.advance_to(ms(300))
         run.session.dispatch(Crash(2))
         run.observe()
-        assert run.latest_success is not None
-        text = solution_text(run.session, "A challenge", run.current.start, run.latest_success)
+        assert run.progress.latest_success is not None
+        text = solution_text(
+            run.session, "A challenge", run.current.start, run.progress.latest_success
+        )
         opening = SessionLoader(text)
         for _ in opening.working():
             pass
         assert opening.notice == ""
         (branch,) = opening.session.history.visible
-        told = list(trace_lines(run.latest_success.branch))[: len(list(trace_lines(branch)))]
+        told = list(trace_lines(run.progress.latest_success.branch))[
+            : len(list(trace_lines(branch)))
+        ]
         assert list(trace_lines(branch)) == told
         assert opening.session.moment.state.hosts[1].is_up
 
@@ -202,8 +206,8 @@ class TestSolutions:
         run.show_solution()
         run.session.go_to_end()
         run.observe()
-        assert run.challenge_result is not None
-        assert run.challenge_result.by_lesson
+        assert run.observer.challenge_result is not None
+        assert run.observer.challenge_result.by_lesson
 
     @pytest.mark.parametrize(
         ("name", "acts"),
@@ -224,8 +228,8 @@ class TestSolutions:
         run = LessonRun(read_file(path))
         for _ in run.solving(run.current.step):
             pass
-        assert run.challenge_result is not None
-        assert run.challenge_result.acts == acts
+        assert run.observer.challenge_result is not None
+        assert run.observer.challenge_result.acts == acts
 
 
 def test_playback_stops_only_at_the_first_violation_of_a_step() -> None:
@@ -235,7 +239,7 @@ def test_playback_stops_only_at_the_first_violation_of_a_step() -> None:
         pass
     session = run.session
     events = [one.event for one in session.checker.violations_at(session.branch, session.count)]
-    stops = {one.event for one in session.checker.violations if run.stops_at(one)}
+    stops = {one.event for one in session.checker.violations if run.questions.stops_at(one)}
     assert len(set(events)) > 1
     assert stops == {events[0]}
 

@@ -112,7 +112,7 @@ class TestPollResult:
         assert question is not None
         texts = [question.options[at].text for at in question.order()]
         hands = [11 if "first" in text else 4 if "lucky" in text else 15 for text in texts]
-        made = run.answer(2.0, Poll(tuple(hands)))
+        made = run.questions.answer(2.0, Poll(tuple(hands)))
         assert made is not None
         beliefs = implied_beliefs(made)
         assert beliefs["no_log_check"].startswith("11 of 30 students think that ")

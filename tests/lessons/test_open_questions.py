@@ -14,7 +14,7 @@ TASK = "\n```{until} Elect S3.\nleader == S3\n```\n"
 
 def test_a_question_is_open_until_its_answer_is_shown() -> None:
     run = LessonRun(lesson(f"\n# S\n{WHO}"))
-    run.answer(1)
+    run.questions.answer(1)
     assert run.session.moment.secrecy.awaits_prediction
     run.session.advance_to(run.session.time_us + 200_000)
     run.observe()
@@ -48,7 +48,7 @@ def answered_beside_an_experiment(poll=None):
     session.dispatch(Crash(3))
     session.restore_cursor(run.current.position)
     run.observe()
-    run.answer(1, poll)
+    run.questions.answer(1, poll)
     run.observe()
     session.switch_to_branch(experiment)
     run.observe()

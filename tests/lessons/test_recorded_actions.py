@@ -93,7 +93,7 @@ crashed(S2)
         run.observe()
         run.session.dispatch(Restart(2))
         assert not run.session.moment.state.hosts[3].is_up
-        assert record.lines(run.lesson_events) == ["crash S2", "restart S2"]
+        assert record.lines(run.blocks.lesson_events) == ["crash S2", "restart S2"]
 
     def test_an_action_before_the_start_of_the_recording_is_an_error(self) -> None:
         session, record = start_recording()

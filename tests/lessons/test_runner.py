@@ -194,13 +194,13 @@ class TestPredictions:
         run = self.ready()
         history, events = run.session.history, len(run.session.branch)
         branches = len(history.branches)
-        run.answer(1)
+        run.questions.answer(1)
         assert len(history.branches) == branches
         assert len(run.session.branch) == events
 
     def test_the_result_of_a_prediction_is_hidden_until_the_event_has_happened(self) -> None:
         run = self.ready()
-        answer = run.answer(1)
+        answer = run.questions.answer(1)
         assert answer is not None
         assert answer.is_right
         play(run, 30)
@@ -210,7 +210,7 @@ class TestPredictions:
 
     def test_the_result_of_a_wrong_prediction_is_also_shown(self) -> None:
         run = self.ready()
-        answer = run.answer(0)
+        answer = run.questions.answer(0)
         play(run, 800)
         assert answer is not None
         assert answer.is_revealed
@@ -221,7 +221,7 @@ class TestPredictions:
         run = self.ready()
         run.session.dispatch(Restart(1))
         run.session.dispatch(Timeout(1))
-        answer = run.answer(0)
+        answer = run.questions.answer(0)
         assert answer is not None
         assert answer.correct.value == 0
 
@@ -230,14 +230,14 @@ class TestPredictions:
         asked_us = run.session.time_us
         play(run, 800)
         assert run.session.time_us > asked_us
-        answer = run.answer(1)
+        answer = run.questions.answer(1)
         assert answer is not None
         assert answer.branch.forked_us == asked_us
         assert run.session.time_us == asked_us
 
     def test_an_action_during_the_predicted_run_reveals_the_result(self) -> None:
         run = self.ready()
-        answer = run.answer(1)
+        answer = run.questions.answer(1)
         play(run, 20)
         run.session.step_back()
         run.session.dispatch(Crash(2))
@@ -247,8 +247,8 @@ class TestPredictions:
 
     def test_a_question_can_be_answered_only_once(self) -> None:
         run = self.ready()
-        run.answer(0)
-        assert run.answer(1) is None
+        run.questions.answer(0)
+        assert run.questions.answer(1) is None
 
     def test_the_answer_to_a_question_can_be_a_server_or_a_number(self) -> None:
         run = start_lesson("""
@@ -266,13 +266,13 @@ answer: majority
 within: 1 ms
 ```
 """)
-        first = run.answer(1)
+        first = run.questions.answer(1)
         assert first is not None
         assert first.is_right
         play(run, 20)
         assert run.current.question is not None
         assert run.current.question.kind == "number"
-        second = run.answer(3)
+        second = run.questions.answer(3)
         assert second is not None
         assert second.correct.value == 2
 
@@ -294,7 +294,7 @@ until: term > 2 and any_leader
 crash S1
 ```
 """)
-        answer = run.answer(1)
+        answer = run.questions.answer(1)
         assert answer is not None
         assert answer.is_right
         assert not run.session.moment.state.hosts[1].is_up
@@ -338,7 +338,7 @@ crashed(S2)
 
     def test_a_lesson_can_return_to_a_bookmark_after_a_question(self) -> None:
         run = start_lesson(BACK)
-        run.answer(0)
+        run.questions.answer(0)
         play(run, 1_200)
         assert run.session.branch.name == "again"
         run.session.dispatch(Crash(1))
@@ -358,7 +358,7 @@ highlight: S1, S2
 pause: yes
 ```
 """)
-        watching = run.view_directive
+        watching = run.blocks.view_directive
         assert watching is not None
         assert watching.panels == ("logs",)
         assert watching.highlight == ("S1", "S2")
@@ -398,7 +398,7 @@ class TestSteps:
 class TestHints:
     def test_each_request_for_a_hint_shows_the_next_hint(self) -> None:
         run = start_lesson(CRASH)
-        hints = [run.hint(), run.hint(), run.hint()]
+        hints = [run.progress.hint(), run.progress.hint(), run.progress.hint()]
         assert [hint.text if hint else None for hint in hints] == [
             "Press K.",
             "Click S1, then press K.",

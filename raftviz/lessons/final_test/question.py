@@ -114,8 +114,8 @@ class GeneratedQuestion:
         text = lesson_text("Final test", [self])
         for seed in _SEEDS:
             run = LessonRun(read_lesson(text, "final-test", seed=seed))
-            start, answer = run.session.cursor, run.answer(-1.0, by_lesson=True)
-            if run.failures or answer is None or answer.correct.is_visible:
+            start, answer = run.session.cursor, run.questions.answer(-1.0, by_lesson=True)
+            if run.blocks.failures or answer is None or answer.correct.is_visible:
                 return False
             others = {_answer_after(run, answer.question, start, one) for one in self.alternatives}
             if answer.correct.value != self.expected or not all(map(self._allows, others)):

@@ -148,7 +148,7 @@ class Console(QWidget):
     def _show_poll(self) -> None:
         run = self._lessons.run
         question = run.current.question if run and self._show.is_visible else None
-        asked = (question, run.poll.first) if run and question else None
+        asked = (question, run.progress.poll.first) if run and question else None
         answers = question.choices(run.lesson.settings.servers) if run and question else {}
         self._poll_card.setVisible(bool(answers))
         if asked == self._asked:

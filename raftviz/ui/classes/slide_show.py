@@ -176,7 +176,7 @@ class SlideShow(QObject):
             self._prepared[key] = prepared
         self.faults.pop(key, None)
         if prepared is not None and prepared.run is not None:
-            prepared.run.polls = self._polls.setdefault(key, {})
+            prepared.run.progress.polls = self._polls.setdefault(key, {})
 
     def _preparing_all(self) -> Generator[None, None, None]:
         for slide in (*self.slides[self.number :], *self.slides[: self.number]):

@@ -110,7 +110,7 @@ class ActionRecorder:
     @property
     def _lesson_events(self) -> "list[Part]":
         run = self._lessons.run
-        return run.lesson_events if run is not None else []
+        return run.blocks.lesson_events if run is not None else []
 
     def _give_up(self) -> None:
         if self._record is not None:

@@ -219,7 +219,7 @@ class MetCard(StepCard):
     """Shows that the student reached the goal of a challenge, and how many actions were needed."""
 
     def __init__(self, run: LessonRun, best: int, lessons: LessonController) -> None:
-        result = run.challenge_result
+        result = run.observer.challenge_result
         assert result is not None
         actions = counted(result.acts, "action")
         if result.by_lesson:

@@ -213,7 +213,7 @@ class LessonController(QObject):
         self.run, self.path, self.data, self.fault = run, path, data, ""
         self._file_watcher.watch(path)
         self._filing.lesson_session = run.session
-        run.session.stops_at = run.stops_at
+        run.session.stops_at = run.questions.stops_at
         run.session.spoilers.of_lesson = lambda: run.secrecy
         self.own_cluster.open_lesson(lambda: self._controller.open(run.session), keeps=not returns)
         self.opened.emit()
@@ -251,13 +251,13 @@ class LessonController(QObject):
         return {rule for rule, result in self.lab.results.items() if result.verdict == SURVIVED}
 
     def _rules_changed(self) -> None:
-        if self.run is not None and self.run.accept_rules(self._correct_rules()):
+        if self.run is not None and self.run.progress.accept_rules(self._correct_rules()):
             self.progress.save(self.run)
             self.changed.emit()
 
     def accept_measurement(self, graph: str) -> None:
         """Finish the tasks that wait for the graph of election timeouts with this title."""
-        if self.run is not None and self.run.accept_measurement(graph):
+        if self.run is not None and self.run.observer.accept_measurement(graph):
             self._after()
             self._controller.refresh()
 
@@ -282,7 +282,7 @@ class LessonController(QObject):
         if interrupted is None or not is_open or comparing.beside is not None:
             return
         run, path, data = interrupted
-        run.repeat_view_directive()
+        run.blocks.repeat_view_directive()
         self._filing.keep_before(lambda: self._take(run, path, data))
 
     # Show why a belief about Raft is wrong
@@ -362,12 +362,12 @@ class LessonController(QObject):
         """
         run = self.run
         assert run is not None
-        if run.view_directive is not None:
-            self._watch(run.view_directive)
-            run.view_directive = None
+        if run.blocks.view_directive is not None:
+            self._watch(run.blocks.view_directive)
+            run.blocks.view_directive = None
         elif self._withheld and self._withheld[1] != run.secrecy.unmarked_servers:
             self._highlight(self._withheld[0])
-        run.accept_rules(self._correct_rules())
+        run.progress.accept_rules(self._correct_rules())
         if run.current.question is not None or run.current.is_done:
             self._controller.pause()
         if self.path is not None and not self._is_slide:
@@ -431,7 +431,7 @@ class LessonController(QObject):
         from raftviz.lessons.step_progress import Poll
 
         if self.run is not None:
-            self.run.poll = Poll((0,) * len(first_vote.hands), first_vote)
+            self.run.progress.poll = Poll((0,) * len(first_vote.hands), first_vote)
             self.changed.emit()
             self.poll_wanted.emit()
 
@@ -440,7 +440,7 @@ class LessonController(QObject):
         if self.path is None:
             self.answered_on_slide.emit()
             return
-        answer = None if self.run is None else self.run.answer(value, poll)
+        answer = None if self.run is None else self.run.questions.answer(value, poll)
         if answer is None:
             return
         for variant in self.implied_beliefs(answer):
@@ -512,7 +512,7 @@ class LessonController(QObject):
 
     def _forget_view(self) -> None:
         """Close the panels that the previous step opened, and remove the highlights of that step."""
-        if self.run is not None and self.run.view_directive is None:
+        if self.run is not None and self.run.blocks.view_directive is None:
             self._withheld = None
             self.view_directed.emit((), [])
 
@@ -529,7 +529,7 @@ class LessonController(QObject):
 
     def hint(self) -> None:
         """Show the next hint for the current step."""
-        if self.run is not None and self.run.hint() is not None:
+        if self.run is not None and self.run.progress.hint() is not None:
             self.changed.emit()
 
     def follow_link(self, link: str) -> None:

@@ -116,7 +116,7 @@ class LessonPanel(View):
     def show_session(self, session: Session) -> None:  # noqa: ARG002 - the lesson knows its session
         """If the open lesson is a challenge, update the number of the student's actions."""
         if self._account is not None and self.lessons.run is not None:
-            self._account.show_account(self.lessons.run.count_actions())
+            self._account.show_account(self.lessons.run.observer.count_actions())
 
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme``."""
@@ -199,7 +199,7 @@ class LessonPanel(View):
             frozenset(step.done_tasks),
             step.hints,
             step.question_departure,
-            run.poll.first,
+            run.progress.poll.first,
             self.lessons.votes_elsewhere,
             self.lessons.polling,
             self.lessons.is_enlarged,
@@ -292,7 +292,7 @@ class LessonPanel(View):
             if run.is_finished:
                 return [cards.MetCard(run, best, self.lessons)]
             self._account = cards.AccountCard(run.lesson.rules, best)
-            self._account.show_account(run.count_actions())
+            self._account.show_account(run.observer.count_actions())
             return [self._account]
         return [self._recap(run)] if run.is_finished and self.lessons.path else []
 
@@ -303,7 +303,7 @@ class LessonPanel(View):
         excused = {answer.question.id for answer in given if answer.is_own and answer.departure}
         if answers and (result := result_of_test(run.lesson, answers, excused)):
             return cards.StepCard("Your result", self._prose(result, run))
-        own = run.own_answers
+        own = run.progress.own_answers
         result = f"Correct predictions: {sum(own.values())} of {len(own)}."
         texts = [result if own else "You have completed all steps."]
         if run.lesson.goals:

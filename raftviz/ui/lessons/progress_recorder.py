@@ -31,7 +31,7 @@ class ProgressRecorder:
 
     def answers(self, run: "LessonRun") -> dict[str, bool]:
         """Return the ids of the answered questions, and whether the first answer to each was correct."""
-        return run.own_answers | self.store.answers(run.lesson.ids)
+        return run.progress.own_answers | self.store.answers(run.lesson.ids)
 
     def first_unfinished_step(self, lesson: "Lesson") -> int:
         """Return the index of the first step that the student has not finished, or 0.
@@ -89,7 +89,7 @@ class ProgressRecorder:
         from raftviz.files.session_writer import UnwritableError
         from raftviz.lessons.challenge import solution_text
 
-        result, end = run.challenge_result, run.latest_success
+        result, end = run.observer.challenge_result, run.progress.latest_success
         if end is None or result is None or result.by_lesson or result is self._stored_result:
             return
         self._stored_result = result

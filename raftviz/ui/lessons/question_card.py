@@ -181,7 +181,7 @@ class PredictCard(StepCard):
         if self._lessons.votes_elsewhere:
             run = self._lessons.run
             again = "Convince your neighbor. Then vote again."
-            return again if run and run.poll.first else "Raise your hand for your answer."
+            return again if run and run.progress.poll.first else "Raise your hand for your answer."
         target = "an entry in the logs" if question.asks_for_entry else ""
         target = "a server in the diagram" if question.kind == "point" else target
         hint = f" You can also click {target}." if target else ""
@@ -236,7 +236,7 @@ class PollForm(QWidget):
         super().__init__()
         run = lessons.run
         assert run is not None
-        first = run.poll.first
+        first = run.progress.poll.first
         self.task = (
             "After the students have discussed the question, enter how many students choose each answer."
             if first
@@ -247,18 +247,18 @@ class PollForm(QWidget):
         self.hands: list[NumberInput] = []
 
         def store() -> Poll:
-            run.poll = Poll(tuple(hands.value() for hands in self.hands), first)
-            return run.poll
+            run.progress.poll = Poll(tuple(hands.value() for hands in self.hands), first)
+            return run.progress.poll
 
         def submit() -> None:
             """Answer the question with the answer that most students chose."""
             most = store().favourite
-            lessons.answer(-1.0 if most is None else [*answers][most], run.poll)
+            lessons.answer(-1.0 if most is None else [*answers][most], run.progress.poll)
 
         for row, answer in enumerate(answers.values()):
             words = text_label(answer)
             hands = DigitsInput(MOST_HANDS)
-            hands.setValue(sum(run.poll.hands[row : row + 1]))
+            hands.setValue(sum(run.progress.poll.hands[row : row + 1]))
             hands.setAccessibleName(f"Number of students for: {answer}")
             words.setBuddy(hands)
             hands.returnPressed.connect(self.focusNextChild)

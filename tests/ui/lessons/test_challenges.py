@@ -130,8 +130,8 @@ def test_a_shown_solution_does_not_count_as_the_users_solution(person: Person) -
     person.wait(60, frames=600)
     run = person.window.lessons.run
     assert run is not None
-    assert run.challenge_result is not None
-    assert run.challenge_result.by_lesson
+    assert run.observer.challenge_result is not None
+    assert run.observer.challenge_result.by_lesson
     assert best(person, "repair") == 0
 
 
