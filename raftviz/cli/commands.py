@@ -14,7 +14,7 @@ from raftviz.cli.desktop_entry import desktop
 from raftviz.cli.experiment import experiment
 from raftviz.cli.lab import lab
 from raftviz.cli.lessons import lessons
-from raftviz.cli.open_window import need_libraries, open_run, open_window
+from raftviz.cli.open_window import need_libraries, open_lesson, open_run, open_window
 from raftviz.cli.pictures import export, screenshot
 from raftviz.cli.report import report
 from raftviz.cli.run_source import lesson_named
@@ -28,6 +28,7 @@ from raftviz.files.scenario_files import (
     path_of,
     shipped_scenarios,
 )
+from raftviz.lessons.source import GeneratedLesson
 from raftviz.raft.plurals import counted
 from raftviz.scenario.errors import check_name, did_you_mean
 from raftviz.scenario.typed_text import keyword
@@ -117,7 +118,10 @@ def open_command(files: tuple[str, ...], *, in_window: bool) -> None:
     cluster, such as n1.log n2.log n3.log. Without FILES, the window shows a new cluster.
     """
     if len(files) == 1 and not path_exists(str(path_of(files[0]))):
-        files = (str(lesson_named(files[0]) or files[0]),)
+        lesson = lesson_named(files[0])
+        if isinstance(lesson, GeneratedLesson):
+            open_lesson(lesson.name)
+        files = (str(lesson or files[0]),)
     open_window(*(files or [None]), in_window=in_window)
 
 

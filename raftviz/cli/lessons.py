@@ -9,12 +9,12 @@ import click
 from raftviz.cli import output
 from raftviz.cli.open_window import open_lesson
 from raftviz.cli.option_types import FILE, IntRange, json_option
-from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.lessons import catalog
 from raftviz.lessons.answers import class_report, report_text
 from raftviz.lessons.checker import SEEDS, find_warnings
 from raftviz.lessons.extra_faults import find_fragile_answers
+from raftviz.lessons.source import LessonNotFoundError, LessonSource, final_test_source
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.lessons.templates import example_lesson
 from raftviz.raft.plurals import counted
@@ -33,8 +33,8 @@ def lessons() -> None:
     """List, check, create, print and open lessons, and report the answers of a class."""
 
 
-def _lesson_of(path: Path) -> Path:
-    """Return the path of a lesson's file. ``path`` is the file or the name of the lesson.
+def _lesson_of(path: Path) -> LessonSource:
+    """Return a lesson's file, or a generated lesson. ``path`` is the file or the name of the lesson.
 
     If the lesson does not exist, print an error and exit.
     """
@@ -42,7 +42,7 @@ def _lesson_of(path: Path) -> Path:
         return path
     try:
         return catalog.find_lesson(str(path))
-    except catalog.LessonNotFoundError as error:
+    except LessonNotFoundError as error:
         output.exit_with_error(f"{path} does not exist, and {error}")
 
 
@@ -112,54 +112,52 @@ def check(files: tuple[Path, ...], seeds: int | None, *, json_wanted: bool) -> N
     The exit code is 1 if a file has errors.
     """
     shipped = catalog.all_lessons()
-    paths = [
+    sources: list[LessonSource] = [
         *(one.path for one in shipped),
-        *map(catalog.final_test_path, _SAMPLE_TESTS),
+        *map(final_test_source, _SAMPLE_TESTS),
         *catalog.plans_in(catalog.shipped_folder()),
     ]
     if files:
-        paths = []
+        sources = []
         for path in files:
-            paths += (
+            sources += (
                 [*catalog.lessons_in(path), *catalog.plans_in(path)]
                 if path.is_dir()
                 else [_lesson_of(path)]
             )
-    plans = {path for path in paths if kind_of_file(path) is DocumentKind.CLASS_PLAN}
-    names = catalog.names_of(
-        [*shipped, *(catalog.read_listed_file(p) for p in paths if p not in plans)]
-    )
-    wrong = {path: catalog.check_file(path, names, seeds or 0) for path in paths}
-    sound = {
-        path: catalog.read_file(path) for path in paths if path not in plans and not wrong[path]
-    }
-    warnings = {path: find_warnings(sound[path]) if path in sound else [] for path in paths}
-    notes = {path: find_fragile_answers(sound[path]) if path in sound else [] for path in paths}
+    plans = {*filter(catalog.is_plan, sources)}
+    own = (one for one in sources if isinstance(one, Path) and one not in plans)
+    names = catalog.names_of([*shipped, *map(catalog.read_listed_file, own)])
+    names |= {one.name for one in sources if not isinstance(one, Path)}
+    wrong = {one: catalog.check_file(one, names, seeds or 0) for one in sources}
+    sound = {one: catalog.read_file(one) for one in sources if one not in plans and not wrong[one]}
+    warnings = {one: find_warnings(sound[one]) if one in sound else [] for one in sources}
+    notes = {one: find_fragile_answers(sound[one]) if one in sound else [] for one in sources}
     if json_wanted:
         output.print_json(
             [
                 {
-                    "file": str(path),
-                    "faults": list(map(attrs.asdict, wrong[path])),
-                    "warnings": list(map(attrs.asdict, warnings[path])),
-                    "notes": list(map(attrs.asdict, notes[path])),
+                    "file": str(one),
+                    "faults": list(map(attrs.asdict, wrong[one])),
+                    "warnings": list(map(attrs.asdict, warnings[one])),
+                    "notes": list(map(attrs.asdict, notes[one])),
                 }
-                for path in paths
+                for one in sources
             ]
         )
     else:
-        for path, faults in wrong.items():
+        for one, faults in wrong.items():
             for fault in faults:
-                click.echo(f"{path}:{fault.line}: {fault.sentence}")
-            for fault in warnings[path]:
-                click.echo(f"{path}:{fault.line}: warning: {fault.sentence}")
-            for fault in notes[path] if files else ():
-                click.echo(f"{path}:{fault.line}: note: {fault.sentence}")
+                click.echo(f"{one}:{fault.line}: {fault.sentence}")
+            for fault in warnings[one]:
+                click.echo(f"{one}:{fault.line}: warning: {fault.sentence}")
+            for fault in notes[one] if files else ():
+                click.echo(f"{one}:{fault.line}: note: {fault.sentence}")
         if not files:
             fragile = counted(sum(map(len, notes.values())), "question")
             click.echo(f"An extra crash or partition changes the answer to {fragile}.")
         bad = sum(bool(faults) for faults in wrong.values())
-        click.echo(f"Checked {counted(len(paths), 'file')}. Files with errors: {bad}.")
+        click.echo(f"Checked {counted(len(sources), 'file')}. Files with errors: {bad}.")
     if any(wrong.values()):
         sys.exit(1)
 
@@ -207,10 +205,10 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
         )
     kind = OutputKind.PDF if out.suffix.lower() == ".pdf" else OutputKind.HTML_HANDOUT
     try:
-        with output.exit_on(catalog.LessonNotFoundError):
+        with output.exit_on(LessonNotFoundError):
             source = catalog.find_lesson(lesson)
             read = catalog.read_with_pictures(source)
-        file = OutputFile(out, kind, [source])
+        file = OutputFile(out, kind, [source] if isinstance(source, Path) else [])
         with output.writing(file) as path:
             application(screen=False)
             write_handout(read, path, answers=answers)

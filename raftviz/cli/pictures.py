@@ -14,7 +14,8 @@ from raftviz.cli.run_source import RunSource, step_option
 from raftviz.files.document_kind import LESSONS, DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.lessons.catalog import LessonNotFoundError, find_lesson
+from raftviz.lessons.catalog import find_lesson
+from raftviz.lessons.source import LessonNotFoundError
 from raftviz.scenario.typed_text import keyword, whole_number
 from raftviz.sim.units import ms
 from raftviz.system.progress_bar import run_with_progress
@@ -96,7 +97,7 @@ def screenshot(
     source = None
     if lesson is not None:
         with exit_on(LessonNotFoundError):
-            source = RunSource.of([str(find_lesson(lesson))])
+            source = RunSource.of_lesson(find_lesson(lesson))
     elif scenario:
         source = RunSource.of(scenario, pattern)
     file = checked(OutputFile(out, OutputKind.PNG, source.files if source else ()))

@@ -27,6 +27,7 @@ from raftviz.lessons.pictures import picture_files
 from raftviz.lessons.runner import LessonRun
 from raftviz.lessons.shared_run import SharedRun, shared_step
 from raftviz.lessons.slides import PreparedSlide, SharedSlides, SlideError, preparing
+from raftviz.lessons.source import GeneratedLesson, LessonNotFoundError, LessonSource
 from raftviz.scenario.errors import ScriptError, did_you_mean
 from raftviz.system.terminal_command import terminal_command
 
@@ -52,6 +53,8 @@ class RunSource:
     names: tuple[str, ...]
     pattern: Path | None = None
     step: int | None = None
+    generated: GeneratedLesson | None = None
+    """The lesson, if it has no file."""
 
     @classmethod
     def of(
@@ -62,16 +65,25 @@ class RunSource:
         if len(names) == 1 and path_exists(name) and path_of(name).is_dir():
             if not (lesson := lesson_named(name)):
                 raise UnreadableError(_folder_fault(name))
-            name = str(lesson)
-        elif pattern or len(names) > 1:
+            return cls.of_lesson(lesson, step)
+        if pattern or len(names) > 1:
             if fault := several_files_fault(names):
                 raise UnreadableError(fault)
         elif not path_exists(name) and (step or not path_exists(str(path_of(name)))):
-            name = str(lesson_named(name) or _scenario_named(name))
+            if lesson := lesson_named(name):
+                return cls.of_lesson(lesson, step)
+            name = _scenario_named(name)
         kind = kind_of_file(name)
         if step and kind not in LESSONS:
             raise UnreadableError(f"{name} is {kind.about}, which has no steps; remove --step")
         return cls(kind, (name, *names[1:]), pattern, step)
+
+    @classmethod
+    def of_lesson(cls, source: LessonSource, step: int | None = None) -> "RunSource":
+        """Return the run of a lesson or a class plan that ``catalog.find_lesson`` has found."""
+        if isinstance(source, GeneratedLesson):
+            return cls(DocumentKind.LESSON, (source.name,), step=step, generated=source)
+        return cls(kind_of_file(source), (str(source),), step=step)
 
     @property
     def name(self) -> str:
@@ -81,11 +93,14 @@ class RunSource:
     @property
     def files(self) -> list[Path]:
         """All files that raftviz reads for this run."""
+        if self.generated:
+            return []
         found = [*map(path_of, self.names), *filter(None, [self.pattern])]
         lessons = found[:1] if self.kind is DocumentKind.LESSON else []
         if self.kind is DocumentKind.CLASS_PLAN:
             links = {slide.lesson.partition("#")[0] for slide in self._plan().slides}
-            lessons = [*filter(None, (lesson_named(one, found[0].parent) for one in links if one))]
+            sources = (lesson_named(one, found[0].parent) for one in links if one)
+            lessons = [source for source in sources if isinstance(source, Path)]
         for path in lessons:
             with _as_unreadable(path):
                 found += [path, *picture_files(catalog.read_file(path))]
@@ -109,7 +124,7 @@ class RunSource:
         with _as_unreadable(path):
             if self.kind is DocumentKind.CLASS_PLAN:
                 return self._slide_session()
-            run = LessonRun(catalog.read_with_pictures(path))
+            run = LessonRun(catalog.read_with_pictures(self.generated or path))
             for number in range(self._chosen(len(run.lesson.steps)).stop):
                 if number and not run.next():
                     run.begin(number)
@@ -122,7 +137,7 @@ class RunSource:
         path = Path(self.name)
         with _as_unreadable(path):
             if self.kind is DocumentKind.LESSON:
-                lesson = catalog.read_with_pictures(path)
+                lesson = catalog.read_with_pictures(self.generated or path)
                 title = lesson.title
                 runs = [shared_step(lesson, at) for at in self._chosen(len(lesson.steps))]
             else:
@@ -175,11 +190,11 @@ class RunSource:
         return prepared.session
 
 
-def lesson_named(name: str, *folders: Path) -> Path | None:
-    """Return the file of the lesson with this name, or None if there is no such lesson."""
+def lesson_named(name: str, *folders: Path) -> LessonSource | None:
+    """Return the source of the lesson with this name, or None if there is no such lesson."""
     try:
         return catalog.find_lesson(name, folders)
-    except catalog.LessonNotFoundError:
+    except LessonNotFoundError:
         return None
 
 
@@ -211,7 +226,7 @@ def _as_unreadable(path: Path) -> Iterator[None]:
     """Convert the errors of a lesson or a class plan to UnreadableError."""
     try:
         yield
-    except catalog.LessonNotFoundError as error:
+    except LessonNotFoundError as error:
         raise UnreadableError(str(error)) from error
     except (ScriptError, SlideError) as error:
         raise UnreadableError(f"{path}: {error}") from error

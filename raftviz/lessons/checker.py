@@ -47,6 +47,10 @@ VISIBLE_ANSWER = "the screen already shows the answer; ask what an action or an 
 
 _REFERS_TO_ORDER = re.compile(r"\b(?:above|below)\b", re.IGNORECASE)
 
+NEEDS_NO_BUG = (
+    "the solutions also finish all tasks without the bug; add a condition that needs the bug"
+)
+
 SEEDS = 10
 """If the file of a lesson does not set a random seed, the lesson is tested with this number of seeds."""
 
@@ -243,10 +247,7 @@ def _check_without_bug(lesson: model.Lesson) -> list[LessonFault]:
         if not run.current.is_done:
             return []
         run.next()
-    message = (
-        "the solutions also finish all tasks without the bug; add a condition that needs the bug"
-    )
-    return [LessonFault(lesson.steps[0].line, message)]
+    return [LessonFault(lesson.steps[0].line, NEEDS_NO_BUG)]
 
 
 def _without_bug(step: model.LessonStep) -> model.LessonStep:

@@ -10,7 +10,7 @@ from math import inf
 
 import attrs
 
-from raftviz.lessons.model import Bugfix, Lesson, Question, StatementBlock
+from raftviz.lessons.model import Bugfix, Lesson, LessonHead, Question, StatementBlock
 from raftviz.lessons.outline import FrontMatter
 from raftviz.lessons.step_progress import StepProgress
 from raftviz.raft.variants import VARIANTS
@@ -23,7 +23,10 @@ _PLACEHOLDER = re.compile(r"(\bvariant(?:-on |-off |:)|\{write\} )hidden\b")
 
 
 def draw_number(
-    student: str, lesson: Lesson, found: Collection[str] = (), explained: Collection[str] = ()
+    student: str,
+    lesson: Lesson | LessonHead,
+    found: Collection[str] = (),
+    explained: Collection[str] = (),
 ) -> int:
     """Return the number from which ``read_lesson`` chooses a bug for a student.
 

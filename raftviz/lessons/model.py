@@ -278,6 +278,15 @@ class ChallengeRules:
 
 
 @attrs.frozen
+class LessonHead:
+    """The part of a lesson's front matter that is needed to choose its hidden bug. See ``Lesson``."""
+
+    name: str
+    former_names: tuple[str, ...]
+    candidates: tuple[str, ...]
+
+
+@attrs.frozen
 class Lesson:
     """A lesson or a challenge.
 

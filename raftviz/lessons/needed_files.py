@@ -14,6 +14,7 @@ from raftviz.lessons.markdown import is_safe_picture, references
 from raftviz.lessons.moments import own_scenario
 from raftviz.lessons.outline import name_of
 from raftviz.lessons.pictures import file_in
+from raftviz.lessons.source import LessonNotFoundError, read_bytes
 from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.text_file import decode_text
 from raftviz.system.atomic_write import write_atomically
@@ -76,8 +77,8 @@ def _linked_lessons(links: list[str], folders: Sequence[Path], target: Path) -> 
         if found is None:
             continue
         yield FileCopy(found.path, taken.get(found.name, target / found.path.name))
-        with contextlib.suppress(catalog.LessonNotFoundError, ScriptError):
-            text = decode_text(catalog.read_bytes(found.path), kind="lesson")
+        with contextlib.suppress(LessonNotFoundError, ScriptError):
+            text = decode_text(read_bytes(found.path), kind="lesson")
             yield from _pictures(text, found.path.parent, target)
             links += [link for kind, link, _ in references(text) if kind == "link"]
 

@@ -61,6 +61,16 @@ def decode_lesson(
     return read_lesson(decode_text(data, MAX_SIZE, "lesson"), name, folder, seed, draw)
 
 
+def decode_head(data: bytes, name: str) -> model.LessonHead:
+    """Read only the front matter from the bytes of a lesson's file. Raises ScriptError."""
+    head = FrontMatter(_split_lines(decode_text(data, MAX_SIZE, "lesson")))
+    return model.LessonHead(name, head.former_names, read_candidates(head))
+
+
+def _split_lines(text: str) -> list[str]:
+    return _NO_BREAK_SPACE.sub(r"\1 ", text).splitlines()
+
+
 def read_lesson(
     text: str, name: str, folder: str = "", seed: int | None = None, draw: int = 0
 ) -> model.Lesson:
@@ -69,7 +79,7 @@ def read_lesson(
     If students must find one of several bugs, the number ``draw`` determines which one. Raises ScriptError
     if the lesson has an error.
     """
-    lines = _NO_BREAK_SPACE.sub(r"\1 ", text).splitlines()
+    lines = _split_lines(text)
     head, hidden = FrontMatter(lines), ""
     candidates = read_candidates(head)
     if candidates:

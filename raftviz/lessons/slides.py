@@ -13,10 +13,10 @@ from raftviz.lessons import catalog, model
 from raftviz.lessons.class_plan import Slide
 from raftviz.lessons.correct_answer import CorrectAnswer
 from raftviz.lessons.moments import SPEEDS, ShownMoment, reading_moment
-from raftviz.lessons.pictures import with_pictures
 from raftviz.lessons.run_progress import LessonState
 from raftviz.lessons.runner import LessonRun
 from raftviz.lessons.shared_run import SharedRun, shared_step, sides_of
+from raftviz.lessons.source import LessonNotFoundError, LessonText, errors_of
 from raftviz.lessons.step_progress import Answer
 from raftviz.scenario.errors import ScriptError
 from raftviz.session.notability import important_counts
@@ -44,14 +44,14 @@ class Stop:
 
 @attrs.define(eq=False)
 class PreparedSlide:
-    """The run of a slide, and its stops. A question about a moment is a lesson with one step and no file."""
+    """The run of a slide, and its stops. A question about a moment is a lesson with one step and no text."""
 
     session: Session
     stops: list[Stop]
     run: LessonRun | None = None
     moment: ShownMoment | None = None
-    file: tuple[Path, bytes] | None = None
-    """The path and the contents of the lesson's file."""
+    text: LessonText | None = None
+    """The text of the lesson, if the slide shows a lesson."""
     steps: range = range(0)
     """The indexes of the lesson's steps that the slide shows."""
     _coming: Iterator[Sequence[Stop]] = attrs.field(factory=lambda: iter(()))
@@ -77,8 +77,8 @@ class PreparedSlide:
     def is_outdated(self) -> bool:
         """Whether the lesson's file has changed or is gone."""
         try:
-            return self.file is not None and catalog.read_bytes(self.file[0]) != self.file[1]
-        except catalog.LessonNotFoundError:
+            return self.text is not None and LessonText.read(self.text.source) != self.text
+        except LessonNotFoundError:
             return True
 
     def has_stop(self, index: int) -> bool:
@@ -86,7 +86,7 @@ class PreparedSlide:
 
         A lesson is simulated only when it is needed, so that a teacher can also do its tasks by hand.
         """
-        while index >= len(self.stops) and self.file is not None:
+        while index >= len(self.stops) and self.text is not None:
             self.restore(self.stops[-1])
             try:
                 more = next(self._coming, None)
@@ -157,7 +157,7 @@ def preparing(
             return _moment(slide.title, (yield from reading_moment(slide.directives, folder)))
     except ScriptError as error:
         raise SlideError(str(error) if slide.source else error.message) from error
-    except catalog.LessonNotFoundError as error:
+    except LessonNotFoundError as error:
         raise SlideError(str(error)) from error
     return None
 
@@ -169,10 +169,9 @@ def _lesson(link: str, folders: Sequence[Path]) -> Generator[None, None, Prepare
     name, _, step = link.partition("#")
     if {*name} & {*"/\\."}:  # A plan from a stranger must not read other files.
         raise SlideError(f"“{name}” is not the name of a lesson")
-    path = catalog.find_lesson(name, folders)
-    data = catalog.read_bytes(path)
-    with catalog.errors_of(path):
-        lesson = with_pictures(catalog.parse_lesson_bytes(path, data))
+    text = LessonText.read(catalog.find_lesson(name, folders))
+    with errors_of(text.source):
+        lesson = text.parse_with_pictures()
         ids = lesson.ids.steps
         if step and step not in ids:
             raise SlideError(f"the lesson “{lesson.title}” no longer has the step “{step}”")
@@ -183,7 +182,7 @@ def _lesson(link: str, folders: Sequence[Path]) -> Generator[None, None, Prepare
             run.go(steps.start)
     first = Stop(run.session.cursor, run.state)
     coming = _lesson_stops(run, steps)
-    return PreparedSlide(run.session, [first], run, None, (path, data), steps, coming)
+    return PreparedSlide(run.session, [first], run, None, text, steps, coming)
 
 
 def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:

@@ -5,11 +5,11 @@ import re
 from itertools import count
 from pathlib import Path
 
-from raftviz.lessons import catalog
 from raftviz.lessons.outline import FrontMatter, name_of
 from raftviz.lessons.parser import decode_lesson
 from raftviz.lessons.recorded_actions import RecordedActions, RecordError
 from raftviz.lessons.runner import LessonRun
+from raftviz.lessons.source import LessonSource, LessonText
 from raftviz.scenario.cluster_grammar import cluster_lines
 from raftviz.scenario.errors import ScriptError
 from raftviz.session.session import Session
@@ -188,13 +188,14 @@ def free_path(folder: Path, name: str) -> Path:
     return folder / f"{next(free for free in names if free not in taken)}.md"
 
 
-def copy_lesson(path: Path, folder: Path) -> Path:
+def copy_lesson(source: LessonSource, folder: Path) -> Path:
     """Copy a lesson that comes with raftviz into a folder, and return the copy. Raises OSError."""
-    lines = catalog.read_bytes(path).decode().splitlines()
+    text = LessonText.read(source)
+    lines = text.data.decode().splitlines()
     head = FrontMatter(lines)
     kept = [line for line in lines[1 : head.end] if not _NOT_COPIED.match(line)]
     title = json.dumps(f"{head.title} (copy)", ensure_ascii=False)
-    copy = free_path(folder, f"my-{name_of(path)}")
+    copy = free_path(folder, f"my-{text.name}")
     write_atomically(
         copy, "\n".join(["---", f"title: {title}", *kept, *lines[head.end :], ""]).encode()
     )

@@ -7,8 +7,9 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.startup_document import open_document
-from raftviz.lessons.catalog import LessonNotFoundError, find_lesson, read_with_pictures
+from raftviz.lessons.catalog import find_lesson, read_with_pictures
 from raftviz.lessons.runner import LessonRun
+from raftviz.lessons.source import LessonNotFoundError
 from raftviz.raft.immutable import value
 from raftviz.scenario.errors import ScriptError
 from raftviz.session.session import Session
@@ -93,8 +94,8 @@ def _lesson(options: ScreenshotOptions) -> MainWindow:
     """
     assert options.lesson is not None
     try:
-        path = find_lesson(options.lesson)
-        run = LessonRun(read_with_pictures(path))
+        source = find_lesson(options.lesson)
+        run = LessonRun(read_with_pictures(source))
     except (LessonNotFoundError, ScriptError) as error:
         raise UnreadableError(f"{options.lesson}: {error}") from error
     steps = len(run.lesson.steps)
@@ -104,8 +105,8 @@ def _lesson(options: ScreenshotOptions) -> MainWindow:
             f"{steps}."
         )
     window = still_window(run.session, options.theme or LIGHT, options.size)
-    window.lessons.open(str(path))
-    window.lessons.go(options.step - 1)
+    window.lessons.open(str(source))
+    window.lessons.steps.go(options.step - 1)
     if options.at_ms is not None:
         go_to(window.controller.session, options.at_ms)
     return window

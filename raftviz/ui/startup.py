@@ -111,17 +111,18 @@ def show_lesson(name: str) -> int:
 
     Raises UnreadableError if the lesson cannot be read or no screen is available.
     """
-    from raftviz.lessons.catalog import LessonNotFoundError, find_lesson
+    from raftviz.lessons.catalog import find_lesson
+    from raftviz.lessons.source import LessonNotFoundError
 
     try:
-        path = find_lesson(name, _preferences().lesson_folders)
+        source = find_lesson(name, _preferences().lesson_folders)
     except LessonNotFoundError as error:
         raise UnreadableError(str(error)) from error
     if not has_screen():
         raise UnreadableError("Lessons need a screen, but no screen was found.")
     window = _window(Session.of_settings(FIRST_CLUSTER))
     try:
-        window.lessons.load(str(path))
+        window.lessons.load(str(source))
     except LessonNotFoundError as error:
         window.deleteLater()
         raise UnreadableError(str(error)) from error

@@ -7,10 +7,11 @@ from click.testing import CliRunner
 
 from raftviz.cli.lessons import lessons
 from raftviz.lessons.answers import implied_beliefs, result_of_test
-from raftviz.lessons.catalog import final_test_path, read_file
+from raftviz.lessons.catalog import read_file
 from raftviz.lessons.explanations import fits_explanation
 from raftviz.lessons.extra_faults import find_fragile_answers
 from raftviz.lessons.runner import LessonRun
+from raftviz.lessons.source import final_test_source
 from raftviz.sim.actions.types import (
     Crash,
     EnableVariant,
@@ -70,7 +71,7 @@ def after(*actions):
     ids=["the solution", "another follower", "a harmless request", "a corrected mistake"],
 )
 def test_the_explanation_stays_if_it_fits_the_actions(actions):
-    answer = after(*actions).answer(NO)
+    answer = after(*actions).questions.answer(NO)
     assert answer.departure is None
     assert answer.is_scored
 
@@ -103,12 +104,12 @@ def test_the_expected_answer_keeps_its_point_although_the_run_has_another_result
 
 
 def test_an_answer_after_a_departure_implies_no_belief():
-    assert implied_beliefs(after(Crash(5)).answer(NO))
-    assert not implied_beliefs(after(Crash(5), Crash(4)).answer(NO))
+    assert implied_beliefs(after(Crash(5)).questions.answer(NO))
+    assert not implied_beliefs(after(Crash(5), Crash(4)).questions.answer(NO))
 
 
 def test_a_choice_that_the_task_allows_can_contradict_the_explanation():
-    assert after(Crash(1)).answer(YES).departure is not None
+    assert after(Crash(1)).questions.answer(YES).departure is not None
 
 
 def test_another_correct_answer_is_a_departure_even_if_the_cluster_looks_the_same():
@@ -194,7 +195,7 @@ def test_the_explanation_of_a_wrong_answer_fits_only_the_expected_answer():
 
 
 def test_the_final_test_does_not_count_a_question_whose_cluster_was_changed():
-    test = read_file(final_test_path(1))
+    test = read_file(final_test_source(1))
     run, (first, *others) = LessonRun(test), test.ids.questions
     act(run, Crash(min(at for at, host in run.session.moment.state.hosts.items() if host.is_up)))
     assert run.questions.answer(-1).departure is not None

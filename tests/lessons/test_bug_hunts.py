@@ -7,12 +7,14 @@ import pytest
 from raftviz.explain.causality_index import CausalityIndex
 from raftviz.explain.causes import causes_of
 from raftviz.lessons.bug_questions import WRONG_REPAIRS
-from raftviz.lessons.catalog import LessonFile, all_lessons, read_bytes
-from raftviz.lessons.checker import check_lesson
+from raftviz.lessons.catalog import LessonFile, all_lessons
+from raftviz.lessons.checker import NEEDS_NO_BUG, check_lesson
 from raftviz.lessons.hidden_variants import draw_number, explained_variants, hidden_variants
 from raftviz.lessons.model import Lesson
 from raftviz.lessons.parser import decode_lesson, read_lesson
+from raftviz.lessons.replays import REPAIRED
 from raftviz.lessons.runner import LessonRun
+from raftviz.lessons.source import read_bytes
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
@@ -203,7 +205,7 @@ class TestChecker:
 
     def test_a_task_that_can_be_completed_without_the_bug_is_reported(self) -> None:
         easy = TASK.replace("violated(election_safety)", "leaders == 1")
-        assert "without the bug" in self.check(easy)
+        assert NEEDS_NO_BUG in self.check(easy)
 
 
 class TestRun:
@@ -215,7 +217,7 @@ class TestRun:
         checker, repaired = run.session.checker, runs.repaired
         assert checker.violations_at(runs.end.branch, runs.end.count)
         assert checker.violations_at(repaired, len(repaired)) == []
-        assert repaired.name == "without the bug"
+        assert repaired.name == REPAIRED
 
     def test_the_bug_is_hidden_until_the_student_has_repaired_it(self) -> None:
         run = LessonRun(hunt())

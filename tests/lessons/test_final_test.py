@@ -6,22 +6,21 @@ import pytest
 from raftviz.lessons.catalog import (
     all_lessons,
     check_file,
-    final_test_path,
     find_lesson,
     names_of,
-    read_bytes,
 )
 from raftviz.lessons.final_test.generator import final_test
 from raftviz.lessons.final_test.numbers import ids_of_test, name_of_test
 from raftviz.lessons.final_test.question import GeneratedQuestion
 from raftviz.lessons.parser import read_lesson
+from raftviz.lessons.source import final_test_source, read_bytes
 
 NUMBER = 12
 
 
 @pytest.fixture(scope="module")
 def text() -> str:
-    return read_bytes(final_test_path(NUMBER)).decode()
+    return read_bytes(final_test_source(NUMBER)).decode()
 
 
 def test_the_same_number_creates_the_same_final_test(text: str) -> None:
@@ -42,11 +41,11 @@ def test_progress_is_stored_under_the_ids_that_the_list_of_lessons_expects(text:
 
 
 def test_the_final_test_can_be_opened_by_its_name() -> None:
-    assert find_lesson("final-test-12") == final_test_path(NUMBER)
+    assert find_lesson("final-test-12") == final_test_source(NUMBER)
 
 
 def test_the_lesson_checker_finds_no_errors_with_other_random_numbers() -> None:
-    assert check_file(final_test_path(NUMBER), names_of(all_lessons())) == []
+    assert check_file(final_test_source(NUMBER), names_of(all_lessons())) == []
 
 
 CLEAR = GeneratedQuestion(

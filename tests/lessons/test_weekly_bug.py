@@ -1,5 +1,6 @@
 """The bug of the week: which bug a week has, its names, and whether each bug can be found."""
 
+import json
 from datetime import date, timedelta
 
 import pytest
@@ -11,6 +12,7 @@ from raftviz.lessons.checker import find_warnings
 from raftviz.lessons.hidden_variants import hidden_variants
 from raftviz.lessons.model import Lesson, ViewDirective
 from raftviz.lessons.runner import LessonRun
+from raftviz.lessons.source import LessonNotFoundError, weekly_bug_source
 from raftviz.raft.variants import VARIANTS
 
 MONDAY = date(2026, 12, 7)
@@ -19,7 +21,7 @@ CYCLE = len(weekly_bug.hunt_files())
 
 
 def lesson_after(weeks: int, days: int = 0) -> Lesson:
-    return catalog.read_file(catalog.weekly_bug_path(MONDAY + timedelta(days, weeks=weeks)))
+    return catalog.read_file(weekly_bug_source(MONDAY + timedelta(days, weeks=weeks)))
 
 
 def test_the_lesson_changes_on_monday() -> None:
@@ -37,9 +39,9 @@ def test_no_bug_returns_before_all_others_had_their_turn() -> None:
 
 @pytest.mark.parametrize("weeks", range(CYCLE))
 def test_the_checker_accepts_each_bug(weeks: int) -> None:
-    path = catalog.weekly_bug_path(MONDAY + timedelta(weeks=weeks))
-    assert catalog.check_file(path, set(), runs=2) == []
-    assert find_warnings(catalog.read_file(path)) == []
+    source = weekly_bug_source(MONDAY + timedelta(weeks=weeks))
+    assert catalog.check_file(source, set(), runs=2) == []
+    assert find_warnings(catalog.read_file(source)) == []
 
 
 @pytest.mark.parametrize("weeks", range(CYCLE))
@@ -78,15 +80,17 @@ def test_the_repair_ends_the_hiding() -> None:
 
 def test_the_name_without_a_week_means_the_current_week(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(weekly_bug, "today", lambda: MONDAY)
-    path = catalog.weekly_bug_path(MONDAY)
-    for name in ("bug-of-the-week", "bug-of-the-week-2026-50", str(path)):
-        assert catalog.find_lesson(name) == path
-    result = CliRunner().invoke(lessons, ["check", "bug-of-the-week"])
+    source = weekly_bug_source(MONDAY)
+    for name in ("bug-of-the-week", "bug-of-the-week-2026-50"):
+        assert catalog.find_lesson(name) == source
+    result = CliRunner().invoke(lessons, ["check", "--json", "bug-of-the-week"])
     assert result.exit_code == 0
-    assert result.output.endswith("Checked 1 file. Files with errors: 0.\n")
+    assert [(one["file"], one["faults"]) for one in json.loads(result.stdout)] == [
+        (source.name, [])
+    ]
 
 
 @pytest.mark.parametrize("week", ["2027-53", "2027-00", "0000-01", "2027"])
 def test_a_week_that_does_not_exist_has_no_lesson(week: str) -> None:
-    with pytest.raises(catalog.LessonNotFoundError, match="not found"):
+    with pytest.raises(LessonNotFoundError, match=f"bug-of-the-week-{week}"):
         catalog.find_lesson(f"bug-of-the-week-{week}")

@@ -11,8 +11,10 @@ from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QApplication, QLabel
 from pytestqt.qtbot import QtBot
 
+from raftviz.files.document_kind import DocumentKind
 from raftviz.files.scenario_files import UnreadableError, shipped_scenarios
-from raftviz.lessons.catalog import find_lesson, read_bytes
+from raftviz.lessons.catalog import find_lesson
+from raftviz.lessons.source import read_bytes
 from raftviz.ui import screenshot as still
 from raftviz.ui import startup as app
 from raftviz.ui.common.preferences import Preferences
@@ -71,7 +73,7 @@ def test_several_logs_open_as_one_run(
 def test_only_logs_can_be_opened_together(tmp_path: Path) -> None:
     log = str(write_etcd_logs(tmp_path)[0])
     (tmp_path / "a.raft").write_text("raft 1\n")
-    with pytest.raises(UnreadableError, match="a scenario"):
+    with pytest.raises(UnreadableError, match=DocumentKind.SCENARIO.about):
         app.show(log, str(tmp_path / "a.raft"))
 
 

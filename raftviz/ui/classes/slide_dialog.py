@@ -239,7 +239,7 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
     visible = [panel for panel in visible if panel != "inspector"]
     settings = {"panels": ", ".join(visible), "select": moments.picked_text(controller.selected)}
     others, runs = {}, list[Directive]()
-    if run is not None and lessons.path is not None:
+    if run is not None and lessons.source is not None:
         lesson, step = run.lesson, run.current.step
         others["This step of the lesson"] = Slide(2, step.title, lesson=f"{lesson.name}#{step.id}")
         others["The whole lesson"] = Slide(lesson.minutes, lesson.title, lesson=lesson.name)

@@ -75,7 +75,7 @@ class SlideShow(QObject):
             *(one.connect(self._follow) for one in (session.state_changed, session.time_advanced)),
             session.playback_changed.connect(self._follow),
             session.edited.connect(self._forget_edited),
-            self._lessons.answered_on_slide.connect(self.forward),
+            self._lessons.steps.answered_on_slide.connect(self.forward),
         ]
 
     def take(self, slides: Sequence[Slide], number: int) -> None:
@@ -247,7 +247,7 @@ class SlideShow(QObject):
     def _refresh(self, prepared: PreparedSlide) -> None:
         self._session.suggest_speed(prepared.speed)
         if prepared.run is not None:
-            self._lessons.show_slide(prepared.run, prepared.file)
+            self._lessons.active.show_slide(prepared.run, prepared.text)
         self._session.pause()
         self._session.refresh()
 
@@ -269,7 +269,7 @@ class SlideShow(QObject):
         run = shown.run if shown else None
         if run is not None and run.current.question is not None:
             return "show what happens"
-        if shown is not None and shown.file is not None and run is not None:
+        if shown is not None and shown.text is not None and run is not None:
             if not run.current.is_done:
                 return "play on"
             return "show the next slide" if run.number == shown.steps[-1] else "show the next step"
@@ -339,7 +339,7 @@ class SlideShow(QObject):
     def _play(self, shown: PreparedSlide, index: int) -> None:
         stop, start = shown.stops[index], shown.session.cursor
         shown.restore(Stop(Cursor(stop.cursor.branch, start.count, start.time_us), stop.approach))
-        self._lessons.is_driven = True
+        self._lessons.follower.is_paused = True
         self._refresh(shown)
         self._session.play()
         self._target = index
@@ -355,7 +355,7 @@ class SlideShow(QObject):
             self._stop_playing()
 
     def _stop_playing(self) -> None:
-        self._target, self._lessons.is_driven = None, False
+        self._target, self._lessons.follower.is_paused = None, False
 
     def _arrive(self, shown: PreparedSlide, index: int) -> None:
         self._stop_playing()

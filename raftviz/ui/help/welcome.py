@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QFrame, QScrollArea, QWidget
 
 from raftviz.files.document_kind import LESSONS, kind_of_file
 from raftviz.files.scenario_files import path_exists
-from raftviz.lessons.final_test.numbers import number_of_test, title_of_test
+from raftviz.lessons.final_test.numbers import name_of_test, number_of_test, title_of_test
 from raftviz.lessons.outline import LessonSummary, lesson_numbers, shipped_summaries
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.ui.common.menu_keys import keep_from_shortcuts
@@ -124,15 +124,13 @@ class Welcome(Overlay):
     def _continues_lesson(self) -> bool:
         """Whether the user opened a lesson or a final test last."""
         file = self._context.preferences.last_opened
-        return bool(file) and (
-            kind_of_file(file) in LESSONS or bool(number_of_test(Path(file).stem))
-        )
+        return bool(file) and (kind_of_file(file) in LESSONS or bool(_number_of_stored_test(file)))
 
     def _last_opened(self) -> tuple[str, Callable[[], object]] | None:
         """Return the title of the last opened session or lesson, and a function that opens it."""
         file = self._context.preferences.last_opened
-        if (number := number_of_test(Path(file).stem)) and not path_exists(file):
-            return title_of_test(number), partial(self._lessons.resume, file)
+        if number := _number_of_stored_test(file):
+            return title_of_test(number), partial(self._lessons.resume, name_of_test(number))
         if not file or not path_exists(file):
             for unsaved in self._filing.autosave.unsaved_sessions():
                 return session_label(unsaved), partial(self._filing.restore, unsaved)
@@ -231,6 +229,16 @@ def _opens_dialog(event: QEvent) -> bool:
 
 def _shortened(title: str) -> str:
     return title if len(title) <= _LONGEST_TITLE else f"{title[: _LONGEST_TITLE - 1].rstrip()}…"
+
+
+def _number_of_stored_test(stored: str) -> int:
+    """Return the number of the final test that the setting ``last_opened`` names, or 0.
+
+    Settings of earlier releases contain a path that ends with this name and does not exist.
+    """
+    return number_of_test(stored) or (
+        0 if path_exists(stored) else number_of_test(Path(stored).stem)
+    )
 
 
 def _next_lesson(progress: ProgressStore) -> LessonSummary | None:

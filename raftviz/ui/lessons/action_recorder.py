@@ -157,12 +157,11 @@ class RecordedActionsDialog(Dialog):
     """
 
     def __init__(self, context: AppContext, texts: dict[str, str], start: str, step: str) -> None:
-        from raftviz.lessons.catalog import is_bundled
+        from raftviz.lessons.catalog import own_file
 
         super().__init__("Recorded actions", context.window, width=560)
         self._context, self._start, self._step = context, start, step
-        path = context.get(LessonController).path
-        self._path = None if path is None or is_bundled(path) else path
+        self._path = own_file(context.get(LessonController).source)
         purposes = [(_PURPOSES[name], text) for name, text in texts.items()]
         self.kind = ComboBox("Purpose of the actions in the lesson", purposes)
         self.text = QPlainTextEdit(self.kind.currentData())

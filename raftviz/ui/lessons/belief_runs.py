@@ -1,12 +1,16 @@
-"""Finds short runs that show what is wrong with the beliefs of students."""
+"""Finds and plays short runs that show what is wrong with the beliefs of students."""
 
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.search.results import Finding
+from raftviz.ui.files.session_opener import SessionOpener
+from raftviz.ui.lessons.active_lesson import ActiveLesson
+from raftviz.ui.session.app_context import AppContext
 
 if TYPE_CHECKING:
+    from raftviz.lessons.step_progress import Answer
     from raftviz.search.search_process import SearchFailed, SearchRequest
     from raftviz.ui.widgets.background_job import BackgroundJob
 
@@ -42,14 +46,38 @@ class BeliefRuns(QObject):
     changed = Signal()
     """Emitted when the search for a run has ended."""
 
-    def __init__(self, parent: QObject) -> None:
-        super().__init__(parent)
+    def __init__(self, context: AppContext, active: ActiveLesson) -> None:
+        super().__init__(active)
+        self._active, self._controller = active, context.session
+        self._opener = context.get(SessionOpener)
         self._job: BackgroundJob | None = None
         self._waiting: list[str] = []
         """The bugs for which the search has not ended yet. The search for the first bug is running.
         """
         self.findings: dict[str, Finding | None] = {}
         """For each finished search, the run in which the bug violates a property, or None."""
+
+    def implied_by(self, answer: "Answer") -> dict[str, str]:
+        """Return the bugs that Raft would have if the student's wrong answer were correct.
+
+        Each bug has a sentence about the student's belief. Bugs that the student must still find
+        are omitted.
+        """
+        from raftviz.lessons.answers import implied_beliefs
+        from raftviz.lessons.hidden_variants import hidden_variants
+
+        found, run = implied_beliefs(answer), self._active.run
+        if not found or run is None:
+            return {}
+        hidden = hidden_variants(run.lesson, run.steps)
+        return {variant: text for variant, text in found.items() if variant not in hidden}
+
+    def watch(self, variant: str) -> None:
+        """Play the run in which a bug violates a property, next to a run of the correct algorithm."""
+        finding = self.findings.get(variant)
+        if finding is not None:
+            self._active.interrupt()
+            self._opener.open_found(finding, self._controller.play_to_violation)
 
     def search(self, variant: str) -> None:
         """Search in a separate process for a run in which this bug violates a property.

@@ -99,7 +99,7 @@ class DepartureCard(StepCard):
 def restart_button(lessons: LessonController) -> QPushButton:
     """Return a button that restarts the step with the cluster that its text describes."""
     tip = "Begin this step again with the cluster that the lesson describes."
-    return push_button("Restart step", lessons.reset, tip=tip)
+    return push_button("Restart step", lessons.steps.reset, tip=tip)
 
 
 class TaskCard(StepCard):
@@ -164,7 +164,7 @@ class BeliefCard(StepCard):
         for variant in beliefs:
             button = push_button(
                 "Watch this run",
-                partial(lessons.watch_belief, variant),
+                partial(lessons.beliefs.watch, variant),
                 tip="Compare this run with the correct algorithm. When you close the comparison, the lesson "
                 "continues.",
             )
@@ -232,7 +232,7 @@ class MetCard(StepCard):
                 words += f" Your best solution has {counted(best, 'action')}."
         super().__init__("Goal reached", asks=True)
         self.words = text_label(words)
-        again = push_button("Try again", lessons.reset)
+        again = push_button("Try again", lessons.steps.reset)
         replay = partial(lessons.progress.replay, run.lesson)
         self.replay = push_button("Replay my best solution", replay)
         self.add(self.words, row_layout(None, again, self.replay, None))

@@ -9,10 +9,11 @@ from PySide6.QtGui import QAction, QResizeEvent
 from PySide6.QtWidgets import QLayout, QPushButton, QSizePolicy, QWidget
 
 from raftviz.lessons import weekly_bug
-from raftviz.lessons.catalog import all_lessons, read_listed_file, weekly_bug_path
+from raftviz.lessons.catalog import all_lessons, read_file
 from raftviz.lessons.final_test.numbers import MINUTES, QUESTIONS, ids_of_test, title_of_test
 from raftviz.lessons.model import Lesson
 from raftviz.lessons.outline import lesson_numbers
+from raftviz.lessons.source import weekly_bug_source
 from raftviz.lessons.student_progress import LessonProgress
 from raftviz.raft.plurals import counted
 from raftviz.ui.common.qt_guard import guarded
@@ -83,11 +84,10 @@ class LessonCatalog(QWidget):
         lessons = [one.lesson for one in found if one.lesson is not None]
         for part, group in groupby(lessons, lambda lesson: lesson.part):
             add_part(part, *(self._row(lesson, numbers.get(lesson.name, 0)) for lesson in group))
-        weekly = read_listed_file(weekly_bug_path(weekly_bug.today()))
-        if weekly.lesson is not None:
-            add_part(weekly.lesson.part, self._row(weekly.lesson, 0))
+        weekly = read_file(weekly_bug_source(weekly_bug.today()))
+        add_part(weekly.part, self._row(weekly, 0))
         add_part("Final test", self._test_row())
-        faults = [*filter(None, (_folder_fault(folder), *(one.fault for one in (*found, weekly))))]
+        faults = [*filter(None, (_folder_fault(folder), *(one.fault for one in found)))]
         if faults:
             labels = (text_label(with_full_stop(fault), tone="broken") for fault in faults)
             add_part("Lessons with errors", *labels)

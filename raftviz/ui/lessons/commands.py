@@ -47,12 +47,12 @@ def _ask_for_handout(context: AppContext) -> None:
 
 
 def _start_poll(context: AppContext) -> None:
-    lessons = context.get(LessonController)
-    if not lessons.polling:
-        lessons.set_polling(polling=True)
-        leave = partial(lessons.set_polling, polling=False)
-        context.modes.enter(Mode("Stop the poll", lambda: lessons.polling, leave))
-    lessons.poll_wanted.emit()
+    audience = context.get(LessonController).audience
+    if not audience.polling:
+        audience.set_polling(polling=True)
+        leave = partial(audience.set_polling, polling=False)
+        context.modes.enter(Mode("Stop the poll", lambda: audience.polling, leave))
+    audience.ask_for_votes()
 
 
 COMMANDS: tuple[Command, ...] = (
@@ -72,27 +72,27 @@ COMMANDS: tuple[Command, ...] = (
     ),
     Command(
         "lesson-next", "Next step", "Lessons", ("Ctrl+PgDown",),
-        "Go to the next step of the lesson.", lambda c: c.get(LessonController).next(), _can_go_on,
+        "Go to the next step of the lesson.", lambda c: c.get(LessonController).steps.next(), _can_go_on,
     ),
     Command(
         "lesson-back", "Previous step", "Lessons", ("Ctrl+PgUp",),
-        "Go back to the previous step of the lesson.", lambda c: c.get(LessonController).back(), _in_lesson,
+        "Go back to the previous step of the lesson.", lambda c: c.get(LessonController).steps.back(), _in_lesson,
         formerly=("Step before",),
     ),
     Command(
         "lesson-hint", "Show hint", "Lessons", ("Ctrl+I",),
         "Show a hint for the current step of the lesson.",
-        lambda c: c.get(LessonController).hint(), _in_lesson, formerly=("Hint",),
+        lambda c: c.get(LessonController).steps.hint(), _in_lesson, formerly=("Hint",),
     ),
     Command(
         "lesson-show", "Show me", "Lessons", ("Ctrl+J",),
         "Play the solution of the current lesson step in a separate branch.",
-        lambda c: c.get(LessonController).show_me(), _in_lesson,
+        lambda c: c.get(LessonController).steps.show_me(), _in_lesson,
     ),
     Command(
         "lesson-reset", "Restart the step", "Lessons", ("Ctrl+Shift+R",),
         "Start the current lesson step again. Your previous actions stay in a separate branch.",
-        lambda c: c.get(LessonController).reset(), _in_lesson, formerly=("Reset the step",),
+        lambda c: c.get(LessonController).steps.reset(), _in_lesson, formerly=("Reset the step",),
     ),
     Command(
         "lesson-close", "Close the lesson", "Lessons", ("Ctrl+Shift+W",),

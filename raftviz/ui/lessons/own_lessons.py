@@ -26,17 +26,21 @@ STANDARD_CLUSTER = "A lesson cannot repeat this run, so your lesson begins with 
 
 def write_lesson(context: AppContext) -> None:
     """Edit the open lesson. If no lesson is open, create a lesson from the shown cluster."""
-    path = context.get(LessonController).path
-    if path is None:
+    source = context.get(LessonController).source
+    if source is None:
         new_lesson(context)
-    elif not catalog.is_bundled(path):
+    elif path := catalog.own_file(source):
         editor_of(context).edit(path)
     else:
         context.get(DocumentController).ask(
             "Edit a copy of this lesson?",
             "This lesson is part of raftviz and cannot be changed. You can edit a copy, or write "
             "a lesson that begins with the shown cluster.",
-            ("copy", "Edit a copy", lambda: _create(context, partial(templates.copy_lesson, path))),
+            (
+                "copy",
+                "Edit a copy",
+                lambda: _create(context, partial(templates.copy_lesson, source)),
+            ),
             ("new", "New lesson", lambda: new_lesson(context)),
             ("cancel", "Cancel", lambda: None),
         )

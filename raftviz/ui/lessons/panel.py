@@ -50,13 +50,13 @@ class LessonPanel(View):
         """Whether the list of all lessons is visible while a lesson is open."""
         self.all_lessons = link_button("‹ All lessons", self._toggle_list)
         self.all_lessons.setObjectName("all-lessons")
-        self.leave = link_button("‹ Back to your cluster", lessons.own_cluster.reopen)
+        self.leave = link_button("‹ Back to your cluster", lessons.active.own_cluster.reopen)
         self._part = text_label(tone="accent")
         self._title = text_label(scale=1.7, bold=True)
         self._fault = text_label(tone="broken")
         for label in (self._part, self._title, self._fault):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
-        self._segments = StepIndicator(lessons.go)
+        self._segments = StepIndicator(lessons.steps.go)
         self._page = StretchingPageArea()
         self._page.setAccessibleName("Current step")
         self.map = LessonCatalog(context)
@@ -68,8 +68,8 @@ class LessonPanel(View):
         rest = (self._page, 1), leave, self.buttons, (self.map, 1)
         column_layout(self, *head, *rest, margins=(18, 14, 10, 12), spacing=8)
         lessons.changed.connect(self.refresh)
-        lessons.opened.connect(self._show_lesson)
-        lessons.poll_wanted.connect(self._focus_poll)
+        lessons.active.opened.connect(self._show_lesson)
+        lessons.audience.poll_wanted.connect(self._focus_poll)
         context.session.selection_changed.connect(self._suggest_selected)
         context.session.session_changed.connect(self._show_leave)
         self.refresh()
@@ -89,9 +89,9 @@ class LessonPanel(View):
         """Go to the next step. After the last step, go to the next lesson."""
         run = self.lessons.run
         if run is None or not run.is_finished:
-            self.lessons.next()
+            self.lessons.steps.next()
             return
-        self.lessons.skip_rules()
+        self.lessons.steps.skip_rules()
         following = self.lessons.following()
         if following is None:
             self._toggle_list()
@@ -133,7 +133,7 @@ class LessonPanel(View):
         run = self.lessons.run
         lists_all = run is None or self._lists_all
         # The question of a slide has no other steps, and a class needs no buttons on its projector.
-        is_bare = self.lessons.path is None or self.lessons.votes_elsewhere
+        is_bare = self.lessons.source is None or self.lessons.audience.votes_elsewhere
         for widget in (self._title, self._page):
             widget.setHidden(lists_all)
         for control in (self._part, self._segments, self.buttons):
@@ -142,8 +142,8 @@ class LessonPanel(View):
         self.all_lessons.setVisible(run is not None and not is_bare)
         self._show_leave()
         self.all_lessons.setText("‹ Back to the lesson" if lists_all else "‹ All lessons")
-        self._fault.setVisible(bool(self.lessons.fault))
-        self._fault.setText(self.lessons.fault)
+        self._fault.setVisible(bool(self.lessons.reloader.fault))
+        self._fault.setText(self.lessons.reloader.fault)
         if run is None or lists_all:
             self._shown, self._account, self._lists_all = (), None, run is not None
             self.map.refresh()
@@ -169,7 +169,9 @@ class LessonPanel(View):
         """After a lesson, and beside the list of all lessons, offer to return to the own cluster."""
         run = self.lessons.run
         is_over = run is None or self._lists_all or run.is_finished
-        can_leave = self.lessons.own_cluster.can_reopen and not self.lessons.is_enlarged
+        can_leave = (
+            self.lessons.active.own_cluster.can_reopen and not self.lessons.audience.is_enlarged
+        )
         self.leave.setVisible(is_over and can_leave)
 
     def _show_head(self, run: LessonRun) -> None:
@@ -200,9 +202,9 @@ class LessonPanel(View):
             step.hints,
             step.question_departure,
             run.progress.poll.first,
-            self.lessons.votes_elsewhere,
-            self.lessons.polling,
-            self.lessons.is_enlarged,
+            self.lessons.audience.votes_elsewhere,
+            self.lessons.audience.polling,
+            self.lessons.audience.is_enlarged,
             self.lessons.progress.store.student,
             tuple((at, a.value, a.is_revealed) for at, a in step.answers.items()),
         )
@@ -216,7 +218,7 @@ class LessonPanel(View):
         title = text_label(step.step.title, scale=1.2, bold=True)
         column_layout(page, title, *widgets, None, margins=(0, 4, 12, 8), spacing=12)
         title.setVisible(bool(step.step.title))
-        if self.lessons.is_enlarged:
+        if self.lessons.audience.is_enlarged:
             _enlarge(page)
         self._page.show_page(page)
         if same_step:
@@ -231,7 +233,7 @@ class LessonPanel(View):
         before, self._counts = self._counts, (step.hints, len(finished))
         if same_step and step.hints > before[0] and self._hint is not None:
             self._page.ensureWidgetVisible(self._hint)
-        elif asked and (self.lessons.is_enlarged or (same_step and asked[-1].departure)):
+        elif asked and (self.lessons.audience.is_enlarged or (same_step and asked[-1].departure)):
             # A class cannot scroll, so show the end of the latest question. The offer to restart
             # the step is also there.
             scroll_to_question(self._page, asked[-1])
@@ -274,14 +276,14 @@ class LessonPanel(View):
                 yield cards.WritingCard(block, self._theme, self.lessons)
             case model.RunComparison() if run.current.compared_runs is not None:
                 text = text_label("raftviz has repeated your actions without the bug.")
-                button = push_button("Compare both runs", self.lessons.compare_runs)
+                button = push_button("Compare both runs", self.lessons.steps.compare_runs)
                 button.setObjectName("compare-runs")
                 yield cards.StepCard("Compare", text, button)
             case model.Question():
                 card = PredictCard(block, at, run, self.lessons, self._theme)
                 yield card
                 answer = run.current.answers[at] if card.is_finished else None
-                if answer and (beliefs := self.lessons.implied_beliefs(answer)):
+                if answer and (beliefs := self.lessons.beliefs.implied_by(answer)):
                     yield cards.BeliefCard(beliefs, self.lessons)
 
     def _at_the_end(self, run: LessonRun) -> list[QWidget]:
@@ -294,7 +296,7 @@ class LessonPanel(View):
             self._account = cards.AccountCard(run.lesson.rules, best)
             self._account.show_account(run.observer.count_actions())
             return [self._account]
-        return [self._recap(run)] if run.is_finished and self.lessons.path else []
+        return [self._recap(run)] if run.is_finished and self.lessons.source else []
 
     def _recap(self, run: LessonRun) -> QWidget:
         """Return a card with the number of correct predictions and the topics of the lesson."""
@@ -312,7 +314,7 @@ class LessonPanel(View):
         contents: list[QWidget] = [self._prose(text, run) for text in texts]
         if len(run.lesson.candidates) > 1:
             again = push_button(
-                "Find another bug", lambda: self.lessons.ask_to_open(str(self.lessons.path))
+                "Find another bug", lambda: self.lessons.ask_to_open(str(self.lessons.source))
             )
             again.setObjectName("find-another-bug")
             contents.append(again)

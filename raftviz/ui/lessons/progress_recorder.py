@@ -1,8 +1,11 @@
 """Stores what the current student has done in the open lesson, and replays solved challenges."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from raftviz.lessons.outline import LessonIds
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.ui.files.session_opener import SessionOpener
 from raftviz.ui.session.app_context import AppContext
@@ -10,7 +13,7 @@ from raftviz.ui.widgets.plain_text import with_full_stop
 
 if TYPE_CHECKING:
     from raftviz.lessons.challenge import ActionCount
-    from raftviz.lessons.model import Lesson
+    from raftviz.lessons.model import Lesson, LessonHead
     from raftviz.lessons.runner import LessonRun
 
 # Imports inside functions make the window open faster.
@@ -28,6 +31,7 @@ class ProgressRecorder:
         self._opener = context.get(SessionOpener)
         self._stored_result: ActionCount | None = None
         self._shown_problem = ""
+        self._pauses = 0
 
     def answers(self, run: "LessonRun") -> dict[str, bool]:
         """Return the ids of the answered questions, and whether the first answer to each was correct."""
@@ -46,7 +50,7 @@ class ProgressRecorder:
         done = self.store.standing(lesson.ids).steps
         return next((at for at, step in enumerate(lesson.steps) if step.id not in done), 0)
 
-    def draw_number(self, lesson: "Lesson") -> int:
+    def draw_number(self, lesson: "LessonHead") -> int:
         """Return the number that determines which bug the lesson hides from the student."""
         from raftviz.lessons.catalog import all_lessons
         from raftviz.lessons.hidden_variants import draw_number, explained_variants
@@ -57,12 +61,29 @@ class ProgressRecorder:
         student = self.store.student or Path.home().name
         files = all_lessons(self._context.preferences.lesson_folders)
         explained = explained_variants(file.lesson for file in files if file.lesson)
-        return draw_number(student, lesson, self.store.found_bugs(lesson.ids), explained)
+        found = self.store.found_bugs(LessonIds(lesson.name, lesson.former_names))
+        return draw_number(student, lesson, found, explained)
+
+    @contextmanager
+    def paused(self) -> Iterator[None]:
+        """Store nothing inside the ``with`` block."""
+        self._pauses += 1
+        try:
+            yield
+        finally:
+            self._pauses -= 1
+
+    def save_found_bug(self, lesson: "Lesson") -> None:
+        """Store that the student has found the hidden bug of a lesson."""
+        if not self._pauses:
+            self.store.found_bug(lesson.name, lesson.hidden_variant)
 
     def save(self, run: "LessonRun") -> None:
         """Store the current step if it is finished, and the student's answers in this step."""
         from raftviz.lessons.answers import answer_words
 
+        if self._pauses:
+            return
         name, step = run.lesson.name, run.current.step
         if run.lesson.is_challenge:
             self._save_solution(run)

@@ -20,6 +20,8 @@ from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import row_layout
 from raftviz.ui.widgets.number_input import DigitsInput, NumberInput
 
+YOUR_ANSWER = "your answer"
+
 _LARGEST_NUMBER = 1_000_000
 
 _SERVERS_IN_A_ROW = 5
@@ -77,7 +79,7 @@ class PredictCard(StepCard):
         self._server = 0
         self.poll: PollForm | None = None
         self.result: PollResult | None = None
-        of_class = lessons.polling if answer is None else answer.poll is not None
+        of_class = lessons.audience.polling if answer is None else answer.poll is not None
         student = "" if of_class else lessons.progress.store.student
         answers = question.choices(run.lesson.settings.servers, student) or _numbers(answer)
         if answer is not None and answer.poll is not None:
@@ -85,7 +87,7 @@ class PredictCard(StepCard):
             self.result = PollResult(answers, answer.poll, theme, truth)
             self.marked.append(self.result)
             self.add(self.result)
-        elif of_class and answers and not lessons.votes_elsewhere:
+        elif of_class and answers and not lessons.audience.votes_elsewhere:
             self.poll = PollForm(answers, lessons)
             self.poll.setEnabled(self._is_open)
             self.add(self.poll)
@@ -100,7 +102,7 @@ class PredictCard(StepCard):
         self.verdict = text_label(self._verdict(), tone="muted" if is_muted else "")
         self.add(self.verdict)
         self.restart: QPushButton | None = None
-        if self.departure is not None and not lessons.votes_elsewhere:
+        if self.departure is not None and not lessons.audience.votes_elsewhere:
             self.restart = restart_button(lessons)
             self.add((self.restart, 0, Qt.AlignmentFlag.AlignLeft))
 
@@ -117,7 +119,7 @@ class PredictCard(StepCard):
             button = self._choice(OptionButton(text), value)
             grid.addWidget(button, *divmod(at, _SERVERS_IN_A_ROW))
         grid.setColumnStretch(_SERVERS_IN_A_ROW, 1)
-        self.pointed = _option("", lambda: self._lessons.answer(float(self._server)))
+        self.pointed = _option("", lambda: self._lessons.steps.answer(float(self._server)))
         self.pointed.setProperty("primary", "true")
         self.pointed.hide()
         self.add(grid, self.pointed)
@@ -140,7 +142,7 @@ class PredictCard(StepCard):
         button.setEnabled(self._is_open)
         if self._answer is not None:
             self._mark(button, value, self._answer)
-        button.clicked.connect(lambda: self._lessons.answer(value))
+        button.clicked.connect(lambda: self._lessons.steps.answer(value))
         self.choices.append(button)
         return button
 
@@ -153,7 +155,7 @@ class PredictCard(StepCard):
         if is_students:
             button.setProperty("chosen", "true")
             between = "\n\n" if isinstance(button, CodeButton) else " · "
-            button.setText(f"{button.text()}{between}your answer")
+            button.setText(f"{button.text()}{between}{YOUR_ANSWER}")
         if is_right or (_is_judged(answer) and is_students):
             word = "right" if is_right else "wrong"
             button.setProperty(word, "true")
@@ -165,7 +167,7 @@ class PredictCard(StepCard):
         number.setAccessibleName("Your answer as a number")
         less = _option("−", lambda: number.step(-1), "Decrease by 1")
         more = _option("+", lambda: number.step(1), "Increase by 1")
-        go = _option("Answer", lambda: self._lessons.answer(float(number.value())))
+        go = _option("Answer", lambda: self._lessons.steps.answer(float(number.value())))
         number.returnPressed.connect(go.click)
         for widget in (less, number, more, go):
             widget.setEnabled(self._is_open)
@@ -178,7 +180,7 @@ class PredictCard(StepCard):
         then = "" if question.about_bug else " Then the simulation shows what happens."
         if self.poll is not None:
             return f"{self.poll.task}{then}"
-        if self._lessons.votes_elsewhere:
+        if self._lessons.audience.votes_elsewhere:
             run = self._lessons.run
             again = "Convince your neighbor. Then vote again."
             return again if run and run.progress.poll.first else "Raise your hand for your answer."
@@ -253,7 +255,7 @@ class PollForm(QWidget):
         def submit() -> None:
             """Answer the question with the answer that most students chose."""
             most = store().favourite
-            lessons.answer(-1.0 if most is None else [*answers][most], run.progress.poll)
+            lessons.steps.answer(-1.0 if most is None else [*answers][most], run.progress.poll)
 
         for row, answer in enumerate(answers.values()):
             words = text_label(answer)
@@ -271,7 +273,7 @@ class PollForm(QWidget):
             self.hands.append(hands)
         self.setFocusProxy(self.hands[0])
         self.done = _option("Show what happens", submit)
-        self.again = _option("Vote again", lambda: lessons.vote_again(store()))
+        self.again = _option("Vote again", lambda: lessons.audience.vote_again(run, store()))
         self.again.setToolTip(
             "Keep these numbers, and let the students vote a second time after a discussion."
         )

@@ -22,6 +22,9 @@ from raftviz.ui.widgets.buttons import BUTTON_PADDING_PX, link_button, push_butt
 from raftviz.ui.widgets.layouts import row_layout
 from raftviz.ui.widgets.plain_text import literal
 
+ALL_LESSONS = "All lessons"
+"""The text of the last button after the last lesson."""
+
 _SPACING = 8
 _SHORTEST_TITLE = 14
 """The button for the next lesson shows at least this number of characters of the lesson's title."""
@@ -71,7 +74,7 @@ class StepButtons(QWidget):
         self.restart.setVisible(works)
         self._on_text = "Next"
         if run.is_finished:
-            self._on_text = f"Next lesson: {next_lesson}" if next_lesson else "All lessons"
+            self._on_text = f"Next lesson: {next_lesson}" if next_lesson else ALL_LESSONS
         self._arrange()
 
     @guarded(default=QSize())

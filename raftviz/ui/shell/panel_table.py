@@ -143,7 +143,7 @@ def _election_timeouts(context: AppContext) -> View:
 
     view = FailoverView(BackgroundJob(Measurement))
     view.open_wanted.connect(context.get(SessionOpener).open_trial)
-    view.measured.connect(context.get(LessonController).accept_measurement)
+    view.measured.connect(context.get(LessonController).steps.accept_measurement)
     return view
 
 

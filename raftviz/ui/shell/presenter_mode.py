@@ -155,7 +155,7 @@ class PresenterMode(QObject):
         teaches = self._lessons.run is not None
         for panel, dock in window.docks.items():
             dock.setVisible(panel == "lessons" and teaches)
-        self._lessons.set_polling(polling=teaches, enlarged=teaches)
+        self._lessons.audience.set_polling(polling=teaches, enlarged=teaches)
         window.headline.setText(show.slide.title if show else "")
         # The panel *Lessons* shows the title of the lesson, or of a question about a moment.
         in_panel = self._lessons.run.lesson.title if self._lessons.run else None
@@ -205,8 +205,8 @@ class PresenterMode(QObject):
             self.use_screens()
 
     def _set_console(self, console: "Console | None") -> None:
-        self.console, self._lessons.votes_elsewhere = console, console is not None
-        self._lessons.changed.emit()
+        self.console = console
+        self._lessons.audience.set_votes_elsewhere(elsewhere=console is not None)
 
     def _close_console(self) -> None:
         if self.console is not None:
@@ -230,7 +230,7 @@ class PresenterMode(QObject):
         state, area, layout = self._before
         self._put_back()
         self._close_console()
-        self._lessons.set_polling(polling=False, enlarged=False)
+        self._lessons.audience.set_polling(polling=False, enlarged=False)
         for overlay in (self.blank, self.spotlight, self.note, self.title_card, window.headline):
             overlay.hide()
         self._show_frame(shown=True)

@@ -140,9 +140,11 @@ def test_a_withheld_highlight_returns_after_the_answer(qtbot: QtBot, tmp_path: P
     file.write_text(f"{HEAD}\n# S\n\n```{{watch}}\nhighlight: S1, S2\n```\n{WHO}", encoding="utf-8")
     with open_window(qtbot, Session.of_settings(Settings(seed=4))) as user:
         lessons, shown = user.window.lessons, []
-        lessons.view_directed.connect(lambda _, servers: shown.append({one.id for one in servers}))
+        lessons.active.view.directed.connect(
+            lambda _, servers: shown.append({one.id for one in servers})
+        )
         assert lessons.open(str(file))
-        lessons.answer(1)
+        lessons.steps.answer(1)
         assert shown[-1] == {2}
         user.window.controller.travel(lambda: user.session.advance_to(500_000))
         assert shown[-1] == {1, 2}

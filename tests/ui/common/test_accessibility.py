@@ -256,5 +256,5 @@ def test_all_controls_in_all_panels_have_names_and_are_reachable_by_keyboard(
             assert not unreachable(person), title
         person.window.lessons.open("a-leader-falls")
         for number in range(6):
-            person.window.lessons.go(number)
+            person.window.lessons.steps.go(number)
             assert not nameless(person), number

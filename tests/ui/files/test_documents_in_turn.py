@@ -3,7 +3,6 @@
 from itertools import pairwise, product
 
 from raftviz.files.session_file import SessionFile
-from raftviz.lessons.catalog import final_test_path
 from raftviz.scenario.fingerprint import trace_hash
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
@@ -34,7 +33,7 @@ def test_each_kind_of_document_opens_after_each_other_kind(shared_window, qtbot,
         "logs": (write_etcd_logs(tmp_path), set(IDS)),
         "page": ([clone / "assets/lost-entry.html"], standard),
         "lesson": ([clone / "lessons/03-a-leader-falls.md"], standard),
-        "final test": ([final_test_path(1)], standard),
+        "final test": (["final-test-1.md"], standard),
         "plan": ([clone / "lessons/class-of-45-minutes.plan.md"], standard),
     }
     order, first = in_every_order([*documents]), {}

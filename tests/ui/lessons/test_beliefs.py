@@ -1,5 +1,6 @@
 """A student with a wrong answer watches what would happen if the answer were correct."""
 
+import re
 from functools import cache
 from pathlib import Path
 
@@ -128,10 +129,10 @@ def test_a_poll_shows_how_many_students_believe_in_a_bug(person: Person, tmp_pat
     assert lessons.run.current.question is not None
     person.press("Ctrl+Alt+V")
     order = lessons.run.current.question.order()
-    lessons.answer(0.0, Poll(tuple(11 if at == 0 else 9 for at in order)))
+    lessons.steps.answer(0.0, Poll(tuple(11 if at == 0 else 9 for at in order)))
     person.wait(1, frames=20)
     (card,) = cards(person)
-    assert "11 of 29 students" in card.rows["no_log_check"][0].text()
+    assert re.findall(r"\d+", card.rows["no_log_check"][0].text())[:2] == ["11", "29"]
 
 
 def test_a_bug_that_the_student_must_find_is_not_named(

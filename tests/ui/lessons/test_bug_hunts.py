@@ -61,7 +61,7 @@ def test_nothing_names_the_bug_before_the_student_has_repaired_it(
         for draw, bug in enumerate(lesson.candidates):
             monkeypatch.setattr(ProgressRecorder, "draw_number", lambda *_, draw=draw: draw)
             assert lessons.open(path)
-            lessons.go(len(lesson.steps) - 4)  # the question about the wrong rule
+            lessons.steps.go(len(lesson.steps) - 4)  # the question about the wrong rule
             assert person.session.moment.variants == (bug,)
             text = told(person)
             assert bug not in text
@@ -69,7 +69,7 @@ def test_nothing_names_the_bug_before_the_student_has_repaired_it(
             assert "Raft does not allow" not in text
             person.window.update_actions()
             assert not person.window.command_actions["mend-rules"].isEnabled()
-            lessons.go(len(lesson.steps) - 1)  # the summary
+            lessons.steps.go(len(lesson.steps) - 1)  # the summary
             assert bug in told(person)
 
 
@@ -104,7 +104,7 @@ def test_the_question_and_the_inspector_are_visible_together(qtbot: QtBot) -> No
         window = person.window
         window.resize(1024, 700)
         assert window.lessons.open("no-new-leader")
-        window.lessons.go(2)
+        window.lessons.steps.go(2)
         QApplication.processEvents()
         for panel in ("lessons", "inspector"):
             assert not window.docks[panel].visibleRegion().isEmpty()
@@ -114,12 +114,12 @@ def test_a_wrong_answer_says_what_the_chosen_rule_prevents(qtbot: QtBot) -> None
     with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
         lessons = person.window.lessons
         assert lessons.open("no-new-leader")
-        lessons.go(2)
+        lessons.steps.go(2)
         assert lessons.run is not None
         question = lessons.run.current.question
         assert question is not None
         wrong = next(at for at, one in enumerate(question.options) if one.condition.text == "False")
-        lessons.answer(float(wrong))
+        lessons.steps.answer(float(wrong))
         (card,) = person.window.findChildren(PredictCard)
         assert card.verdict.text().startswith(question.options[wrong].because)
 
@@ -146,14 +146,14 @@ def test_the_student_compares_both_runs_and_then_gets_another_bug(
         lessons = person.window.lessons
         lessons.progress.store = progress
         open_hunt(person, tmp_path)
-        lessons.go(1)
+        lessons.steps.go(1)
         for question in ("rules", "code"):
             assert lessons.run is not None
             asked = lessons.run.current.question
             assert asked is not None
             assert asked.about_bug == question
             right = next(at for at, one in enumerate(asked.options) if one.condition.text == "True")
-            lessons.answer(float(right))
+            lessons.steps.answer(float(right))
         assert lessons.run is not None
         lesson = lessons.run.lesson
         first = lesson.hidden_variant

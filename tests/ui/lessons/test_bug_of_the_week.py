@@ -1,5 +1,6 @@
 """The bug of the week in the window: the command, the list of lessons and the progress."""
 
+import re
 from datetime import date
 from pathlib import Path
 
@@ -7,6 +8,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from raftviz.lessons import weekly_bug
+from raftviz.lessons.catalog import find_lesson, read_file
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
@@ -47,18 +49,18 @@ def test_the_list_shows_the_progress_of_the_current_week(
     for step in lessons.run.lesson.steps:
         lessons.progress.store.step_done(name, step.id)
     lessons.close()
-    assert button(person, name).accessibleName() == "Bug of week 5, 2027, ✓"
+    assert button(person, name).accessibleName() == f"{read_file(find_lesson(name)).title}, ✓"
     monkeypatch.setattr(weekly_bug, "today", lambda: date(2027, 2, 8))
     following = button(person, "bug-of-the-week-2027-06")
-    assert following.accessibleName() == "Bug of week 6, 2027, 10 min"
+    assert re.findall(r"\d+|✓", following.accessibleName()) == ["6", "2027", "10"]
 
 
 @pytest.mark.parametrize("week", range(1, len(weekly_bug.hunt_files()) + 1))
 def test_the_comparison_shows_an_effect_of_each_bug(person: Person, week: int) -> None:
     lessons = person.window.lessons
     assert lessons.open(f"bug-of-the-week-2027-{week}")
-    lessons.go(4)
-    lessons.compare_runs()
+    lessons.steps.go(4)
+    lessons.steps.compare_runs()
     beside = person.window.context.session.comparing.beside
     assert beside is not None
     assert len(beside.comparison) >= 2  # the first difference is the action that enabled the bug

@@ -50,7 +50,7 @@ def raise_hands(person: Person, *hands: int) -> None:
 
 def to_the_question(person: Person) -> None:
     """Go to the second step, and crash the leader."""
-    person.window.lessons.go(1)
+    person.window.lessons.steps.go(1)
     person.press("1")
     person.press("K")
 

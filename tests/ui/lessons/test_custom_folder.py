@@ -8,6 +8,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QFileDialog, QLabel
 
+from raftviz.lessons.catalog import find_lesson, read_file
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.ui.lessons.catalog_page import LessonCatalog
@@ -87,7 +88,7 @@ def test_one_that_is_called_like_a_shipped_one_does_not_hide_it(
     person.window.lessons.choose_folder(str(folder))
     assert str(folder / "01-why-agree.md") in words(the_map(person))
     QTest.mouseClick(the_map(person).buttons["why-agree"], Qt.MouseButton.LeftButton)
-    assert title(person) == "Why consensus?"
+    assert title(person) == read_file(find_lesson("why-agree")).title
 
 
 def test_a_lesson_is_opened_by_dropping_it(person: Person, folder: Path) -> None:
@@ -103,7 +104,7 @@ def test_a_lesson_is_opened_as_files_are_and_continues_as_it_is_written(
     choose_file(person, folder / "mine.md")
     assert title(person) == "A test"
     (folder / "mine.md").write_text(HEAD.replace("A test", "Better") + CRASH)
-    person.window.lessons._reread()
+    person.window.lessons.reloader.reload()
     assert title(person) == "Better"
 
 

@@ -110,11 +110,11 @@ def test_ctrl_s_reloads_the_lesson_at_the_same_step(
     qtbot: QtBot, person: Person, editor: LessonEditor, file: Path
 ) -> None:
     lessons = person.window.lessons
-    lessons.go(1)
+    lessons.steps.go(1)
     qtbot.waitUntil(editor.isActiveWindow)
     editor.text.insert_part(WORDS)
     QTest.keySequence(editor.text, "Ctrl+S")
-    qtbot.waitUntil(lambda: WORDS.encode() in lessons.data)
+    qtbot.waitUntil(lambda: WORDS.encode() in lessons.active.text.data)
     assert (lessons.path, lessons.run.number) == (file, 1)
 
 

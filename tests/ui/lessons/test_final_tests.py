@@ -72,7 +72,7 @@ def test_the_result_counts_the_first_answers_and_names_the_lesson_to_repeat(
     progress(person).answered("small-test", "one", right=False)
     lessons = person.window.lessons
     lessons.load(str(path))
-    lessons.answer(1.0)  # S1 stays the leader, so this second answer is correct
+    lessons.steps.answer(1.0)  # S1 stays the leader, so this second answer is correct
     assert lessons.run is not None
     while lessons.run.current.hidden_answer is not None:
         person.wait(1)
@@ -86,5 +86,5 @@ def test_a_test_is_generated_in_steps_so_that_the_window_does_not_freeze(
     now_s = iter(range(1_000))
     person.window.controller.clock = lambda: float(next(now_s))
     open_final_test(person.window.context, NUMBER + 1)
-    assert person.window.lessons.path is None
-    qtbot.waitUntil(lambda: person.window.lessons.path is not None)
+    assert person.window.lessons.source is None
+    qtbot.waitUntil(lambda: person.window.lessons.source is not None)

@@ -46,7 +46,7 @@ def test_no_part_of_the_window_names_a_hidden_bug(qtbot: QtBot, tmp_path: Path) 
         person.window.update_actions()
         assert not person.window.command_actions["mend-rules"].isEnabled()
 
-        person.window.lessons.next()
+        person.window.lessons.steps.next()
         assert places_with_name(person) == {
             "badge", "tooltip", "screen reader", "bugs", "rules", "search",
         }  # fmt: skip

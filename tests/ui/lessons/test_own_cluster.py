@@ -50,10 +50,10 @@ def test_the_link_appears_at_the_end_of_a_lesson(person: Person) -> None:
     assert not panel(person).leave.isVisible()
     run = person.window.lessons.run
     assert run is not None
-    person.window.lessons.go(len(run.lesson.steps) - 1)
-    person.window.lessons.show_me()
+    person.window.lessons.steps.go(len(run.lesson.steps) - 1)
+    person.window.lessons.steps.show_me()
     while not run.is_finished:
         person.wait(1)
         if run.current.question is not None:
-            person.window.lessons.answer(run.current.question.answer)
+            person.window.lessons.steps.answer(run.current.question.answer)
     assert panel(person).leave.isVisible()

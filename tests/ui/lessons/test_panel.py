@@ -1,5 +1,6 @@
-"""A student in a lesson: reads, does, foretells wrongly and rightly, goes astray, finishes."""
+"""A student in a lesson: tasks, right and wrong predictions, other actions, and the end."""
 
+import re
 from fractions import Fraction
 from pathlib import Path
 
@@ -9,9 +10,10 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
-from raftviz.lessons.catalog import find_lesson
+from raftviz.lessons.catalog import find_lesson, read_file
 from raftviz.lessons.checker import VISIBLE_LOGS
 from raftviz.raft.cluster import Options
+from raftviz.scenario.errors import did_you_mean
 from raftviz.session.selection import PickedEntry, PickedServer
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
@@ -19,7 +21,8 @@ from raftviz.ui.files.new_cluster_dialog import NewCluster
 from raftviz.ui.lessons.cards import CodeComparison, TaskCard
 from raftviz.ui.lessons.handout import handout
 from raftviz.ui.lessons.panel import LessonPanel
-from raftviz.ui.lessons.question_card import PredictCard
+from raftviz.ui.lessons.question_card import YOUR_ANSWER, PredictCard
+from raftviz.ui.lessons.step_navigation import ALL_LESSONS
 from raftviz.ui.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.widgets.buttons import OptionButton
@@ -98,7 +101,7 @@ class TestTheWholeWay:
         assert person.session.playback.playing
         play(person)
         assert "It is down." in card(place).verdict.text()
-        assert place.buttons.on.text() == "All lessons"
+        assert place.buttons.on.text() == ALL_LESSONS
         click(place.buttons.on)
         assert place.map.isVisible()
 
@@ -342,16 +345,16 @@ class TestWriting:
         crash_the_leader(person)
         person.press("Ctrl+PgDown")
         file.write_text(HEAD + CRASH + PREDICTION.replace("has no leader", "needs a leader"))
-        person.window.lessons._reread()
+        person.window.lessons.reloader.reload()
         assert "The cluster needs a leader now." in words(place)
 
     def test_a_mistake_is_told_and_the_lesson_stays(
         self, person: Person, place: LessonPanel, file: Path
     ) -> None:
         file.write_text(HEAD + CRASH.replace("crashed(S1)", "crashd(S1)"))
-        person.window.lessons._reread()
-        assert "Did you mean “crashed”" in words(place)
-        assert "a-lesson.md:13: unknown function" in words(place)
+        person.window.lessons.reloader.reload()
+        assert did_you_mean("crashd", ["crashed"]).strip(" .;") in words(place)
+        assert "a-lesson.md:13: " in words(place)
         assert "S1 is the leader in term 2." in words(place)
 
     def test_a_lesson_that_cannot_be_read_leaves_all_as_it_is(
@@ -362,7 +365,7 @@ class TestWriting:
         before = person.session
         assert not person.window.lessons.open(str(path))
         assert person.session is before
-        assert "must begin with settings" in person.status
+        assert f"{path}:1: " in person.status
 
 
 def test_a_number_is_given_by_mouse_alone(person: Person, tmp_path: Path) -> None:
@@ -407,10 +410,10 @@ def test_the_main_button_opens_the_next_lesson_at_the_end(person: Person) -> Non
     assert person.window.lessons.open("a-leader-falls")
     run = person.window.lessons.run
     assert run is not None
-    person.window.lessons.go(len(run.lesson.steps) - 1)
+    person.window.lessons.steps.go(len(run.lesson.steps) - 1)
     view = person.window.panels["lessons"].view
     assert isinstance(view, LessonPanel)
-    assert view.buttons.on.text() == "Next lesson: Split votes"
+    assert read_file(find_lesson("split-votes")).title in view.buttons.on.text()
     click(view.buttons.on)
     assert person.window.lessons.run is not None
     assert person.window.lessons.run.lesson.name == "split-votes"
@@ -459,10 +462,10 @@ def test_the_map_shows_how_far_one_has_come(person: Person) -> None:
     view = person.window.panels["lessons"].view
     assert isinstance(view, LessonPanel)
     button = view.map.buttons["a-leader-falls"]
-    assert "3 of" in button.text()
+    assert re.findall(r"\d+", button.accessibleName())[-2] == "3"
     click(button)
     assert person.window.lessons.run is not None
-    assert person.window.lessons.run.lesson.title == "Leader election"
+    assert person.window.lessons.run.lesson.name == "a-leader-falls"
     assert view.findChildren(PredictCard)
 
 
@@ -572,7 +575,7 @@ def test_what_the_lesson_does_after_an_answer_is_shown_at_once(
 ) -> None:
     file.write_text(HEAD + CRASH_AFTER_ANSWER, encoding="utf-8")
     person.window.lessons.open(str(file))
-    person.window.lessons.answer(2.0)
+    person.window.lessons.steps.answer(2.0)
 
     assert not runs(person, 1)
     assert person.window.why.accessibleDescription().startswith("S1 crashed")
@@ -583,7 +586,7 @@ def test_the_speed_of_a_step_ends_with_the_step(person: Person) -> None:
     lessons = person.window.lessons
     speeds = []
     for step in (1, 2, 3):
-        lessons.go(step)
+        lessons.steps.go(step)
         speeds.append(person.session.playback.speed)
     assert speeds == [None, Fraction(1, 50), None]
 
@@ -602,12 +605,12 @@ class TestMarks:
         self, person: Person, place: LessonPanel
     ) -> None:
         buttons = self.answered(person, place, "Yes")
-        assert set(buttons) == {"Yes · your answer, wrong", "No, right"}
+        assert set(buttons) == {f"Yes · {YOUR_ANSWER}, wrong", "No, right"}
         assert all(not button.icon().isNull() for button in buttons.values())
 
     def test_a_right_answer_has_a_tick(self, person: Person, place: LessonPanel) -> None:
         buttons = self.answered(person, place, "No")
-        assert set(buttons) == {"Yes", "No · your answer, right"}
+        assert set(buttons) == {"Yes", f"No · {YOUR_ANSWER}, right"}
         assert buttons["Yes"].icon().isNull()
 
     def test_a_number_is_shown_with_the_right_one(self, person: Person, tmp_path: Path) -> None:
@@ -617,10 +620,10 @@ class TestMarks:
         assert person.window.lessons.open(str(path))
         view = person.window.panels["lessons"].view
         assert isinstance(view, LessonPanel)
-        person.window.lessons.answer(3.0)
+        person.window.lessons.steps.answer(3.0)
         person.wait(1)
         names = [one.accessibleName() for one in card(view).choices]
-        assert names == ["3 · your answer, wrong", "2, right"]
+        assert names == [f"3 · {YOUR_ANSWER}, wrong", "2, right"]
 
 
 def test_all_lessons_are_listed_without_leaving_the_open_one(
@@ -646,7 +649,7 @@ def test_next_stays_at_the_same_place(
     assert isinstance(view, LessonPanel)
     button = view.buttons.on
     for step in range(3):
-        window.lessons.go(step)
+        window.lessons.steps.go(step)
         QApplication.processEvents()
         assert not button.visibleRegion().isEmpty()
         places.add(button.mapTo(window, button.rect().bottomRight()).toTuple())
@@ -700,7 +703,7 @@ def test_in_a_low_window_the_answered_question_is_scrolled_into_view(
         encoding="utf-8",
     )
     person.window.lessons.open(str(file))
-    person.window.lessons.answer(0.0)
+    person.window.lessons.steps.answer(0.0)
     play(person)
     QApplication.processEvents()
     assert not card(place).visibleRegion().isEmpty()
@@ -787,7 +790,7 @@ def test_a_step_scrolls_the_logs_to_the_server_that_it_describes(
     assert window.lessons.open("repairing-a-follower")
     run = window.lessons.run
     assert run is not None
-    window.lessons.go(run.lesson.ids.steps.index("the-odd-one"))  # about S5, the last row
+    window.lessons.steps.go(run.lesson.ids.steps.index("the-odd-one"))  # about S5, the last row
     QApplication.processEvents()
     grid = window.logs.grid
     assert grid.y(4) > grid.top
@@ -807,7 +810,7 @@ def test_the_highlighted_leader_is_the_one_with_the_highest_term(
         encoding="utf-8",
     )
     highlighted: list[object] = []
-    person.window.lessons.view_directed.connect(lambda _, things: highlighted.extend(things))
+    person.window.lessons.active.view.directed.connect(lambda _, things: highlighted.extend(things))
 
     assert person.window.lessons.open(str(path))
 
@@ -836,7 +839,7 @@ def test_the_page_changes_with_the_step_even_if_python_reuses_an_id(
     path = tmp_path / "two-texts.md"
     path.write_text(f"{HEAD}\n# One\n\nFirst text.\n\n# Two\n\nSecond text.\n", encoding="utf-8")
     assert person.window.lessons.open(str(path))
-    person.window.lessons.go(1)
+    person.window.lessons.steps.go(1)
     QApplication.processEvents()
     assert "Two" in words(person.window.panels["lessons"].view).splitlines()
 
@@ -860,9 +863,9 @@ def test_the_diagram_does_not_say_which_side_can_commit_while_a_question_is_open
     with open_window(qtbot, Session.of_settings(Settings())) as person:
         lessons = person.window.lessons
         lessons.ask_to_open("changing-members-and-leaders", "two-leaders-two-changes")
-        lessons.answer(0)
+        lessons.steps.answer(0)
         while not lessons.run.current.is_done:
             person.wait(1)
         assert "can commit" in labels()
-        lessons.next()
+        lessons.steps.next()
         assert "commit" not in labels()

@@ -90,9 +90,9 @@ def test_the_marked_answers_stay_in_view(person, opened, enlarged):
         f"```{{predict}} Who?\n- Right `if term == 2`\n{wrong}shuffle: no\nwithin: 5 ms\n```\n"
     )
     place = opened(f"# Long\n\nText.\n\n{question}\n" + "More text.\n\n" * 30)
-    person.window.lessons.set_polling(polling=False, enlarged=enlarged)
+    person.window.lessons.audience.set_polling(polling=False, enlarged=enlarged)
     click(choice(place, "6"))
     play(person)
     shown = [is_in_view(one) for one in (*card(place).marked, card(place).verdict)]
-    person.window.lessons.set_polling(polling=False, enlarged=False)
+    person.window.lessons.audience.set_polling(polling=False, enlarged=False)
     assert shown == [True] * 3

@@ -89,7 +89,7 @@ def test_the_button_adds_the_code_to_the_students_file(
 ) -> None:
     written: list[tuple[str, str]] = []
     monkeypatch.setattr(LabController, "write_rule", lambda _, *names: written.append(names))
-    person.window.lessons.reset()
+    person.window.lessons.steps.reset()
     click(card(person).write)
     assert written == [("leader_commit_index", "commit_any_term")]
 
@@ -124,6 +124,6 @@ def test_a_student_can_continue_without_the_rule(person: Person) -> None:
 
 
 def test_show_me_neither_writes_nor_runs_the_code_of_the_student(person: Person) -> None:
-    person.window.lessons.show_me()
+    person.window.lessons.steps.show_me()
     assert person.window.lab.path is None
     assert person.window.lab.results == {}

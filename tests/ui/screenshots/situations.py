@@ -192,7 +192,7 @@ def asked_why(window: MainWindow) -> None:
 def taught(window: MainWindow) -> None:
     """A lesson with an open question."""
     window.lessons.open("a-leader-falls")
-    window.lessons.go(1)
+    window.lessons.steps.go(1)
 
 
 def presented(window: MainWindow) -> None:

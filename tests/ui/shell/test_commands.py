@@ -237,8 +237,8 @@ def lessons(person: Person) -> Iterator[None]:
     lessons = person.window.lessons
     for _ in range(2):
         lessons.open("a-leader-falls")
-        lessons.go(1)
-        lessons.go(0)
+        lessons.steps.go(1)
+        lessons.steps.go(0)
         yield
     lessons.open(str(next(plans_in(shipped_folder()))))
     yield

@@ -191,7 +191,7 @@ def test_buttons_without_text_in_a_narrow_window_keep_their_accessible_names(
 
 def test_the_widgets_of_the_toolbar_do_not_overlap(person: Person) -> None:
     person.window.lessons.open("a-leader-falls")
-    person.window.lessons.go(2)  # a branch with a long name
+    person.window.lessons.steps.go(2)  # a branch with a long name
     transport = person.window.transport
     for width in (900, 1024, 1366, 1600):
         person.window.resize(width, 900)

@@ -3,7 +3,7 @@
 import pytest
 from pytestqt.qtbot import QtBot
 
-from raftviz.lessons import catalog
+from raftviz.lessons import catalog, source
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.ui.session.controller import SessionController
@@ -22,9 +22,9 @@ def test_all_lessons_are_read_while_the_user_does_nothing(
 ) -> None:
     preparation = PanelPreparation(controller)
     qtbot.waitUntil(lambda: not preparation._timer.isActive(), timeout=60_000)
-    read = catalog.parse_lesson_bytes.cache_info().misses
+    read = source._parse.cache_info().misses
     catalog.all_lessons()
-    assert catalog.parse_lesson_bytes.cache_info().misses == read
+    assert source._parse.cache_info().misses == read
     controller.deleteLater()
 
 

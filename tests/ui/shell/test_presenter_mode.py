@@ -118,7 +118,7 @@ def test_the_timeline_beside_a_lesson_grows_with_the_text_in_presenter_mode(pers
     before = window.timeline.height()
     person.press("F11")
     settle()
-    window.lessons.go(1)
+    window.lessons.steps.go(1)
     settle()
     assert window.timeline.isVisible()
     assert window.timeline.height() >= before * PROJECTOR.text_scale

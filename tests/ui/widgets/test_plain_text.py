@@ -241,7 +241,7 @@ def test_no_lesson_interprets_text_as_html(person: Person) -> None:
     window = person.window
     assert window.lessons.open("mine")
     window.context.show_panel("lessons")
-    window.lessons.hint()
+    window.lessons.steps.hint()
     titles = ("label in LessonPanel",) * 2
     assert_plain(
         *titles, "label in StretchingPageArea", "label in TaskCard", "label in PredictCard"

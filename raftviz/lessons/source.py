@@ -1,0 +1,145 @@
+"""Read and parse the text of a lesson, which comes from a file or is generated."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from datetime import date
+from functools import lru_cache, partial
+from pathlib import Path
+
+import attrs
+
+from raftviz.lessons import weekly_bug
+from raftviz.lessons.final_test.numbers import name_of_test, number_of_test
+from raftviz.lessons.model import Lesson, LessonHead
+from raftviz.lessons.outline import name_of
+from raftviz.lessons.parser import MAX_SIZE, decode_head, decode_lesson
+from raftviz.lessons.pictures import with_pictures
+from raftviz.scenario.errors import ScriptError
+
+_CACHED_LESSONS = 400
+"""The number of parsed lessons that stay in memory. The list of lessons needs all of them."""
+
+
+class LessonNotFoundError(ValueError):
+    """A lesson that does not exist or cannot be read. The message names the file and the problem."""
+
+
+@attrs.frozen
+class GeneratedLesson:
+    """A lesson without a file, such as a final test. Its name determines its text."""
+
+    name: str
+    generate: Callable[[], str] = attrs.field(eq=False)
+
+    def __str__(self) -> str:
+        return self.name
+
+
+LessonSource = Path | GeneratedLesson
+"""Where the text of a lesson comes from. ``catalog.find_lesson`` finds ``str(source)`` again."""
+
+
+def final_test_source(number: int) -> GeneratedLesson:
+    """Return the final test with this number."""
+    return GeneratedLesson(name_of_test(number), partial(_generate_test, number))
+
+
+@lru_cache(maxsize=4)
+def _generate_test(number: int) -> str:
+    from raftviz.lessons.final_test.generator import final_test  # noqa: PLC0415 - rarely needed
+
+    return final_test(number)
+
+
+def weekly_bug_source(day: date) -> GeneratedLesson:
+    """Return the bug of the week that contains this day."""
+    return GeneratedLesson(weekly_bug.name_of_week(day), partial(weekly_bug.weekly_lesson, day))
+
+
+def generated_lesson(name: str) -> GeneratedLesson | None:
+    """Return the generated lesson with this name, or None.
+
+    The names are such as ``final-test-12``, ``bug-of-the-week`` and ``bug-of-the-week-2027-05``.
+    """
+    if number := number_of_test(name):
+        return final_test_source(number)
+    day = weekly_bug.today() if name == weekly_bug.NAME else weekly_bug.day_of_week(name)
+    return weekly_bug_source(day) if day else None
+
+
+def read_bytes(source: LessonSource, max_size: int = MAX_SIZE) -> bytes:
+    """Return the text of a lesson, up to ``max_size`` + 1 bytes of a file. Raises LessonNotFoundError."""
+    if isinstance(source, GeneratedLesson):
+        return source.generate().encode()
+    try:
+        # Read only regular files, because reading from a named pipe could take forever.
+        if source.is_file():
+            with source.open("rb") as file:
+                return file.read(max_size + 1)
+    except (OSError, ValueError) as error:
+        reason = error.strerror if isinstance(error, OSError) and error.strerror else error
+        raise LessonNotFoundError(f"{source} cannot be read: {reason}") from error
+    raise LessonNotFoundError(f"{source} cannot be read: this is not a regular file")
+
+
+@contextmanager
+def errors_of(source: LessonSource) -> Iterator[None]:
+    """Convert a ScriptError to a LessonNotFoundError with a message of the form ``FILE:LINE: message``."""
+    try:
+        yield
+    except ScriptError as error:
+        raise LessonNotFoundError(f"{source}:{max(1, error.line)}: {error.message}") from error
+
+
+@attrs.frozen
+class LessonText:
+    """The text of a lesson at the time when it was read.
+
+    ``draw`` determines the bug that the lesson hides, if any. Except for ``decode``, the methods
+    raise LessonNotFoundError.
+    """
+
+    source: LessonSource
+    data: bytes
+    draw: int = 0
+
+    @classmethod
+    def read(cls, source: LessonSource, draw: int = 0) -> "LessonText":
+        """Read or generate the text."""
+        return cls(source, read_bytes(source), draw)
+
+    @property
+    def name(self) -> str:
+        """The name of the lesson, under which the progress is stored."""
+        return name_of(self.source) if isinstance(self.source, Path) else self.source.name
+
+    @property
+    def path(self) -> Path | None:
+        """The lesson's file, or None if the lesson is generated."""
+        return self.source if isinstance(self.source, Path) else None
+
+    def with_draw(self, choose: Callable[[LessonHead], int]) -> "LessonText":
+        """Return a copy with the draw that ``choose`` returns. This reads only the front matter."""
+        with errors_of(self.source):
+            head = decode_head(self.data, self.name)
+        return attrs.evolve(self, draw=choose(head))
+
+    def decode(self, seed: int | None = None, draw: int = 0) -> Lesson:
+        """Parse the text with another seed or draw, without the cache. Raises ScriptError."""
+        folder = str(self.path.parent) if self.path else ""
+        return decode_lesson(self.data, self.name, folder, seed, draw)
+
+    def parse(self) -> Lesson:
+        """Return the lesson without its pictures. The same text is parsed only once."""
+        return _parse(self)
+
+    def parse_with_pictures(self) -> Lesson:
+        """Return the lesson, and read its pictures from their files."""
+        with errors_of(self.source):
+            return with_pictures(self.parse())
+
+
+@lru_cache(maxsize=_CACHED_LESSONS)
+def _parse(text: LessonText) -> Lesson:
+    with errors_of(text.source):
+        return text.decode(draw=text.draw)

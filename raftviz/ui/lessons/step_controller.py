@@ -1,0 +1,144 @@
+"""Performs the student's commands in the open lesson: answer, go to another step, ask for help."""
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.scenario.errors import ScriptError
+from raftviz.ui.lessons.active_lesson import ActiveLesson
+from raftviz.ui.lessons.belief_runs import BeliefRuns
+from raftviz.ui.lessons.progress_recorder import ProgressRecorder
+from raftviz.ui.lessons.session_follower import ACTION_S
+from raftviz.ui.session.app_context import AppContext
+from raftviz.ui.widgets.plain_text import with_full_stop
+
+if TYPE_CHECKING:
+    from raftviz.lessons.runner import LessonRun
+    from raftviz.lessons.step_progress import Poll
+
+
+class StepController(QObject):
+    """Passes each command to the ``LessonRun``, and then plays or pauses the simulation."""
+
+    hint_shown = Signal()
+    """Emitted when another hint has become visible."""
+    answered_on_slide = Signal()
+    """Emitted when the user answers the question of a slide that is not a lesson."""
+    difference_wanted = Signal(int)
+    """Emitted when a comparison of two runs opens.
+
+    The argument is the index of the difference that the comparison must show.
+    """
+
+    def __init__(
+        self,
+        context: AppContext,
+        active: ActiveLesson,
+        progress: ProgressRecorder,
+        beliefs: BeliefRuns,
+    ) -> None:
+        super().__init__(active)
+        self._context, self._controller = context, context.session
+        self._active, self._progress, self._beliefs = active, progress, beliefs
+
+    @property
+    def _run(self) -> "LessonRun | None":
+        return self._active.run
+
+    def answer(self, value: float, poll: "Poll | None" = None) -> None:
+        """Answer the question. Then run the simulation until the correct answer is visible."""
+        if self._active.text is None:
+            self.answered_on_slide.emit()
+            return
+        answer = None if self._run is None else self._run.questions.answer(value, poll)
+        if answer is None:
+            return
+        for variant in self._beliefs.implied_by(answer):
+            # Search for a run that shows why the student's belief is wrong. The run is then ready
+            # when the student sees the correct answer.
+            self._beliefs.search(variant)
+        self._active.update()
+        # The lesson may have performed actions after the answer, so update the window.
+        self._controller.refresh()
+        if not answer.is_revealed:
+            self._controller.play()
+
+    def skip_rules(self) -> None:
+        """Mark the current step as finished, even if the student has not written the optional rules."""
+        if self._run is not None and self._run.current.is_done:
+            self._run.current.open_rules.clear()
+            self._progress.save(self._run)
+
+    def next(self) -> None:
+        """Go to the next step if the current step is finished."""
+        self.skip_rules()
+        if self._run is not None and self._run.next():
+            self._controller.suggest_speed(None)
+            self._moved(self._run)
+
+    def go(self, number: int) -> None:
+        """Go to the step with this number. The first step has the number 0."""
+        if self._run is not None and 0 <= number < len(self._run.lesson.steps):
+            self._try(lambda run: run.go(number))
+
+    def back(self) -> None:
+        """Go to the previous step."""
+        if self._run is not None:
+            self.go(self._run.number - 1)
+
+    def reset(self) -> None:
+        """Restart the current step of the lesson."""
+        self._try(lambda run: run.reset())
+
+    def show_me(self) -> None:
+        """Restart the current step of the lesson, and play the solution of this step.
+
+        If the step waits for a measurement, start this measurement instead.
+        """
+        if self._run is not None and (graphs := self._run.current.open_measurements):
+            self._context.open_panel("election-timeouts").measure(graphs[min(graphs)])
+            return
+        self._try(lambda run: run.show_solution())
+        if self._run is not None and not self._run.current.is_done:
+            self._controller.play()
+            self._controller.hold(ACTION_S)
+
+    def _try(self, move: "Callable[[LessonRun], None]") -> None:
+        if self._run is None:
+            return
+        # The next step can have its own speed, so remove the speed of the previous step.
+        self._controller.suggest_speed(None)
+        try:
+            move(self._run)
+        except ScriptError as error:
+            self._controller.show_status(with_full_stop(f"The step has an error: {error}"))
+        self._moved(self._run)
+
+    def _moved(self, run: "LessonRun") -> None:
+        self._controller.pause()
+        self._active.view.forget(run)
+        self._active.update()
+        self._controller.refresh()
+
+    def compare_runs(self) -> None:
+        """Show the student's actions with the bug and without the bug side by side."""
+        runs = None if self._run is None else self._run.current.compared_runs
+        if runs is not None:
+            end = runs.end
+            self._controller.go(end.branch, end.count, end.time_us)
+            self._controller.comparing.start(runs.repaired)
+            # The first difference between the runs is the action that enabled the bug. So show the
+            # second difference, which is the first effect of the bug.
+            self.difference_wanted.emit(1)
+
+    def hint(self) -> None:
+        """Show the next hint for the current step."""
+        if self._run is not None and self._run.progress.hint() is not None:
+            self.hint_shown.emit()
+
+    def accept_measurement(self, graph: str) -> None:
+        """Finish the tasks that wait for the graph of election timeouts with this title."""
+        if self._run is not None and self._run.observer.accept_measurement(graph):
+            self._active.update()
+            self._controller.refresh()

@@ -1,0 +1,67 @@
+"""Applies the directive ``{watch}`` of a step: its speed, its panels and its highlighted servers."""
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.session.selection import PickedServer
+from raftviz.sim.actions.targets import leader_of
+from raftviz.ui.session.controller import SessionController
+
+if TYPE_CHECKING:
+    from raftviz.lessons.model import ViewDirective
+    from raftviz.lessons.runner import LessonRun
+
+
+class ViewDirector(QObject):
+    """Tells the window what the current step wants to show."""
+
+    directed = Signal(object, object)
+    """Emitted when a step of a lesson begins.
+
+    The arguments are the ids of the panels to show, and the servers to highlight.
+    """
+
+    def __init__(self, controller: SessionController, parent: QObject) -> None:
+        super().__init__(parent)
+        self._controller = controller
+        self._withheld: tuple[ViewDirective, frozenset[int]] | None = None
+        """The latest directive and the servers that must stay unmarked, if it highlights any of them."""
+
+    def follow(self, run: "LessonRun") -> None:
+        """Apply the directive that the lesson has just reached, if any."""
+        if run.blocks.view_directive is not None:
+            self._apply(run.blocks.view_directive)
+            run.blocks.view_directive = None
+        elif self._withheld and self._withheld[1] != run.secrecy.unmarked_servers:
+            self._highlight(self._withheld[0])
+
+    def forget(self, run: "LessonRun") -> None:
+        """Undo the directive of the previous step, unless the current step replaces it."""
+        if run.blocks.view_directive is None:
+            self.clear()
+
+    def clear(self) -> None:
+        """Close the panels that a step has opened, and remove its highlights."""
+        self._withheld = None
+        self.directed.emit((), [])
+
+    def _apply(self, watch: "ViewDirective") -> None:
+        if watch.speed is not None:
+            self._controller.suggest_speed(watch.speed)
+        if watch.pause:
+            self._controller.pause()
+        self._highlight(watch)
+
+    def _highlight(self, watch: "ViewDirective") -> None:
+        """Show the panels and servers of a directive. A server that can be an answer waits for the answer."""
+        hosts = self._controller.session.moment.state.hosts
+        leader = leader_of(hosts)
+        known = {f"S{number}": number for number in hosts}
+        if leader is not None:
+            known["leader"] = leader.id
+        unmarked = self._controller.session.spoilers.secrecy.unmarked_servers
+        named = [known[word] for word in watch.highlight if word in known]
+        self._withheld = None if unmarked.isdisjoint(named) else (watch, unmarked)
+        servers = [PickedServer(server) for server in named if server not in unmarked]
+        self.directed.emit(watch.panels, servers)
