@@ -18,6 +18,12 @@ from raftviz.sim.host import Host, Status
 from raftviz.sim.partition import can_lead
 from raftviz.sim.world import World
 
+MACHINES_DIFFER = "the state machines of {} were different"
+
+LOGS_DIFFER = "the logs of {} were different"
+
+NO_LEADER = "no server was the leader"
+
 ELECTION_TIMEOUTS = 30
 """The default time limit for progress, in multiples of the longest election timeout.
 
@@ -181,7 +187,7 @@ def _missing_progress(world: World) -> tuple[str, list[int]] | None:
     if len(leaders) != 1:
         ids = [host.id for host in leaders]
         if not ids:
-            return "no server was the leader", ids
+            return NO_LEADER, ids
         return f"{world.history.naming.names(ids)} were leaders at the same time", ids
     leader = leaders[0]
     members = world.cluster.configuration_of(leader.server).members
@@ -214,12 +220,12 @@ def _differing(running: list[Host], leader: Host, naming: Naming) -> tuple[str, 
             other.log.last_index != log.last_index
             or other.log.last_common_index(log) != log.last_index
         ):
-            return f"the logs of {naming.names(both)} were different", both
+            return LOGS_DIFFER.format(naming.names(both)), both
         if other.last_applied != log.last_index:
             entries = counted(log.last_index, "entry")
             return f"{naming.name(host.id)} had applied only {other.last_applied} of {entries}", [
                 host.id
             ]
         if not same_state(other.replica, leader.server.replica):
-            return f"the state machines of {naming.names(both)} were different", both
+            return MACHINES_DIFFER.format(naming.names(both)), both
     return None

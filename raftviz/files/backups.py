@@ -18,6 +18,8 @@ from raftviz.raft.plurals import counted
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.file_lock import lock
 
+FILE_IS_GONE = "The file {} no longer exists, or raftviz cannot read it."
+
 MOST_KEPT = 10
 """The maximum number of backups for sessions that are not open."""
 
@@ -145,7 +147,7 @@ class UnsavedSession:
         try:
             newer_s = self.changed_s - self.origin.stat().st_mtime
         except (OSError, ValueError):
-            return f"The file {name} no longer exists, or raftviz cannot read it."
+            return FILE_IS_GONE.format(name)
         if newer_s < 0:
             age = _duration_text(-newer_s)
             return f"This copy is {age} older than the file {name}, so it can lack later changes."

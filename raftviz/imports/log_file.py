@@ -22,6 +22,12 @@ from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.text_file import encoding_of
 from raftviz.sim.units import US_PER_S
 
+DAMAGED_FILE = "{} is damaged or incomplete: {}"
+
+BINARY_FILE = "{} is not a text file, so it is not a log"
+
+EMPTY_FILE = "{} is empty"
+
 _COMPRESSED: dict[bytes, Callable[[Path], Any]] = {
     b"\x1f\x8b": gzip.GzipFile,
     b"BZh": bz2.BZ2File,
@@ -119,7 +125,7 @@ def open_log(path: Path) -> IO[bytes]:
         log.seek(0)
     except (EOFError, lzma.LZMAError, OSError) as error:
         log.close()
-        raise ScriptError(f"{path.name} is damaged or incomplete: {error}") from error
+        raise ScriptError(DAMAGED_FILE.format(path.name, error)) from error
     encoding = encoding_of(sample)
     if encoding != "utf-8-sig":
         text = io.TextIOWrapper(log, encoding, "replace")
@@ -127,10 +133,10 @@ def open_log(path: Path) -> IO[bytes]:
     # After a crash of the computer, some zero bytes can stand between the lines.
     if len(_NOT_TEXT.findall(sample)) > len(sample) * _MOST_CONTROL:
         log.close()
-        raise ScriptError(f"{path.name} is not a text file, so it is not a log")
+        raise ScriptError(BINARY_FILE.format(path.name))
     if not sample:
         log.close()
-        raise ScriptError(f"{path.name} is empty")
+        raise ScriptError(EMPTY_FILE.format(path.name))
     if sample.startswith(codecs.BOM_UTF8):
         log.seek(len(codecs.BOM_UTF8))
     return log

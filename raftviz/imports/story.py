@@ -15,6 +15,10 @@ from raftviz.imports.cluster_log import STEP, ClusterLog
 from raftviz.imports.observations import Sight
 from raftviz.sim.units import US_PER_MS, US_PER_S, ms_words
 
+LEADER_CRASHED = "The leader {} crashed or was killed{}."
+
+STEPPED_DOWN = "The leader {} became a follower."
+
 _PAUSE_US = US_PER_S
 """If a leader writes nothing for this time and then loses its role, it was probably paused."""
 
@@ -363,11 +367,11 @@ class Story:
             return f"The leader {leader} was shut down."
         if why in ("crash", "vanish"):
             unsure = ", but its log does not say exactly when" if why == "vanish" else ""
-            return f"The leader {leader} crashed or was killed{unsure}."
+            return LEADER_CRASHED.format(leader, unsure)
         if why == "no-majority":
             return f"The leader {leader} gave up its role, because it could not reach a majority."
         if election.candidate == previous.leader:
-            return f"The leader {leader} became a follower."
+            return STEPPED_DOWN.format(leader)
         heard = f"{self.name(election.candidate)} heard nothing from the leader {leader}"
         if election.silence_us:
             heard += f" for at least {span_text(election.silence_us)}"

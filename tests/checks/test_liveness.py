@@ -4,6 +4,9 @@ import attrs
 import pytest
 
 from raftviz.checks.liveness import (
+    LOGS_DIFFER,
+    MACHINES_DIFFER,
+    NO_LEADER,
     _missing_progress,
     check_liveness,
     heal_all,
@@ -163,7 +166,7 @@ def test_a_cluster_that_cannot_elect_a_leader_is_not_live() -> None:
 
     assert dead is not None
     assert dead.property is LIVENESS
-    assert "no server was the leader" in dead.explanation
+    assert NO_LEADER in dead.explanation
     assert "3 election timeouts" in dead.explanation
     assert (dead.earlier, dead.event) == (began - 1, len(it.world.branch) - 1)
     assert dead.time_us == it.world.time_us
@@ -201,7 +204,7 @@ def test_different_state_machines_are_reported() -> None:
 
     assert dead is not None
     assert dead.servers == {1, 3}
-    assert "state machines of S1 and S3 were different" in dead.explanation
+    assert MACHINES_DIFFER.format("S1 and S3") in dead.explanation
 
 
 def test_different_logs_are_reported() -> None:
@@ -212,7 +215,7 @@ def test_different_logs_are_reported() -> None:
 
     assert dead is not None
     assert dead.servers == {1, 3}
-    assert "logs of S1 and S3 were different" in dead.explanation
+    assert LOGS_DIFFER.format("S1 and S3") in dead.explanation
 
 
 @pytest.mark.parametrize(

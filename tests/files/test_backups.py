@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.files.backups import MOST_KEPT, Backup, UnsavedSession, unsaved_sessions
+from raftviz.files.backups import FILE_IS_GONE, MOST_KEPT, Backup, UnsavedSession, unsaved_sessions
 
 TEXT = "raft 1\ncluster 3\n"
 
@@ -240,7 +240,7 @@ def test_a_copy_of_a_session_without_a_file_says_how_old_it_is(tmp_path: Path) -
 @pytest.mark.parametrize("origin", ["/no/such/mine.raft", "/no\0such/mine.raft"])
 def test_a_copy_says_that_its_file_is_missing(tmp_path: Path, origin: str) -> None:
     abandon(tmp_path, TEXT, Path(origin))
-    assert "“mine.raft” no longer exists" in only_copy_in(tmp_path).age_text(0)
+    assert FILE_IS_GONE.format("“mine.raft”") in only_copy_in(tmp_path).age_text(0)
 
 
 @pytest.mark.parametrize("damaged", ["", "\0" * 100, f"raft 1\ncluster {'9' * 5_000}\n"])

@@ -7,6 +7,7 @@ import pytest
 
 from raftviz.files.log_files import LogOpening
 from raftviz.files.scenario_files import UnreadableError
+from raftviz.imports.log_file import BINARY_FILE, DAMAGED_FILE, EMPTY_FILE
 from raftviz.imports.log_pattern import LogPattern, read_pattern
 from raftviz.scenario.errors import ScriptError
 from tests.imports.sample_logs import write_etcd_logs
@@ -51,17 +52,17 @@ def test_a_log_without_a_line_about_raft(tmp_path: Path) -> None:
 def test_a_binary_file(tmp_path: Path) -> None:
     path = tmp_path / "n1.log"
     path.write_bytes(random.Random(1).randbytes(5_000))
-    assert fault(path) == "n1.log is not a text file, so it is not a log"
+    assert fault(path) == BINARY_FILE.format("n1.log")
 
 
 def test_an_empty_file(tmp_path: Path) -> None:
-    assert fault(write(tmp_path, "n1.log", "")) == "n1.log is empty"
+    assert fault(write(tmp_path, "n1.log", "")) == EMPTY_FILE.format("n1.log")
 
 
 def test_a_damaged_compressed_file(tmp_path: Path) -> None:
     path = tmp_path / "n1.log.gz"
     path.write_bytes(b"\x1f\x8b\x08\0 damaged")
-    assert fault(path).startswith("n1.log.gz is damaged or incomplete")
+    assert fault(path).startswith(DAMAGED_FILE.format("n1.log.gz", ""))
 
 
 def test_a_missing_file(tmp_path: Path) -> None:

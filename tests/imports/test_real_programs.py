@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.imports.log_report import LogReport
+from raftviz.imports.story import LEADER_CRASHED, STEPPED_DOWN
 from tests.imports.sample_logs import report
 
 
@@ -176,7 +177,7 @@ def test_a_server_can_replace_itself_as_the_leader(tmp_path):
         (3, CANDIDATE.format(8)),
         (3.2, LEADER),
     )
-    assert told(tmp_path, lines).story.elections[1].cause == "The leader n1 became a follower."
+    assert told(tmp_path, lines).story.elections[1].cause == STEPPED_DOWN.format("n1")
 
 
 @pytest.mark.parametrize(
@@ -229,7 +230,7 @@ def test_times_in_seconds_are_no_difference_of_clocks(in_seconds):
 
 
 def test_other_servers_notice_a_crash(in_seconds):
-    assert in_seconds.story.elections[1].cause == "The leader n1 crashed or was killed."
+    assert in_seconds.story.elections[1].cause == LEADER_CRASHED.format("n1", "")
 
 
 def test_times_in_seconds_make_the_time_without_a_leader_less_exact(in_seconds):

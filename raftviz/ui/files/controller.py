@@ -17,6 +17,8 @@ if TYPE_CHECKING:
     from raftviz.files.backups import UnsavedSession
     from raftviz.files.session_file import SessionFile
 
+EXPORT_CANCELED = "You canceled the export. No file was changed."
+
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
 
@@ -361,7 +363,7 @@ class DocumentController(QObject):
             failed=lambda error: said(
                 f"The recording was not exported: {getattr(error, 'strerror', None) or error}. No file was changed."
             ),
-            cancelled=lambda: said("You canceled the export. No file was changed."),
+            cancelled=lambda: said(EXPORT_CANCELED),
             failures=(OSError,),
             progress=lambda: writing.progress,
         )

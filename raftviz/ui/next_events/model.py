@@ -25,6 +25,10 @@ from raftviz.sim.network import Flight, HeldFlight
 from raftviz.sim.pending_events import PendingEvent, PendingEventKind, pending_events
 from raftviz.sim.units import NEVER, in_ms
 
+NEXT_REQUEST = "{} sends its next request."
+
+WRITE_FAILS = "A disk write of {0} fails. {0} tries again."
+
 
 @value(eq=False)
 class Next:
@@ -102,7 +106,7 @@ def _batch(host: Host, _: Cluster) -> str:
 
 def _write(host: Host, _: Cluster) -> str:
     if host.disk.fails:
-        return f"A disk write of {name(host.id)} fails. {name(host.id)} tries again."
+        return WRITE_FAILS.format(name(host.id))
     waiting = len(host.disk.writes[0].messages)
     if not waiting:
         return f"{name(host.id)}'s disk finishes a write."
@@ -128,7 +132,7 @@ _KINDS = {
 
 def _client(client: Client) -> str:
     if client.wake_us > client.next_us:
-        return f"{name(client.id)} sends its next request."
+        return NEXT_REQUEST.format(name(client.id))
     operation = client.operation
     command = f"“{command_words(operation.command.text)}”" if operation else "its request"
     return f"{name(client.id)} has received no response and sends {command} again."

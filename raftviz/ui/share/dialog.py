@@ -14,6 +14,7 @@ from raftviz.session.session import Session
 from raftviz.sim.units import US_PER_MS
 from raftviz.system.progress_bar import Work
 from raftviz.ui.common.theme import LIGHT, THEMES, Theme
+from raftviz.ui.files.controller import EXPORT_CANCELED
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.share.animation import SIZE, AnimationExport, AnimationPicture
 from raftviz.ui.share.model import (
@@ -205,7 +206,7 @@ def run_export(context: AppContext, noun: str, export: Work, done: Callable[[], 
         failed=lambda error: say(
             f"The {noun} was not saved: {getattr(error, 'strerror', None) or error}."
         ),
-        cancelled=lambda: say("You canceled the export. No file was changed."),
+        cancelled=lambda: say(EXPORT_CANCELED),
         failures=(OSError, ShareError),
         progress=lambda: export.progress,
     )

@@ -8,6 +8,8 @@ from raftviz.ui.compare.controller import CompareController
 from raftviz.ui.session.modes import Mode
 from raftviz.ui.shell.window_parts import WindowParts
 
+HOW_TO_COMPARE = "Press = to compare both branches."
+
 _SHOWN_MS = 4_000
 
 PAUSED = "The cluster is paused.\nPress ▶ or Space to continue."
@@ -48,9 +50,7 @@ class ModeHint(QLabel):
         """Show that an action opened a new branch, and how to compare the branches."""
         if not self._window.context.get(CompareController).showing:
             self._show_text(
-                "Your action created a new branch.\n"
-                "The previous branch is kept.\n"
-                "Press = to compare both branches."
+                f"Your action created a new branch.\nThe previous branch is kept.\n{HOW_TO_COMPARE}"
             )
 
     def show_paused(self) -> None:

@@ -16,6 +16,7 @@ from raftviz.sim.units import ms
 from raftviz.ui.branches.controller import NO_NEXT_BOOKMARK, ONLY_BRANCH, Naming
 from raftviz.ui.branches.layout import TreeRow
 from raftviz.ui.branches.panel import BranchPanel
+from raftviz.ui.shell.mode_hint import HOW_TO_COMPARE
 from raftviz.ui.widgets.dialog import ConfirmDialog
 from raftviz.ui.widgets.inline_editor import InlineEditor
 from tests.ui.user import Person, SharedWindow, by_id
@@ -224,7 +225,7 @@ def test_an_action_in_the_past_shows_how_to_compare_the_branches(person: Person)
     person.press("K")
     note = person.window.mode_hint
     assert note.isVisible()
-    assert "Press = to compare both" in note.text()
+    assert HOW_TO_COMPARE in note.text()
     person.press("=")
     assert person.window.compare.showing
     assert not note.isVisible()

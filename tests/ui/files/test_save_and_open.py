@@ -34,6 +34,7 @@ from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
 from raftviz.ui.common.preferences import MOST_RECENT
 from raftviz.ui.files.autosave import AutosaveController
+from raftviz.ui.files.controller import UNTITLED
 from raftviz.ui.files.new_cluster_dialog import NewCluster
 from raftviz.ui.files.session_opener import CANCELLED, NO_TEXT
 from tests.files.test_backups import abandon
@@ -186,7 +187,7 @@ class TestSavingAndReopening:
 
 class TestTheTitle:
     def test_it_names_the_session_and_its_file(self, person: Person, tmp_path: Path) -> None:
-        assert person.window.windowTitle() == "New cluster[*] — raftviz"
+        assert person.window.windowTitle() == f"{UNTITLED}[*] — raftviz"
         person.press("Ctrl+S")
         choose_file(person, tmp_path / "mine.raft")
         assert person.window.windowTitle() == "mine.raft[*] — raftviz"

@@ -19,6 +19,8 @@ from raftviz.sim.network import HeldFlight
 from raftviz.sim.pending_events import PendingEvent, PendingEventKind
 from raftviz.sim.settings import Settings
 from raftviz.ui.next_events.model import (
+    NEXT_REQUEST,
+    WRITE_FAILS,
     Next,
     about,
     action_to_run,
@@ -224,15 +226,12 @@ def test_no_event_is_next_if_all_of_them_need_an_action() -> None:
 def test_clients_and_disks_are_described() -> None:
     session = Session.of_settings(Settings(servers=3, disk_us=(40_000, 40_000)))
     do(session, "requests every 100ms")
-    assert sentence_of(session, PendingEventKind.CLIENT, -1) == "C1 sends its next request."
+    assert sentence_of(session, PendingEventKind.CLIENT, -1) == NEXT_REQUEST.format("C1")
     do(session, "request x=1 to S2", "timeout S1")
     assert "x=1" in sentence_of(session, PendingEventKind.CLIENT, -2)
     assert sentence_of(session, PendingEventKind.WRITE, 1).endswith("S1 then sends 2 messages.")
     do(session, "fail-write S1")
-    assert (
-        sentence_of(session, PendingEventKind.WRITE, 1)
-        == "A disk write of S1 fails. S1 tries again."
-    )
+    assert sentence_of(session, PendingEventKind.WRITE, 1) == WRITE_FAILS.format("S1")
 
 
 def test_the_list_can_be_filtered_by_server() -> None:

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QApplication, QDialogButtonBox, QProgressDialog, Q
 from pytestqt.qtbot import QtBot
 
 from raftviz.cli.commands import main
+from raftviz.ui.files.controller import EXPORT_CANCELED
 from raftviz.ui.share.dialog import CALCULATING, AnimationDialog
 from raftviz.ui.share.model import LAST_FRAME_MS, animation_times
 from tests.ui.files.test_save_and_open import FastClock, choose_file
@@ -144,5 +145,5 @@ class TestWindow:
         assert 0 < box.value() < box.maximum()
         (cancel,) = box.findChildren(QPushButton)
         QTest.mouseClick(cancel, Qt.MouseButton.LeftButton)
-        assert person.status == "You canceled the export. No file was changed."
+        assert person.status == EXPORT_CANCELED
         assert list(tmp_path.iterdir()) == []
