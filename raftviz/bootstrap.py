@@ -419,7 +419,7 @@ def _set_up(clone: Path, goal: Goal) -> list[Step]:
         facts = look(goal)
         steps = plan(facts)
         if Step.MAKE_VENV in steps:
-            size_mb = 450 if goal is Goal.TEST else 400
+            size_mb = 500 if goal is Goal.TEST else 430
             _say(f"Setting up raftviz. This is necessary only once and needs about {size_mb} MB.")
         elif Step.INSTALL_PROJECT in steps and facts.venv is Venv.WITHOUT_TEST_TOOLS:
             _say("The tests need more packages. Adding them to .venv.")
