@@ -146,7 +146,12 @@ def _show(window: MainWindow) -> None:
     After a crash, offer to restore these copies.
     """
     from raftviz.ui.files.autosave import AutosaveController
-    from raftviz.ui.lessons.drafts import LessonDrafts
+    from raftviz.ui.lessons.drafts import DraftEditor, LessonDrafts
+
+    def open_editor() -> DraftEditor:
+        from raftviz.ui.lessons.editor import editor_of
+
+        return editor_of(window.context)
 
     window.show()
     autosave = AutosaveController(
@@ -155,7 +160,7 @@ def _show(window: MainWindow) -> None:
     window.class_plans.spare_folder = data_folder() / "class plans"
     window.filing.autosave = autosave
     QTimer.singleShot(_RECOVERY_MS, window, autosave.offer)
-    drafts = LessonDrafts(window.context, data_folder() / "lesson drafts")
+    drafts = LessonDrafts(window.context, data_folder() / "lesson drafts", open_editor)
     QTimer.singleShot(_RECOVERY_MS, window, drafts.offer)
     QTimer.singleShot(_RECOVERY_MS, window, lambda: _tell_problems(window))
 

@@ -5,7 +5,7 @@ import zlib
 from collections.abc import Callable
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
@@ -30,6 +30,16 @@ def checksum(data: bytes) -> str:
     return f"{zlib.crc32(data):08x}"
 
 
+class DraftEditor(Protocol):
+    """What restoring a draft needs from the lesson editor."""
+
+    def after_saving(self, then: Callable[[], object]) -> None:
+        """Call ``then`` when the current text is saved or discarded."""
+
+    def restore(self, path: Path, base: str, text: str) -> None:
+        """Show the draft ``text`` of a file whose checksum was ``base``."""
+
+
 class LessonDrafts(QObject):
     """Stores drafts as backups in ``folder``. Another thread writes them, so that typing never waits.
 
@@ -39,8 +49,11 @@ class LessonDrafts(QObject):
     failed = Signal()
     """Emitted when a draft cannot be written."""
 
-    def __init__(self, context: AppContext, folder: Path) -> None:
+    def __init__(
+        self, context: AppContext, folder: Path, open_editor: Callable[[], DraftEditor]
+    ) -> None:
         super().__init__(context.window)
+        self._open_editor = open_editor
         self._context, self._folder, self._backup = context, folder, Backup(folder)
         self._draft: Callable[[], tuple[Path, bytes, str]] | None = None
         self.timer = QTimer(self, singleShot=True, interval=DELAY_MS)
@@ -110,8 +123,6 @@ class LessonDrafts(QObject):
         ).open()
 
     def _restore(self, found: UnsavedSession, path: Path) -> None:
-        from raftviz.ui.lessons.editor import editor_of
-
         def restore() -> None:
             try:
                 base, _, text = found.path.read_bytes().decode().split("\n", 2)
@@ -125,5 +136,5 @@ class LessonDrafts(QObject):
             editor.restore(path, base, text)
             self._backup = backup
 
-        editor = editor_of(self._context)
+        editor = self._open_editor()
         editor.after_saving(restore)

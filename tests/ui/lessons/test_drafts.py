@@ -21,7 +21,9 @@ WORDS = 'Unsaved wörds.\n# of "other.md"\n'
 
 @pytest.fixture
 def drafts(person: Person, tmp_path: Path) -> LessonDrafts:
-    made = LessonDrafts(person.window.context, tmp_path / "drafts")
+    made = LessonDrafts(
+        person.window.context, tmp_path / "drafts", lambda: editor_of(person.window.context)
+    )
     made.timer.setInterval(0)
     return made
 
