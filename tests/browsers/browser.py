@@ -29,9 +29,7 @@ _CHROMIUM_OPTIONS = (
 def _program(*names: str) -> str:
     """Return the path of a program. Without a path, Selenium would try to download the program."""
     found = next(filter(None, map(shutil.which, names)), None)
-    assert found, (
-        f"These tests need the program {names[0]}. CONTRIBUTING.md says how to install it."
-    )
+    assert found, f"These tests need the program {names[0]}. The script .ci/run installs it."
     return found
 
 
