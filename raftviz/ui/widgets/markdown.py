@@ -19,6 +19,8 @@ _ATTRIBUTES: dict[str, dict[str, str | int | float]] = {
     "list_item_open": {"style": "line-height: 135%"},
     "blockquote_open": {"style": "margin-left: 16px"},
     "th_open": {"align": "left"},
+    # Without this space, the background of code hides the underscores in the line above it.
+    "td_open": {"style": "line-height: 115%"},
     "table_open": {
         "cellspacing": 0,
         "cellpadding": 5,
