@@ -682,5 +682,10 @@
   $("page").hidden = false;
   open(0);
   darkness.onchange = onresize = resize;
+  // A frame, as in a notebook, can get its first size after this script has run. Chromium then sends no resize event.
+  if (!$("page").clientWidth) {
+    const observer = new ResizeObserver(() => $("page").clientWidth && (observer.disconnect(), resize()));
+    observer.observe($("page"));
+  }
   if (!slide.passages.length && !matchMedia("(prefers-reduced-motion: reduce)").matches) play();
 })();

@@ -113,3 +113,15 @@ def test_a_page_says_what_to_do_if_its_script_is_blocked(browser, page, tmp_path
 def test_a_page_that_plays_does_not_ask_for_a_download(browser, page):
     browser.open(page)
     assert not browser.find("#fallback").is_displayed()
+
+
+def test_a_page_shows_its_diagram_if_it_starts_without_a_size(browser, page, tmp_path):
+    # As in the frame of a notebook, the page gets its size later, and without a resize event.
+    hide = "<script>document.documentElement.hidden = true</script>"
+    copy = tmp_path / "hidden.html"
+    copy.write_text(page.read_text().replace("<head>", f"<head>{hide}", 1))
+    browser.open(copy, paused=False)
+    width = "return document.querySelector('.cluster canvas').width"
+    assert browser.run(width) == 0
+    browser.run("document.documentElement.hidden = false")
+    browser.wait_until(lambda: browser.run(width) > 0)
