@@ -74,6 +74,7 @@ class SessionController(SessionPlayer):
         self._shown_state = self._state
         session.on_edit = self._push
         self._held_event = HeldEvent()
+        self._held_event.follow(session, 0.0)  # a saved session does not begin at its start
         for signal in (
             self.session_changed,
             self.state_changed,

@@ -6,8 +6,11 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.explain.outcomes import headline
 from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.session.session import Session
 from raftviz.sim.history import Moment
+from raftviz.sim.settings import Settings
 from raftviz.ui.explain.reason_band import ReasonBand
+from raftviz.ui.session.controller import SessionController
 from tests.ui.worlds import world
 
 
@@ -78,3 +81,10 @@ def test_a_band_with_large_text_leaves_out_the_section(qtbot: QtBot) -> None:
     band.enlarge(4)
     band.resize(500, 80)
     assert "Why?" in texts(band)
+
+
+@pytest.mark.usefixtures("qapp")
+def test_a_session_that_opens_after_its_start_explains_its_last_event() -> None:
+    session = Session.of_settings(Settings())
+    session.advance_to(300_000)
+    assert SessionController(session).explained_moment.count == session.count > 0
