@@ -73,6 +73,7 @@ class ServersByName(dict[str, ServerInfo]):
 def server_info(host: Host, naming: Naming) -> ServerInfo:
     """Return the state of a server, with the values that ``raftviz run --json`` prints."""
     values = server_as_json(host)
+    log = values["log"] and [LogEntry(*entry) for entry in values["log"]]
     return ServerInfo(
         naming.name(host.id),
         values["role"],
@@ -81,7 +82,7 @@ def server_info(host: Host, naming: Naming) -> ServerInfo:
         values["commit_index"],
         values["last_applied"],
         values["snapshot_index"],
-        values["log"] and [LogEntry(*entry) for entry in values["log"]],
+        None if "entries" in host.unknown and not log else log,
         values["state_machine"],
     )
 

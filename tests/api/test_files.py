@@ -151,3 +151,21 @@ def test_the_notebook_runs_and_shows_two_different_pages(tmp_path):
             shown.append(result.servers)
     assert len(shown) == 2
     assert shown[0] != shown[1]
+
+
+def test_logs_of_etcd_do_not_claim_that_a_log_is_empty(tmp_path):
+    lines = [
+        "1 became follower at term 0",
+        "newRaft 1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]",
+        "1 became candidate at term 2",
+        "1 [logterm: 1, index: 3] sent MsgVote request to 2 at term 2",
+        "1 became leader at term 2",
+    ]
+    rows = [
+        {"level": "info", "ts": f"2024-01-01T00:00:0{at}.000Z", "logger": "raft", "msg": line}
+        for at, line in enumerate(lines)
+    ]
+    text = "".join(f"{json.dumps(row, separators=(',', ':'))}\n" for row in rows)
+    (tmp_path / "n1.log").write_text(text)
+    sim = raftviz.open(tmp_path / "n1.log")
+    assert (sim.servers[sim.leader].term, sim.servers[sim.leader].log) == (2, None)
