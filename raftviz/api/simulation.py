@@ -259,7 +259,7 @@ def open(  # noqa: A001 - programs write “raftviz.open”
     step: int | None = None,
     pattern: FileName | None = None,
 ) -> Simulation:
-    """Open a scenario, a session, a recording, a page, a lesson, a class plan or logs, and go to its end.
+    """Open a scenario, session, recording, page, lesson, class plan or logs, and go to the end.
 
     ``seed`` replaces the seed of a scenario, and ``branch`` is the name of a branch. ``step`` is the number of
     a step or a slide. Only logs can have ``more`` files and a ``pattern``. Raises ``raftviz.Error``.
