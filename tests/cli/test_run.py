@@ -192,14 +192,14 @@ def test_the_summary_names_the_branch_of_a_violation(
 def add_violation(monkeypatch: pytest.MonkeyPatch, branch: int = 0) -> None:
     """Add a violation of Election Safety to the result of each scenario."""
     violation = Violation(ELECTION_SAFETY, branch, 7, 3_000, "Two leaders.", frozenset({1}))
-    play = runs._play
+    play = runs.play_scenario
 
     def broken(*arguments: Any) -> object:
         player, checker = play(*arguments)
         checker.violations.append(violation)
         return player, checker
 
-    monkeypatch.setattr(runs, "_play", broken)
+    monkeypatch.setattr(runs, "play_scenario", broken)
 
 
 def test_an_unknown_command_causes_a_warning_but_no_failure(scenario: Write) -> None:
