@@ -65,7 +65,7 @@
     return gradient;
   }
 
-  function paintPart(context, [style, shape, x, y, width]) {
+  function paintPart(context, [style, shape, x, y, width], numbers) {
     const { fill, dashes, matrix, font, isCode, ...line } = data.styles[style];
     context.save();
     context.transform(...matrix);
@@ -75,7 +75,7 @@
       context.font = `${font} ${isCode ? MONO : SANS}`;
       context.fillStyle = line.strokeStyle;
       context.textAlign = "center";
-      context.fillText(shape, x + width / 2, y, width + 0.5);
+      context.fillText(shape.replace(/\d+/g, (old) => numbers?.[old] ?? old), x + width / 2, y, width + 0.5);
     } else {
       const path = (paths[shape] ??= new Path2D(data.paths[shape]));
       if (fill) Object.assign(context, { fillStyle: brush(context, fill) }).fill(path, "evenodd");
@@ -113,11 +113,11 @@
     }
 
     sprite(symbol) {
-      const [x, y, width, height, , ...looks] = data.symbols[symbol];
+      const [x, y, width, height, , light, dark, numbers] = data.symbols[symbol];
       const [left, top] = [Math.floor(x * this.scale), Math.floor(y * this.scale)];
       const context = newCanvas(Math.ceil(width * this.scale) + 1, Math.ceil(height * this.scale) + 1);
       context.setTransform(this.scale, 0, 0, this.scale, -left, -top);
-      for (const part of looks[+darkness.matches]) paintPart(context, data.parts[part]);
+      for (const part of darkness.matches ? dark : light) paintPart(context, data.parts[part], numbers);
       if (this.sprites.size > MOST_SPRITES) this.sprites.clear();
       return this.sprites.set(symbol, { image: context.canvas, left, top }).get(symbol);
     }
@@ -187,7 +187,7 @@
     }
   }
 
-  // One branch: its diagram, its sentence, its logs and its timeline
+  // One branch: its stage with the ring and the logs, its sentence, its story and its timeline
 
   class Pane {
     constructor(pane) {
@@ -224,14 +224,14 @@
         const lead = `${this.name ? `In the run \u201c${this.name}\u201d, all` : "All"} servers have a bug. `;
         return Object.assign(element("section.card.bug", element("p", element("b", lead), `${mistake} ${effect}`), rest), { title });
       });
+      const stage = element("div.stage", diagram.canvas, element("div.logs", logs.canvas), element("div.band", this.why, this.more));
+      stage.style.setProperty("--columns", `${this.diagram.size[0]}fr ${this.logs.size[0]}fr`);
       const heading = this.name ? [element("h2", this.name), this.noteLine] : [];
       this.parts = {
-        cluster: element("section.card.cluster", ...heading, diagram.canvas, this.why, this.more, this.contents),
-        logs: element("section.card.logs", title("Logs"), logs.canvas),
+        cluster: element("section.card.cluster", ...heading, stage, this.contents),
         timeline: element("section.card.timeline", this.name && title("Timeline"), timeline.canvas),
         chapters: element("section.card.chapters", title("What happens"), element("ul.links", ...this.links)),
       };
-      this.parts.logs.hidden = slide.panes.every(({ logs }) => logs.ends.length === 2 && !logs.ends[1][0]);
       timeline.onDrag((x) => go(((x - this.chart.left) / this.chart.wide) * slide.duration));
       logs.onDrag((_, change) => this.scrollBy(-change));
       logs.canvas.tabIndex = 0;
@@ -260,9 +260,8 @@
     resize() {
       const { diagram, logs, timeline } = this.boards;
       const [wide, logsWide, chartWide] = [diagram, logs, timeline].map((board) => board.canvas.clientWidth);
-      const [, top, , pitch] = this.logs.grid;
       diagram.resize(...this.diagram.size, wide);
-      logs.resize((logsWide || 300) / (logsWide > 480 ? 1.1 : 0.92), top + pitch * this.logs.rows.length + 2, logsWide || 300);
+      logs.resize(...this.logs.size, logsWide);
       const misfit = (chart) => Math.abs(Math.log(chart.size[0] / chartWide));
       this.chart = this.timelines.reduce((best, chart) => (misfit(chart) < misfit(best) ? chart : best));
       timeline.resize(...this.chart.size, chartWide);
@@ -286,8 +285,10 @@
       this.showDiagram();
       this.chooseSentence(now);
       const cursor = this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
-      if (isDue(0) && this.changes("logs", count, this.scroll)) this.showLogs();
-      if (isDue(1) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
+      // After a change of its size, a canvas is black until it is painted.
+      const isBlank = !this.shown.logs;
+      if ((isBlank || isDue(0)) && this.changes("logs", count, this.scroll)) this.showLogs();
+      if ((isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
       if (isDue(2) && this.changes("texts", count, this.scroll, this.told, stage(), playing)) this.showTexts();
     }
 
@@ -616,9 +617,9 @@
     story.setAttribute("aria-live", "polite");
     const [only, other] = panes;
     const column = (...parts) => element("div.column", ...parts);
-    const whole = ({ parts, cards, allWell }) => column(parts.cluster, parts.logs, parts.chapters, element("div.cards", ...cards.toReversed(), allWell), parts.timeline);
-    const { cluster, logs, timeline, chapters } = only.parts;
-    const parts = other ? [...panes.flatMap((pane) => pane.bugCards), story, ...panes.map(whole)] : [column(cluster, timeline), column(...only.bugCards, story, ...only.cards.toReversed(), logs, chapters)];
+    const whole = ({ parts, cards, allWell }) => column(parts.cluster, parts.chapters, element("div.cards", ...cards.toReversed(), allWell), parts.timeline);
+    const { cluster, timeline, chapters } = only.parts;
+    const parts = other ? [...panes.flatMap((pane) => pane.bugCards), story, ...panes.map(whole)] : [column(cluster, timeline), column(...only.bugCards, story, ...only.cards.toReversed(), chapters)];
     Object.assign($("main"), { className: other ? "pair" : "" }).replaceChildren(...parts);
     write($("title"), slide.title);
     $("position").max = slide.duration;

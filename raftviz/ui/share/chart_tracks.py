@@ -88,6 +88,7 @@ class LogTracks:
         count, column = len(self._rows), Box(grid.left, grid.top, grid.column, grid.pitch)
         return {
             "grid": [grid.left, grid.top, grid.column, grid.pitch, style.small.pixelSize()],
+            "size": (400, grid.y(count) + 2),
             "first": self._first,
             "names": [row.naming.name(row.server) for row in self._table.rows],
             "ends": self._ends,

@@ -7,7 +7,7 @@ stores equal parts only once. So a page needs no images, which its security poli
 import re
 from collections.abc import Callable, Hashable
 from html import unescape
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QBuffer
 from PySide6.QtGui import QFont, QFontMetricsF, QPainter
@@ -27,6 +27,9 @@ Part = tuple[object, ...]
 _ELEMENT = re.compile(r"<(\w+) ([^>]*)>([^<]*)")
 _ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
 _DEFINITION = re.compile(r"<(mask|pattern|linearGradient) ([^>]*)>(.*?)</\1>", re.DOTALL)
+
+_NUMBER = re.compile(r"([0-9]+)")
+_ZEROS = str.maketrans("123456789", "0" * 9)
 
 _ELLIPSE = "M{right},{cy}A{rx},{ry} 0 1 1 {left},{cy}A{rx},{ry} 0 1 1 {right},{cy}Z"
 """An ellipse that begins on the right and runs clockwise, so that its dashes are where Qt paints them."""
@@ -51,8 +54,46 @@ class Table:
         return [*self._numbers]
 
 
+class _Sample(NamedTuple):
+    """A painted symbol: the numbers in the texts of its key, those in its painted texts, and its parts."""
+
+    given: list[str]
+    painted: list[str]
+    looks: list[list[int]]
+
+    def changes(self, numbers: list[str]) -> dict[str, str] | None:
+        """Return which numbers to replace to get the symbol with other numbers, or None if this is unclear."""
+        pairs = [*zip(self.given, numbers, strict=True)]
+        changes = {old: new for old, new in pairs if old != new}
+        for old, new in changes.items():
+            if not pairs.count((old, new)) == self.given.count(old) == self.painted.count(old):
+                return None
+        return changes
+
+
+def _without_digits(key: object, texts: list[str]) -> Hashable:
+    """Return a key in whose texts all digits are 0. Add the original texts to ``texts``."""
+    if type(key) is str:
+        texts.append(key)
+        return key.translate(_ZEROS)
+    if isinstance(key, tuple):
+        parts = key
+    elif fields := getattr(key, "__attrs_attrs__", None):
+        parts = (type(key), *[getattr(key, field.name) for field in fields if field.eq])
+    else:
+        return key
+    return tuple([it if type(it) in _PLAIN else _without_digits(it, texts) for it in parts])
+
+
+_PLAIN = frozenset({int, float, bool, type, type(None)})
+
+
 class Drawings:
-    """The symbols of a page. Each symbol has a number from 1 on, and a list of parts for each theme."""
+    """The symbols of a page. Each symbol has a number from 1 on, and a list of parts for each theme.
+
+    Thousands of symbols differ only in numbers, such as “x=41” and “x=42”. All digits have the same width,
+    so these symbols share the parts of one painted symbol, and say which numbers the script must replace.
+    """
 
     def __init__(self) -> None:
         self._symbols: list[tuple[object, ...]] = [()]
@@ -60,6 +101,7 @@ class Drawings:
         self._styles, self._paths, self._parts = Table(), Table(), Table()
         self._known: dict[tuple[str, ...], Part] = {}
         """Each part, by its text in the SVG."""
+        self._samples: dict[Hashable, _Sample] = {}
         self._dark_parts: dict[Hashable, list[Part]] = {}
         self._groups: dict[tuple[str, str], tuple[int, QFontMetricsF]] = {}
 
@@ -75,14 +117,22 @@ class Drawings:
 
         ``box`` contains the symbol. ``about`` describes it in tooltips and for screen readers.
         """
-        if key not in self._by_key:
-            self._by_key[key] = len(self._symbols)
-            light = self._parts_of(_svg(paint, LIGHT))
-            looks = [
-                [*map(self._parts.number, parts)] for parts in (light, self._dark(light, paint))
-            ]
-            self._symbols.append((*(round(value, 2) for value in box), about, *looks))
-        return self._by_key[key]
+        number = self._by_key.setdefault(key, len(self._symbols))
+        if number == len(self._symbols):
+            texts: list[str] = []
+            pattern, numbers = (_without_digits(key, texts), box), _NUMBER.findall(" ".join(texts))
+            sample = self._samples.get(pattern)
+            changes = sample.changes(numbers) if sample else None
+            if sample is None or changes is None:
+                sample = self._samples[pattern] = self._painted(paint, numbers)
+            self._symbols.append((*[round(at, 2) for at in box], about, *sample.looks, changes))
+        return number
+
+    def _painted(self, paint: Paint, numbers: list[str]) -> _Sample:
+        light = self._parts_of(_svg(paint, LIGHT))
+        looks = [[*map(self._parts.number, parts)] for parts in (light, self._dark(light, paint))]
+        written = " ".join([str(part[1]) for part in light if len(part) > 2])
+        return _Sample(numbers, _NUMBER.findall(written), looks)
 
     @property
     def data(self) -> dict[str, object]:
@@ -94,7 +144,7 @@ class Drawings:
     def _dark(self, light: list[Part], paint: Paint) -> list[Part]:
         """Return the parts of a symbol in the dark theme.
 
-        Thousands of symbols differ only in their texts. Paint only the first of them, to save time.
+        Many symbols differ only in their texts. Paint only the first of them, to save time.
         """
         key = tuple(part if len(part) == 2 else part[0] for part in light)
         if dark := self._dark_parts.get(key):
