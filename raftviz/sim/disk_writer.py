@@ -47,7 +47,7 @@ class DiskWriter:
         disk, persist = host.disk, transition.persist
         at_once = self._latency_us[1] == 0 and not disk.writes
         if persist is not None and at_once and host.can_write and not disk.fails:
-            return _write_at_once(host, transition, persist, cluster, send)
+            return write_at_once(host, transition, persist, cluster, send)
         now, messages = self.split_messages(transition, disk)
         send(host.id, now)
         if persist is None or len(disk.writes) > self.started_writes:
@@ -95,7 +95,7 @@ def note_durable(cluster: Cluster, server: Server, written: Persistent) -> Trans
     return step(cluster, server, Persisted(written.current_term, written.log.last_index))
 
 
-def _write_at_once(
+def write_at_once(
     host: Host, transition: Transition, persist: Persistent, cluster: Cluster, send: Sender
 ) -> tuple[Disk, Transition]:
     """Write to a disk without latency and send the messages, all in one event."""

@@ -1,5 +1,6 @@
 """The durations for which the timers of the servers run: election timeouts and heartbeat intervals."""
 
+from raftviz.sim.host import Host
 from raftviz.sim.keyed_random import KeyedRandom, Purpose
 from raftviz.sim.settings import Settings
 
@@ -29,6 +30,10 @@ class Timeouts:
         """Return a random election timeout for a timer that ``server`` sets now (§5.2)."""
         drawn = self._election_us[server](now_us, 0)
         return self._with_drift(server, drawn) if self._settings.drift else drawn
+
+    def heard_recently(self, host: Host, now_us: int) -> bool:
+        """Return whether a working leader set the timer less than the shortest election timeout ago."""
+        return host.timer_by_leader and now_us - host.timer_from_us < self.shortest_us[host.id]
 
     def _with_drift(self, server: int, duration_us: int) -> int:
         """Return how long ``duration_us`` takes if the server measures this time with its own clock."""

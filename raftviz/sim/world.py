@@ -290,8 +290,7 @@ class World:
 
     def heard_recently(self, host: Host) -> bool:
         """Return whether a working leader set the timer less than the shortest election timeout ago."""
-        shortest_us = self.timeouts.shortest_us[host.id]
-        return host.timer_by_leader and self.time_us - host.timer_from_us < shortest_us
+        return self.timeouts.heard_recently(host, self.time_us)
 
     def fire_timer(self, server: int) -> Record:
         """Let the timer of a server expire."""

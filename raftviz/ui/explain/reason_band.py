@@ -1,11 +1,14 @@
-"""The line below the cluster diagram, which explains the last event in one sentence.
+"""The band below the cluster diagram, which explains the last event in one sentence.
 
-The line also names the section of the Raft paper that describes this behavior.
+The band also shows the steps of the server's decision, and names the section of the Raft paper that
+describes this behavior.
 """
+
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QEvent, QRect, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
-from PySide6.QtWidgets import QFrame, QLabel
+from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
 
 from raftviz.checks.properties import Violation
 from raftviz.explain.outcomes import moment_headline, silence
@@ -14,16 +17,25 @@ from raftviz.sim.history import Moment
 from raftviz.ui.common.fonts import changed_font
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.stylesheet import set_style_property
+from raftviz.ui.explain.decision_line import DecisionLine
 from raftviz.ui.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import row_layout
+from raftviz.ui.widgets.layouts import column_layout, row_layout
+
+if TYPE_CHECKING:
+    from raftviz.explain.decision_steps import Decision
 
 _SCALE = 1.2
 """The text size of the sentence, as a factor of the normal text size in the window."""
 
-_MARGINS = 16
-"""The height in pixels of the space above and below the sentence."""
+_STEPS_SCALE = 0.9
+"""The text size of the steps, as a factor of the size of the sentence."""
 
+_LINES = 2.55
+"""The height of the texts, in lines of the sentence. The steps fit below two lines of smaller text."""
+
+_SIDE, _TOP, _GAP = 16, 4, 14
+"""The space in pixels beside the texts, above and below them, and before “Why?”."""
 
 _SMALLER = (1.0, 0.95, 0.9, 0.85, 0.8, 0.75)
 """The text sizes to try if a sentence does not fit. 1 is the usual size."""
@@ -43,6 +55,7 @@ class _Sentence(GlossaryLabel):
     def __init__(self) -> None:
         super().__init__()
         self.setWordWrap(True)
+        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
 
     def usual_font(self) -> QFont:
         """Return the font that the label uses if the sentence fits."""
@@ -69,9 +82,15 @@ class _Sentence(GlossaryLabel):
         self.say(text)
 
     def _fits(self, text: str, font: QFont) -> bool:
-        box = QRect(0, 0, self.width(), 10_000)
-        metrics = QFontMetrics(font, self)
-        return metrics.boundingRect(box, Qt.TextFlag.TextWordWrap, text).height() <= self.height()
+        return self._height(text, font, self.width()) <= self.height()
+
+    def _height(self, text: str, font: QFont, width: int) -> int:
+        box = QRect(0, 0, width, 10_000)
+        return QFontMetrics(font, self).boundingRect(box, Qt.TextFlag.TextWordWrap, text).height()
+
+    def least_height(self, text: str, width: int) -> int:
+        """Return the height that a text needs in the smallest size."""
+        return self._height(text, changed_font(self.usual_font(), _SMALLER[-1]), width)
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -90,7 +109,7 @@ class _Sentence(GlossaryLabel):
 class ReasonBand(QFrame):
     """Shows one sentence about the last event. The text is red if the event violated a property.
 
-    A click or Enter opens the full explanation.
+    A click or Enter opens the full explanation. A click on the steps below the sentence opens all steps.
     """
 
     asked = Signal(bool)
@@ -98,9 +117,12 @@ class ReasonBand(QFrame):
     """
     word_wanted = Signal(str)
     """Emitted with a word of the glossary that the user clicked."""
+    steps_wanted = Signal()
+    """Emitted when the user clicks the steps."""
 
     def __init__(self) -> None:
         super().__init__()
+        self._decision: Decision | None = None
         self._event_text = self._silence = self._section = ""
         self.setObjectName("why")
         self.setAccessibleName("Why")
@@ -112,19 +134,26 @@ class ReasonBand(QFrame):
         self._sentence.setFont(font)
         self._sentence.word_wanted.connect(self.word_wanted)
         self._why = text_label("Why?", tone="accent", wraps=False)
-        row_layout(self, (self._sentence, 1), self._why, margins=(16, 6, 16, 6), spacing=14)
+        self.steps = DecisionLine()
+        self.steps.setToolTip("Show all steps of this decision, and their code   F2")
+        texts = column_layout(None, (self._sentence, 1), self.steps, margins=0, spacing=0)
+        row_layout(self, (texts, 1), self._why, margins=(_SIDE, _TOP, _SIDE, _TOP), spacing=_GAP)
+        self.steps.hide()
         self._fit()
         self._mark(is_violation=False)
 
     def _fit(self) -> None:
-        """Reserve room for two lines, so that the cluster diagram above keeps its size."""
+        """Reserve room for the sentence and the steps, so that the cluster diagram above keeps its size."""
         metrics = QFontMetrics(self._sentence.usual_font(), self)
-        self.setFixedHeight(metrics.lineSpacing() * 2 + _MARGINS)
+        self.setFixedHeight(round(metrics.lineSpacing() * _LINES) + 2 * _TOP)
 
     def enlarge(self, times: float) -> None:
         """Multiply the text size by a factor."""
         for widget in (self, *self.findChildren(QLabel)):
             widget.setFont(changed_font(widget.font(), times))
+        self._fit()
+        self._name_section(self._section)
+        self._arrange()
 
     @guarded
     def changeEvent(self, event: QEvent) -> None:
@@ -145,6 +174,7 @@ class ReasonBand(QFrame):
         told = moment_headline(moment, violations)
         self._mark(is_violation=told.is_violation)
         self._name_section(told.section)
+        self._decision = _decision_at(moment)
         self._say(told.sentence)
 
     def _name_section(self, section: str) -> None:
@@ -155,9 +185,10 @@ class ReasonBand(QFrame):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Name the section again if the band has become wide enough."""
+        """Choose again which texts fit into the band."""
         super().resizeEvent(event)
         self._name_section(self._section)
+        self._arrange()
 
     def show_silence(self, moment: Moment) -> None:
         """After the sentence about the event, say whether the heartbeats of the leader are missing."""
@@ -168,8 +199,22 @@ class ReasonBand(QFrame):
 
     def _say(self, text: str) -> None:
         self._event_text = text
-        text = f"{text} {self._silence}".rstrip()
-        self.setAccessibleDescription(text)
+        steps = self._decision.line if self._decision is not None else ""
+        self.setAccessibleDescription(" ".join(filter(None, (text, self._silence, steps))))
+        self._arrange()
+
+    def _arrange(self) -> None:
+        """Show the sentence and the steps. If there is no room for both, show only the sentence."""
+        text = f"{self._event_text} {self._silence}".rstrip()
+        font = changed_font(self._sentence.usual_font(), _STEPS_SCALE)
+        area = self.contentsRect().adjusted(_SIDE, _TOP, -_SIDE, -_TOP)
+        width = area.width() - _GAP - self._why.sizeHint().width()
+        room = area.height() - QFontMetrics(font, self).height()
+        fits = self._decision is not None and self._sentence.least_height(text, width) <= room
+        self.steps.show_decision(self._decision if fits else None, font, width)
+        # Pictures are taken without an event loop, which would apply the layout.
+        if (layout := self.layout()) is not None:
+            layout.activate()
         self._sentence.show_text(text)
 
     def _mark(self, *, is_violation: bool) -> None:
@@ -189,7 +234,11 @@ class ReasonBand(QFrame):
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         """Open the explanation after a click."""
         inside = self.rect().contains(event.position().toPoint())
-        if event.button() is Qt.MouseButton.LeftButton and inside and not self._sentence.over:
+        if event.button() is not Qt.MouseButton.LeftButton or not inside or self._sentence.over:
+            return
+        if self.steps.isVisible() and self.steps.geometry().contains(event.position().toPoint()):
+            self.steps_wanted.emit()
+        else:
             self.asked.emit(bool(self.property("broken")))
 
     @guarded
@@ -199,6 +248,14 @@ class ReasonBand(QFrame):
             self.asked.emit(bool(self.property("broken")))
         else:
             super().keyPressEvent(event)
+
+
+def _decision_at(moment: Moment) -> "Decision | None":
+    if not moment.count:
+        return None
+    from raftviz.explain.decision_steps import decision_at  # noqa: PLC0415 - not needed for the first frame
+
+    return decision_at(moment)
 
 
 def sections(because: tuple[Explanation, ...]) -> str:
