@@ -9,6 +9,7 @@ from functools import partial
 
 from raftviz.checks.properties import Violation
 from raftviz.explain.event_text import event_sentence
+from raftviz.explain.milestone_text import MilestoneText
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
@@ -18,6 +19,7 @@ from raftviz.raft.reasons import Explanation
 from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
 from raftviz.recordings.reasons import ALL_REASONS
+from raftviz.session.milestones import Topic, milestone_at
 from raftviz.sim.events import Lost
 from raftviz.sim.history import Moment, Record
 from raftviz.sim.host import Host
@@ -39,6 +41,9 @@ _MINOR = {
 
 _RANK = {reason: rank for rank, reason in enumerate(ALL_REASONS)}
 """The importance of each reason. The most important reason has the lowest number."""
+
+_SECTIONS = {Topic.TIE: "§5.2", Topic.OVERWRITE: "§5.3", Topic.COMMIT: "§5.3"}
+"""The sections of the paper for milestones whose event can have a reason from another section."""
 
 
 @value
@@ -104,7 +109,11 @@ def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline
             sentence = f"{violation.property.title} is violated: {violation.explanation}"
             return Headline(sentence, "", is_violation=True)
     if moment.last is not None:
-        return headline(moment.last, moment.naming)
+        told = headline(moment.last, moment.naming)
+        milestone = milestone_at(moment.history, moment.branch, moment.count - 1)
+        sentence = MilestoneText(milestone, moment).sentence if milestone else ""
+        section = _SECTIONS.get(milestone.kind, told.section) if milestone else ""
+        return Headline(sentence, section) if sentence else told
     recording = moment.history.recording
     if recording is not None and not recording.complete:
         return Headline("The history begins here. Earlier events are unknown.", "")

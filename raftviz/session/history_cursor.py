@@ -4,6 +4,7 @@ If the cursor moves past the end of a branch, it simulates new events. Before th
 along the events that already exist. One history can have several cursors.
 """
 
+import itertools
 import time
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -12,6 +13,7 @@ import attrs
 
 from raftviz.checks.checker import Checker
 from raftviz.checks.properties import Violation
+from raftviz.session.milestone_index import Milestones
 from raftviz.session.spoiler_guard import SpoilerGuard
 from raftviz.session.undo import Cursor
 from raftviz.sim.history import Branch, History, Moment, Record
@@ -61,6 +63,8 @@ class HistoryCursor:
         """The branches that have replaced other branches after an undo. The keys are the old branch numbers.
         """
         self._time_us = 0.0
+        self._milestones = Milestones(history, checker)
+        self._stepped_to: Cursor | None = None
         self._worlds: dict[int, World] = {}
         """The simulated cluster at the end of each branch, by the number of the branch."""
 
@@ -68,7 +72,7 @@ class HistoryCursor:
         """Return a new cursor at the same position of the same history. It can move independently."""
         second = HistoryCursor(self.history, self.checker)
         second.replacement_branches, second._worlds = self.replacement_branches, self._worlds
-        second.spoilers = self.spoilers
+        second.spoilers, second._milestones = self.spoilers, self.milestones
         second.restore_cursor(self.cursor)
         return second
 
@@ -88,6 +92,18 @@ class HistoryCursor:
     def cursor(self) -> Cursor:
         """The displayed position in the history. ``restore_cursor`` can later return to this position."""
         return Cursor(self.branch, self.count, self._time_us)
+
+    @property
+    def milestones(self) -> Milestones:
+        """The events of the history that matter to a learner."""
+        if self._milestones.history is not self.history:  # A real cluster drops its old events.
+            self._milestones = Milestones(self.history, self.checker)
+        return self._milestones
+
+    @property
+    def is_on_event(self) -> bool:
+        """Whether the cursor came here for the last event itself, by a step or an action, and not by time."""
+        return self._stepped_to == self.cursor
 
     @property
     def is_recording(self) -> bool:
@@ -160,6 +176,11 @@ class HistoryCursor:
             self._go_to_count(len(self.branch))
         return found
 
+    def step_to_milestone(self) -> bool:
+        """Move to the next event at which a presentation stops. Return whether there is one."""
+        numbers = itertools.count(self.count)
+        return self.step_to(lambda _: self.milestones.is_stop(self.branch, next(numbers)))
+
     def seek(self, time_us: float) -> None:
         """Move to a time. If the simulation has not reached this time yet, move to the end of the branch."""
         time_us = min(max(self.branch.begins_us, time_us), self.end_of(self.branch))
@@ -217,6 +238,7 @@ class HistoryCursor:
     def _go_to_count(self, count: int) -> None:
         self.count = count
         self._time_us = float(self.branch.time_at(count))
+        self._stepped_to = self.cursor
 
     # Simulate new events
 

@@ -2,7 +2,7 @@
 
 from raftviz.raft.cluster import Options
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
-from raftviz.raft.reasons import LEADER_COMMITS, SEND_HEARTBEAT, WIN_ELECTION, Reason
+from raftviz.raft.reasons import LEADER_COMMITS, WIN_ELECTION, Reason
 from raftviz.session.held_event import HOLD_S, HeldEvent
 from raftviz.session.notability import is_notable
 from raftviz.session.session import Session
@@ -15,9 +15,9 @@ def step_to(session: Session, reason: Reason) -> None:
     assert session.step_to(lambda record: any(b.reason is reason for b in record.because))
 
 
-def playing_at(reason: Reason) -> tuple[Session, HeldEvent]:
+def playing_at(reason: Reason, requests_us: int = 0) -> tuple[Session, HeldEvent]:
     """Return a playing session at an event with this reason, which it shows since second 0."""
-    session = Session.of_settings(Settings(seed=4))
+    session = Session.of_settings(Settings(seed=4, requests_us=requests_us))
     step_to(session, reason)
     held = HeldEvent()
     held.follow(session, 0.0)
@@ -25,7 +25,7 @@ def playing_at(reason: Reason) -> tuple[Session, HeldEvent]:
     return session, held
 
 
-def test_a_paused_session_explains_the_last_event() -> None:
+def test_each_event_onto_which_the_user_steps_is_explained() -> None:
     session = Session.of_settings(Settings(seed=4))
     held = HeldEvent()
     for _ in range(40):
@@ -35,9 +35,9 @@ def test_a_paused_session_explains_the_last_event() -> None:
 
 
 def test_a_notable_event_is_explained_for_two_seconds() -> None:
-    session, held = playing_at(LEADER_COMMITS)
+    session, held = playing_at(LEADER_COMMITS, requests_us=ms(100))
     commit = session.count
-    session.play_to(session.time_us + ms(200))
+    session.play_to(session.time_us + ms(400))
     assert not held.follow(session, HOLD_S - 0.1)
     assert held.moment(session).count == commit
     assert held.follow(session, HOLD_S)
@@ -59,23 +59,22 @@ def test_each_action_of_the_user_is_explained_immediately() -> None:
         assert held.moment(session).count == session.count
 
 
-def test_heartbeats_are_explained_if_no_notable_event_happens() -> None:
+def test_heartbeats_are_not_explained_even_if_nothing_else_happens() -> None:
     session, held = playing_at(LEADER_COMMITS)
+    commit = session.count
     for second in range(1, 10):
         session.play_to(session.time_us + ms(100))
         held.follow(session, float(second))
-    last = held.moment(session).last
-    assert last is not None
-    assert last.because[0].reason is SEND_HEARTBEAT
+    assert held.moment(session).count == commit
 
 
-def test_pausing_the_session_explains_the_last_event() -> None:
-    session, held = playing_at(LEADER_COMMITS)
-    session.play_to(session.time_us + ms(20))
+def test_pausing_the_session_explains_the_last_event_that_matters() -> None:
+    session, held = playing_at(WIN_ELECTION)
+    session.play_to(session.time_us + ms(120))
     held.follow(session, 0.5)
     session.playback.playing = False
     assert held.follow(session, 0.6)
-    assert held.moment(session) == session.moment
+    assert LEADER_COMMITS in [because.reason for because in held.moment(session).last.because]
 
 
 def test_only_the_first_pre_votes_of_a_disconnected_server_are_notable() -> None:

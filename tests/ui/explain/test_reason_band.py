@@ -84,7 +84,8 @@ def test_a_band_with_large_text_leaves_out_the_section(qtbot: QtBot) -> None:
 
 
 @pytest.mark.usefixtures("qapp")
-def test_a_session_that_opens_after_its_start_explains_its_last_event() -> None:
+def test_a_session_that_opens_after_its_start_explains_its_last_milestone() -> None:
     session = Session.of_settings(Settings())
     session.advance_to(300_000)
-    assert SessionController(session).explained_moment.count == session.count > 0
+    told = session.milestones.told(session.branch, session.count)
+    assert SessionController(session).explained_moment.count == told.number + 1
