@@ -16,6 +16,13 @@ TERM_COLORS = ("#E69F00", "#009E73", "#F0E442", "#CC79A7", "#9BCC52", "#8A2EE6")
 The first four are from the palette of Okabe and Ito (2008) for color-blind readers.
 """
 
+_DARK_FILLS = ("#302F3E", "#12403C", "#2C353F", "#47294A", "#1C3D2F", "#33245C")
+"""The pale areas of these colors in dark themes.
+
+Dark orange is brown, and dark yellow is olive. So the areas of these two terms are almost gray. In dark
+themes, the text on an area has the color of the term, and tells the terms apart.
+"""
+
 Shape = Literal["circle", "square", "triangle", "diamond", "ring"]
 
 
@@ -188,22 +195,23 @@ def _theme(
     """
     colors: dict[str, Any] = {part: row[at] for part, row in _COLORS.items()}
     surface = colors["surface"]
+    fills = (blend(surface, pale, strength) for pale in (_DARK_FILLS if dark else TERM_COLORS))
     terms = [
         TermColor(
-            fill=blend(surface, base, strength),
+            fill=fill,
             solid=base,
             line=_readable(base, surface, "#FFFFFF" if dark else "#000000", edge),
-            on_fill=colors["text"],
+            on_fill=_readable(base, fill, "#FFFFFF", max(edge, 5.5)) if dark else colors["text"],
             on_solid="#10151C" if contrast("#10151C", base) > 5 else "#FFFFFF",
         )
-        for base in TERM_COLORS
+        for base, fill in zip(TERM_COLORS, fills, strict=True)
     ]
     return Theme(name, dark, terms=tuple(terms), **sizes, **colors)
 
 
 LIGHT = _theme(0, "light")
-DARK = _theme(1, "dark", dark=True, strength=0.30)
-CONTRAST = _theme(2, "contrast", dark=True, strength=0.25, edge=7.0, stroke=1.5)
+DARK = _theme(1, "dark", dark=True, strength=1.0)
+CONTRAST = _theme(2, "contrast", dark=True, strength=0.6, edge=7.0, stroke=1.5)
 PROJECTOR = _theme(3, "projector", strength=0.45, edge=4.5, stroke=1.6, text_scale=1.35)
 
 THEMES = {theme.name: theme for theme in (LIGHT, DARK, CONTRAST, PROJECTOR)}

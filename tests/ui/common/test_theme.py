@@ -134,3 +134,26 @@ def test_high_contrast_themes_have_more_contrast_than_the_standard_themes(name: 
     assert contrast(strong.muted, strong.surface) > contrast(plain.muted, plain.surface)
     assert contrast(strong.edge, strong.surface) > contrast(plain.edge, plain.surface)
     assert strong.stroke > plain.stroke
+
+
+dark_themes = pytest.mark.parametrize(
+    "theme", [t for t in THEMES.values() if t.dark], ids=lambda theme: theme.name
+)
+
+
+@dark_themes
+def test_no_term_is_brown_or_olive_in_a_dark_theme(theme: Theme) -> None:
+    """Brown and olive are dark colours with much yellow, which is the third value in CIELAB."""
+    for color in theme.terms:
+        for shade in (color.fill, color.solid, color.line, color.on_fill):
+            lightness, _, yellow = seen_with("none", shade)
+            assert lightness > 55 or yellow < 8, shade
+
+
+@pytest.mark.parametrize("blindness", BLINDNESS)
+@dark_themes
+def test_the_texts_of_consecutive_terms_differ_in_a_dark_theme(
+    theme: Theme, blindness: str
+) -> None:
+    for before, after in pairwise((*theme.terms, theme.terms[0])):
+        assert distance(blindness, before.on_fill, after.on_fill) > 5 * JUST_TOLD_APART
