@@ -12,6 +12,8 @@ from raftviz.ui.common.theme import Theme, blend
 from raftviz.ui.common.time_axis import Lanes
 
 _USUAL_FONT_PX = 12.0
+_LOW_PITCH_PX = 15.0
+"""If the row of a server is lower than this, the timeline has its compact form."""
 _MOST_ROWS = 6
 """The maximum number of branches that the timeline shows in addition to the current branch."""
 
@@ -50,7 +52,7 @@ class Style:
     @property
     def gutter(self) -> float:
         """The width of the column on the left, which contains the names of the servers."""
-        return QFontMetricsF(self.bold).horizontalAdvance("clients") + 16 * self.unit
+        return QFontMetricsF(self.small).horizontalAdvance("branches") + 14 * self.unit
 
     @property
     def margin(self) -> float:
@@ -60,35 +62,48 @@ class Style:
     @property
     def axis(self) -> float:
         """The height of the time axis at the bottom of the chart."""
-        return 21 * self.unit
+        return 19 * self.unit
 
     def lanes(self, servers: int, height: float, *, flags: bool = False, others: int = 0) -> Lanes:
         """Return the vertical positions of the chart's rows. The row of a server is called a lane.
 
         If ``flags`` is True, there is a row for bookmarks above the lanes. If the chart is high
-        enough, there are rows for ``others`` other branches below the lanes.
+        enough, there are rows for ``others`` other branches below the lanes. In a low chart,
+        bookmarks share the row of the clients.
         """
         unit, row = self.unit, 14 * self.unit
         above = 15 * unit if flags else 0.0
         inner = max(height - self.margin - self.axis - above, 40.0)
+        if inner < (22 + _LOW_PITCH_PX * servers) * unit + (1.25 * row if others else 0.0):
+            return self._compact_lanes(servers, height, flags=flags, others=others)
         spare = inner - (22 + 18 * servers) * unit
-        crowded = inner - row < (22 + 10 * servers) * unit
-        rows = 0 if crowded else min(others, _MOST_ROWS, max(1, int(spare // row)))
+        rows = min(others, _MOST_ROWS, max(1, int(spare // row)))
         below = (rows + 0.25) * row if rows else 0.0
         inner = max(inner - below, 40.0)
         top = self.margin + above
         return Lanes(servers, top, inner, min(22 * unit, inner / 4), above, rows, row, unit)
+
+    def _compact_lanes(self, servers: int, height: float, *, flags: bool, others: int) -> Lanes:
+        unit, row, strip = self.unit, 12 * self.unit, 15 * self.unit
+        inner = max(height - 2 * unit - self.axis, strip + 25.0)
+        rows = int(others > 0 and inner - 1.25 * row >= strip + 7 * servers * unit)
+        inner -= 1.25 * row * rows
+        return Lanes(
+            servers, 2 * unit, inner, strip, strip * flags, rows, row, unit, is_compact=True
+        )
 
     def band_px(self, lanes: Lanes, part: float) -> float:
         """Return the thickness in pixels of the bar that shows the role of a server over time.
 
         ``part`` is 1 for a leader and smaller for other roles.
         """
-        return max(2.0, min(13 * self.unit, lanes.pitch * 0.5) * part)
+        return max(2.0, min(13 * self.unit, lanes.pitch * 0.6) * part)
 
     def line_color(self, term: int, strength: float = 1.0) -> QColor:
         """Return the color of a term's lines. With a lower ``strength``, the color is paler."""
         color = self.theme.term(term).line
+        if self.theme.dark:  # Pale lines lose their hue, because dark orange would be brown.
+            color = blend(self.theme.muted, color, strength**3)
         return QColor(blend(self.theme.surface, color, strength))
 
     def message_pen(self, kind: Kind, term: int, *, plain: bool) -> QPen:

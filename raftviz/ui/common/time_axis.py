@@ -92,6 +92,9 @@ class Lanes:
     The rows from the top are: bookmarks (height ``flags``), clients and network (``strip``), one
     row for each server, and ``rows`` rows for other branches. ``unit`` is 1 at the normal font
     size.
+
+    If ``is_compact`` is True, the rows are too low for labels between them. Then bookmarks and the
+    labels of all actions are in the row of the clients, and messages are thin lines.
     """
 
     servers: int
@@ -102,6 +105,12 @@ class Lanes:
     rows: int = 0
     row: float = 0.0
     unit: float = 1.0
+    is_compact: bool = False
+
+    @property
+    def flag_line(self) -> float:
+        """The lower edge of the row for bookmarks."""
+        return self.top + self.strip if self.is_compact else self.top
 
     @property
     def bottom(self) -> float:

@@ -130,7 +130,7 @@ line:commit | Last committed entry | A vertical line after the last committed en
     learn later that the entry is committed.
 
 Timeline
-band:follower | Follower | A thin band in the color of the term: the server is a follower.
+band:follower | Follower | A thin line in the color of the term: the server is a follower.
 band:candidate | Candidate | A hatched band: the server is a candidate.
 band:leader | Leader | A thick band: the server is a leader.
 band:pre_candidate | Pre-candidate | A dotted band: the server asks whether it could win an
@@ -140,7 +140,8 @@ band:not_a_member | Not a member | A thin dashed line: the server does not belon
 band:crashed | Crashed | A dotted line: the server has crashed.
 band:paused | Paused | An empty band: the server is paused.
 arrow:entries, arrow:vote_request, arrow:client_request, arrow:other | Request | An arrow from the
-    sender of a request to its receiver. The steeper the arrow, the faster the message.
+    sender of a request to its receiver. The steeper the arrow, the faster the message. A low
+    timeline shows all messages as thin lines. Make it higher to see their kinds.
 arrow:entries_answer, arrow:vote_granted, arrow:client_answer, arrow:other_answer | Response | A
     dashed arrow from the receiver of a request back to its sender.
 arrow:vote_refused, arrow:entries_refused | Rejection | A dashed line that ends in a bar: a server

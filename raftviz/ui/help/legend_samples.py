@@ -149,7 +149,7 @@ def _band(
     role: RoleCode = RoleCode.FOLLOWER, status: StatusCode = StatusCode.UP, **changes: Any
 ) -> TimelinePicture:
     """Return a picture of a server on the timeline."""
-    piece = Band(1, 4.0, WIDTH - 4.0, 2, role, status, 0, 0, goes_on=False)
+    piece = Band(1, 4.0, WIDTH - 4.0, 2, role, status, 0, 0)
     return attrs.evolve(_quiet(), bands=(piece,), **changes)
 
 
@@ -160,8 +160,7 @@ def _arrow(kind: Kind, fate: Fate = Fate.ARRIVED, *, held: bool = False) -> Time
     y1 = top if held else top + part * (bottom - top)
     columns = ([0], [28.0], [top], [28.0 + part * 60.0], [y1], [kind], [2], [fate], [int(held)])
     pieces = tuple(
-        Band(lane, 4.0, WIDTH - 4.0, 2, RoleCode.FOLLOWER, StatusCode.UP, 0, 0, goes_on=True)
-        for lane in (1, 2)
+        Band(lane, 4.0, WIDTH - 4.0, 2, RoleCode.FOLLOWER, StatusCode.UP, 0, 0) for lane in (1, 2)
     )
     arrows = Arrows(*(np.array(column) for column in columns))
     return attrs.evolve(_quiet(), lanes=_PAIR, legs=1, arrows=arrows, bands=pieces)

@@ -236,7 +236,7 @@ class FlagSign:
     def box(self, lanes: Lanes) -> Box:
         """Return the rectangle that the flag covers."""
         wide = (_GROUP_PX - 1) * lanes.unit
-        return Box(self.x - 1, lanes.top - lanes.flags, wide, lanes.flags)
+        return Box(self.x - 1, lanes.flag_line - lanes.flags, wide, lanes.flags)
 
 
 @value
@@ -255,6 +255,10 @@ class FlagRow:
 
     flags: tuple[FlagSign, ...] = ()
     begins: tuple[BeginLabel, ...] = ()
+
+    def boxes(self, lanes: Lanes) -> list[Box]:
+        """Return the rectangles of the flags and their names."""
+        return [box for flag in self.flags for box in (flag.box(lanes), flag.label) if box]
 
 
 def flag_row(context: TimelineContext, scale: TimeScale, lanes: Lanes, measure: Measure) -> FlagRow:
@@ -280,7 +284,8 @@ def flag_row(context: TimelineContext, scale: TimeScale, lanes: Lanes, measure: 
 
     flags = [attrs.evolve(flag, label=placed(flag.x, flag.text)) for flag in flags]
     begins = []
-    for beginning in context.beginnings:
+    # A compact timeline needs this room for the label of the action that began the branch.
+    for beginning in () if lanes.is_compact else context.beginnings:
         x, text = scale.x(beginning.time_us), f"{beginning.branch.name} begins here"
         if -_OFFSCREEN_PX * lanes.unit <= x <= scale.width:
             label = placed(x, text)
@@ -316,7 +321,7 @@ def _box(x: float, text: str, scale: TimeScale, lanes: Lanes, measure: Measure) 
     right, left = x + _LABEL_PX * unit, x - _LABEL_LEFT_PX * unit - wide
     if right + wide > scale.width:
         right = left if left >= 0 else scale.width - wide
-    return Box(right, lanes.top - lanes.flags, wide, lanes.flags - 1)
+    return Box(right, lanes.flag_line - lanes.flags, wide, lanes.flags - 1)
 
 
 def flag_at(row: FlagRow, lanes: Lanes, x: float, y: float) -> FlagSign | None:

@@ -70,7 +70,9 @@ def band_at(picture: TimelinePicture, pointer: Pointer) -> Band | None:
 
 
 def _near_lane(picture: TimelinePicture, lane: int, pointer: Pointer) -> bool:
-    return abs(picture.lanes.y(lane) - pointer.y) <= 1.5 * pointer.reach
+    lanes = picture.lanes
+    reach = min(1.5 * pointer.reach, (lanes.pitch if lane else lanes.strip) / 2)
+    return abs(lanes.y(lane) - pointer.y) <= reach
 
 
 def _nearest_leg(

@@ -1,7 +1,6 @@
 """Places the labels on the timeline: of actions, violations, and the servers' terms and roles."""
 
 from collections.abc import Iterator, Sequence
-from math import ceil
 from typing import TYPE_CHECKING, Literal
 
 from raftviz.raft.immutable import value
@@ -23,6 +22,9 @@ _OFFSCREEN_PX = 400.0
 """A label can still be partly visible if it begins at most this number of pixels left of the timeline."""
 
 _STRETCH_PX = 16.0
+
+_FEWEST_WORDS = 4
+"""A shortened label keeps at least this number of words."""
 
 _NOTE_MARGIN_PX = 16.0
 """The width in pixels that must remain free beside a text in the empty part of the timeline."""
@@ -54,7 +56,8 @@ class LabelSizes:
 class Pill:
     """A label with a server's term and, if there is room, its role.
 
-    If the server is paused or crashed, ``plain`` is True, and the label has no color.
+    If the server is paused or crashed, ``plain`` is True, and the label has no color. ``event`` is the
+    number of the event since which the label is true.
     """
 
     lane: int
@@ -62,6 +65,7 @@ class Pill:
     term: int
     plain: bool
     box: Box
+    event: int = -1
 
 
 @value
@@ -100,23 +104,41 @@ def placed_words(
     width: float,
     sizes: LabelSizes,
     pills: Sequence[Pill] = (),
+    flags: Sequence[Box] = (),
 ) -> tuple[Word, ...]:
-    """Place as many labels as possible without overlaps.
+    """Place as many labels as possible. They cover no label, no bookmark and no action's symbol.
 
-    Labels that concern all servers are placed first, then the labels of each server.
+    Violations are placed first, and can cover symbols. Then follow the labels that concern all servers,
+    and the labels of each server. If a label does not fit, its end is left out.
     """
-    taken = _Taken([pill.box for pill in pills])
-    placed: list[Word] = []
+    taken = _Taken([*(pill.box for pill in pills), *flags])
     near = [saying for saying in said if -_OFFSCREEN_PX < saying.x < width]
-    for saying in sorted(near, key=lambda one: (one.lane, one.x, one.text)):
-        places = _places(saying, sizes.measure(saying.text), lanes, sizes, pills)
-        kept_in = (_kept_in(place, saying, width, sizes) for place in places)
-        in_lanes = (place for place in kept_in if place.y + place.h <= lanes.bottom)
-        box = next(filter(taken.leaves, in_lanes), None)
-        if box is not None:
-            taken.add(box)
-            placed.append(Word(saying.text, box, saying.tone))
-    return tuple(one for one in placed if one.box.x + one.box.w >= 0)
+    arm = 4 * sizes.unit
+    symbols = [Box.around(one.x, lanes.y(one.lane), arm, 1) for one in near if one.tone == "text"]
+
+    def word_of(saying: Saying) -> Word | None:
+        for text in _shortened(saying.text):
+            for place in _places(saying, sizes.measure(text), lanes, sizes, pills):
+                box = _kept_in(place, saying, width, sizes)
+                if box.y + box.h <= lanes.bottom and taken.leaves(box):
+                    taken.add(box)
+                    return Word(text, box, saying.tone)
+        return None
+
+    near.sort(key=lambda one: (one.lane, one.x, one.text))
+    placed = [word_of(saying) for saying in near if saying.tone == "broken"]
+    for symbol in symbols:
+        taken.add(symbol, margin=1)
+    placed += [word_of(saying) for saying in near if saying.tone == "text"]
+    return tuple(one for one in placed if one and one.box.x + one.box.w >= 0)
+
+
+def _shortened(text: str) -> Iterator[str]:
+    """Yield a text, and then its first words."""
+    yield text
+    words = text.split()
+    if len(words) > _FEWEST_WORDS + 1:
+        yield f"{' '.join(words[:_FEWEST_WORDS])} …"
 
 
 def note_box(free: Box, size: tuple[float, float], words: Sequence[Word]) -> Box | None:
@@ -173,8 +195,9 @@ def _places(
     """Yield the rectangles in which a label can be placed, the best one first."""
     unit, high = sizes.unit, sizes.height
     y, start = lanes.y(saying.lane), saying.x + 8 * unit
-    if not saying.lane:
-        yield Box(start, y - high / 2, wide, high)
+    if not saying.lane or lanes.is_compact:
+        high = min(high, lanes.strip)
+        yield Box(start, lanes.y(0) - high / 2, wide, high)
         return
     yield Box(start, y - high - 6 * unit, wide, high)
     behind = [
@@ -191,21 +214,31 @@ def pills(
 ) -> tuple[Pill, ...]:
     """Return the labels with the terms and roles of servers.
 
-    If the lines of the servers are close together, only some lines have labels. ``acted``
-    contains the numbers of the events that are actions. If a label begins at such an event, it
-    is placed to the right of the action's symbol.
+    Leaders, and servers that are not running or do not vote, have labels. Each other term has only one
+    label, because all its lines have the same color. ``acted`` contains the numbers of the events that
+    are actions. If a label begins at such an event, it is placed to the right of the action's symbol.
     """
-    every = max(1, ceil(13 * sizes.unit / lanes.pitch))
-    said: dict[int, int] = {}
-    found = []
-    for band in bands:
-        if (band.lane - 1) % every or (band.goes_on and said.get(band.lane) == band.term):
+    taken, said, found = _Taken([]), set(), []
+    for band in sorted(bands, key=lambda band: (_rank(band), band.x0)):
+        if _rank(band) == _ORDINARY and band.term in said:
             continue
         pill = _pill(band, acted, lanes, width, sizes)
-        if pill is not None:
-            said[band.lane] = band.term
+        if pill is not None and taken.leaves(pill.box):
+            taken.add(pill.box, margin=1)
             found.append(pill)
+            if not pill.plain:
+                said.add(band.term)
     return tuple(found)
+
+
+_ORDINARY = 2
+
+
+def _rank(band: "Band") -> int:
+    """Return how important the label of a part of a server's line is. The lowest number comes first."""
+    if band.status != StatusCode.UP or band.role in (RoleCode.LEARNER, RoleCode.NOT_A_MEMBER):
+        return 1
+    return 0 if band.role == RoleCode.LEADER else _ORDINARY
 
 
 def _pill(
@@ -222,8 +255,9 @@ def _pill(
         wide = sizes.measure(text) + 8 * unit
         if wide <= room:
             high = min(sizes.height * 0.98, max(lanes.pitch - 2, 11 * unit))
-            box = Box(left + 2, lanes.y(band.lane) - high / 2, wide, high)
-            return Pill(band.lane, text, band.term, band.status != StatusCode.UP, box)
+            top = max(lanes.y(band.lane) - high / 2, lanes.top + lanes.strip)
+            box = Box(left + 2, min(top, lanes.bottom - high), wide, high)
+            return Pill(band.lane, text, band.term, band.status != StatusCode.UP, box, band.event)
     return None
 
 

@@ -7,7 +7,7 @@ from collections import defaultdict
 
 import numpy as np
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
-from PySide6.QtGui import QBrush, QColor, QImage, QPainter
+from PySide6.QtGui import QBrush, QColor, QImage, QPainter, QPen
 
 from raftviz.raft.immutable import value
 from raftviz.ui.common.chart_style import Style, colored, pen
@@ -71,8 +71,7 @@ class _Chart:
             x = round(picture.scale.x(tick.time_us))
             painter.drawLine(QLineF(x, lanes.top, x, lanes.foot))
         for server in range(1, lanes.servers + 1):
-            y = round(lanes.y(server))
-            painter.drawLine(QLineF(0, y, wide, y))
+            painter.drawLine(QLineF(0, int(lanes.y(server)), wide, int(lanes.y(server))))
         begin, end = max(0.0, picture.begin_x), min(picture.head_x, wide)
         before = begin if picture.begins_later else 0.0
         for left, right in ((max(0.0, picture.head_x), wide), (0.0, before)):
@@ -81,8 +80,9 @@ class _Chart:
                 painter.fillRect(area, QColor(theme.raised))
         painter.setPen(pen(theme.edge))
         painter.drawLine(QLineF(0, lanes.foot, wide, lanes.foot))
-        painter.setPen(pen(theme.link))
-        painter.drawLine(QLineF(begin, round(lanes.y(0)), end, round(lanes.y(0))))
+        if not lanes.is_compact:
+            painter.setPen(pen(theme.link))
+            painter.drawLine(QLineF(begin, round(lanes.y(0)), end, round(lanes.y(0))))
 
     # Arrows
 
@@ -98,7 +98,7 @@ class _Chart:
         for kind, term, held, *line in table:
             (held_lines if held else lines[kind, term]).append(QLineF(*line))
         for kind, term in sorted(lines):
-            self.painter.setPen(style.message_pen(Kind(kind), term, plain=legs > _ENDS_BELOW))
+            self.painter.setPen(self.message_pen(Kind(kind), term))
             self.painter.drawLines(lines[kind, term])
         if held_lines:
             # Messages that an action holds back are dotted lines with a pause symbol.
@@ -109,15 +109,26 @@ class _Chart:
             bars = [QLineF(x, y - high, x, y + high) for x, y in places]
             paint_clearly(self.painter, bars, style, 1.5, 3.4)
 
+    def message_pen(self, kind: Kind, term: int) -> QPen:
+        """Return the pen for messages. In a compact chart, they are paler than the servers' lines."""
+        style, picture = self.style, self.picture
+        if not picture.lanes.is_compact:
+            return style.message_pen(kind, term, plain=picture.legs > _ENDS_BELOW)
+        return pen(style.line_color(term, 0.5) if kind.end else style.theme.ring)
+
     def ends(self, arrows: Arrows) -> None:
         """Paint arrowheads for received messages, bars for rejections, and crosses for lost messages."""
         self.smooth(on=True)
-        lost = np.flatnonzero(arrows.fate == Fate.LOST)
+        lost, is_compact = np.flatnonzero(arrows.fate == Fate.LOST), self.picture.lanes.is_compact
         if len(lost) <= _SMOOTH_BELOW:
             points = zip(arrows.x1[lost].tolist(), arrows.y1[lost].tolist(), strict=True)
-            lines = crosses(points, 3.6 * self.style.unit)
-            paint_clearly(self.painter, lines, self.style, 1.5, 3.6)
-        if self.picture.legs > _ENDS_BELOW:
+            if is_compact:
+                self.painter.setPen(pen(self.style.theme.faint))
+                self.painter.drawLines(crosses(points, 2.0 * self.style.unit))
+            else:
+                lines = crosses(points, 3.6 * self.style.unit)
+                paint_clearly(self.painter, lines, self.style, 1.5, 3.6)
+        if is_compact or self.picture.legs > _ENDS_BELOW:
             return
         arrived = (arrows.fate == Fate.ARRIVED) | (arrows.fate == Fate.WAITS)
         for row in np.flatnonzero(arrived).tolist():
@@ -174,7 +185,7 @@ class _Chart:
             color = style.line_color(band.term) if band.term else QColor(theme.muted)
             dots = pen(color, width * style.unit, *dashes)
         else:
-            thick = style.band_px(self.picture.lanes, _THICKNESS.get(RoleCode(band.role), 0.42))
+            thick = style.band_px(self.picture.lanes, _THICKNESS.get(RoleCode(band.role), 0.3))
             self.bar(band, QRectF(left, y - thick / 2, right - left, thick))
             return
         dots.setDashOffset((left - band.x0) / dots.widthF())
@@ -191,10 +202,11 @@ class _Chart:
         elif asks or band.role == RoleCode.LEADER:
             ground = QColor(colors.fill if asks else colors.solid)
         else:
-            ground = self.style.line_color(band.term, 0.6) if band.term else QColor(theme.link)
+            ground = QColor(colors.line if band.term else theme.faint)
         edge = pen(colors.line if band.term else theme.faint, 1.0)
+        has_edge = box.width() > 2 and ground != edge.color()
         corner = min(3.0, box.height() / 2)
-        colored(self.painter, edge if box.width() > 2 else None, ground)
+        colored(self.painter, edge if has_edge else None, ground)
         self.painter.drawRoundedRect(box, corner, corner)
         if asks and band.status == StatusCode.UP:
             is_candidate = band.role == RoleCode.CANDIDATE
@@ -213,7 +225,7 @@ def _density_image(density: Density, style: Style) -> QImage:
     strength = np.sqrt(even / max(float(np.max(even)), 1e-9))
     alpha = np.where(even > 0, 30.0 + 190.0 * strength, 0.0)
     known = np.unique(density.term)
-    lines = [style.line_color(int(term)) for term in known]
+    lines = [style.line_color(int(term), 0.7) for term in known]
     palette = np.array([(line.red(), line.green(), line.blue()) for line in lines])
     color = palette[np.searchsorted(known, density.term)]
     pixels = np.empty((gaps, columns, 4), dtype=np.uint8)

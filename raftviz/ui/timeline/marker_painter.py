@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterable, Sequence
 from functools import partial
-from math import ceil
 from typing import TYPE_CHECKING, Protocol
 
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
@@ -17,6 +16,7 @@ from raftviz.ui.common.icons import paint_flag, paint_shape
 from raftviz.ui.common.time_axis import Lanes, Tick, TimeScale
 from raftviz.ui.timeline.branch_drag import Pull
 from raftviz.ui.timeline.labels import Pill, Violation, Word, note_box
+from raftviz.ui.timeline.server_names import server_names
 from raftviz.ui.widgets.pixmap_cache import PixmapCache
 
 if TYPE_CHECKING:
@@ -59,6 +59,8 @@ def paint_signs(
     ``crashes`` contains the numbers of the events in which an action crashed a server.
     """
     lanes, theme, arm = picture.lanes, style.theme, 4.6 * style.unit
+    if lanes.is_compact:
+        arm = 3.8 * style.unit
     painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
     for mark in picture.marks:
         x, y = mark.x, lanes.y(mark.lane)
@@ -125,15 +127,11 @@ def paint_terms(painter: QPainter, pills: Sequence[Pill], style: Style, kept: Pi
 
 def _paint_pill(painter: QPainter, box: QRectF, *, pill: Pill, style: Style) -> None:
     theme, colors = style.theme, style.theme.term(pill.term)
-    line, fill, ink = (
-        (theme.muted, theme.surface, theme.text)
-        if pill.plain
-        else (colors.line, colors.fill, colors.on_fill)
-    )
+    line, fill = (theme.muted, theme.surface) if pill.plain else (colors.line, colors.fill)
     path = QPainterPath()
     path.addRoundedRect(box, box.height() / 2.6, box.height() / 2.6)
     colored(painter, pen(line, 1.0), fill).drawPath(path)
-    write(painter, box, pill.text, style.small, ink)
+    write(painter, box, pill.text, style.small, theme.text)
 
 
 # The time cursor, the time axis and the names beside the lanes
@@ -249,29 +247,18 @@ def paint_cursor(painter: QPainter, picture: OverTime, style: Style, cursor_us: 
     painter.drawPolygon([QPointF(x + dx * style.unit, top + dy * style.unit) for dx, dy in handle])
 
 
-def lane_name(server: int, style: Style, naming: Naming) -> str:
-    """Return the name of a server. If it is too long for the room beside the line, shorten it."""
-    room = style.gutter - 12 * style.unit
-    return QFontMetricsF(style.bold).elidedText(
-        naming.name(server), Qt.TextElideMode.ElideMiddle, room
-    )
-
-
 def paint_names(
     painter: QPainter, picture: "TimelinePicture", style: Style, naming: Naming, *, clients: bool
 ) -> None:
-    """Paint the servers' names beside their lines.
-
-    If the lines are close together, skip some names.
-    """
+    """Paint the servers' names beside their lines."""
     lanes, theme, right = picture.lanes, style.theme, style.gutter - 10 * style.unit
     high = lanes.foot - lanes.top + style.axis
     painter.fillRect(QRectF(0, lanes.top - 1, style.gutter, high), QColor(theme.surface))
-    metrics = QFontMetricsF(style.bold)
-    every, height = ceil((metrics.capHeight() + 2) / max(lanes.pitch, 1)), metrics.height()
-    for server in range(1, lanes.servers + 1, every):
-        box = QRectF(0, lanes.y(server) - height / 2, right, height)
-        write(painter, box, lane_name(server, style, naming), style.bold, theme.text, RIGHT)
+    height = QFontMetricsF(style.bold).height()
+    for name in server_names(lanes, style, naming):
+        if name.is_shown:
+            box = name.box.adjusted(-2, -height, 0, height)
+            write(painter, box, name.text, name.font, theme.text, RIGHT)
     unit = QRectF(0, lanes.foot + 4, right, style.axis - 5)
     write(painter, unit, "ms", style.small, theme.muted, RIGHT)
     if clients:
@@ -322,9 +309,9 @@ def paint_labels(
     faint.setAlpha(90)
     for flag in picture.flags.flags:
         painter.setPen(pen(faint, 1.0, 2.0, 3.0))
-        painter.drawLine(QLineF(flag.x, lanes.top, flag.x, lanes.bottom))
+        painter.drawLine(QLineF(flag.x, lanes.flag_line, flag.x, lanes.bottom))
         several = len(flag.marked) > 1
-        paint_flag(painter, theme, flag.x, lanes.top, 0.76 * lanes.flags, several=several)
+        paint_flag(painter, theme, flag.x, lanes.flag_line, 0.76 * lanes.flags, several=several)
         if flag.label is not None:
             _paint_name(painter, style, QRectF(*flag.label), flag.text, theme.accent)
     for track in picture.tracks.tracks:

@@ -21,6 +21,7 @@ from raftviz.ui.timeline.chart_cache import EDGE_PX, Chart
 from raftviz.ui.timeline.index import TimelineIndex
 from raftviz.ui.timeline.lane_painter import crowd, paint_chart
 from raftviz.ui.timeline.scene import Band, Mark, TimelinePicture, arrows, legs_in, timeline_picture
+from raftviz.ui.timeline.server_names import server_names
 from raftviz.ui.widgets.pixmap_cache import PixmapCache
 
 Found = (
@@ -85,11 +86,15 @@ def placed_labels(
     pills = labels.pills(picture.bands, acted, lanes, scale.width, _label_sizes(style.small, style))
     if earlier is not None:
         pills += (earlier.pill,)
-    marks = [mark for mark in picture.marks if earlier is None or mark.event != earlier.event]
+    # If a server has the label “crashed”, the action needs no second label.
+    told = crashes_in(index, picture) & {pill.event for pill in pills}
+    told |= {earlier.event} if earlier else set()
+    marks = [mark for mark in picture.marks if mark.event not in told]
     said = [labels.Saying.of_violation(one, scale) for one in violations]
     said += [labels.Saying(mark.x, mark.lane, hit_test.mark_words(index, mark)) for mark in marks]
     sizes = _label_sizes(style.bold, style)
-    return pills, labels.placed_words(said, lanes, scale.width, sizes, pills)
+    flags = picture.flags.boxes(lanes)
+    return pills, labels.placed_words(said, lanes, scale.width, sizes, pills, flags)
 
 
 def _label_sizes(font: QFont, style: Style) -> labels.LabelSizes:
@@ -127,7 +132,9 @@ class TimelineRenderer:
         self._violations = labels.merged_violations(self._violations, self.scale.us_per_px)
         self.picture = picture = self._painted_chart()
         sizes = _label_sizes(self.style.small, self.style)
-        self.earlier = hit_test.earlier_action(self.index, self.scale, picture.lanes, sizes)
+        earlier = hit_test.earlier_action(self.index, self.scale, picture.lanes, sizes)
+        flags = picture.flags.boxes(picture.lanes)
+        self.earlier = None if earlier and any(map(earlier.pill.box.touches, flags)) else earlier
         self.pills, self.words = placed_labels(
             self.index, picture, self.style, self._violations, self.earlier
         )
@@ -177,18 +184,18 @@ class TimelineRenderer:
         if self._marks is not None:
             self._marks(painter, picture.scale, picture.lanes, style)
         marker_painter.paint_strips(painter, picture, style)
-        marker_painter.paint_terms(painter, self.pills, style, self._kept)
-        words = self.words
+        pills, words = list(self.pills), list(self.words)
         if moment.known_us < self.head_us:
             x = self.scale.x(moment.known_us)
             later = QRectF(x, 0, self.scale.width - x, picture.lanes.foot)
             painter.fillRect(later, QColor(style.theme.raised))
-            words = tuple(word for word in words if word.box.x + word.box.w <= x)
+            pills, words = self._labels_until(x)
         begins_us = self.index.branch.begins_us
         marker_painter.paint_axis(
             painter, picture, style, cursor_us, begins_us=begins_us, grip=self._can_fork
         )
         marker_painter.paint_cursor(painter, picture, style, cursor_us)
+        marker_painter.paint_terms(painter, pills, style, self._kept)
         marker_painter.paint_labels(painter, picture, style, hovered)
         marker_painter.paint_words(painter, words, style)
         if pull is not None:
@@ -206,6 +213,17 @@ class TimelineRenderer:
         names = tuple(map(self.index.history.naming.name, range(1, lanes.servers + 1)))
         self._kept.paint(painter, box, (lanes, clients, names), paint_names_in)
         marker_painter.paint_beside(painter, picture, style)
+
+    def _labels_until(self, x: float) -> tuple[list[labels.Pill], list[labels.Word]]:
+        """Return the labels to the left of ``x``. Their places do not reveal the events after it."""
+        bands = (attrs.evolve(band, x1=min(band.x1, x)) for band in self.picture.bands)
+        marks = (mark for mark in self.picture.marks if mark.x <= x)
+        known = attrs.evolve(self.picture, bands=tuple(bands), marks=tuple(marks))
+        pills, words = placed_labels(self.index, known, self.style, self._violations, self.earlier)
+        return (
+            [pill for pill in pills if pill.box.x + pill.box.w <= x],
+            [word for word in words if word.box.x + word.box.w <= x],
+        )
 
     def _enter_chart(self, painter: QPainter) -> None:
         """Let the painter paint only on the right of the names, with x = 0 at the left edge."""
@@ -244,17 +262,11 @@ class TimelineRenderer:
 
     def paint_selected(self, painter: QPainter, server: int) -> None:
         """Paint a frame around the name of the selected server."""
-        style, metrics = self.style, QFontMetricsF(self.style.bold)
-        wide, high = (
-            metrics.horizontalAdvance(
-                marker_painter.lane_name(server, style, self.index.history.naming)
-            ),
-            metrics.capHeight() + 2,
-        )
-        right, y = style.gutter - 10 * style.unit, self.picture.lanes.y(server)
+        names = server_names(self.picture.lanes, self.style, self.index.history.naming)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
-        frame = QRectF(right - wide - 3, y - high / 2, wide + 6, high)
-        paint_selection(painter, frame, style.theme, round_ends=False)
+        for name in names[server - 1 : server]:
+            frame = name.box.adjusted(-3, 0, 3, 0)
+            paint_selection(painter, frame, self.style.theme, round_ends=False)
 
     @property
     def hint(self) -> str:

@@ -11,7 +11,7 @@ from raftviz.raft.immutable import value
 from raftviz.session.int_columns import Floats, Ints
 from raftviz.sim.history import History
 from raftviz.sim.units import NEVER
-from raftviz.ui.common.event_codes import Fate, RoleCode
+from raftviz.ui.common.event_codes import Fate
 from raftviz.ui.common.geometry import text_width
 from raftviz.ui.common.time_axis import Lanes, Tick, TimeScale, ticks
 from raftviz.ui.timeline import branches_and_bookmarks
@@ -69,8 +69,7 @@ class Band:
     """A part of a server's line in which the server's term, role and status stay the same.
 
     The part extends from ``x0`` to ``x1``. ``event`` is the number of the event that began the
-    part, or -1 for the initial state. If only the role has changed and the server is now a
-    follower, ``goes_on`` is True. Such a part needs no new label.
+    part, or -1 for the initial state.
     """
 
     lane: int
@@ -81,7 +80,6 @@ class Band:
     status: int
     event: int
     start_us: int
-    goes_on: bool
 
 
 @value
@@ -273,10 +271,8 @@ def _bands(index: TimelineIndex, lane: int, scale: TimeScale, head_us: int) -> I
     for row, start, end in zip(rows.tolist(), begins, ends, strict=True):
         if end > start:
             term, role, status, event = (int(field[row]) for field in fields)
-            before = [int(field[row - 1]) for field in fields] if row else []
-            goes_on = role == RoleCode.FOLLOWER and before[::2] == [term, status]
             x0, x1 = scale.x(start), scale.x(min(end, head_us))
-            yield Band(lane, x0, x1, term, role, status, event, start, goes_on)
+            yield Band(lane, x0, x1, term, role, status, event, start)
 
 
 def _marks(index: TimelineIndex, scale: TimeScale) -> tuple[Mark, ...]:
