@@ -19,8 +19,7 @@ from raftviz.ui.common.time_axis import TimeScale
 from raftviz.ui.logs.layout import LogGrid, entry_words
 from raftviz.ui.logs.model import Cell, LogRow, LogsTable, cells, table_of
 from raftviz.ui.logs.painter import LogParts, cell_key, paint_cell
-from raftviz.ui.share.diagram_tracks import Track
-from raftviz.ui.share.drawings import THEMES, Drawings
+from raftviz.ui.share.drawings import THEMES, Drawings, Track
 from raftviz.ui.timeline import marker_painter
 from raftviz.ui.timeline.branches_and_bookmarks import TimelineContext
 from raftviz.ui.timeline.index import TimelineIndex

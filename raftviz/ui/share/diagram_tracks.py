@@ -11,7 +11,7 @@ from PySide6.QtGui import QPainter
 
 from raftviz.sim.events import Acted, Lost
 from raftviz.sim.history import Moment
-from raftviz.sim.secrecy import NO_SECRETS
+from raftviz.sim.host import Host
 from raftviz.sim.units import NEVER
 from raftviz.ui.cluster import message_layout, shapes, symbol_data
 from raftviz.ui.cluster.scene import cluster_picture, trajectories
@@ -20,7 +20,8 @@ from raftviz.ui.cluster.symbol_data import ClusterPicture, Way, marker_opacity
 from raftviz.ui.common.geometry import Box, Line
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.help.legend_model import TITLES, kinds_in
-from raftviz.ui.share.drawings import Drawings, Table
+from raftviz.ui.share.drawings import Drawings, Table, Track
+from raftviz.ui.share.ring_changes import RingChanges
 
 SIZE = (520.0, 330.0)
 """The size of the diagram. A page scales it to the screen."""
@@ -34,21 +35,11 @@ _FALL_STEPS = 4
 _LAYERS: dict[str, Callable[[ClusterPicture], object]] = {
     "links": attrgetter("links", "walls"),
     "resting": attrgetter("clients", "pips", "labels", "rules", "voters"),
-    "servers": lambda picture: [sign.face for sign in picture.servers],
 }
 """The methods of ``DiagramSymbols`` that return a layer, and the parts of a picture that they read."""
 
 Spot = tuple[float, ...]
 """The number of a symbol and its position. For a timer, its knob, its radius and its fraction follow."""
-
-
-class Track(list[object]):
-    """The changes of a value: pairs of a number of events and the value after these events."""
-
-    def note(self, count: int, value: object) -> None:
-        """Add a value if it differs from the previous one."""
-        if not self or self[-1] != value:
-            self.extend((count, value))
 
 
 class DiagramSymbols:
@@ -157,9 +148,13 @@ class DiagramTracks:
         self._lists = Table()
         self._layers = {layer: Track() for layer in _LAYERS}
         self._picture: ClusterPicture | None = None
-        self._secrecy = NO_SECRETS
+        self._changes = RingChanges()
+        self._servers = Track()
+        self._faces: dict[Hashable, int] = {}
+        """The list of the servers' symbols, by the ``writers`` of ``RingChanges``."""
+        self._rings: dict[int, int] = {}
+        """The list with the symbols of each server's timer."""
         self._timers: dict[int, Track] = {}
-        self._hosts: dict[int, object] = {}
         self._routes = Table()
         self._messages: list[list[int]] = []
         self._flying: dict[int, tuple[Way, list[int]]] = {}
@@ -170,6 +165,7 @@ class DiagramTracks:
         """The tracks, as the script of the page reads them."""
         return {
             **self._layers,
+            "servers": self._servers,
             "size": SIZE,
             "lists": self._lists.rows,
             "timers": [*self._timers.values()],
@@ -178,46 +174,58 @@ class DiagramTracks:
             "fading": [one for several in self._fading.values() for one in several],
         }
 
-    def note(self, count: int, moment: Moment, broken: dict[int, str], *, is_quiet: bool) -> None:
-        """Add the diagram after the first ``count`` events of the page.
+    @property
+    def lacks_leader(self) -> bool:
+        """Whether no running server is a leader."""
+        return self._changes.lacks_leader
 
-        ``is_quiet`` says whether the last event changed only messages and timers.
-        """
-        picture, time_us = self._picture, moment.time_us
-        # The symbols of votes depend on messages.
-        if picture is None or picture.pips or not is_quiet or moment.secrecy != self._secrecy:
-            self._secrecy = moment.secrecy
-            picture = cluster_picture(moment, time_us, SIZE, broken=broken, text_scale=TEXT_SCALE)
-            for layer, source in _LAYERS.items():
-                if self._picture is None or source(picture) != source(self._picture):
-                    spots, known = tuple(getattr(self._symbols, layer)(picture)), len(self._lists)
-                    self._layers[layer].note(count, self._lists.number(spots))
-                    if len(self._lists) > known:
-                        self.kinds.update(kinds_in(picture))
-            self._picture, messages = picture, picture.messages
-        else:
-            laid = trajectories(moment, SIZE, TEXT_SCALE)
-            messages = message_layout.message_signs(laid, time_us, reduced_motion=False)
-        self._note_timers(count, moment, picture)
-        self._note_messages(count, messages)
-        if not count or (moment.last and isinstance(moment.last.event, Lost | Acted)):
-            self._note_fading(count, trajectories(moment, SIZE, TEXT_SCALE))
+    def note(self, count: int, moment: Moment, broken: dict[int, str]) -> None:
+        """Add the diagram after the first ``count`` events of the page."""
+        changes, last = self._changes, moment.last
+        is_new = changes.follow(moment, broken)
+        if is_new:
+            self._faces.clear()
+        if changes.writers not in self._faces or (last and last.part < 0):
+            self._note_picture(count, moment, broken)
+        self._servers.note(count, self._faces[changes.writers])
+        if is_new:
+            for host in moment.state.hosts.values():
+                self._note_timer(count, host)
+            self._laid = trajectories(moment, SIZE, TEXT_SCALE)
+        elif last:
+            if isinstance(last.after, Host):
+                self._note_timer(count, last.after)
+            self._laid = message_layout.ways(self._laid.plan, moment, self._laid)
+        laid = self._laid
+        self._note_messages(
+            count, message_layout.message_signs(laid, moment.time_us, reduced_motion=False)
+        )
+        if not count or (last and isinstance(last.event, Lost | Acted)):
+            self._note_fading(count, laid)
 
-    def _note_timers(self, count: int, moment: Moment, picture: ClusterPicture) -> None:
-        hosts = moment.state.hosts
-        for sign in picture.servers:
-            host, timer = hosts[sign.id], None
-            if host is self._hosts.get(sign.id):
-                continue
-            if host.is_up and host.timer_us < NEVER:
-                spot = self._lists.number(self._symbols.timer(sign))
-                timer = (
-                    spot,
-                    host.timer_from_us - self._start_us,
-                    host.timer_us - host.timer_from_us,
+    def _note_picture(self, count: int, moment: Moment, broken: dict[int, str]) -> None:
+        picture = cluster_picture(
+            moment, moment.time_us, SIZE, broken=broken, text_scale=TEXT_SCALE
+        )
+        known, number = len(self._lists), self._lists.number
+        for layer, source in _LAYERS.items():
+            if self._picture is None or source(picture) != source(self._picture):
+                self._layers[layer].note(
+                    count, number(tuple(getattr(self._symbols, layer)(picture)))
                 )
-            self._timers.setdefault(sign.id, Track()).note(count, timer)
-        self._hosts = dict(hosts)
+        if self._changes.writers not in self._faces:
+            self._faces[self._changes.writers] = number(tuple(self._symbols.servers(picture)))
+            self._rings = {sign.id: number(self._symbols.timer(sign)) for sign in picture.servers}
+        if len(self._lists) > known:
+            self.kinds.update(kinds_in(picture))
+        self._picture = picture
+
+    def _note_timer(self, count: int, host: Host) -> None:
+        timer = None
+        if host.is_up and host.timer_us < NEVER:
+            since_us = host.timer_from_us
+            timer = self._rings[host.id], since_us - self._start_us, host.timer_us - since_us
+        self._timers.setdefault(host.id, Track()).note(count, timer)
 
     def _note_messages(self, count: int, messages: symbol_data.Messages) -> None:
         """Store each message with its first event, its number of events, its symbol, its route and its times."""

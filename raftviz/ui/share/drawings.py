@@ -54,6 +54,15 @@ class Table:
         return [*self._numbers]
 
 
+class Track(list[object]):
+    """The changes of a value: pairs of a number of events and the value after these events."""
+
+    def note(self, count: int, value: object) -> None:
+        """Add a value if it differs from the previous one."""
+        if not self or self[-1] != value:
+            self.extend((count, value))
+
+
 class _Sample(NamedTuple):
     """A painted symbol: the numbers in the texts of its key, those in its painted texts, and its parts."""
 

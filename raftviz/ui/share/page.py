@@ -52,8 +52,8 @@ from raftviz.ui.help.legend_model import LEGEND, Row
 from raftviz.ui.help.legend_panel import paint_chart_sample
 from raftviz.ui.logs.model import LogsTable
 from raftviz.ui.share.chart_tracks import ChartSymbols, LogTracks, timelines
-from raftviz.ui.share.diagram_tracks import DiagramSymbols, DiagramTracks, Track
-from raftviz.ui.share.drawings import THEMES, Drawings, Table
+from raftviz.ui.share.diagram_tracks import DiagramSymbols, DiagramTracks
+from raftviz.ui.share.drawings import THEMES, Drawings, Table, Track
 from raftviz.ui.timeline.scene import TimelinePicture
 from raftviz.ui.widgets.pixmap_cache import NoCache
 
@@ -172,9 +172,9 @@ class PageExport:
             broken |= {server: one.property.title for one in violated for server in one.servers}
             told, last = moment_headline(moment, violated), moment.last
             is_quiet = bool(count and last and not violated and _is_quiet(last))
-            diagram.note(count, moment, broken, is_quiet=is_quiet)
+            diagram.note(count, moment, broken)
             logs.note(count, moment, is_quiet=is_quiet)
-            silent.note(count, number(silence(moment)))
+            silent.note(count, number(silence(moment)) if diagram.lacks_leader else 0)
             level = notability(last) if last else Notability.ROUTINE
             level = Notability.VIOLATION if told.is_violation else level
             details = " ".join(one.sentence for one in last.because) if last else ""
