@@ -21,7 +21,7 @@ PANEL_TITLES: dict[str, tuple[str, ...]] = {
     "write-raft": ("Write Raft",),
     "glossary": ("Glossary",),
     "legend": ("Legend",),
-    "logs": ("Logs",),
+    "logs": ("Logs",),  # this panel is always visible, too
     "state-machines": ("State machine",),
     "timeline": ("Timeline",),
     "clients": ("Clients",),

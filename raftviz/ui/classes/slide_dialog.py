@@ -38,7 +38,7 @@ _WAYS = (
 
 _STILL = "Only this moment"
 
-_USUAL_PANELS = ("logs", "timeline", "inspector")
+_USUAL_PANELS = ("timeline", "inspector")
 
 
 class _FormDialog(ScrollingDialog):

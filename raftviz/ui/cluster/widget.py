@@ -6,7 +6,7 @@ from textwrap import fill
 
 from PySide6 import QtGui
 from PySide6.QtCore import QEvent, QLineF, QPoint, QPointF, QRectF, QSize, Qt, Signal
-from PySide6.QtWidgets import QApplication, QSizePolicy, QWidget
+from PySide6.QtWidgets import QApplication, QWidget
 
 from raftviz.explain.tooltips import JOINT_CONSENSUS, item_lines, rules_lines
 from raftviz.raft.addresses import Address
@@ -76,13 +76,7 @@ class ClusterCanvas(QWidget):
         self.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
         self.setMouseTracking(True)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
-        self.setMinimumSize(240, 200)
         self.setAccessibleName(self.tr("Cluster"))
-
-    def sizeHint(self) -> QSize:
-        """Return a widget size that suits a cluster of five servers."""
-        return QSize(720, 520)
 
     # Update the displayed data
 

@@ -211,13 +211,12 @@ class Preferences:
         kept = self.value(_layout_key(name))
         return kept if isinstance(kept, QByteArray) else None
 
-    def keep_layout(self, name: str, state: QByteArray, *, is_checked: bool = False) -> None:
+    def keep_layout(self, name: str, state: QByteArray) -> None:
         """Save the positions of the panels in a layout."""
         self.keep(_layout_key(name), state)
-        self.keep(f"layout/checked-{name}", "yes" if is_checked else "no")
 
     def is_layout_checked(self, name: str) -> bool:
-        """Return whether it is certain that the user, and not a slide, closed the panels of a saved layout."""
+        """Return whether it is certain that the user, and not a slide, closed the panels of a former layout."""
         return self.value(f"layout/checked-{name}") == "yes"
 
 

@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 import attrs
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QDialog, QFileDialog, QMainWindow
+from PySide6.QtWidgets import QDialog, QFileDialog, QMainWindow, QWidget
 
 from raftviz.ui.common.panel import LazyPanel
 from raftviz.ui.common.preferences import Preferences
@@ -41,7 +41,9 @@ class AppContext:
     window: QMainWindow
     """The parent window for dialogs."""
     docks: dict[str, Dock] = attrs.field(factory=dict, init=False)
-    """The docks of all panels except the cluster diagram, by panel id."""
+    """The docks of all panels except the parts of the stage, by panel id."""
+    stage_parts: dict[str, QWidget] = attrs.field(factory=dict, init=False)
+    """The ring and the logs, by panel id. They have no docks of their own, and cannot be closed."""
     panels: dict[str, LazyPanel] = attrs.field(factory=dict, init=False)
     """The panels that are created when they are first shown, by panel id."""
     modes: Modes = attrs.field(factory=Modes, init=False)
@@ -91,10 +93,9 @@ class AppContext:
         return feature
 
     def show_panel(self, panel: str) -> None:
-        """Show the panel with this id, and give it the keyboard focus.
-
-        If ``panel`` is ``"cluster"``, do nothing, because the cluster is always visible.
-        """
+        """Show the panel with this id, and give it the keyboard focus."""
+        if panel in self.stage_parts:
+            self.stage_parts[panel].setFocus()
         dock = self.docks.get(panel)
         if dock is None:
             return

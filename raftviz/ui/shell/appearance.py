@@ -38,7 +38,7 @@ class AppearanceController:
         self._usual_size = QApplication.font().pointSizeF()
         self._scale = 1.0
         self._arranging = self._forgotten = False
-        self._pictures = window.canvas, window.context.get(CompareController)
+        self._pictures = window.stage, window.context.get(CompareController)
         QGuiApplication.styleHints().colorSchemeChanged.connect(self._system_changed)
 
     @property
@@ -86,11 +86,11 @@ class AppearanceController:
         before, scale = self._scale, theme.text_scale * self.preferences.text_scale
         layouts = self._layouts
         if scale != before:
-            layouts.leave_scale(before)
+            layouts.note_sizes()
         self.scale_words(scale)
         self._window.set_theme(theme)
         if scale != before:
-            layouts.enter_scale(scale)
+            layouts.set_text_scale(scale)
 
     # Change the text size and reduce motion
 
@@ -109,7 +109,7 @@ class AppearanceController:
         ratio = scale / self._scale
         if abs(ratio - 1.0) < 0.001:
             return
-        self._scale = self._layouts.text_scale = scale
+        self._scale = scale
         set_word_scale(scale)
         font = QFont(QApplication.font())
         font.setPointSizeF(self._usual_size * scale)

@@ -1,18 +1,16 @@
 """Saves and restores the layout of the docks, which are the movable areas of the window.
 
-Qt's four dock areas cannot place the logs below the cluster while the timeline has the full width.
-Therefore, all docks are in one area, in nested rows and columns. The functions that restore a
-layout work around three bugs in Qt.
+All docks, including the dock of the stage, are in one of Qt's dock areas, in nested rows and columns.
+The functions that restore a layout work around three bugs in Qt.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import cache
 
-from PySide6.QtCore import QByteArray, QCoreApplication, QEvent, Qt
+from PySide6.QtCore import QByteArray, QCoreApplication, QEvent, QSize, Qt
 from PySide6.QtWidgets import QDockWidget, QMainWindow, QTabBar
 
-from raftviz.reference.panel_titles import PANEL_TITLES
 from raftviz.ui.shell.panel_table import PANELS, Place
 from raftviz.ui.widgets.dock import Dock, dock_name
 from raftviz.ui.widgets.overlay import Overlay
@@ -20,17 +18,16 @@ from raftviz.ui.widgets.overlay import Overlay
 AREA = Qt.DockWidgetArea.RightDockWidgetArea
 _ACROSS, _DOWN = Qt.Orientation.Horizontal, Qt.Orientation.Vertical
 
-BESIDE_LOGS = "below-lesson"
-"""The id of the position beside the logs. Saved layouts contain this id, and can have it below the lesson."""
+BESIDE_TIMELINE = "below-lesson"
+"""The id of the position beside the timeline. Saved layouts contain this id."""
 
 
 @cache
-def new_state(*, beside_all: bool, joined: bool) -> QByteArray:
+def new_state(*, beside_all: bool) -> QByteArray:
     """Return the default layout of the docks, in the format for ``restore_state``.
 
-    The panels beside the cluster end above the timeline. If ``beside_all`` is True, they have the
-    full height of the window. If ``joined`` is True, the logs and the timeline share one area with
-    tabs.
+    The panels beside the stage end above the timeline. If ``beside_all`` is True, they have the
+    full height of the window.
 
     Creating a layout takes a tenth of the startup time of the window, so the result is cached.
     """
@@ -38,33 +35,36 @@ def new_state(*, beside_all: bool, joined: bool) -> QByteArray:
     # panels, which takes time.
     model = QMainWindow()
     cluster = placeholder(model, "cluster")
-    beside, logs, timeline = (
+    beside, below = (
         [placeholder(model, row.id) for row in PANELS if row.place is place] for place in Place
     )
-    below = [[logs[0], timeline[0], *logs[1:], *timeline[1:]]] if joined else [logs, timeline]
-    if beside_all:
-        model.addDockWidget(AREA, cluster, _ACROSS)
-        model.addDockWidget(AREA, beside[0], _ACROSS)
-        for above, docks in zip((cluster, logs[0]), below, strict=False):
-            model.splitDockWidget(above, docks[0], _DOWN)
-    else:
-        model.addDockWidget(AREA, cluster, _DOWN)
-        model.addDockWidget(AREA, below[-1][0], _DOWN)
-        model.splitDockWidget(cluster, beside[0], _ACROSS)
-        if not joined:
-            model.splitDockWidget(cluster, logs[0], _DOWN)
-    beside_logs = placeholder(model, BESIDE_LOGS)
-    model.splitDockWidget(logs[0], beside_logs, _ACROSS)
-    for first, *others in (beside, *below):
+    model.addDockWidget(AREA, cluster, _ACROSS)
+    model.addDockWidget(AREA, beside[0], _ACROSS)
+    beside_timeline = placeholder(model, BESIDE_TIMELINE)
+    add_row_below(model, cluster if beside_all else None, below[0], beside_timeline)
+    for first, *others in (beside, below):
         for behind in others:
             model.tabifyDockWidget(first, behind)
         first.raise_()
-    timeline[0].raise_()
-    beside_logs.hide()
     hidden = {dock_name(row.id) for row in PANELS if row.is_on_demand}
     for dock in beside:
         dock.setVisible(dock.objectName() not in hidden)
     return save_state(model)
+
+
+def add_row_below(
+    window: QMainWindow, above: QDockWidget | None, dock: QDockWidget, spare: QDockWidget
+) -> None:
+    """Place ``dock`` below ``above``, or below all docks if ``above`` is None.
+
+    ``spare`` becomes a hidden dock beside it. Qt cannot place a dock beside a group of tabs later.
+    """
+    if above is None:
+        window.addDockWidget(AREA, dock, _DOWN)
+    else:
+        window.splitDockWidget(above, dock, _DOWN)
+    window.splitDockWidget(dock, spare, _ACROSS)
+    spare.hide()
 
 
 def placeholder(window: QMainWindow, id_: str) -> QDockWidget:
@@ -92,6 +92,15 @@ def tab_index(window: QMainWindow, dock: QDockWidget) -> int:
     bars = [bar for bar in _bars_of(window) if not bar.isHidden()]
     tabs = ((bar, at) for bar in bars for at in range(bar.count()))
     return next((at for bar, at in tabs if bar.tabText(at) == dock.windowTitle()), 0)
+
+
+def area_size(window: QMainWindow, dock: QDockWidget) -> QSize:
+    """Return the size of the area in which an open dock is, with the tabs."""
+    # Qt gives the docks behind other tabs a negative position, and does not update their sizes.
+    front = next((one for one in window.tabifiedDockWidgets(dock) if one.x() >= 0), dock)
+    bars = (bar for bar in _bars_of(window) if not bar.isHidden())
+    own = (bar for bar in bars if dock.windowTitle() in map(bar.tabText, range(bar.count())))
+    return front.size() + QSize(0, next((bar.height() for bar in own), 0))
 
 
 def tabify(window: QMainWindow, first: QDockWidget, dock: QDockWidget) -> None:
@@ -122,11 +131,8 @@ def move_home(window: QMainWindow, dock: QDockWidget) -> None:
 
 # Save and restore positions and sizes
 
-_VERSION = 1
-"""The version of the saved layouts. Qt does not restore layouts with another version.
-
-Layouts of version 0 had the cluster in the middle, and docks with the titles of the panels.
-"""
+VERSION = 2
+"""The version of the saved layouts. ``layout_repair`` opens layouts of earlier versions."""
 
 _NESTED = 5
 """How deeply the rows and columns of panels can be nested in each other."""
@@ -143,25 +149,7 @@ def settle() -> None:
 
 def save_state(window: QMainWindow) -> QByteArray:
     """Return the positions and sizes of all panels, in Qt's format."""
-    return window.saveState(_VERSION)
-
-
-def open_panels(state: QByteArray) -> set[str] | None:
-    """Return the ids of the panels that are open in a layout of version 0.
-
-    If the layout has another version, return None.
-    """
-    if state.mid(4, 4) != bytes(4):  # Qt writes a marker, and then the version.
-        return None
-    model = QMainWindow()
-    docks = [(id_, QDockWidget(model)) for id_, titles in PANEL_TITLES.items() for _ in titles]
-    titles = (title for titles in PANEL_TITLES.values() for title in titles)
-    for (_, dock), title in zip(docks, titles, strict=True):
-        dock.setObjectName(dock_name(title.lower()))
-        dock.hide()
-    if not model.restoreState(state, 0):
-        return set()
-    return {id_ for id_, dock in docks if not dock.isHidden()}
+    return window.saveState(VERSION)
 
 
 def resize_docks(
@@ -176,7 +164,7 @@ def resize_docks(
     window.resizeDocks([*wanted], [*wanted.values()], along)
 
 
-def restore_state(window: QMainWindow, state: QByteArray) -> bool:
+def restore_state(window: QMainWindow, state: QByteArray, version: int = VERSION) -> bool:
     """Restore the positions and sizes of all panels. Return whether Qt accepted the saved state.
 
     Qt 6.11 creates new tab bars for the panels but does not hide the old tab bars. This
@@ -185,7 +173,7 @@ def restore_state(window: QMainWindow, state: QByteArray) -> bool:
     settle()
     before, focus = _bars_of(window), window.focusWidget()
     with _unmaximized_while_hidden(window):
-        done = window.restoreState(state, _VERSION)
+        done = window.restoreState(state, version)
     if focus is not None:
         # ``restoreState`` hides all docks for a moment, so the widget has lost the focus. If the
         # panel has deleted the widget in the meantime, Python raises a RuntimeError.

@@ -1,18 +1,16 @@
-"""Highlights objects in the cluster and the comparison, and events on the timeline."""
+"""Highlights objects on the stage and in the comparison, and events on the timeline."""
 
 from raftviz.session.selection import Picked
-from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.compare.controller import CompareController
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.timeline.widget import TimelineView
 
 
 class Highlights:
     """Highlights the objects in an explanation, and the objects of the event under the mouse pointer."""
 
-    def __init__(
-        self, canvas: ClusterCanvas, timeline: TimelineView, compare: CompareController
-    ) -> None:
-        self._canvas, self._timeline, self._compare = canvas, timeline, compare
+    def __init__(self, stage: Stage, timeline: TimelineView, compare: CompareController) -> None:
+        self._stage, self._timeline, self._compare = stage, timeline, compare
         self._explained: frozenset[Picked] = frozenset()
         self._pointed: frozenset[Picked] = frozenset()
         self._events: tuple[int, ...] = ()
@@ -29,6 +27,6 @@ class Highlights:
 
     def _show(self) -> None:
         things = self._explained | self._pointed
-        self._canvas.set_highlighted(things, by="window")
+        self._stage.set_highlighted(things, by="window")
         self._timeline.set_lit(self._events)
         self._compare.light(things, self._events)

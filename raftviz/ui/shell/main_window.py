@@ -89,7 +89,7 @@ class MainWindow(WindowParts):
                 lambda pane: connect(pane.canvas, pane.timeline, pane.logs),
             )
         )
-        register(Highlights(self.canvas, self.timeline, self.compare))
+        register(Highlights(self.stage, self.timeline, self.compare))
         self.stepping = register(Navigation(context))
         self.cluster = register(ClusterController(context))
         self.mode_hint = ModeHint(self)
@@ -138,7 +138,7 @@ class MainWindow(WindowParts):
             "play": self.transport.button("play"),
             "timeline": self.docks["timeline"],
             "reason": self.why,
-            "logs": self.docks["logs"],
+            "logs": self.logs,
         }
 
     def _connect_controllers(self) -> None:
@@ -171,7 +171,7 @@ class MainWindow(WindowParts):
     def _show_for_lesson(self, panels: tuple[str, ...], servers: list[PickedServer]) -> None:
         """Show the panels that a lesson step needs, and highlight the servers that the step mentions."""
         self.layouts.show_for_step(panels)
-        self.canvas.set_highlighted(frozenset(servers))
+        self.stage.set_highlighted(frozenset(servers))
         self.logs.show_servers(tuple(server.id for server in servers))
 
     def update_actions(self) -> None:
@@ -186,7 +186,7 @@ class MainWindow(WindowParts):
 
     def _lay_out(self) -> None:
         self.menu_bar.fill(self.context)
-        restore_state(self, new_state(beside_all=False, joined=False))
+        restore_state(self, new_state(beside_all=False))
         self.statusBar().setSizeGripEnabled(False)
         self.canvas.setFocus()
         self.setContextMenuPolicy(Qt.ContextMenuPolicy.NoContextMenu)

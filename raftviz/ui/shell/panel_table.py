@@ -20,9 +20,8 @@ from raftviz.ui.shell.highlights import Highlights
 class Place(Enum):
     """The default position of a panel. Panels with the same position share one area with tabs."""
 
-    BESIDE_CLUSTER = auto()
-    WITH_LOGS = auto()
-    WITH_TIMELINE = auto()
+    BESIDE_STAGE = auto()
+    BELOW_STAGE = auto()
 
 
 @value
@@ -39,10 +38,7 @@ class PanelRow:
     is_on_demand: bool = False
     """Whether the panel has no tab until the user opens the panel."""
     is_wide: bool = False
-    """Whether the panel is too wide to fit below a lesson.
-
-    A wide panel is shown below the cluster instead.
-    """
+    """Whether the panel needs most of the width when a lesson shows it beside the timeline."""
 
     def create_view(self, context: AppContext) -> View:
         """Create the widget of the panel, and connect the signals that all panels have."""
@@ -165,7 +161,7 @@ def _log_report(context: AppContext) -> View:
     return LogReportView(context.get(LogController))
 
 
-_BESIDE = Place.BESIDE_CLUSTER
+_BESIDE = Place.BESIDE_STAGE
 
 PANELS = (
     PanelRow("inspector", _BESIDE),
@@ -181,11 +177,10 @@ PANELS = (
     PanelRow("write-raft", _BESIDE, _write_raft, is_on_demand=True),
     PanelRow("glossary", _BESIDE, _glossary, is_on_demand=True),
     PanelRow("legend", _BESIDE, _legend, is_on_demand=True),
-    PanelRow("logs", Place.WITH_LOGS),
-    PanelRow("state-machines", Place.WITH_LOGS, _machines),
-    PanelRow("timeline", Place.WITH_TIMELINE),
-    PanelRow("clients", Place.WITH_TIMELINE, _clients),
-    PanelRow("plots", Place.WITH_TIMELINE, _plots),
+    PanelRow("timeline", Place.BELOW_STAGE),
+    PanelRow("state-machines", Place.BELOW_STAGE, _machines),
+    PanelRow("clients", Place.BELOW_STAGE, _clients),
+    PanelRow("plots", Place.BELOW_STAGE, _plots),
 )
 """All panels, in the order of their tabs.
 

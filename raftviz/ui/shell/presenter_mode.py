@@ -15,7 +15,7 @@ from raftviz.ui.common.screens import distinct_screens, fill, place
 from raftviz.ui.common.theme import PROJECTOR, Theme
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.session.modes import Mode
-from raftviz.ui.shell.docks import resize_docks, restore_state, save_state, settle
+from raftviz.ui.shell.docks import restore_state, save_state
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import column_layout
@@ -35,9 +35,6 @@ _NOTE_WIDTH = 520
 
 _WHY_SCALE = 1.5
 """In presenter mode, the text that explains an event below the cluster is larger by this factor."""
-
-_LESSON_WIDTH = 0.42
-"""The width of the lesson panel in presenter mode, as a fraction of the window's width."""
 
 
 class PresenterMode(QObject):
@@ -131,9 +128,6 @@ class PresenterMode(QObject):
         self._put_back()
         self._before = window.windowState(), window.geometry(), save_state(window)
         self._own_theme = window.theme
-        hosts = window.context.session.session.moment.state.hosts.values()
-        has_commands = any(host.server.log.last_index > 1 for host in hosts)
-        keeps_logs = has_commands and not window.docks["logs"].visibleRegion().isEmpty()
         self.showing = plans.is_presenting = True
         plans.changed.emit()
         self._show_frame(shown=False)
@@ -143,8 +137,6 @@ class PresenterMode(QObject):
         if plans.show is not None:
             plans.show.begin_class()
         plans.slide_shown.emit()
-        if keeps_logs and plans.show is None and self._lessons.run is None:
-            window.docks["logs"].show()
         window.context.modes.enter(
             Mode("Leave the presenter mode", lambda: self.showing, self.toggle)
         )
@@ -170,7 +162,6 @@ class PresenterMode(QObject):
         if show is not self._shown_class:
             self._shown_class = show
             self.use_screens()
-        self.fit()
 
     # Two screens
 
@@ -212,17 +203,6 @@ class PresenterMode(QObject):
         if self.console is not None:
             self.console.remove()
             self._set_console(None)
-
-    def fit(self) -> None:
-        """Adapt the width of the lesson panel to the window.
-
-        When the presenter mode starts, the window does not have the size of the screen yet.
-        """
-        window, lesson = self._window, self._window.docks["lessons"]
-        if not lesson.isHidden():
-            settle()
-            width = round(window.width() * _LESSON_WIDTH)
-            resize_docks(window, [lesson], [width], Qt.Orientation.Horizontal)
 
     def _end(self) -> None:
         window = self._window
@@ -310,7 +290,7 @@ class _Spotlight(Overlay):
     """The spotlight of the presenter mode. It darkens everything except the selected server."""
 
     def __init__(self, window: WindowParts) -> None:
-        super().__init__(window.canvas, _DIMMED)
+        super().__init__(window.stage, _DIMMED)
         self._window = window
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
 
@@ -362,7 +342,7 @@ class _Note(QLabel):
             set_html(self, rich_text(time + note, self._window.theme, {}))
         else:
             set_plain(self, self._of_bookmark())
-        self.setFixedWidth(min(_NOTE_WIDTH, max(200, self._window.canvas.width() // 3)))
+        self.setFixedWidth(min(_NOTE_WIDTH, max(200, self._window.stage.width() // 3)))
         self.adjustSize()
         canvas = self._window.canvas
         self.move(

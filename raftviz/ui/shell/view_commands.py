@@ -2,6 +2,7 @@
 
 from PySide6.QtCore import Qt
 
+from raftviz.reference.panel_titles import panel_title
 from raftviz.session.selection import PickedServer
 from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
@@ -14,6 +15,7 @@ from raftviz.ui.shell.appearance import AppearanceController
 from raftviz.ui.shell.layouts import Layouts
 from raftviz.ui.shell.menu_bar import MenuBar
 from raftviz.ui.shell.presenter_mode import PresenterMode
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.timeline.widget import TimelineView
 from raftviz.ui.widgets.buttons import push_button
 from raftviz.ui.widgets.dialog import ScrollingDialog
@@ -68,9 +70,10 @@ def _toggle_welcome(context: AppContext) -> None:
     context.preferences.welcome = not context.preferences.welcome
 
 
-def _ask_entry(context: AppContext) -> None:
-    context.show_panel("logs")
-    context.get(LogsView).ask_entry()
+def _logs(context: AppContext) -> LogsView:
+    """Return the logs on the stage. In a comparison, return those of the selected branch."""
+    view, beside = context.get(CompareController).view, context.session.comparing.beside
+    return view.panes[beside.focus].logs if view and beside else context.get(Stage).logs
 
 
 def _fit_timeline(context: AppContext) -> None:
@@ -118,9 +121,9 @@ _THEMES = (
 
 _AGAIN = "Choose this layout again to move the panels to their default positions."
 _LAYOUTS = {
-    EXPLORE: f"Show the cluster with panels beside and below it. {_AGAIN}",
+    EXPLORE: f"Show the stage with panels beside and below it. {_AGAIN}",
     LESSON: f"Show the lesson at the full height of the window. {_AGAIN}",
-    PRESENTER: "Show only the cluster and the open lesson, in full screen and with large text.",
+    PRESENTER: "Show only the stage and the open lesson, in full screen and with large text.",
 }
 
 
@@ -137,7 +140,7 @@ COMMANDS: tuple[Command, ...] = (
     ),
     Command(
         "present", "Presenter mode", "View", ("F11",),
-        "Show only the cluster and the open lesson, in full screen and with large text. Press Esc "
+        "Show only the stage and the open lesson, in full screen and with large text. Press Esc "
         "to leave the presenter mode.",
         lambda c: c.get(PresenterMode).toggle(), formerly=("Show to a hall",),
     ),
@@ -271,7 +274,11 @@ COMMANDS: tuple[Command, ...] = (
         _show_about,
     ),
     Command.for_panel("inspector", "View", ("Ctrl+4",), "Show the state of the selected object, such as a server."),
-    Command.for_panel("logs", "View", ("Ctrl+5",), "Show the log of each server."),
+    Command(
+        "logs", panel_title("logs"), "View", ("Ctrl+5",),
+        "Move the keyboard focus to the logs. Then the arrow keys select a server.",
+        lambda c: _logs(c).setFocus(),
+    ),
     Command.for_panel("timeline", "View", ("Ctrl+6",), "Show the events of each server over time."),
     Command.for_panel(
         "rules", "View", ("F2",),
@@ -297,8 +304,8 @@ COMMANDS: tuple[Command, ...] = (
     ),
     Command(
         "go-to-entry", "Go to entry…", "View", ("F7",),
-        "Show a log entry in the Logs panel. You enter the index of the entry.",
-        _ask_entry, formerly=("Go to an entry",),
+        "Show a log entry on the stage. You enter the index of the entry.",
+        lambda c: _logs(c).ask_entry(), formerly=("Go to an entry",),
     ),
     Command.for_panel(
         "state-machines", "View", ("F3",),

@@ -4,9 +4,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject
 
-from raftviz.session.selection import PickedEntry
 from raftviz.session.session import Session
-from raftviz.sim.history import Moment
 from raftviz.ui.compare.controller import CompareController
 from raftviz.ui.shell.mode_hint import ModeHint
 from raftviz.ui.shell.window_parts import WindowParts
@@ -60,29 +58,27 @@ class ViewUpdater(QObject):
         if self._compare.showing:
             self._compare.show_time()
         else:
-            self._show_picture(session.moment)
+            moment = session.moment
+            window.stage.show_time(moment, moment.time_us)
+            window.timeline.show_moment(moment)
         window.transport.show_time(session)
         self._show_details()
         for panel in window.panels.values():
             panel.show_time(session)
 
     def _show_branch(self, session: Session) -> None:
-        """Update the cluster, the timeline and the logs."""
+        """Update the stage and the timeline."""
         window, moment, violations = self._window, session.moment, session.violations
         # Update the violations only if they have changed, because the list can be long.
         if violations != self._violations:
             self._violations = violations
-            window.canvas.set_broken({s: v.property.title for v in violations for s in v.servers})
+            window.stage.set_violations(violations)
             window.timeline.set_violations(
                 [(v.time_us, sorted(v.servers), v.property.title) for v in violations]
             )
         window.timeline.set_bookmarks(session.known_bookmarks)
-        self._show_picture(moment)
-        window.logs.show_moment(moment)
-
-    def _show_picture(self, moment: Moment) -> None:
-        self._window.canvas.show_picture(moment, moment.time_us)
-        self._window.timeline.show_moment(moment)
+        window.stage.show_moment(moment)
+        window.timeline.show_moment(moment)
 
     def _show_reason(self) -> None:
         controller = self._controller
@@ -105,10 +101,7 @@ class ViewUpdater(QObject):
 
     def _show_selection(self) -> None:
         window, controller = self._window, self._controller
-        window.canvas.set_selected(controller.selected)
-        entry = controller.selected
-        index = entry.index if isinstance(entry, PickedEntry) else 0
-        window.logs.set_selected(controller.selected_server or 0, index)
+        window.stage.set_selected(controller.selected)
         window.timeline.set_selected(controller.selected_server or 0)
         self._compare.show_selection()
         self._show_details()

@@ -7,7 +7,6 @@ from PySide6.QtGui import QFont
 
 from raftviz.reference.panel_titles import panel_title
 from raftviz.ui.branches.controller import BranchController
-from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common.icons import icon
 from raftviz.ui.common.panel import LazyPanel
 from raftviz.ui.common.stylesheet import palette_of, sheet_of
@@ -15,12 +14,12 @@ from raftviz.ui.common.theme import Theme
 from raftviz.ui.compare.controller import CompareController
 from raftviz.ui.explain.reason_band import ReasonBand
 from raftviz.ui.inspector.panel import Inspector
-from raftviz.ui.logs.widget import LogsView
 from raftviz.ui.playback.toolbar import PlaybackToolbar
 from raftviz.ui.session.app_context import AppContext
-from raftviz.ui.shell.docks import AREA, BESIDE_LOGS, placeholder
+from raftviz.ui.shell.docks import AREA, BESIDE_TIMELINE, placeholder
 from raftviz.ui.shell.menu_bar import MenuBar
 from raftviz.ui.shell.panel_table import PANELS, PanelRow
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.timeline.widget import TimelineView
 from raftviz.ui.widgets.dock import Dock
 from raftviz.ui.widgets.labels import text_label
@@ -44,8 +43,9 @@ class WindowParts(QtWidgets.QMainWindow):
     def create_widgets(self, context: AppContext) -> None:
         """Create all widgets, but no panels. Panels are created when they are first shown."""
         self.context, register = context, context.register
-        self.canvas, self.why = ClusterCanvas(), ReasonBand()
-        self.logs = register(LogsView())
+        self.stage, self.why = register(Stage()), ReasonBand()
+        self.canvas, self.logs = self.stage.canvas, self.stage.logs
+        context.stage_parts.update(cluster=self.canvas, logs=self.logs)
         self.timeline = register(TimelineView())
         self.inspector = Inspector(context.actions)
         self.transport = PlaybackToolbar(context)
@@ -65,7 +65,7 @@ class WindowParts(QtWidgets.QMainWindow):
         self._create_docks()
 
     def _create_docks(self) -> None:
-        """Create the docks, which are the movable areas for the panels and the cluster diagram."""
+        """Create the docks, which are the movable areas for the panels and the stage."""
         self.setTabPosition(AREA, QtWidgets.QTabWidget.TabPosition.North)
         self.setDocumentMode(True)
         self.setDockNestingEnabled(True)
@@ -75,24 +75,24 @@ class WindowParts(QtWidgets.QMainWindow):
         planner = self.canvas.planner
         planner.toggled.connect(lambda: reasons.setHidden(planner.bar_height > 0))
         self.cluster_dock = Dock(
-            "cluster", title, self.canvas, reasons, parent=self, margin=12, stretches=True
+            "cluster", title, self.stage, reasons, parent=self, margin=8, stretches=True
         )
-        """The dock of the cluster diagram. It is hidden only while branches are compared."""
+        """The dock of the stage. It is hidden only while branches are compared."""
         self.cluster_dock.setFeatures(QtWidgets.QDockWidget.DockWidgetFeature.NoDockWidgetFeatures)
         self.panels, self.docks = self.context.panels, self.context.docks
         for row in PANELS:
             self.docks[row.id] = self._dock(row)
-        self.beside_logs = placeholder(self, BESIDE_LOGS)
-        """An invisible dock beside the logs. Other panels can be moved to this position."""
-        self.beside_logs.hide()
-        for dock in (self.cluster_dock, self.beside_logs, *self.docks.values()):
+        self.beside_timeline = placeholder(self, BESIDE_TIMELINE)
+        """An invisible dock beside the timeline. Other panels can be moved to this position."""
+        self.beside_timeline.hide()
+        for dock in (self.cluster_dock, self.beside_timeline, *self.docks.values()):
             dock.setAllowedAreas(AREA)
 
     def _dock(self, row: PanelRow) -> Dock:
         """Create the dock of a panel. The widget of most panels is created when it is first shown."""
         title = panel_title(row.id)
         if row.create is None:
-            views = {"inspector": self.inspector, "logs": self.logs, "timeline": self.timeline}
+            views = {"inspector": self.inspector, "timeline": self.timeline}
             return Dock(row.id, title, views[row.id], parent=self)
         panel = self.panels[row.id] = LazyPanel(title, partial(row.create_view, self.context))
         dock = Dock(row.id, title, panel, parent=self)
@@ -109,7 +109,7 @@ class WindowParts(QtWidgets.QMainWindow):
         self.apply_style(theme)
         context = self.context
         controllers = context.get(BranchController), context.get(CompareController)
-        for view in (self.canvas, self.logs, self.timeline, *controllers):
+        for view in (self.stage, self.timeline, *controllers):
             view.set_theme(theme)
         for panel in self.panels.values():
             panel.set_theme(theme)

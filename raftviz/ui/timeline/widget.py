@@ -48,7 +48,7 @@ class TimelineView(TimeChart):
     A line marks the current time.
     """
 
-    SIZE, LEAST_SIZE = (900, 220), (240, 84)  # five servers
+    SIZE, LEAST_SIZE = (900, 220), (200, 84)  # five servers
 
     message_picked = Signal("qlonglong")  # type: ignore[arg-type]  # IDs can exceed 32 bits
     """Emitted when the user clicks a message. The argument is the id of the message."""

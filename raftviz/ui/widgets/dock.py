@@ -81,7 +81,8 @@ class Dock(QDockWidget):
         window, place = self.parent(), self.geometry()
         if not isinstance(window, QMainWindow) or (place.x() < 0 and not self.isFloating()):
             # If a dock is hidden behind another tab, Qt gives it a negative position. Then its
-            # edges do not matter.
+            # gaps must not add to the minimum size of the area.
+            self._around.setContentsMargins(0, 0, 0, 0)
             return
         has_tab = any(not other.isHidden() for other in window.tabifiedDockWidgets(self))
         has_title = self.titleBarWidget() is None
@@ -89,6 +90,6 @@ class Dock(QDockWidget):
             place.left() == 0,
             not has_tab and not has_title and not self.isFloating(),
             place.right() >= window.width() - 1,
-            place.bottom() >= window.height() - 1,
+            place.bottom() >= window.height() - 1 and window.statusBar().isHidden(),
         )
         self._around.setContentsMargins(*(GAP if at_edge else 0 for at_edge in at_edges))

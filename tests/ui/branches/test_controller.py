@@ -461,7 +461,7 @@ def test_a_hidden_tree_shows_the_new_session_when_it_is_opened(
     fork(person, 300)
     show_tree(person)
     tree = panel(person).tree
-    person.window.docks["logs"].raise_()
+    person.window.docks["clients"].raise_()
     person.window.docks["timeline"].raise_()
     person.window.panels["branches"].set_seen(False)
     person.window.controller.open(Session.of_settings(Settings(seed=9)))

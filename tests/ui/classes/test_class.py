@@ -109,10 +109,10 @@ class TestPreparing:
         window = person.window
         before = person.state.hosts, person.session.time_us, window.controller.selected
         window.controller.open(Session.of_settings(Settings(servers=3)))
-        window.docks["logs"].hide()
+        window.docks["timeline"].hide()
         window.opener.open_path(str(tmp_path / "my-class.plan.md"))
         assert (person.state.hosts, person.session.time_us, window.controller.selected) == before
-        assert window.docks["logs"].isVisible()
+        assert window.docks["timeline"].isVisible()
 
     @pytest.mark.parametrize("name", ["lost-entry", "recording"])
     def test_comparisons_and_recordings_can_be_slides(
@@ -404,7 +404,8 @@ class TestScreens:
         press(person, "present")
         docks = person.window.docks
         shown = {panel for panel, dock in docks.items() if not dock.visibleRegion().isEmpty()}
-        assert shown == {"logs", "timeline"}
+        assert shown == {"timeline"}
+        assert person.window.logs.isVisible()
         assert not person.window.findChild(SlideList).isVisible()
 
     def test_both_votes_are_typed_with_digits_and_enter_and_then_projected(

@@ -605,7 +605,7 @@ class TestTwoSessions:
         person.window.compare.compare_with(new)
         person.window.controller.open(Session.of_settings(Settings(seed=9)))
         assert not person.window.compare.showing
-        assert person.window.docks["logs"].isVisible()
+        assert person.window.logs.isVisible()
 
 
 def test_a_branch_name_is_only_shortened_while_there_is_no_room_for_it(person: Person) -> None:

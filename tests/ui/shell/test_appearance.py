@@ -108,14 +108,14 @@ class TestSavedSettings:
     def test_closed_and_floating_panels_are_restored_after_a_restart(self, qtbot: QtBot) -> None:
         window = fresh_window(qtbot)
         window.docks["inspector"].hide()
-        window.docks["logs"].setFloating(True)
+        window.docks["timeline"].setFloating(True)
         window.close()
         window = fresh_window(qtbot)
         assert not window.docks["inspector"].isVisible()
-        assert window.docks["logs"].isFloating()
+        assert window.docks["timeline"].isFloating()
         window.layouts.choose("explore")
         assert window.docks["inspector"].isVisible()
-        assert not window.docks["logs"].isFloating()
+        assert not window.docks["timeline"].isFloating()
         window.close()
 
     def test_floating_panels_have_their_contents_after_a_restart(self, qtbot: QtBot) -> None:

@@ -130,11 +130,11 @@ def test_the_layout_can_change_while_a_lesson_in_the_list_has_the_focus(
 
 def test_a_layout_keeps_its_closed_panels(person: Person) -> None:
     person.press("Ctrl+2")
-    person.window.docks["logs"].hide()
+    person.window.docks["plots"].hide()
     person.press("Ctrl+1")
-    assert person.window.docks["logs"].isVisible()
+    assert person.window.docks["plots"].isVisible()
     person.press("Ctrl+2")
-    assert not person.window.docks["logs"].isVisible()
+    assert not person.window.docks["plots"].isVisible()
 
 
 @pytest.mark.parametrize("key", ["Ctrl+1", "Ctrl+2"])
@@ -142,9 +142,9 @@ def test_pressing_the_shortcut_of_the_current_layout_resets_the_layout(
     person: Person, key: str
 ) -> None:
     person.press(key)
-    person.window.docks["logs"].hide()
+    person.window.docks["plots"].hide()
     person.press(key)
-    assert person.window.docks["logs"].isVisible()
+    assert person.window.docks["plots"].isVisible()
 
 
 def test_the_presenter_layout_starts_presenter_mode(person: Person) -> None:
@@ -159,22 +159,20 @@ def test_the_presenter_layout_starts_presenter_mode(person: Person) -> None:
 def test_the_cluster_and_the_timeline_have_the_same_right_edge(person: Person) -> None:
     person.press("Ctrl+2")
     person.window.resize(1500, 900)
-    card = person.window.canvas.parentWidget()
+    card = person.window.stage.parentWidget()
     timeline = person.window.timeline.parentWidget()
     assert card is not None
     assert timeline is not None
     assert abs(right_of(card) - right_of(timeline)) < 3
 
 
-@pytest.mark.parametrize(("height", "count"), [(900, 3), (720, 2)])
-def test_changing_the_layout_leaves_no_empty_tab_bar(
-    person: Person, height: int, count: int
-) -> None:
+@pytest.mark.parametrize("height", [900, 720])
+def test_changing_the_layout_leaves_no_empty_tab_bar(person: Person, height: int) -> None:
     person.window.resize(1280, height)
     for key in ("Ctrl+2", "Ctrl+1", "Ctrl+2", "Ctrl+2", "F11", "F11"):
         person.press(key)
     bars = person.window.findChildren(QTabBar, options=Qt.FindChildOption.FindDirectChildrenOnly)
-    assert len([bar for bar in bars if bar.isVisible()]) == count
+    assert len([bar for bar in bars if bar.isVisible()]) == 2
 
 
 def test_buttons_without_text_in_a_narrow_window_keep_their_accessible_names(
@@ -202,10 +200,10 @@ def test_the_widgets_of_the_toolbar_do_not_overlap(person: Person) -> None:
             assert not one.geometry().intersects(other.geometry()), (width, one, other)
 
 
-def is_beside_logs(person: Person, panel: str) -> bool:
+def is_beside_timeline(person: Person, panel: str) -> bool:
     docks = person.window.docks
-    place, logs = docks[panel].geometry(), docks["logs"].geometry()
-    return is_in_front(person, panel) and logs.right() < place.x() < docks["lessons"].x()
+    place, timeline = docks[panel].geometry(), docks["timeline"].geometry()
+    return is_in_front(person, panel) and timeline.right() < place.x() < docks["lessons"].x()
 
 
 def tabs(person: Person) -> list[list[str]]:
@@ -214,15 +212,15 @@ def tabs(person: Person) -> list[list[str]]:
     return sorted([bar.tabText(at) for at in range(bar.count())] for bar in shown)
 
 
-def test_a_panel_for_one_step_is_shown_beside_the_logs(person: Person) -> None:
+def test_a_panel_for_one_step_is_shown_beside_the_timeline(person: Person) -> None:
     assert person.window.lessons.open("off-by-one")
     QApplication.processEvents()
     before = tabs(person)
     person.window.layouts.show_for_step(("why", "logs"))
     QApplication.processEvents()
-    assert is_beside_logs(person, "why")
+    assert is_beside_timeline(person, "why")
     assert is_in_front(person, "lessons")
-    assert is_in_front(person, "logs")
+    assert is_in_front(person, "timeline")
     person.window.layouts.show_for_step(("logs",))
     QApplication.processEvents()
     assert not is_in_front(person, "why")
@@ -237,7 +235,7 @@ def test_a_wide_panel_for_one_step_is_shown_below_the_cluster(
     assert person.window.lessons.open("off-by-one")
     QApplication.processEvents()
     docks, before = person.window.docks, tabs(person)
-    height = docks["logs"].height()
+    height = docks["timeline"].height()
     person.window.layouts.show_for_step(("election-timeouts",))
     QApplication.processEvents()
     chart, lesson = docks["election-timeouts"], docks["lessons"]
@@ -248,17 +246,21 @@ def test_a_wide_panel_for_one_step_is_shown_below_the_cluster(
     person.window.layouts.show_for_step(("logs",))
     QApplication.processEvents()
     assert tabs(person) == before
-    assert docks["logs"].height() == height
+    assert docks["timeline"].height() == height
 
 
-def test_in_a_low_window_a_step_can_show_logs_and_timeline_together(person: Person) -> None:
+@pytest.mark.parametrize("panels", [("clients",), ("state-machines", "inspector")])
+def test_the_panels_of_a_step_cover_neither_the_timeline_nor_the_lesson(
+    person: Person, panels: tuple[str, ...]
+) -> None:
     person.window.resize(1280, 720)
     assert person.window.lessons.open("off-by-one")
-    person.window.layouts.show_for_step(("logs", "timeline"))
     QApplication.processEvents()
-    assert is_in_front(person, "logs")
-    assert is_beside_logs(person, "timeline")
-    person.press("Ctrl+Shift+W")
+    before = tabs(person)
+    person.window.layouts.show_for_step(("logs", *panels))
     QApplication.processEvents()
-    docks = person.window.docks
-    assert docks["timeline"] in person.window.tabifiedDockWidgets(docks["logs"])
+    assert all(is_in_front(person, panel) for panel in ("timeline", "lessons"))
+    assert all(is_beside_timeline(person, panel) for panel in panels)
+    person.window.layouts.show_for_step(())
+    QApplication.processEvents()
+    assert tabs(person) == before

@@ -90,7 +90,7 @@ def test_each_panel_reads_a_long_history_in_small_parts(
 ) -> None:
     counter = EventCounter(monkeypatch)
     person.window.controller.end()
-    for panel in ("why", "rules", "logs", "state-machines", "timeline", "clients", "plots"):
+    for panel in ("why", "rules", "state-machines", "timeline", "clients", "plots"):
         counter.run(partial(person.window.context.show_panel, panel))
         assert counter.most <= MOST_IN_A_TURN, panel
 

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
+from PySide6.QtCore import QByteArray
 from PySide6.QtWidgets import QApplication
 
 from raftviz.session.session import Session
@@ -11,7 +12,7 @@ from raftviz.sim.settings import Settings
 from raftviz.ui.common.preferences import Preferences
 from raftviz.ui.session.controller import SessionController
 from raftviz.ui.shell import presenter_mode
-from raftviz.ui.shell.docks import is_docked, save_state, tabify
+from raftviz.ui.shell.docks import is_docked, tabify
 from raftviz.ui.shell.main_window import MainWindow
 from tests.ui.shell.test_layouts import tabs
 from tests.ui.user import ManualClock, Person
@@ -156,7 +157,7 @@ def test_a_moved_panel_gets_its_tab_back_whatever_the_user_did_to_it(start, chan
 @pytest.mark.parametrize("how", ["float", "remove"])
 def test_a_panel_is_never_moved_beside_a_dock_outside_the_layout(start, panel, how) -> None:
     window = start().window
-    for dock in (window.docks["inspector"], window.docks["logs"], window.beside_logs):
+    for dock in (window.docks["inspector"], window.docks["timeline"], window.beside_timeline):
         dock.setFloating(True) if how == "float" else window.removeDockWidget(dock)
     QApplication.processEvents()
     for panels in ((panel,), ()):
@@ -165,41 +166,52 @@ def test_a_panel_is_never_moved_beside_a_dock_outside_the_layout(start, panel, h
         assert is_docked(window, window.docks[panel])
 
 
-class TestLayoutsOfEarlierVersions:
-    def restart_with(self, start, preferences, layout: str, change) -> Person:
-        """Start raftviz with a layout that an earlier version has saved after a change."""
-        person = start()
-        tabs_of(person, layout)
-        change(person.window)
-        state = save_state(person.window)
-        person.window.close()
-        preferences.keep_layout(f"{layout}-low", state)
-        person.window.layouts.remember = lambda: None
-        return start()
+class TestLayoutsWithADockForTheLogs:
+    """An earlier version has saved these files. Those with "low" are from a window of 1280×720."""
 
-    @pytest.mark.parametrize(
-        ("layout", "panel"), [("lesson", "logs"), ("lesson", "timeline"), ("explore", "logs")]
-    )
-    def test_a_lost_panel_returns(self, start, preferences, layout, panel) -> None:
-        self.restart_with(start, preferences, layout, lambda window: window.docks[panel].hide())
+    @pytest.fixture
+    def start_with(self, start, preferences, clone: Path) -> Callable[[str, str], Person]:
+        def started(key: str, name: str) -> Person:
+            state = (clone / f"tests/files/layouts/version-1-{name}.bin").read_bytes()
+            preferences.keep_layout(key, QByteArray(state))
+            return start()
+
+        return started
+
+    @pytest.mark.parametrize("key", ["explore", "explore-low", "lesson", "lesson-low"])
+    def test_a_default_layout_has_the_present_panels(self, start_with, person, key) -> None:
+        default = [sorted(bar) for bar in shown_tabs(person)]
+        user = start_with(key, key)
+        bars = tabs_of(user, key.removesuffix("-low"))
+        assert sorted(map(sorted, bars)) == sorted(default)
+        docks = user.window.docks
+        user.window.layouts.show_for_step(("clients",))
+        QApplication.processEvents()
+        assert docks["clients"].y() == docks["timeline"].y()
+
+    def test_the_changes_of_the_user_remain(self, start_with, start) -> None:
+        """The rules are open, the plots are closed, *Why* floats, and *Clients* is beside *Inspector*."""
+        start_with("explore", "changed")
+        window = start().window
+        docks = window.docks
+        assert not docks["rules"].isHidden()
+        assert docks["plots"].isHidden()
+        assert docks["why"].isFloating()
+        assert docks["clients"] in window.tabifiedDockWidgets(docks["inspector"])
+
+    def test_panels_that_a_slide_closed_return(self, start_with, start) -> None:
+        start_with("lesson-low", "lost-panels")
         person = start()  # The layout need not be used in the first start.
-        tabs_of(person, layout)
-        assert not person.window.docks[panel].isHidden()
+        tabs_of(person, "lesson")
+        assert not person.window.docks["timeline"].isHidden()
 
-    def test_a_panel_that_the_user_closes_again_stays_closed(self, start, preferences) -> None:
-        def close(window: MainWindow) -> None:
-            window.docks["logs"].hide()
+    def test_a_panel_that_the_user_closes_again_stays_closed(self, start_with, start) -> None:
+        start_with("explore-low", "lost-panels").window.docks["timeline"].close()
+        assert start().window.docks["timeline"].isHidden()
 
-        close(self.restart_with(start, preferences, "explore", close).window)
-        assert start().window.docks["logs"].isHidden()
 
-    def test_other_closed_panels_stay_closed(self, start, preferences) -> None:
-        person = self.restart_with(start, preferences, "explore", lambda w: w.docks["plots"].hide())
-        assert person.window.docks["plots"].isHidden()
-
-    def test_a_panel_without_a_position_gets_one(self, start, preferences) -> None:
-        person = self.restart_with(
-            start, preferences, "lesson", lambda w: w.removeDockWidget(w.docks["logs"])
-        )
-        assert any("Logs" in bar for bar in tabs_of(person, "lesson"))
-        assert is_docked(person.window, person.window.docks["logs"])
+def test_a_panel_without_a_position_gets_one(start) -> None:
+    window = start().window
+    window.removeDockWidget(window.docks["plots"])
+    window = start().window
+    assert is_docked(window, window.docks["plots"])

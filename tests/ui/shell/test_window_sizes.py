@@ -14,7 +14,8 @@ from raftviz.sim.settings import Settings
 from raftviz.ui.common.preferences import Preferences
 from raftviz.ui.session.controller import SessionController
 from raftviz.ui.shell.docks import resize_docks, save_state
-from raftviz.ui.shell.layouts import MOVED_PANELS, first_size
+from raftviz.ui.shell.layout_repair import MOVED_PANELS
+from raftviz.ui.shell.layouts import first_size
 from raftviz.ui.shell.main_window import MainWindow
 from tests.ui.user import Person
 
@@ -155,7 +156,7 @@ def test_a_low_window_does_not_use_the_panel_sizes_for_larger_text(person: Perso
     before = shown_sizes(window)
     window.resize(1600, 1000)
     window.layouts.reset()
-    enlarge(window)  # Relative to the text, this window is low.
+    enlarge(window)
     person.press("Ctrl+0")
     window.resize(1280, 720)
     assert shown_sizes(window) == before
@@ -194,14 +195,23 @@ def test_closing_the_window_during_a_comparison_keeps_the_sizes_from_before_the_
     assert sizes[0] == sizes[1]
 
 
-def test_a_low_window_shows_logs_and_timeline_as_tabs(person: Person) -> None:
+@pytest.mark.parametrize("size", SCREENS[:3])
+def test_the_stage_has_half_of_the_window(person: Person, size: tuple[int, int]) -> None:
+    person.window.resize(*size)
+    settle()
+    card = person.window.cluster_dock.card
+    assert card.width() * card.height() >= size[0] * size[1] / 2
+
+
+def test_a_width_that_the_user_chose_returns_with_the_size_of_the_window(person: Person) -> None:
     window = person.window
+    resize_docks(window, [window.docks["inspector"]], [500], Qt.Orientation.Horizontal)
     before = shown_sizes(window)
     window.resize(1280, 720)
-    assert "logs" not in shown_sizes(window)
-    assert window.docks["timeline"] in window.tabifiedDockWidgets(window.docks["logs"])
+    assert shown_sizes(window)["inspector"].width() < 500
     window.resize(1600, 1000)
     assert shown_sizes(window) == before
+    assert before["inspector"].width() == 500
 
 
 def test_closed_panels_beside_the_cluster_keep_their_width(person: Person) -> None:
@@ -280,7 +290,7 @@ def test_panels_have_their_saved_widths_if_the_desktop_enlarges_the_window_after
     assert window.layouts._saved is not None
     resize_docks(window, [window.docks["inspector"]], [300], Qt.Orientation.Horizontal)
     QApplication.processEvents()
-    window.layouts._saved[window.layouts._key] = save_state(window)
+    window.layouts._saved[window.layouts.name] = save_state(window)
     resize_docks(window, [window.docks["inspector"]], [420], Qt.Orientation.Horizontal)
     window.resize(1310, 1000)
     QApplication.processEvents()

@@ -1,0 +1,142 @@
+"""Sets the width of the panels beside the stage, and the height of the panels below it.
+
+The default sizes follow the size of the window and of the text, and leave half of the window to the
+stage. If the user drags a separator, the new size is kept as a factor of the default size.
+"""
+
+from PySide6.QtCore import Qt
+
+from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
+from raftviz.ui.shell.docks import area_size, is_docked, resize_docks, settle
+from raftviz.ui.shell.panel_table import PANELS, Place
+from raftviz.ui.shell.window_parts import WindowParts
+from raftviz.ui.widgets.dock import GAP, SEPARATOR, Dock
+
+_WIDTHS = {EXPLORE: (300, 0.235, 380), LESSON: (340, 0.285, 560), PRESENTER: (280, 0.24, 560)}
+"""For each layout, the width of the panels beside the stage at normal text size.
+
+The values are the minimum in pixels, a fraction of the window's width, and the maximum in pixels.
+"""
+
+_MOST_WIDTH = 0.4
+"""With large text, the panels beside the stage have at most this fraction of the window's width."""
+
+_LEAST_HEIGHT, _MOST_HEIGHT = 120, 220
+"""The limits for the default height of the panels below the stage, in pixels at normal text size."""
+
+_STAGE_AREA = 0.5
+"""The fraction of the window's area that the default sizes leave to the stage with its sentence."""
+
+_STAGE_HEIGHT = 400
+"""The height in pixels that the panels of a lesson step leave to the stage with its sentence."""
+
+_LEAST_STAGE_WIDTH, _LEAST_STAGE_HEIGHT = 0.45, 320
+"""The minimum size of the stage: a fraction of the window's width, and a height in pixels."""
+
+_ALONG = {Place.BESIDE_STAGE: Qt.Orientation.Horizontal, Place.BELOW_STAGE: Qt.Orientation.Vertical}
+
+
+class PanelSizes:
+    """Calculates and sets the sizes of the panels around the stage."""
+
+    def __init__(self, window: WindowParts) -> None:
+        self._window = window
+        self.text_scale = 1.0
+        """The text size as a factor of the normal size."""
+        self._factors: dict[tuple[str, Place], float] = {}
+        """For each layout, the sizes that the user chose, as factors of the default sizes."""
+        self._given: dict[tuple[str, Place], tuple[int, float]] = {}
+        """The sizes in pixels after the last call of ``apply``, each with its default size."""
+
+    def forget(self) -> None:
+        """Forget the sizes of all layouts."""
+        self._factors.clear()
+
+    def use_defaults(self, layout: str) -> None:
+        """Use the default sizes for this layout."""
+        self._factors |= {(layout, place): 1.0 for place in Place}
+
+    def adopt(self, layout: str) -> None:
+        """Treat the present sizes as the user's choice, if this layout has no sizes yet."""
+        for place in Place:
+            if (layout, place) not in self._factors:
+                settle()
+                self._factors[layout, place] = self._size(place) / self._default(layout, place) or 1
+
+    def note(self, layout: str, *, after_resize: bool = False) -> None:
+        """Keep the sizes that the user has changed since the last call of ``apply``.
+
+        After the window was resized, Qt can have made the panels smaller to leave room for the stage.
+        """
+        card = self._window.cluster_dock.card
+        spare = card.size() - card.minimumSize()
+        for (of, place), (given, default) in self._given.items():
+            room = spare.width() if place is Place.BESIDE_STAGE else spare.height()
+            size = self._size(place)
+            if of == layout and size not in (0, given) and (room > 0 or not after_resize):
+                self._factors[layout, place] = size / default
+
+    def set_default_width(self, dock: Dock) -> None:
+        """Give a dock the default width of the panels beside the stage."""
+        width = round(self._default(EXPLORE, Place.BESIDE_STAGE))
+        resize_docks(self._window, [dock], [width], Qt.Orientation.Horizontal)
+
+    def apply(self, layout: str, step_height: int = 0) -> None:
+        """Set the sizes of the panels for the present size of the window and of the text.
+
+        ``step_height`` is the height that a lesson step needs below the stage, at normal text size.
+        """
+        window = self._window
+        self._limit_stage()
+        settle()
+        defaults = {place: self._default(layout, place) for place in Place}
+        for place, default in defaults.items():
+            size = default * self._factors.get((layout, place), 1.0)
+            if place is Place.BELOW_STAGE:
+                most = self._height() - _STAGE_HEIGHT
+                size = max(size, min(step_height * self.text_scale, most))
+            docks = self._docks(place)
+            resize_docks(window, docks[:1], [round(size)] * len(docks[:1]), _ALONG[place])
+            settle()
+        own = [Place.BESIDE_STAGE] if step_height else Place
+        self._given = {(layout, place): (self._size(place), defaults[place]) for place in own}
+
+    def _default(self, layout: str, place: Place) -> float:
+        window, scale = self._window, self.text_scale
+        least, share, most = _WIDTHS[layout]
+        width = min(max(least, round(share * window.width())), most) * scale
+        width = max(1.0, min(width, _MOST_WIDTH * window.width()))
+        if place is Place.BESIDE_STAGE:
+            return width
+        stage_width = max(1.0, window.width() - width - SEPARATOR - GAP)
+        spare = self._height() - _STAGE_AREA * window.width() * window.height() / stage_width
+        return min(max(_LEAST_HEIGHT * scale, spare - 1), _MOST_HEIGHT * scale)
+
+    def _height(self) -> int:
+        """Return the height in pixels that the stage and the panels below it share."""
+        window = self._window
+        bars = (window.menuWidget(), window.statusBar())
+        taken = sum(bar.height() for bar in bars if not bar.isHidden())
+        return window.height() - taken - SEPARATOR - GAP
+
+    def _docks(self, place: Place) -> list[Dock]:
+        """Return the docks inside the window that have this default position, the open docks first."""
+        window = self._window
+        docks = (window.docks[row.id] for row in PANELS if row.place is place)
+        return sorted((dock for dock in docks if is_docked(window, dock)), key=Dock.isHidden)
+
+    def _size(self, place: Place) -> int:
+        """Return the width or height of the panels at this position, or 0 if they are all closed."""
+        docks = self._docks(place)
+        if not docks or docks[0].isHidden():
+            return 0
+        size = area_size(self._window, docks[0])
+        return size.width() if place is Place.BESIDE_STAGE else size.height()
+
+    def _limit_stage(self) -> None:
+        """Set the minimum size of the stage for the present size of the window."""
+        card = self._window.cluster_dock.card
+        layout = card.layout()
+        assert layout is not None
+        height = max(_LEAST_STAGE_HEIGHT, layout.minimumSize().height())
+        card.setMinimumSize(round(_LEAST_STAGE_WIDTH * self._window.width()), height)

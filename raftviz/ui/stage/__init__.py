@@ -1,0 +1,1 @@
+"""The stage: the ring of servers and their logs in one picture."""

@@ -1,0 +1,41 @@
+"""Divides the stage between the ring and the logs.
+
+The window, comparisons, animations, handouts and pages all use this division.
+"""
+
+from raftviz.raft.immutable import value
+from raftviz.ui.common.geometry import Box
+
+_LOGS_WIDTH = 400
+"""The width in pixels of the names and six entries, at normal text size."""
+
+_LEAST_SHARE, _MOST_SHARE = 0.42, 0.5
+"""The limits for the width of the logs, as fractions of the stage's width."""
+
+_NARROW = 600
+"""A stage below this width in pixels has the logs below the ring, unless the stage is also low."""
+
+_STACKED_SHARE = 0.45
+"""The height of logs that are below the ring, as a fraction of the stage's height."""
+
+
+@value
+class StageLayout:
+    """The areas of the ring and of the logs, in whole pixels. Together, they fill the stage."""
+
+    ring: Box
+    logs: Box
+
+
+def stage_layout(size: tuple[float, float], text_scale: float = 1.0) -> StageLayout:
+    """Return the areas of the ring and of the logs on a stage with this width and height.
+
+    The areas do not depend on the contents, so nothing moves when a log grows.
+    """
+    width, height = size
+    if width < min(_NARROW * text_scale, height):
+        top = round(height * (1 - _STACKED_SHARE))
+        return StageLayout(Box(0, 0, width, top), Box(0, top, width, height - top))
+    logs = min(max(_LOGS_WIDTH * text_scale, _LEAST_SHARE * width), _MOST_SHARE * width)
+    left = round(width - logs)
+    return StageLayout(Box(0, 0, left, height), Box(left, 0, width - left, height))

@@ -1,0 +1,82 @@
+"""The widget that shows the ring of servers and their logs side by side."""
+
+from collections.abc import Iterable
+
+from PySide6.QtCore import QRectF, QSize
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QSizePolicy, QWidget
+
+from raftviz.checks.properties import Violation
+from raftviz.session.selection import Picked, PickedEntry, server_of
+from raftviz.sim.history import Moment
+from raftviz.ui.cluster.widget import ClusterCanvas
+from raftviz.ui.common.qt_guard import guarded
+from raftviz.ui.common.theme import Theme
+from raftviz.ui.logs.widget import LogsView
+from raftviz.ui.stage.layout import stage_layout
+
+
+class Stage(QWidget):
+    """Shows the servers, the messages and the logs of one branch at one time."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._text_scale = 1.0
+        self.canvas, self.logs = ClusterCanvas(), LogsView()
+        for part in (self.canvas, self.logs):
+            part.setParent(self)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
+        self.setMinimumSize(320, 200)
+
+    def sizeHint(self) -> QSize:
+        """Return a size that suits a cluster of five servers."""
+        return QSize(940, 520)
+
+    def show_moment(self, moment: Moment) -> None:
+        """Show the cluster after an event, or after a jump to another time."""
+        self.canvas.show_picture(moment, moment.time_us)
+        self.logs.show_moment(moment)
+
+    def show_time(self, moment: Moment, time_us: float) -> None:
+        """Show the cluster at a time between the last event of ``moment`` and the next event."""
+        self.canvas.show_picture(moment, time_us)
+
+    def set_violations(self, violations: Iterable[Violation]) -> None:
+        """Mark the servers that violate a property of Raft."""
+        self.canvas.set_broken({s: v.property.title for v in violations for s in v.servers})
+
+    def set_selected(self, selected: Picked | None) -> None:
+        """Mark an object as selected, in the ring and in the logs."""
+        self.canvas.set_selected(selected)
+        index = selected.index if isinstance(selected, PickedEntry) else 0
+        self.logs.set_selected(server_of(selected) or 0, index)
+
+    def set_highlighted(self, highlighted: frozenset[Picked], by: str = "") -> None:
+        """Highlight objects. See ``ClusterCanvas.set_highlighted``."""
+        self.canvas.set_highlighted(highlighted, by)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Use the colors of ``theme``."""
+        self.canvas.set_theme(theme)
+        self.logs.set_theme(theme)
+
+    def set_reduced_motion(self, *, reduced: bool) -> None:
+        """Set whether messages and timers move in steps instead of smoothly."""
+        self.canvas.set_reduced_motion(reduced=reduced)
+
+    def set_text_scale(self, scale: float) -> None:
+        """Set the text size, as a factor of the normal size. The logs use the widget's font."""
+        self._text_scale = scale
+        self.canvas.set_text_scale(scale)
+        self._place_parts()
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Divide the new size between the ring and the logs."""
+        self._place_parts()
+        super().resizeEvent(event)
+
+    def _place_parts(self) -> None:
+        areas = stage_layout((self.width(), self.height()), self._text_scale)
+        for part, box in ((self.canvas, areas.ring), (self.logs, areas.logs)):
+            part.setGeometry(QRectF(box.x, box.y, box.w, box.h).toRect())
