@@ -170,7 +170,7 @@ def receive(
         type(message) is messages.AppendEntriesResponse
         or type(message) is messages.AppendEntriesRequest
     ):
-        transition = _handle(cluster, server, sender, message)
+        transition = handle_server_message(cluster, server, sender, message)
     else:
         transition = _handle_other(cluster, server, sender, message, heard_recently=heard_recently)
     return transition if transition.server is server else _finished(cluster, server, transition)
@@ -256,7 +256,7 @@ def _handle_other(
     ):
         leader = server.leader_id
         return without_messages(server, IGNORE_VOTE_REQUEST, other=sender, leader=leader)
-    return _handle(cluster, server, sender, message)
+    return handle_server_message(cluster, server, sender, message)
 
 
 def _accept_request(
@@ -274,7 +274,7 @@ def _accept_request(
     return accept_command(cluster, server, request)
 
 
-def _handle(
+def handle_server_message(
     cluster: Cluster, server: Server, sender: int, message: messages.ServerMessage
 ) -> Transition:
     """Handle a message from another server (Figure 2).
@@ -283,7 +283,7 @@ def _handle(
     """
     if message.term > server.current_term:
         stepped = step_down(cluster, server, sender, message.term)
-        then = _handle(cluster, stepped.server, sender, message)
+        then = handle_server_message(cluster, stepped.server, sender, message)
         timer = stepped.timer if then.timer is KEEP else then.timer
         return replace(then, because=stepped.because + then.because, timer=timer)
     handle_request = _REQUESTS.get(type(message))

@@ -150,7 +150,9 @@ def note_durable(cluster: Cluster, server: Server, done: Persisted) -> Transitio
     ):
         return Transition(server, because)
     match_index = {**role.match_index, server.id: done.last_index}
-    return _commit(cluster, server.with_role(replace(role, match_index=match_index)), because)
+    return advance_commit_index(
+        cluster, server.with_role(replace(role, match_index=match_index)), because
+    )
 
 
 @lru_cache(maxsize=256)
@@ -181,11 +183,11 @@ def handle_append_entries_response(
         # never decreases. The leader's log may already contain entries that it has not sent yet.
         rules = cluster.rules
         match = rules.match_index_after_success(server, role.match_index[follower], response)
-        return _count_copy(cluster, server, role, follower, match, response.match_index)
-    return _backtrack_next_index(cluster, server, role, follower, response)
+        return count_copy(cluster, server, role, follower, match, response.match_index)
+    return backtrack_next_index(cluster, server, role, follower, response)
 
 
-def _count_copy(
+def count_copy(
     cluster: Cluster, server: Server, role: Leader, follower: int, match: int, answered: int
 ) -> Transition:
     """Store that the follower has all entries up to ``match``, and send the next entries to it.
@@ -210,7 +212,7 @@ def _count_copy(
     )
     messages = tuple([(follower, request) for request in requests])
     because = explain(why.COUNT_COPY, server.id, other=follower, index=match)
-    return _commit(cluster, replace(server, role=role), because, messages)
+    return advance_commit_index(cluster, replace(server, role=role), because, messages)
 
 
 def _without_answered(flow: ReplicationWindow, match: int, answered: int) -> ReplicationWindow:
@@ -223,9 +225,10 @@ def _without_answered(flow: ReplicationWindow, match: int, answered: int) -> Rep
     return ReplicationWindow(left, answered + 1, probing=flow.probing) if left else IDLE
 
 
-def _backtrack_next_index(
+def backtrack_next_index(
     cluster: Cluster, server: Server, role: Leader, follower: int, response: AppendEntriesResponse
 ) -> Transition:
+    """After a rejection, decrease the follower's next index, and send earlier entries (§5.3)."""
     first = _next_try(cluster, server.log, role, follower, response)
     if first >= role.next_index[follower]:
         # This rejection is a duplicate or belongs to an older request. If the leader sent a new
@@ -285,7 +288,7 @@ def handle_install_snapshot_response(
     index = response.last_included_index
     if response.installed:
         match = max(role.match_index[follower], index)
-        return _count_copy(cluster, server, role, follower, match, index)
+        return count_copy(cluster, server, role, follower, match, index)
     transfer, offset = role.flow[follower].transfer, response.offset
     if (
         transfer is None
@@ -309,7 +312,7 @@ def handle_install_snapshot_response(
     return Transition(server.with_role(role), because, messages)
 
 
-def _commit(
+def advance_commit_index(
     cluster: Cluster, server: Server, because: tuple[Explanation, ...], messages: Outgoing = ()
 ) -> Transition:
     """Commit all entries that a majority stores, if the last of them is from the current term (§5.4.2)."""

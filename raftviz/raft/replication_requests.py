@@ -75,19 +75,19 @@ def next_requests(
         # If the follower has not responded to the last request yet, wait for the next heartbeat.
         if not heartbeat and (under_way.in_flight or under_way.transfer):
             return (), first, under_way
-        transfer = _next_transfer(server.snapshot, under_way.transfer)
+        transfer = next_transfer(server.snapshot, under_way.transfer)
         return (chunk_of(options, server, transfer),), first, ReplicationWindow(transfer=transfer)
     requests: tuple[Message, ...] = ()
     while first <= role.batched and _has_room(options, under_way):
         last = min(role.batched, first + options.max_entries - 1)
-        requests += (_request(cluster, server, role, first, last),)
+        requests += (append_entries_request(cluster, server, role, first, last),)
         start = under_way.start if under_way.in_flight else first
         under_way = replace(under_way, in_flight=(*under_way.in_flight, last), start=start)
         # Assume that this request will arrive. So the next request begins with the next entry.
         if options.pipeline > 1 and not under_way.probing:
             first = last + 1
     if heartbeat and not requests:
-        requests = (_request(cluster, server, role, first, first - 1),)
+        requests = (append_entries_request(cluster, server, role, first, first - 1),)
     return requests, first, under_way
 
 
@@ -105,7 +105,8 @@ def heartbeats_to(cluster: Cluster, server: Server, followers: tuple[int, ...]) 
     role, oldest = server.as_leader, server.log.snapshot_index + 1
     starts = ((follower, max(role.next_index[follower], oldest)) for follower in followers)
     return tuple(
-        (follower, _request(cluster, server, role, first, first - 1)) for follower, first in starts
+        (follower, append_entries_request(cluster, server, role, first, first - 1))
+        for follower, first in starts
     )
 
 
@@ -123,9 +124,10 @@ def _repeat_unanswered(first: int, under_way: ReplicationWindow) -> tuple[int, R
     return min(first, back), ReplicationWindow(probing=under_way.probing)
 
 
-def _request(
+def append_entries_request(
     cluster: Cluster, server: Server, role: Leader, first: int, last: int
 ) -> AppendEntriesRequest:
+    """Return a request with the entries from ``first`` to ``last``, and the term of the entry before them."""
     prev_log_term, number = cluster.rules.prev_log_term(server.log, first), role.tasks.round
     if last < first:
         return _heartbeat(
@@ -151,7 +153,7 @@ def _heartbeat(
     )
 
 
-def _next_transfer(snapshot: Snapshot | None, transfer: Transfer | None) -> Transfer:
+def next_transfer(snapshot: Snapshot | None, transfer: Transfer | None) -> Transfer:
     """Begin to send a snapshot, or continue with the first part that the follower may lack (§7)."""
     if transfer is not None:
         return attrs.evolve(transfer, offset=min(transfer.offset, transfer.reported))

@@ -31,17 +31,17 @@ def handle_install_snapshot(
         if server.leader_id != leader:
             server = server.with_role(Follower(leader))
         return _answer(server, request, why.SNAPSHOT_KNOWN, 0, installed=True)
-    incoming = _received(server, request)
+    incoming = received_parts(server, request)
     if incoming.last_included_index > index:
         return _answer(server, request, why.OLDER_CHUNK, 0, installed=False)
     if request.done and len(incoming.text) == request.offset + len(request.data):
-        server = _installed(cluster, server, request, incoming)
+        server = install_snapshot(cluster, server, request, incoming)
         return _answer(server, request, why.INSTALL, len(incoming.text), installed=True)
     server = server.with_role(Follower(leader, incoming))
     return _answer(server, request, why.STORE_CHUNK, len(incoming.text), installed=False)
 
 
-def _received(server: Server, request: InstallSnapshotRequest) -> PartialSnapshot:
+def received_parts(server: Server, request: InstallSnapshotRequest) -> PartialSnapshot:
     """Return all parts of a snapshot that have arrived, including the part in ``request``.
 
     Ignore the new part if an earlier part is missing. If the leader sends a newer snapshot, forget
@@ -59,7 +59,7 @@ def _received(server: Server, request: InstallSnapshotRequest) -> PartialSnapsho
     return incoming
 
 
-def _installed(
+def install_snapshot(
     cluster: Cluster, server: Server, request: InstallSnapshotRequest, incoming: PartialSnapshot
 ) -> Server:
     """Install the leader's snapshot, and return the new state of the follower.

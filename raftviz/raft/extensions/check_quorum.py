@@ -45,7 +45,7 @@ def send_heartbeats_with_tasks(cluster: Cluster, server: Server) -> Transition:
     server = server.with_tasks(tasks)
     has_lease = cluster.options.reads == "lease"
     server = with_new_round(cluster, server) if has_lease else without_lease(server)
-    ended = _end_transfer(cluster, server, tasks)
+    ended = end_transfer(cluster, server, tasks)
     if ended is None:
         return send_heartbeats(cluster, server)
     sent = send_heartbeats(cluster, ended.server)
@@ -54,7 +54,7 @@ def send_heartbeats_with_tasks(cluster: Cluster, server: Server) -> Transition:
     )
 
 
-def _end_transfer(cluster: Cluster, server: Server, tasks: LeaderTasks) -> Transition | None:
+def end_transfer(cluster: Cluster, server: Server, tasks: LeaderTasks) -> Transition | None:
     """If a leadership transfer takes too long, cancel it and append the commands that had to wait."""
     transfer, role = tasks.transfer, server.role
     if transfer is None or tasks.beats < transfer.until:

@@ -68,7 +68,7 @@ def continue_change(cluster: Cluster, server: Server) -> Transition | None:
     if role.tasks.transfer is not None or not _may_change(cluster, server):
         return None
     if role.tasks.change is not None:
-        return _next_round(cluster, server, role, current, role.tasks.change)
+        return next_round(cluster, server, role, current, role.tasks.change)
     if current.outgoing:
         voters = current.voters
         return _append(cluster, server, cluster.rules.next_configuration(current, voters))
@@ -105,7 +105,7 @@ def _take_over_change(
     return Transition(server.with_tasks(attrs.evolve(role.tasks, change=change)), because)
 
 
-def _next_round(
+def next_round(
     cluster: Cluster, server: Server, role: Leader, current: Configuration, change: MembersChange
 ) -> Transition | None:
     """If the new servers have copied the entries of the current round, end this round.

@@ -77,7 +77,7 @@ CLIENTS = Chapter(
             "execute-once",
             "If the log contains a command twice, the servers execute it only once. For this purpose, "
             "each server stores the last serial number and the last result of each client.",
-            (rules.execute, Replica),
+            (rules.execute, Replica.execute),
             seen_in=_repeats,
             section="§8, dissertation §6.3",
         ),

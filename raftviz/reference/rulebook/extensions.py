@@ -70,13 +70,17 @@ TRANSFER = Chapter(
             "timeout-now",
             "When a leader hands over the leadership, it tells the chosen server to start an election at "
             "once. The leader does this only after this server has received all entries.",
-            (rules.may_take_over, leadership_transfer.handle_timeout_now),
+            (
+                rules.may_take_over,
+                leadership_transfer.ask_successor,
+                leadership_transfer.handle_timeout_now,
+            ),
         ),
         Rule(
             "end-transfer",
             "If a transfer of the leadership takes longer than an election timeout, the leader keeps its "
             "role and accepts commands again.",
-            (check_quorum.send_heartbeats_with_tasks,),
+            (check_quorum.end_transfer,),
         ),
     ),
 )
@@ -108,13 +112,13 @@ MEMBERS = Chapter(
             "A new server first receives the log as a learner, which has no vote. It becomes a voting "
             "member when its log is almost the same as the leader's log. If the leader changes before this, "
             "the new leader continues the change.",
-            (rules.has_caught_up, membership.continue_change),
+            (rules.has_caught_up, membership.next_round, membership.continue_change),
         ),
         Rule(
             "leave-cluster",
             "If a change removes the leader from the cluster, the leader keeps its role until this change "
             "is committed. A server whose removal is committed starts no elections.",
-            (rules.may_start_election,),
+            (rules.may_start_election, membership.continue_change),
         ),
     ),
 )
@@ -147,13 +151,13 @@ READS = Chapter(
             "After a majority has responded to heartbeats, no other server can become the leader for a "
             "short time. During this time (the lease), the leader answers read requests at once. This is "
             "safe only if the clocks are accurate enough.",
-            (rules.lease_is_valid,),
+            (rules.lease_is_valid, reads.accept_read),
         ),
         Rule(
             "local-read",
             "If a server answers a read request from its own state without asking other servers, the "
             "answer can be outdated.",
-            (reads.is_read,),
+            (reads.accept_read,),
         ),
     ),
 )
@@ -166,7 +170,7 @@ SESSIONS = Chapter(
             "The servers can limit the number of client sessions. Each client must then open a "
             "session before it sends commands. If there are too many sessions, the servers delete the session that has "
             "not been used for the longest time, and reject later commands of this session.",
-            (rules.session_id, Replica),
+            (rules.session_id, Replica.execute),
         ),
     ),
 )

@@ -4,8 +4,8 @@ from raftviz.raft import rules
 from raftviz.raft.election import handle_request_vote
 from raftviz.raft.follower import handle_append_entries
 from raftviz.raft.leader import handle_install_snapshot_response
-from raftviz.raft.replication_requests import next_requests
-from raftviz.raft.snapshots import handle_install_snapshot
+from raftviz.raft.replication_requests import chunk_of, next_transfer
+from raftviz.raft.snapshots import handle_install_snapshot, install_snapshot, received_parts
 from raftviz.reference.rulebook.rule import Chapter, Rule
 
 APPEND_ENTRIES = Chapter(
@@ -95,26 +95,26 @@ INSTALL_SNAPSHOT = Chapter(
             "send-chunks",
             "If a follower needs entries that the leader has already replaced with a snapshot, the leader "
             "sends the snapshot in parts. After each response, it sends the next part.",
-            (handle_install_snapshot_response, next_requests),
+            (chunk_of, handle_install_snapshot_response),
         ),
         Rule(
             "repeat-chunk",
             "If a part of the snapshot is lost, the leader sends this part again when it sends its next "
             "heartbeats.",
-            (handle_install_snapshot_response, next_requests),
+            (next_transfer, handle_install_snapshot_response),
             section="§5.5, §7",
         ),
         Rule(
             "store-chunk",
             "The follower stores the parts of the snapshot in order and waits for the last part.",
-            (handle_install_snapshot,),
+            (received_parts, handle_install_snapshot),
             section="Figure 13",
         ),
         Rule(
             "later-snapshot",
             "A leader sends a snapshot in parts. If a follower is already receiving a newer snapshot, it "
             "ignores the parts of an older one.",
-            (handle_install_snapshot,),
+            (received_parts, handle_install_snapshot),
             section="Figure 13",
         ),
         Rule(
@@ -122,7 +122,7 @@ INSTALL_SNAPSHOT = Chapter(
             "When the last part of a snapshot has arrived, the snapshot replaces the follower's state machine and all "
             "its log entries up to the index last_included_index. The follower keeps later entries only if "
             "its own entry with this index has the same term as in the snapshot.",
-            (handle_install_snapshot, rules.retains_suffix),
+            (install_snapshot, rules.retains_suffix),
             section="Figure 13",
         ),
         Rule(

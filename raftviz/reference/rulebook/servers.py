@@ -1,12 +1,12 @@
 """The rules for servers in each role (Figure 2, Rules for Servers)."""
 
 from raftviz.raft import leader, rules
-from raftviz.raft.algorithm import receive
+from raftviz.raft.algorithm import handle_server_message
 from raftviz.raft.apply import apply_committed
 from raftviz.raft.election import count_vote, start_election
 from raftviz.raft.follower import handle_append_entries, step_down
 from raftviz.raft.messages import AppendEntriesRequest
-from raftviz.raft.replication_requests import next_requests
+from raftviz.raft.replication_requests import append_entries_request, next_requests
 from raftviz.reference.rulebook.rule import Chapter, Rule, changes
 
 ALL_SERVERS = Chapter(
@@ -29,12 +29,12 @@ ALL_SERVERS = Chapter(
             "step-down",
             "If a message contains a higher term than current_term, set current_term to the higher term "
             "and become a follower.",
-            (step_down, rules.vote_in_term, receive),
+            (step_down, rules.vote_in_term, handle_server_message),
         ),
         Rule(
             "ignore-stale",
             "Ignore responses whose term is lower than current_term.",
-            (rules.accepts_term, receive),
+            (rules.accepts_term, handle_server_message),
         ),
     ),
 )
@@ -110,7 +110,7 @@ LEADERS = Chapter(
             "send-entries",
             "Send each follower all log entries from the index next_index on. Also send the index and the term of "
             "the entry before them.",
-            (next_requests, rules.prev_log_term),
+            (append_entries_request, rules.prev_log_term, next_requests),
             seen_in=lambda record: any(
                 isinstance(flight.message, AppendEntriesRequest) and flight.message.entries
                 for flight in record.flights
@@ -121,9 +121,9 @@ LEADERS = Chapter(
             "count-copies",
             "If a follower accepts the entries, increase match_index and next_index for this follower.",
             (
-                leader.handle_append_entries_response,
                 rules.match_index_after_success,
                 rules.next_index_after_success,
+                leader.count_copy,
             ),
         ),
         Rule(
@@ -131,13 +131,13 @@ LEADERS = Chapter(
             "If a follower rejects the entries because its log does not match, decrease next_index for "
             "this follower and try again. To save time, skip all entries of a term at once instead of one "
             "entry at a time.",
-            (rules.back_off, leader.handle_append_entries_response),
+            (rules.back_off, leader.backtrack_next_index),
         ),
         Rule(
             "commit",
             "If a majority of the servers stores an entry of the leader's current term on disk, commit "
             "this entry and all entries before it.",
-            (rules.leader_commit_index, rules.replicated_index, leader.note_durable),
+            (rules.leader_commit_index, rules.replicated_index, leader.advance_commit_index),
         ),
         Rule(
             "own-term-only",

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Mapping
 
 from raftviz.raft import rules
-from raftviz.raft.algorithm import step
 from raftviz.raft.leader import become_leader, note_durable
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Leader, Persistent, Server, Snapshot, server_after_restart
@@ -65,7 +64,7 @@ PERSISTENT = Chapter(
             "A server writes each change of its term, vote and log to disk before it sends a message that "
             "depends on the change. Until this write has finished, a candidate does not count its own "
             "vote, and a leader does not count its own copy of an entry.",
-            (rules.must_persist, must_wait, note_durable, step),
+            (rules.must_persist, must_wait, note_durable),
             section="Figure 2",
         ),
         Rule(
@@ -107,7 +106,7 @@ OF_LEADERS = Chapter(
             "next-index",
             "next_index[]: for each follower, the index of the next log entry to send. It starts at the "
             "index after the leader's last entry.",
-            (Leader, rules.next_index_at_start, become_leader),
+            (rules.next_index_at_start, become_leader, Leader),
             seen_in=changes(_of_leader(lambda leader: leader.next_index)),
             section="§5.3",
         ),
@@ -115,7 +114,7 @@ OF_LEADERS = Chapter(
             "match-index",
             "match_index[]: for each server, the index of the last entry that the leader knows to be on the "
             "disk of this server. It starts at 0.",
-            (Leader, rules.match_index_after_success),
+            (rules.match_index_after_success, Leader),
             seen_in=changes(_of_leader(lambda leader: leader.match_index)),
             section="Figure 2",
         ),
