@@ -5,7 +5,7 @@ The history does not store these calls, because that would make each simulation 
 only if it has the recorded result. So nothing is claimed about a program that follows other rules.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from functools import partial
 from typing import Any, cast
 
@@ -60,11 +60,11 @@ class RuleCall:
 class DecisionReplay:
     """The rules that ``server`` used in an event, in order, and the reasons for what it did.
 
-    ``server`` is the state before the event. ``sender`` has sent the message of the event, or is 0.
+    ``server`` is the state before the event. ``happened`` is its input, or None for a restart.
     """
 
     server: Server
-    sender: Address
+    happened: inputs.Input | None
     calls: tuple[RuleCall, ...]
     because: tuple[Explanation, ...]
 
@@ -74,7 +74,8 @@ class _RecordingRules:
 
     def __init__(self, bugs: tuple[str, ...]) -> None:
         self.calls: list[RuleCall] = []
-        self._rules, self._replaced = RULES, set()
+        self._rules = RULES
+        self._replaced: Collection[str] = ()
         if bugs:
             from raftviz.raft.variants import VARIANTS, rules_with  # noqa: PLC0415 - slow to import
 
@@ -168,7 +169,6 @@ def _replay(moment: Moment, record: Record, happened: inputs.Input) -> DecisionR
     assert isinstance(after, Host)
     rules = _RecordingRules(moment.variants)
     cluster = _cluster(moment, cast("Rules", rules))
-    sender = happened.sender if isinstance(happened, inputs.Received) else 0
     sent: list[tuple[Address, Message]] = []
     try:
         transition = step(cluster, before.server, happened)
@@ -181,7 +181,7 @@ def _replay(moment: Moment, record: Record, happened: inputs.Input) -> DecisionR
     except ValueError:
         if not any(one.reason is faults.PANIC for one in record.because):
             return None
-        return DecisionReplay(before.server, sender, tuple(rules.calls), record.because)
+        return DecisionReplay(before.server, happened, tuple(rules.calls), record.because)
     calls = tuple(rules.calls)
     if record.because and _reasons(record.because) != _reasons(transition.because):
         return None
@@ -191,7 +191,7 @@ def _replay(moment: Moment, record: Record, happened: inputs.Input) -> DecisionR
         calls = tuple(call for call in calls if call.name not in _UNRECORDED)
     elif not record.because:  # an action that had no effect
         return None
-    return DecisionReplay(before.server, sender, calls, transition.because)
+    return DecisionReplay(before.server, happened, calls, transition.because)
 
 
 def _cluster(moment: Moment, rules: Rules) -> Cluster:
@@ -253,4 +253,4 @@ def _replay_restart(
     is_damaged = record.because[0].reason in (faults.REFUSE_START, faults.START_EMPTY)
     rules = _RecordingRules(moment.variants)
     rules.recovered(None if is_damaged else after.server.persistent)
-    return DecisionReplay(before.server, 0, tuple(rules.calls), record.because)
+    return DecisionReplay(before.server, None, tuple(rules.calls), record.because)

@@ -43,7 +43,7 @@ _RESULTS = {
         ("rejects", why.REJECT_STALE_LEADER, why.REJECT_MISSING, why.REJECT_MISMATCH, why.REJECT_COMMITTED),
         ("rejects, because it leads this term", why.REJECT_SECOND_LEADER),
         ("goes back to #{index}", why.BACK_OFF),
-        ("commits nothing yet", why.COUNT_COPY, why.HOLD_COMMIT),
+        ("commits nothing new", why.COUNT_COPY, why.HOLD_COMMIT),
         ("commits up to #{index}", why.LEADER_COMMITS, why.FOLLOWER_COMMITS),
         ("ignores it", why.IGNORE_STALE_RESPONSE, why.IGNORE_REJECTION, extensions.IGNORE_VOTE_REQUEST),
         ("ignores it, because the election is over", why.IGNORE_LATE_VOTE, extensions.IGNORE_LATE_PRE_VOTE),
@@ -146,7 +146,7 @@ def _marked(phrase: StepPhrase) -> str:
 
 
 def _steps(replay: DecisionReplay, naming: Naming) -> Iterator[DecisionStep]:
-    phrases = RulePhrases(replay.server, replay.sender, naming)
+    phrases = RulePhrases(replay.server, replay.happened, naming)
     for call in replay.calls:
         describe = phrases.of(call.name)
         phrase = correct = describe(call.result, *call.arguments)

@@ -6,14 +6,15 @@ compares the values, so it stays true if a bug changes this result.
 
 from collections.abc import Callable, Collection, Mapping
 
-from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import frequent_value, value
+from raftviz.raft.inputs import ChangeMembers, Input, Received
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import Configuration, majority_text
 from raftviz.raft.server import Leader, Persistent, Server
-from raftviz.raft.state_machine import Replica, command_words
+from raftviz.raft.state_machine import SESSION_EXPIRED, Replica, command_words
 from raftviz.raft.transition import Timer
 
 
@@ -60,15 +61,19 @@ def _timer(timer: Timer) -> StepPhrase:
 # ruff: noqa: ARG002, D102, FBT001 - each method has the name and the parameters of a rule
 @value
 class RulePhrases:
-    """The phrases for one event. ``server`` is the state before it, and ``sender`` has sent its message.
+    """The phrases for one event. ``server`` is the state before it, and ``happened`` is its input.
 
     Each method has the name of a rule. It receives the result of the rule, and then its arguments. It
     returns None if there is nothing to say.
     """
 
     server: Server
-    sender: Address
+    happened: Input | None
     naming: Naming
+
+    @property
+    def _sender(self) -> str:
+        return self.naming.name(self.happened.sender if isinstance(self.happened, Received) else 0)
 
     def of(self, rule: str) -> Callable[..., StepPhrase | None]:
         """Return the method for the rule with this name."""
@@ -145,13 +150,18 @@ class RulePhrases:
     def quorum(self, result: bool, voters: Collection[int], members: Configuration) -> StepPhrase:
         return StepPhrase(_share(voters, members, "votes"), result)
 
-    wins_at_once = quorum
+    def wins_at_once(
+        self, result: bool, voters: Collection[int], members: Configuration
+    ) -> StepPhrase:
+        return StepPhrase(
+            _share(voters, members, "votes"), result, is_detail=len(members.voters) > 1
+        )
 
     def next_index_at_start(self, result: int, log: Log) -> StepPhrase:
         return _detail(f"next_index starts at {result}")
 
     def begins_with_no_op(self, result: bool, wanted: bool) -> StepPhrase:
-        return StepPhrase("appends a no-op") if result else _detail("appends no no-op")
+        return StepPhrase("appends a no-op") if result else _detail("does not append a no-op")
 
     # What a leader sends
 
@@ -162,14 +172,14 @@ class RulePhrases:
         return StepPhrase(f"contacts {whom}") if others else None
 
     def entry_term(self, result: int, current: int, command: Command) -> StepPhrase:
-        return StepPhrase(f"{command_words(command.text)} gets term {result}")
+        return StepPhrase(f"the new entry gets term {result}")
 
     def prev_log_term(self, result: int, log: Log, first: int) -> StepPhrase | None:
         return _detail(f"asks to check #{first - 1} of term {result}") if first > 1 else None
 
     def may_answer(self, result: bool, index: int, commit_index: int) -> StepPhrase:
         response = "responds at once" if result else "no response yet"
-        return StepPhrase(f"index {_sign(index, commit_index)} committed: {response}")
+        return StepPhrase(f"#{index} is not committed: {response}")
 
     # What a follower stores
 
@@ -213,8 +223,9 @@ class RulePhrases:
         text = f"leader_commit {_sign(theirs, commit_index)}"
         if theirs <= commit_index:
             return _detail(f"{text}: nothing new to commit")
-        limit = f", but only up to #{result}" if result < theirs else ""
-        return StepPhrase(text + limit, result > commit_index)
+        if request.last_new_index < theirs:
+            text += f", logs checked up to #{request.last_new_index}: commit_index {result}"
+        return StepPhrase(text, result > commit_index)
 
     # What a leader learns
 
@@ -222,18 +233,18 @@ class RulePhrases:
         self, result: int, server: Server, old: int, response: AppendEntriesResponse
     ) -> StepPhrase:
         verb = "stays" if result == old else "becomes"
-        return StepPhrase(f"match_index of {self.naming.name(self.sender)} {verb} {result}")
+        return StepPhrase(f"match_index of {self._sender} {verb} {result}")
 
     def next_index_after_success(self, result: int, old: int, match_index: int) -> StepPhrase:
         verb = "stays" if result == old else "becomes"
-        return _detail(f"next_index of {self.naming.name(self.sender)} {verb} {result}")
+        return _detail(f"next_index of {self._sender} {verb} {result}")
 
     def back_off(
         self, result: int, log: Log, match_index: int, response: AppendEntriesResponse
     ) -> StepPhrase:
         index, term = response.conflict_index, response.conflict_term
         hint = f"has term {term} from #{index} on" if term else f"lacks #{index}"
-        return StepPhrase(f"{self.naming.name(self.sender)} {hint}: try #{result}")
+        return StepPhrase(f"{self._sender} {hint}: try #{result}")
 
     def replicated_index(self, result: int, leader: Leader, members: Configuration) -> StepPhrase:
         committed, stored = self.server.commit_index, leader.match_index
@@ -258,6 +269,8 @@ class RulePhrases:
         self, result: tuple[Replica, str], replica: Replica, command: Command
     ) -> StepPhrase:
         words = command_words(command.text)
+        if result[1] == SESSION_EXPIRED:
+            return StepPhrase(f"does not execute {words}: its session has expired")
         if result[0] is replica and command.client:
             return StepPhrase(f"does not execute {words} again")
         return _detail(f"executes {words}")
@@ -307,7 +320,8 @@ class RulePhrases:
         else:
             text = "all changes of members are committed"
         # A leader asks this after each event. It matters if a user has asked for a change.
-        return StepPhrase(text, result, is_detail=bool(self.sender))
+        is_asked = isinstance(self.happened, ChangeMembers) and log is self.server.log
+        return StepPhrase(text, result, is_detail=not is_asked)
 
     def next_configuration(
         self, result: Configuration, current: Configuration, voters: tuple[int, ...]

@@ -149,8 +149,10 @@ class ReasonBand(QFrame):
 
     def enlarge(self, times: float) -> None:
         """Multiply the text size by a factor."""
-        for widget in (self, *self.findChildren(QLabel)):
-            widget.setFont(changed_font(widget.font(), times))
+        # Read all fonts first, because a label can inherit the font of the band.
+        fonts = [(widget, widget.font()) for widget in (self, *self.findChildren(QLabel))]
+        for widget, font in fonts:
+            widget.setFont(changed_font(font, times))
         self._fit()
         self._name_section(self._section)
         self._arrange()

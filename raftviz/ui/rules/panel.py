@@ -1,13 +1,15 @@
-"""The rule book panel: the rules of Raft, their code, and how often the servers used them."""
+"""The rule book panel: the steps of the last decision, the rules of Raft, and their code."""
 
 from collections.abc import Callable, Mapping
 from functools import partial
 
+import attrs
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QListView, QTextBrowser
 
 from raftviz.explain.bug_text import bug_sentence
+from raftviz.raft import rules as functions
 from raftviz.reference.glossary import words_in
 from raftviz.reference.rulebook import RULES, fired
 from raftviz.reference.source_code import SourceMissingError, source_of
@@ -18,6 +20,7 @@ from raftviz.ui.common.fonts import mono_font
 from raftviz.ui.common.indexed_panel import IndexedView
 from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.rules.list import ROW_OF, Heat, RulesList, Standing, standings
+from raftviz.ui.rules.steps import StepsPage
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import action_button, tool_button
 from raftviz.ui.widgets.glossary_label import word_link, word_of, word_tip
@@ -30,15 +33,21 @@ FIRST_TIME = "No earlier event uses this rule."
 
 
 class RulesView(IndexedView[EventIndex]):
-    """The list of rules, with the code of the selected rule below it."""
+    """The steps of the explained event, the list of rules, and the code of the selected rule or step."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(lambda _: Indexes(partial(EventIndex, fired)))
-        self._go_on_until = context.session.go_on_until
+        self._controller = context.session
+        self._stepped: Moment | None = None
+        """The moment whose steps are shown."""
+        self._function: Callable[..., object] | None = None
+        """The function of the step that the user has clicked. Its code replaces the list of rules."""
         self._theme: Theme = LIGHT
-        self._playing = False
+        self._playing = self._hid_bug = False
         self._shown: tuple[object, ...] = ()
         self._broken: tuple[str, ...] = ()
+        self.steps = StepsPage()
+        self.steps.code_wanted.connect(self._show_function)
         self.list = RulesList(self.turn)
         self.code = PageBrowser("Code of the rule", margin=12)
         self.code.setLineWrapMode(QTextBrowser.LineWrapMode.NoWrap)
@@ -61,7 +70,7 @@ class RulesView(IndexedView[EventIndex]):
         self.list.selectionModel().currentChanged.connect(self._show_code)
 
     def _fill(self, actions: Mapping[str, QAction]) -> None:
-        split = movable_parts(self.list, self.code, heights=(300, 260))
+        split = movable_parts(self.steps, self.list, self.code, heights=(250, 300, 300))
         self.switch = tool_button("Code", tip="Show the Python code of the selected rule   Ctrl+U")
         self.switch.setCheckable(True)
         self.switch.toggled.connect(self._switch_code)
@@ -84,10 +93,20 @@ class RulesView(IndexedView[EventIndex]):
         self._playing = session.playback.playing
         super().show_session(session)
 
+    def _show_steps(self) -> None:
+        """Show the steps of the event that the sentence below the stage explains."""
+        moment = self._controller.explained_moment
+        moment = attrs.evolve(moment, time_us=moment.branch.time_at(moment.count))
+        if moment != self._stepped or moment.hides_bug != self._hid_bug:
+            self._stepped, self._hid_bug = moment, moment.hides_bug
+            self.steps.show_moment(moment, self._theme)
+
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme``."""
         self._theme = theme
         self.list.set_theme(theme)
+        if self._stepped is not None:
+            self.steps.show_moment(self._stepped, theme)
         self._show_code()
 
     def _show_words(self) -> None:
@@ -105,16 +124,12 @@ class RulesView(IndexedView[EventIndex]):
         self._show_standings(self._moment, text)
 
     def _show_moment(self, moment: Moment, _: EventIndex) -> None:
-        text = "Nothing has happened yet. Press Space to play."
-        if moment.count:
-            text = (
-                "The servers used the highlighted rules in the last event. Click ◀ or ▶ beside a rule "
-                "to go to another event that uses this rule."
-            )
-        self._show_standings(moment, text)
+        self._show_standings(moment, "")
 
     def _show_standings(self, moment: Moment, text: str) -> None:
         self._note.setText(text)
+        self._note.setVisible(bool(text))
+        self._show_steps()
         self._show_broken(moment)
         seen = standings(self._indexes.of(moment.branch), moment)
         self.list.rules.set_standings(seen)
@@ -148,9 +163,26 @@ class RulesView(IndexedView[EventIndex]):
     def look_at(self, thing: object) -> None:
         """Select a rule by its id and scroll to it."""
         if isinstance(thing, str) and thing in ROW_OF:
+            self._show_list()
             index = self.list.model().index(ROW_OF[thing], 0)
             self.list.setCurrentIndex(index)
             self.list.scrollTo(index)
+
+    def _show_function(self, name: str) -> None:
+        """Show the code of the function that a step has called, and select a rule that it implements."""
+        function = getattr(functions.RULES, name)
+        last = self._stepped.last if self._stepped is not None else None
+        used = fired(last) if last is not None else ()
+        self.look_at(next(rule for rule in (*used, *RULES) if function in RULES[rule].code))
+        self._function = function
+        self.list.hide()
+        self.switch.setChecked(True)
+        self._show_code()
+
+    def _show_list(self) -> None:
+        self._function = None
+        self.list.show()
+        self._show_code()
 
     def turn(self, where: str) -> None:
         """Go to another event in which a server used the selected rule.
@@ -175,7 +207,7 @@ class RulesView(IndexedView[EventIndex]):
         elif is_back:
             self.said.emit(FIRST_TIME)
         else:
-            self._go_on_until(lambda record: rule.id in fired(record))
+            self._controller.go_on_until(lambda record: rule.id in fired(record))
 
     def toggle_code(self) -> None:
         """Show or hide the code of the selected rule."""
@@ -186,7 +218,10 @@ class RulesView(IndexedView[EventIndex]):
         last = self._moment.last if self._moment is not None else None
         if shown and self.list.rule is None and last is not None:
             self.look_at((*fired(last), *RULES)[0])
-        self._show_code()
+        if shown:
+            self._show_code()
+        else:
+            self._show_list()
 
     def _show_code(self) -> None:
         if self.code.isHidden():
@@ -199,7 +234,8 @@ class RulesView(IndexedView[EventIndex]):
         from raftviz.ui.widgets.python_code import colored  # noqa: PLC0415 - imports Pygments
 
         self.code.setFont(mono_font(8.5))
-        self.code.setHtml("".join(self._piece(thing, colored) for thing in rule.code))
+        things = rule.code if self._function is None else (self._function,)
+        self.code.setHtml("".join(self._piece(thing, colored) for thing in things))
 
     def _piece(self, thing: Callable[..., object], colored: Callable[..., str]) -> str:
         try:

@@ -1,16 +1,20 @@
 """The *Why* band, which explains the last event."""
 
 import pytest
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QLabel
 from pytestqt.qtbot import QtBot
 
+from raftviz.explain.decision_steps import Decision, decision_at
 from raftviz.explain.outcomes import headline
 from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND
 from raftviz.session.session import Session
 from raftviz.sim.history import Moment
 from raftviz.sim.settings import Settings
 from raftviz.ui.explain.reason_band import ReasonBand
 from raftviz.ui.session.controller import SessionController
+from tests.explain.test_decision_steps import first, outdated_candidate
 from tests.ui.worlds import world
 
 
@@ -89,3 +93,45 @@ def test_a_session_that_opens_after_its_start_explains_its_last_milestone() -> N
     session.advance_to(300_000)
     told = session.milestones.told(session.branch, session.count)
     assert SessionController(session).explained_moment.count == told.number + 1
+
+
+def band_with_refusal(qtbot: QtBot, width: int) -> tuple[ReasonBand, Decision]:
+    moment = first(outdated_candidate(), REFUSE_VOTE_LOG_BEHIND)
+    band = ReasonBand()
+    qtbot.addWidget(band)
+    band.resize(width, 80)
+    band.show()
+    band.show_moment(moment, [])
+    return band, decision_at(moment)
+
+
+def test_the_steps_stand_below_the_sentence_and_reach_screen_readers(qtbot: QtBot) -> None:
+    band, decision = band_with_refusal(qtbot, 1_400)
+    assert band.steps.text == decision.line
+    assert decision.line in band.accessibleDescription()
+
+
+def test_the_steps_do_not_change_the_height(qtbot: QtBot) -> None:
+    band, _ = band_with_refusal(qtbot, 1_400)
+    height, seen = band.height(), world()
+    band.show_moment(Moment(seen.history, seen.branch, 0, 0), [])
+    assert (band.height(), band.steps.text) == (height, "")
+
+
+def test_a_narrow_line_keeps_the_failed_step_and_clips_nothing(qtbot: QtBot) -> None:
+    band, decision = band_with_refusal(qtbot, 1_400)
+    shortened = 0
+    for width in range(1_400, 100, -20):
+        band.steps.show_decision(decision, band.font(), width)
+        if text := band.steps.text:
+            shortened += text != decision.line
+            assert decision.main_steps[-1].text in text
+            labels = [label for label in band.steps.findChildren(QLabel) if label.text()]
+            assert sum(label.sizeHint().width() for label in labels) <= width
+    assert shortened
+
+
+def test_a_click_on_the_steps_asks_for_all_steps(qtbot: QtBot) -> None:
+    band, _ = band_with_refusal(qtbot, 1_400)
+    with qtbot.waitSignal(band.steps_wanted), qtbot.assertNotEmitted(band.asked):
+        qtbot.mouseClick(band, Qt.MouseButton.LeftButton, pos=band.steps.geometry().center())

@@ -1,10 +1,13 @@
 """The rule book panel, with the mouse and the keyboard."""
 
+import re
+
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QPoint, Qt, QUrl
 from PySide6.QtTest import QTest
 from pytestqt.qtbot import QtBot
 
+from raftviz.explain.decision_steps import decision_at
 from raftviz.files.trace_files import open_recording
 from raftviz.reference.rulebook import RULES, fired
 from raftviz.resources import asset_path
@@ -234,3 +237,30 @@ def test_nothing_is_searched_after_the_end_of_a_recording(shared_window: SharedW
 
     assert session.count == 1
     assert "recording" in person.status
+
+
+def step_to(person: Person, rule: str) -> None:
+    while not fires(person, rule):
+        person.press("Right")
+
+
+def test_the_panel_lists_all_steps_of_the_explained_event(person: Person) -> None:
+    person.press("F2")
+    step_to(person, "grant-vote")
+    decision = decision_at(person.session.moment)
+    shown = rules(person).steps.toPlainText()
+    assert len(decision.steps) > len(decision.main_steps)
+    assert all(step.phrase.text in shown for step in decision.steps)
+    assert decision.result in shown
+
+
+def test_a_click_on_a_step_shows_only_its_function(person: Person) -> None:
+    person.press("F2")
+    step_to(person, "grant-vote")
+    view = rules(person)
+    view.steps.anchorClicked.emit(QUrl("may_vote"))
+    assert view.code.isVisible()
+    assert re.findall(r"def (\w+)", view.code.toPlainText()) == ["may_vote"]
+    assert view.list.rule.id == "vote-once"
+    view.toggle_code()
+    assert view.list.isVisible()
