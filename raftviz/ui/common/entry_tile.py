@@ -7,7 +7,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.quorum import Configuration
 from raftviz.system.text_rules import for_display
 from raftviz.ui.common.chart_style import CENTER, LEFT, colored, pen, write
-from raftviz.ui.common.theme import Theme, blend
+from raftviz.ui.common.theme import Theme, blend, contrast
 
 _SMALLEST_PX = 9
 """A text that does not fit in this size is shortened."""
@@ -15,7 +15,7 @@ _SMALLEST_PX = 9
 _MOST_DOTS = 12
 """An entry that changes the members shows a dot for each server, up to this number of servers."""
 
-_PALE = 0.38
+_PALE = 0.55
 """The share of the term's color in a committed entry, if its server does not know about the commit."""
 
 _NARROWEST, _LOWEST, _HIGH = 30, 28, 40
@@ -39,11 +39,7 @@ def paint_tile(
     have a dashed border. A ``struck`` entry is crossed out.
     """
     colors, side = theme.term(entry.term), min(box.width(), box.height())
-    is_solid = committed and not pale
-    if committed:
-        fill = blend(theme.surface, colors.solid, _PALE if pale else 1.0)
-    else:
-        fill = blend(theme.surface, colors.fill, 0.7)
+    fill = blend(theme.surface, colors.solid, _PALE if pale else 1.0) if committed else colors.fill
     width = max(1.3, side / 28) * min(theme.stroke, 1.3)
     outline = pen(colors.line, width, *(() if committed else (2.5, 1.8)))
     inner = box.adjusted(width / 2, width / 2, -width / 2, -width / 2)
@@ -53,7 +49,7 @@ def paint_tile(
         painter.setPen(pen(blend(fill, theme.text, 0.6), 1.5 * width))
         painter.drawLine(QLineF(inner.bottomLeft(), inner.topRight()))
         painter.drawLine(QLineF(inner.topLeft(), inner.bottomRight()))
-    ink = colors.on_solid if is_solid else colors.on_fill
+    ink = max(colors.on_solid, colors.on_fill, key=lambda color: contrast(color, fill))
     _write_entry(painter, box.adjusted(2, 1, -2, -1), entry, family, ink)
 
 
@@ -62,7 +58,7 @@ def _write_entry(painter: QPainter, room: QRectF, entry: Entry, family: str, ink
     term, members = f"t{entry.term}", entry.configuration
     words = for_display(entry.text[:80])
     if members is not None:
-        words = "old+new" if members.outgoing else "members"
+        words = "joint" if members.outgoing else "config"
     if wide + 4 < _NARROWEST:
         write_fitted(painter, room, term, family, min(0.6 * high, 15), ink, bold=True)
     elif high + 2 < _LOWEST:

@@ -16,9 +16,11 @@ from raftviz.sim.events import Delivered, Lost
 from raftviz.sim.history import Record
 from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common.chart_style import Style, pen
+from raftviz.ui.common.entry_tile import write_fitted
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.common.time_axis import Lanes, TimeScale
+from raftviz.ui.logs.scene import LogsScene
 from raftviz.ui.logs.widget import LogsView
 from raftviz.ui.timeline.widget import TimelineView
 from raftviz.ui.widgets.overlay import Overlay
@@ -142,14 +144,12 @@ class EntryMarks(Marks):
             self._kept.paint(painter, room, is_here, partial(self._paint_entry, is_here=is_here))
 
     def _paint_entry(self, painter: QPainter, room: QRectF, *, is_here: bool) -> None:
-        unit = self.fontMetrics().height() / 15
+        unit = min(self._logs.grid.unit, 1.3)
         box = room.adjusted(_CORNER, _CORNER, 0, 0)
         painter.setPen(pen(self.theme.accent, 2.0 * unit, *(() if is_here else (2.0, 2.0))))
         painter.drawRoundedRect(box, 4, 4)
         if not is_here:
-            painter.setFont(self.font())
-            painter.setPen(QColor(self.theme.muted))
-            painter.drawText(box, Qt.AlignmentFlag.AlignCenter, "none")
+            write_fitted(painter, box, "none", self.font().family(), 12 * unit, self.theme.muted)
         corner = QPointF(box.left() + 2 * unit, box.top() - unit)
         paint_sign(painter, corner, 5.5 * unit, self.theme, 1.2 * unit)
 
@@ -158,7 +158,7 @@ class EntryMarks(Marks):
         table, grid = self._logs.table, self._logs.grid
         if table is None:
             return
-        first, last = grid.columns
+        first, last = LogsScene(table, grid).columns
         for at in grid.rows(len(table.rows)):
             row = table.rows[at]
             other = self._others.get(row.server)

@@ -21,7 +21,8 @@ from raftviz.ui.help.legend_model import Row, rows_for
 from raftviz.ui.help.legend_samples import CRASHES, HEIGHT, WIDTH, Sample
 from raftviz.ui.logs.layout import LogGrid
 from raftviz.ui.logs.model import LogsTable
-from raftviz.ui.logs.painter import LogParts
+from raftviz.ui.logs.painter import paint_pieces
+from raftviz.ui.logs.scene import LogsScene
 from raftviz.ui.timeline.lane_painter import paint_chart
 from raftviz.ui.timeline.marker_painter import paint_signs, paint_strips
 from raftviz.ui.timeline.scene import TimelinePicture
@@ -76,15 +77,14 @@ def paint_chart_sample(
         paint_strips(painter, sample, style)
         paint_signs(painter, sample, style, CRASHES, ())
         return
-    unit, columns = style.unit, max(sample.last_index, 1)
-    column = WIDTH / columns if columns > 1 else 70 * unit
-    aside = 200.0
-    grid = LogGrid(aside, 4.0, column, 38.0, 9.5 * unit, aside + WIDTH, HEIGHT)
-    painter.translate((WIDTH - column * columns) / 2 - aside, 0)
-    parts = LogParts(painter, sample, grid, style, kept)
-    parts.row(sample.rows[0], grid.top)
-    if sample.last_committed:
-        parts.commit_line(1, sample.last_committed)
+    has_footer = bool(sample.last_committed or sample.replication.tallies)
+    pitch, marks = (HEIGHT - 22, 2.0) if has_footer else (HEIGHT - 2, 14.0)
+    left = 2.0 if sample.last_index > 1 else WIDTH / 4 + 1
+    column = (WIDTH - 4) / max(sample.last_index, 2)
+    grid = LogGrid(left, 3.0, column, pitch, marks, WIDTH, 2 * HEIGHT)
+    scene = LogsScene(sample, grid)
+    pieces = [*scene.folds(0), *scene.tiles(0), *scene.commit_line(), *scene.marks(0)]
+    paint_pieces(painter, (*pieces, *scene.counts()), style, kept)
 
 
 class _Model(RowModel):

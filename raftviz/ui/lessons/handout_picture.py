@@ -3,26 +3,25 @@
 from base64 import b64encode
 from html import escape
 
-import attrs
 from PySide6.QtCore import QBuffer, QIODevice, QSize
 from PySide6.QtGui import QFont, QImage, QPainter
 
-from raftviz.sim.history import Moment, hosts_at
+from raftviz.sim.history import Moment
 from raftviz.ui.cluster.painter import Painter
 from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.cluster.screen_reader_text import summary
 from raftviz.ui.common.chart_style import Style
 from raftviz.ui.common.theme import LIGHT
-from raftviz.ui.logs.layout import LogGrid, skipped_indexes
-from raftviz.ui.logs.model import LogsTable, table_of
+from raftviz.ui.logs.layout import LogGrid, grid_for
+from raftviz.ui.logs.model import LogsTable, table_at
 from raftviz.ui.logs.painter import paint_logs
 from raftviz.ui.widgets.pixmap_cache import PixmapCache
 
 PAGE_WIDTH = 680
 """The width of the text and of the pictures in a handout, in pixels of 1/96 inch."""
 
-_WIDTH, _MAX_WIDTH = 900, 1_200
-"""The width of a picture before it is scaled to the page. It is wider only if the logs need more room."""
+_WIDTH = 900
+"""The width of a picture before it is scaled to the page."""
 _DIAGRAM_WIDTH, _DIAGRAM_HEIGHT = 460, 360
 _FONT_PX = 13
 _PIXEL_RATIO = 2.5
@@ -44,7 +43,7 @@ def _image(moment: Moment) -> QImage:
     font = QFont()
     font.setPixelSize(_FONT_PX)
     style = Style.of(LIGHT, font)
-    table = table_of(hosts_at(moment), moment.last, moment.committed, 0, moment.naming)
+    table = table_at(moment)
     grid = _grid(table, style)
     width, height = max(_WIDTH, round(grid.width)), _DIAGRAM_HEIGHT
     is_beside = bool(table.last_index) and grid.width <= _WIDTH - _DIAGRAM_WIDTH
@@ -68,9 +67,6 @@ def _image(moment: Moment) -> QImage:
 
 
 def _grid(table: LogsTable, style: Style) -> LogGrid:
-    """Return a grid with all entries and one empty column. If it is too wide, show the newest entries."""
-    rows, skipped = len(table.rows), skipped_indexes(table.last_index)
-    grid = LogGrid.of(rows, _MAX_WIDTH, _DIAGRAM_HEIGHT, style.unit)
-    grid = attrs.evolve(grid, skipped=skipped, height=grid.y(rows) + 2)
-    width = min(grid.x(table.last_index + 2) - 1, _MAX_WIDTH)
-    return attrs.evolve(grid, width=width, scroll_x=grid.farthest(table.last_index))
+    """Return a grid that fits beside the diagram, or a wider grid if the logs are long."""
+    width = _WIDTH - _DIAGRAM_WIDTH if table.last_index <= 8 else _WIDTH
+    return grid_for(table, width, _DIAGRAM_HEIGHT, style.unit)

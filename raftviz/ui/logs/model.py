@@ -7,11 +7,15 @@ import attrs
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.immutable import NOTHING, value
 from raftviz.raft.log import Entry, Log
-from raftviz.raft.rules import RULES
-from raftviz.raft.server import Leader, Server
+from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.quorum import Configuration
+from raftviz.raft.server import Leader, Server, role_name
 from raftviz.sim.commit_history import Committed
-from raftviz.sim.history import Moment, Record
+from raftviz.sim.events import Acted, Delivered, Lost
+from raftviz.sim.history import Moment, Record, hosts_at
 from raftviz.sim.host import Host, Status
+from raftviz.sim.members import members_of, role_in_cluster
+from raftviz.ui.logs.replication import Replication, check_of, replication_at, rules_at
 
 FIRST_LEADER_APPENDS = "No entries yet. The first leader will append an entry."
 
@@ -49,13 +53,15 @@ class LogRow:
     unknown: frozenset[str] = NOTHING
     leader_log: Log | None = attrs.field(default=None, eq=id)
     naming: Naming = STANDARD_NAMING
+    role: str = ""
+    """The role or the status, such as ``leader`` or ``crashed``. Empty if it is unknown."""
 
 
 @value
 class LogsTable:
     """The logs of all servers at one point of the simulation.
 
-    ``leader`` is the server whose next_index and match_index are shown, or 0. ``last_committed`` is
+    ``leader`` is the server whose next_index and match_index are in the rows, or 0. ``last_committed`` is
     the index of the last committed entry, or 0. ``last_index`` is the index of the last column that
     is not empty.
     """
@@ -66,6 +72,9 @@ class LogsTable:
     last_index: int
     newest_leader: int = 0
     """The leader of the highest term. An entry conflicts if its log contains another one."""
+    replication: Replication = attrs.Factory(Replication)
+    shows_indexes: bool = False
+    """Whether ``leader`` is selected, so that its next_index and match_index are shown."""
 
     @property
     def has_all_logs(self) -> bool:
@@ -92,21 +101,74 @@ class Cell:
     conflicts: bool = False
 
 
+def table_at(moment: Moment, selected: int = 0) -> LogsTable:
+    """Collect all that the logs show at a moment, including the entries that are being replicated."""
+    hosts = hosts_at(moment)
+    members = members_of(hosts.values(), moment.history.settings.cluster.configuration)
+    table = table_of(
+        hosts, moment.last, moment.committed, selected, moment.naming, members.configuration
+    )
+    replication = replication_at(moment, hosts)
+    last = max([table.last_index, *(one.entries[-1].index for one in replication.arrivals)])
+    return attrs.evolve(
+        table, last_index=last, replication=replication, shows_indexes=0 < selected == table.leader
+    )
+
+
+def is_unchanged_by(table: LogsTable, record: Record) -> bool:
+    """Return whether a table is certainly the same after the next event, as after most heartbeats."""
+    event, before, after = record.event, record.before, record.after
+    # -1 stands for a check that only the last event or a disk write keeps visible.
+    if type(event) is Acted or -1 in table.replication.responses:
+        return False
+    flights = record.flights
+    if type(event) is Delivered or type(event) is Lost:
+        if event.flight.id in table.replication.responses or check_of(record):
+            return False
+        flights = (*flights, event.flight)
+    for flight in flights:
+        if type(flight.message) is AppendEntriesRequest and flight.message.entries:
+            return False
+    if any(row.gone is not None for row in table.rows):
+        return False
+    if isinstance(before, Host) and isinstance(after, Host):
+        return before is after or _shown_state(before) == _shown_state(after)
+    return record.part < 0 or before is after
+
+
+def _shown_state(host: Host) -> tuple[object, ...]:
+    server, role = host.server, host.server.role
+    indexes = (role.next_index, role.match_index) if type(role) is Leader else type(role)
+    numbers = server.current_term, server.commit_index, server.last_applied
+    return id(server.log), id(host.disk), host.status, host.unknown, numbers, indexes
+
+
+def commit_words(table: LogsTable) -> list[str]:
+    """Say for each leader why its next entry is not committed yet, or say that there is no leader."""
+    replication = table.replication
+    if replication.lacks_leader and any(r.log.last_index > r.last_committed for r in table.rows):
+        return ["No leader: the dashed entries cannot be committed now."]
+    return [
+        tally.words(tally.next_to_commit, table.rows[0].naming) for tally in replication.tallies
+    ]
+
+
 def table_of(
     hosts: Mapping[int, Host],
     last: Record | None,
     committed: Committed,
     selected: int = 0,
     naming: Naming = STANDARD_NAMING,
+    members: Configuration | None = None,
 ) -> LogsTable:
-    """Collect the data that the logs panel shows. ``last`` is the last event."""
+    """Collect the logs and the states of the servers. ``last`` is the last event."""
     leader = _leader(hosts, selected)
     leads = hosts[leader].server if leader else None
     # A leader of an older term can have entries that the newest leader deletes.
     newest = _leader(hosts, 0)
     log = hosts[newest].server.log if newest else None
     rows = tuple(
-        _row(host, leads, last, committed, None if host.id == newest else log, naming)
+        _row(host, leads, last, committed, None if host.id == newest else log, naming, members)
         for host in hosts.values()
     )
     ends = [max(row.log.last_index, (row.next_index or 1) - 1) for row in rows]
@@ -118,12 +180,7 @@ def no_entries_words(moment: Moment) -> str:
     """Return the text that the logs panel shows if all logs are empty."""
     if moment.history.is_recording:
         return "No entries yet."
-    network, rules = moment.state.network, RULES
-    if network.variants:
-        from raftviz.raft.variants import rules_with  # noqa: PLC0415 - only needed for bugs
-
-        rules = rules_with(network.variants)
-    if rules.begins_with_no_op(moment.history.settings.options.no_op):
+    if rules_at(moment).begins_with_no_op(moment.history.settings.options.no_op):
         return FIRST_LEADER_APPENDS
     return "No entries yet. The leader will append an entry for each command from a client."
 
@@ -141,6 +198,7 @@ def _row(
     committed: Committed,
     leader_log: Log | None,
     naming: Naming,
+    members: Configuration | None,
 ) -> LogRow:
     server = host.server
     view = leads.role if leads is not None and isinstance(leads.role, Leader) else None
@@ -162,7 +220,16 @@ def _row(
         host.unknown,
         leader_log,
         naming,
+        _role(host, members),
     )
+
+
+def _role(host: Host, members: Configuration | None) -> str:
+    if host.status is not Status.UP and "status" not in host.unknown:
+        return host.status.value
+    if host.unknown & {"status", "role"}:
+        return ""
+    return role_name(host.server) if members is None else role_in_cluster(host, members)
 
 
 def _held(host: Host) -> Log:

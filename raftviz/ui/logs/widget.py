@@ -3,23 +3,33 @@
 from functools import partial
 
 import attrs
-from PySide6.QtCore import QPointF, QRect, QRectF, Qt, Signal
+from PySide6.QtCore import QEvent, QPointF, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QAccessible, QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QWheelEvent
 
 from raftviz.reference.panel_titles import panel_title
 from raftviz.session.selection import PickedEntry, PickedServer
-from raftviz.sim.history import Moment, hosts_at
+from raftviz.sim.history import Moment
 from raftviz.ui.common.accessibility import Thing
-from raftviz.ui.common.chart_style import Style, write
+from raftviz.ui.common.chart_style import Style
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.common.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.logs import layout
 from raftviz.ui.logs.goto_entry import GoToEntry
-from raftviz.ui.logs.model import LogsTable, no_entries_words, table_of
-from raftviz.ui.logs.painter import HINT, paint_logs
+from raftviz.ui.logs.model import (
+    LogsTable,
+    commit_words,
+    is_unchanged_by,
+    no_entries_words,
+    table_at,
+)
+from raftviz.ui.logs.pieces import Piece, TextLook
+from raftviz.ui.logs.renderer import LogsRenderer
+from raftviz.ui.logs.scene import logs_pieces
 from raftviz.ui.widgets.buttons import tool_button
-from raftviz.ui.widgets.pixmap_cache import PixmapCache
+
+_MOST_SKIPPED = 40
+"""After more events than this, building the table is faster than checking whether they changed it."""
 
 
 class LogsView(PaintedArea):
@@ -28,17 +38,22 @@ class LogsView(PaintedArea):
     Entries with the same index are in the same column.
     """
 
-    SIZE = (720, 180)  # five rows
+    SIZE = (390, 410)
 
     picked = Signal(object)
     """Emitted when the user selects an entry or a server, with a mouse click or the arrow keys."""
     scrolled = Signal(int)
-    """Emitted when the user scrolls horizontally. The argument is the scroll position in pixels."""
+    """Emitted when the user scrolls horizontally. The argument is the scroll position in columns."""
+    pointed = Signal(int)
+    """Emitted when the mouse enters or leaves a row. The argument is its server, or 0."""
 
     def __init__(self) -> None:
         super().__init__()
         self._style = Style.of(self._theme, self.font())
-        self._kept = PixmapCache()
+        self._renderer = LogsRenderer(self._style)
+        self._grid = layout.LogGrid.of(5, *self.SIZE, self._style.unit)
+        self._reduced_motion = False
+        self._pointed = self._under_mouse = 0
         self.table: LogsTable | None = None
         self._moment: Moment | None = None
         self._selected = 0
@@ -46,17 +61,18 @@ class LogsView(PaintedArea):
         self._follows = True
         self._moves_itself = False
         self._reach = 0
+        self._hidden_variants: frozenset[str] = frozenset()
         self._shown: tuple[int, ...] = ()
         self.setAccessibleName(panel_title("logs"))
-        self.setToolTip(HINT)
         self.horizontalScrollBar().valueChanged.connect(self._scrolled)
+        self.verticalScrollBar().valueChanged.connect(self._fit)
         tip = "Keep the newest entries visible   End"
         self._button = tool_button("Newest →", tip=tip, name="Follow the newest entry")
         self._button.setParent(self.viewport())
         self._button.setCursor(Qt.CursorShape.PointingHandCursor)
         self._button.clicked.connect(self.follow_head)
         self._button.hide()
-        self._marked = 0
+        self._marked = self._turned = 0
         self.going = GoToEntry(self.viewport())
         self.going.wanted.connect(self.go_to)
         self.going.resized.connect(self._place_button)
@@ -66,18 +82,50 @@ class LogsView(PaintedArea):
     # Update the displayed data
 
     def show_moment(self, moment: Moment) -> None:
-        """Show the logs at this point of the simulation."""
-        if self._moment is None or moment.history is not self._moment.history:
+        """Show the logs at this point of the simulation. If only the time has changed, this is fast."""
+        before, self._moment = self._moment, moment
+        if before is None or moment.history is not before.history:
             self._follows, self._marked = True, 0
-        self._moment = moment
-        table = table_of(
-            hosts_at(moment), moment.last, moment.committed, self._selected, moment.naming
+        if before is None or not self._has_same_table(before, moment):
+            self._read_table(moment)
+        if self._renderer.set_time(None if self._reduced_motion else moment.time_us):
+            self.viewport().update()
+
+    def _has_same_table(self, before: Moment, moment: Moment) -> bool:
+        table = self.table
+        return (
+            table is not None
+            and moment.branch is before.branch
+            and 0 <= moment.count - before.count <= _MOST_SKIPPED
+            and moment.secrecy == before.secrecy
+            and moment.history.hidden_variants == self._hidden_variants
+            and all(
+                is_unchanged_by(table, moment.branch[n]) for n in range(before.count, moment.count)
+            )
         )
-        if table == self.table:  # No log has changed, for example after a heartbeat.
-            return
-        self.table = table
-        self._fit()
-        self._describe(self.table)
+
+    def _read_table(self, moment: Moment) -> None:
+        table = table_at(moment, self._selected)
+        self._hidden_variants = frozenset(moment.history.hidden_variants)
+        if table != self.table or not table.last_index:
+            self.table = table
+            self._fit()
+            self._describe(table)
+
+    def set_reduced_motion(self, *, reduced: bool) -> None:
+        """Set whether entries and the commit line appear at their places without moving."""
+        self._reduced_motion = reduced
+        if self._moment is not None:
+            self.show_moment(self._moment)
+
+    def set_pointed(self, server: int) -> None:
+        """Mark the row of the server at which the mouse points. 0 removes the mark."""
+        if server != self._pointed:
+            self._pointed = server
+            self._repaint()
+
+    def _repaint(self) -> None:
+        self._renderer.clear()
         self.viewport().update()
 
     def _restyle(self) -> None:
@@ -93,12 +141,12 @@ class LogsView(PaintedArea):
         """
         self._selected, self._entry = server, entry
         if self._moment is not None:
-            self.show_moment(self._moment)
+            self._read_table(self._moment)
         if entry:
             self._bring_into_view(entry)
         if server:
             self.show_servers((server,))
-        self.viewport().update()
+        self._repaint()
 
     def show_servers(self, servers: tuple[int, ...]) -> None:
         """Scroll until the rows of these servers are visible. If not all rows fit, show the first one."""
@@ -106,41 +154,32 @@ class LogsView(PaintedArea):
         grid, down = self.grid, self.verticalScrollBar()
         rows = self.table.rows if self.table is not None else ()
         for at in reversed([at for at, row in enumerate(rows) if row.server in servers]):
-            whole_rows = max(1, int((grid.height - grid.top) / grid.pitch))
-            first = max(0, at + 1 - whole_rows)
-            down.setValue(round(min(max(down.value(), first * grid.pitch), at * grid.pitch)))
+            down.setValue(min(max(down.value(), at + 1 - grid.row_count), at))
 
     def _bring_into_view(self, index: int) -> None:
-        grid, across = self.grid, self.horizontalScrollBar()
-        left, right = grid.x(index), grid.x(index + 1)
-        if left < grid.left:
-            across.setValue(max(0, across.value() - round(grid.left - left)))
-        elif right > grid.width:
-            across.setValue(across.value() + round(right - grid.width))
+        (first, last), across = self.grid.columns, self.horizontalScrollBar()
+        if not first <= index <= last - (across.value() < across.maximum()):
+            wanted = index - 1 - self._skipped - self.grid.column_count // 2
+            across.setValue(min(max(0, wanted), across.maximum()))
 
     def follow_head(self) -> None:
         """Scroll to the newest entries. Continue to do this when new entries appear."""
         self._follows, self._marked = True, 0
         self._fit()
-        self.viewport().update()
 
     def ask_entry(self) -> None:
         """Show the input field in which the user enters the index of an entry."""
-        self.going.set_last(self.table.last_index if self.table is not None else 0)
         self.going.ask()
 
     def go_to(self, index: int) -> None:
         """Scroll to the entries with this index, and put a frame around them."""
-        grid = self.grid
         self._follows, self._marked = False, index
-        half = (grid.width - grid.left) / 2
-        wanted = (index - grid.skipped - 0.5) * grid.column - half
+        across = self.horizontalScrollBar()
+        wanted = index - 1 - self._skipped - self.grid.column_count // 2
         self._moves_itself = True
-        column = max(0, round(wanted / grid.column))
-        self.horizontalScrollBar().setValue(column * round(grid.column))
+        across.setValue(min(max(0, wanted), across.maximum()))
         self._moves_itself = False
-        self._place_button()
-        self.viewport().update()
+        self._fit()
 
     def reach_to(self, index: int) -> None:
         """Add empty columns up to this index.
@@ -153,13 +192,15 @@ class LogsView(PaintedArea):
             self._fit()
 
     def _describe(self, table: LogsTable) -> None:
-        leader = f"Leader: S{table.leader}" if table.leader else "No leader"
+        name = table.rows[0].naming.name
+        leader = f"Leader: {name(table.leader)}" if table.leader else "No leader"
         words = f"{leader}. Last committed entry: {table.last_committed or 'none'}. Last entry: {table.last_index or 'none'}."
+        words = " ".join((words, *commit_words(table)))
         if words != self.accessibleDescription():
             self.setAccessibleDescription(words)
 
     def _apply_theme(self) -> None:
-        theme, self._kept = self._style.theme, PixmapCache()
+        theme, self._renderer = self._style.theme, LogsRenderer(self._style, self._renderer.time_us)
         for widget in (self._button, self.going.button, self.going.field):
             widget.setFont(self._style.small)
         sheet = (
@@ -183,62 +224,90 @@ class LogsView(PaintedArea):
     @property
     def grid(self) -> layout.LogGrid:
         """The current positions of rows and columns."""
-        count = len(self.table.rows) if self.table else 5
-        size = self.viewport().size()
-        grid = layout.LogGrid.of(count, size.width(), size.height(), self._style.unit)
-        last = max(self.table.last_index if self.table else 0, self._reach)
-        across, down = self.horizontalScrollBar().value(), self.verticalScrollBar().value()
-        return attrs.evolve(
-            grid, scroll_x=across, scroll_y=down, skipped=layout.skipped_indexes(last)
-        )
+        return self._grid
+
+    @property
+    def _last_index(self) -> int:
+        return max(self.table.last_index if self.table else 0, self._reach)
+
+    @property
+    def _skipped(self) -> int:
+        return layout.skipped_indexes(self._last_index)
 
     def _fit(self) -> None:
-        """Update the range of the scroll bars.
+        """Calculate the grid and the ranges of the scroll bars, which count columns and rows.
 
-        If the newest entries were visible before, keep them visible.
+        Until the user scrolls, the most interesting entries stay visible.
         """
-        table, grid = self.table, self.grid
-        last, count = (table.last_index, len(table.rows)) if table else (0, 0)
+        table, size, skipped = self.table, self.viewport().size(), self._skipped
+        if table is None or self._moves_itself:
+            return
+        grid = layout.grid_for(table, size.width(), size.height(), self._style.unit, self._reach)
         across, down = self.horizontalScrollBar(), self.verticalScrollBar()
         self._moves_itself = True
-        most = grid.farthest(max(last, self._reach))
-        set_scroll_range(across, grid.width - grid.left, grid.column, most)
-        set_scroll_range(down, grid.height - grid.top, grid.pitch, grid.lowest(count))
+        set_scroll_range(
+            across, grid.column_count - 1, 1, grid.farthest(self._last_index) - skipped
+        )
+        set_scroll_range(down, grid.row_count, 1, max(0, len(table.rows) - grid.row_count))
         if self._follows:
-            across.setValue(across.maximum())
+            across.setValue(max(0, grid.folded - skipped))
         self._moves_itself = False
+        folded = grid.folded if self._follows else skipped + across.value()
+        self.going.set_last(table.last_index)
+        self._grid = attrs.evolve(grid, folded=folded, scroll_y=down.value() * grid.pitch)
         self._place_button()
+        self._repaint()
 
     def _scrolled(self, value: int) -> None:
         """Scroll the logs. If the newest entries are now visible, also show new entries from now on."""
         if not self._moves_itself:
             self.scrolled.emit(value)
-            self._follows = value >= self.horizontalScrollBar().maximum()
-            self._place_button()
-            self.viewport().update()
+            self._follows = value >= self.horizontalScrollBar().maximum() and self._shows_end
+            self._fit()
+
+    @property
+    def _shows_end(self) -> bool:
+        """Whether the most interesting entries are the newest entries."""
+        table, grid = self.table, self.grid
+        if table is None:
+            return True
+        best = layout.grid_for(table, grid.width, grid.height, self._style.unit, self._reach)
+        return best.columns[1] >= self._last_index
 
     def _place_button(self) -> None:
-        """Place the buttons “Newest” and “Go to…” at the top right. Hide the buttons that are not needed."""
-        right = self.viewport().width() - 8
+        """Place the buttons “Newest” and “Go to…” below the names. Hide the buttons that are not needed.
+
+        If the footer is too low, the buttons are at the top right.
+        """
+        grid = self.grid
+        right, bottom = round(grid.width) - 8, round(grid.height) - 3
         self._button.setVisible(not self._follows)
         self.going.setVisible(self.horizontalScrollBar().maximum() > 0 or self.going.is_asking)
         for widget in (self.going, self._button):
-            size = widget.sizeHint()
-            widget.setGeometry(QRect(right - size.width(), 1, size.width(), size.height()))
-            if not widget.isHidden():
-                right -= size.width() + 4
+            if widget.isHidden():
+                continue
+            wide, high = widget.sizeHint().width(), widget.sizeHint().height()
+            corner = (4, bottom - high) if grid.footer > 2 * grid.line else (right - wide, 1)
+            widget.setGeometry(QRect(*corner, wide, high))
+            right, bottom = right - wide - 4, bottom - high - 2
 
     # Handle Qt events
 
     def _paint(self, painter: QPainter, area: QRectF) -> None:
-        if self.table is None:
-            return
-        style, grid = self._style, self.grid
-        marks = {"entry": self._entry, "framed": self._marked}
-        paint_logs(painter, self.table, grid, style, self._selected, self._kept, **marks)
-        if not self.table.last_index:
-            room = area.adjusted(grid.left, grid.top, 0, 0)
-            write(painter, room, self._no_entries, style.small, style.theme.muted)
+        self._renderer.paint(painter, area, self._pieces)
+
+    def _pieces(self) -> list[Piece]:
+        table, grid = self.table, self.grid
+        if table is None:
+            return []
+        pointed = self._under_mouse or self._pointed
+        pieces = logs_pieces(
+            table, grid, self._selected, entry=self._entry, framed=self._marked, pointed=pointed
+        )
+        if not table.last_index:
+            room = Box(grid.left + 12, grid.top + 8, grid.width - grid.left - 24, 5 * grid.line)
+            pieces.append(Piece(TextLook(self._no_entries, 13 * grid.unit, wraps=True), room))
+        return pieces
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:  # noqa: ARG002
@@ -257,6 +326,24 @@ class LogsView(PaintedArea):
         found = self._found(event.position())
         if event.button() == Qt.MouseButton.LeftButton and found is not None:
             self.picked.emit(found)
+
+    @guarded
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        """Mark the row at the mouse position."""
+        rows = self.table.rows if self.table is not None else ()
+        at = self.grid.row_at(event.position().y(), len(rows))
+        self._point_at(0 if at is None else rows[at].server)
+
+    @guarded
+    def leaveEvent(self, event: QEvent) -> None:  # noqa: ARG002
+        """Remove the mark from the row that the mouse has left."""
+        self._point_at(0)
+
+    def _point_at(self, server: int) -> None:
+        if server != self._under_mouse:
+            self._under_mouse = server
+            self._repaint()
+            self.pointed.emit(server)
 
     def _found(self, position: QPointF) -> PickedEntry | PickedServer | None:
         """Return the entry or server at a position in the widget."""
@@ -306,8 +393,11 @@ class LogsView(PaintedArea):
         across, down = self.horizontalScrollBar(), self.verticalScrollBar()
         vertical = event.modifiers() & Qt.KeyboardModifier.ShiftModifier and down.maximum() > 0
         bar = down if vertical or across.maximum() == 0 else across
-        delta = turned.y() or turned.x()
-        bar.setValue(bar.value() - round(delta / 120 * 2 * bar.singleStep()))
+        # A touchpad sends many small steps, each of which is less than a column.
+        self._turned += turned.y() or turned.x()
+        steps = int(self._turned / 60)
+        self._turned -= 60 * steps
+        bar.setValue(bar.value() - steps)
         event.accept()
 
     def accessible_things(self) -> list[Thing]:
@@ -322,7 +412,13 @@ class LogsView(PaintedArea):
             server, y = row.server, grid.y(at)
             head = Box(0, y, grid.left, grid.pitch)
             pick = partial(self.picked.emit, PickedServer(server))
-            things.append(Thing((server, 0), layout.row_words(row), head, pick))
+            marks = (
+                layout.mark_words(table, row, row.next_index or 0)
+                if self._selected == table.leader
+                else ""
+            )
+            about = ". ".join(filter(None, (layout.row_words(row), marks)))
+            things.append(Thing((server, 0), about, head, pick))
             for index in range(first, min(last, table.last_index) + 1):
                 words = layout.cell_words(table, row, index)
                 if words:

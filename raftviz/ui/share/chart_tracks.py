@@ -1,10 +1,9 @@
 """Lists what the logs and the timeline of a shared page show. The window's code paints all their symbols."""
 
-from collections.abc import Callable, Generator, Sequence
+from collections.abc import Callable, Generator, Iterable, Sequence
 from operator import attrgetter, is_
 
 import attrs
-from PySide6.QtCore import QRectF
 from PySide6.QtGui import QFont, QPainter
 
 from raftviz.session.bookmarks import Bookmark
@@ -18,7 +17,9 @@ from raftviz.ui.common.theme import Theme
 from raftviz.ui.common.time_axis import TimeScale
 from raftviz.ui.logs.layout import LogGrid, entry_words
 from raftviz.ui.logs.model import Cell, LogRow, LogsTable, cells, table_of
-from raftviz.ui.logs.painter import LogParts, cell_key, paint_cell
+from raftviz.ui.logs.painter import paint_pieces
+from raftviz.ui.logs.pieces import AreaLook, Piece, SnapshotLook, TextLook
+from raftviz.ui.logs.scene import LogsScene, tile_of
 from raftviz.ui.share.drawings import THEMES, Drawings, Track
 from raftviz.ui.timeline import marker_painter
 from raftviz.ui.timeline.branches_and_bookmarks import TimelineContext
@@ -72,7 +73,7 @@ class LogTracks:
     def __init__(self, symbols: ChartSymbols, start: Moment) -> None:
         self._symbols = symbols
         hosts = start.state.hosts
-        self._grid = LogGrid.of(len(hosts), 400, 0, symbols.style.unit)
+        self._grid = LogGrid.of(len(hosts), 400, 101 + 44 * len(hosts), 1.0)
         longest = max(host.server.log.last_index for host in hosts.values())
         self._first = max(1, longest - EARLIER_ENTRIES)
         self._table = LogsTable((), 0, 0, 0)
@@ -84,37 +85,27 @@ class LogTracks:
     def data(self) -> dict[str, object]:
         """The tracks, as the script of the page reads them."""
         grid, style = self._grid, self._symbols.style
-        count, column = len(self._rows), Box(grid.left, grid.top, grid.column, grid.pitch)
+        line = Box(grid.left - 1, grid.top - 4, 2.5, len(self._rows) * grid.pitch)
         return {
             "grid": [grid.left, grid.top, grid.column, grid.pitch, style.small.pixelSize()],
-            "size": (400, grid.y(count) + 2),
+            "size": (400, grid.y(len(self._rows)) + 2),
             "first": self._first,
             "names": [row.naming.name(row.server) for row in self._table.rows],
             "ends": self._ends,
             "rows": self._rows,
             "cells": self._cells,
-            "line": self._part(
-                ("line", count),
-                Box(grid.left - 2, 0, 4, grid.y(count)),
-                lambda parts: parts.commit_line(count),
-            ),
-            "marks": [
-                self._part("next", column, lambda parts: parts.next_index(1, grid.top)),
-                self._part("match", column, lambda parts: parts.match_index(1, grid.top)),
-                self._part("no match", column, lambda parts: parts.match_index(0, grid.top)),
-            ],
+            "line": self._part([Piece(AreaLook("good"), line)], line),
+            "marks": [0, 0, 0],
         }
 
-    def _part(
-        self,
-        key: object,
-        box: Box,
-        paint: Callable[[LogParts], object],
-    ) -> int:
-        def with_parts(painter: QPainter, style: Style) -> None:
-            paint(LogParts(painter, self._table, self._grid, style, NoCache()))
-
-        return self._symbols.number(("logs", key), box, with_parts)
+    def _part(self, pieces: Iterable[Piece], box: Box, about: str = "") -> int:
+        every = tuple(pieces)
+        return self._symbols.number(
+            (every, about),
+            box.grown(2, 2),
+            lambda painter, style: paint_pieces(painter, every, style, NoCache()),
+            about,
+        )
 
     def note(self, count: int, moment: Moment, *, is_quiet: bool) -> None:
         """Add the logs after the first ``count`` events of the page, like ``DiagramTracks.note``."""
@@ -123,7 +114,9 @@ class LogTracks:
         table = table_of(moment.state.hosts, moment.last, moment.committed, naming=moment.naming)
         before, self._table = self._table, table
         last = table.last_committed
-        label = self._part(last, Box(0, 0, self._grid.left, self._grid.top), LogParts.committed)
+        box = Box(2, 0, self._grid.left - 4, self._grid.top)
+        words = TextLook(f"committed {last}" if last else "", 12, "good")
+        label = self._part([Piece(words, box)], box)
         self._ends.note(count, (table.last_index, last, label))
         for at, row in enumerate(table.rows):
             old = before.rows[at] if before.rows else None
@@ -137,30 +130,21 @@ class LogTracks:
 
     def _note_row(self, count: int, at: int, row: LogRow) -> None:
         grid, log = self._grid, row.log
-        key = row.naming.name(row.server), row.status, row.leads and row.term
-        title = self._part(
-            key, Box(0, grid.top, grid.left, grid.pitch), lambda parts: parts.name(row, grid.top)
-        )
+        names = LogsScene(LogsTable((row,), 0, 0, 0), grid).names(0)
+        title = self._part(names, Box(0, grid.top, grid.left, grid.pitch))
         snapshot = None
         if log.snapshot_index or "log" in row.unknown:
             snapshot = self._snapshot(row)
-        has_marks = self._table.leader not in (0, row.server)
-        marks = (row.next_index, row.match_index) if has_marks else (None, None)
-        self._rows[at].note(count, (title, *marks, snapshot))
+        self._rows[at].note(count, (title, None, None, snapshot))
 
     def _snapshot(self, row: LogRow) -> tuple[int, int, int]:
         """Return the last index of a snapshot, its area, and its label."""
         grid, index = self._grid, row.log.snapshot_index if "log" not in row.unknown else 3
-        cell, text = grid.cell(1, grid.top), LogParts.snapshot_text(row)
+        cell = grid.cell(1, grid.top)
+        text = "unknown" if row.unknown & {"log", "entries"} else "snapshot"
         wider = min(index - 1, _SNAPSHOT_COLUMNS) * grid.column
         area = Box(cell.x - wider, cell.y, cell.w + wider, cell.h)
-        return (
-            index,
-            self._part(area, area.grown(2, 2), lambda parts: parts.snapshot_area(QRectF(*area))),
-            self._part(
-                text, cell.grown(70, 0), lambda parts: parts.snapshot_label(text, QRectF(*cell))
-            ),
-        )
+        return index, self._part([Piece(SnapshotLook(text, 12), area)], area), 0
 
     def _note_cells(
         self, count: int, tracks: dict[int, Track], row: LogRow, old: LogRow | None
@@ -173,13 +157,8 @@ class LogTracks:
             tracks.setdefault(index, Track()).note(count, shown.get(index, 0))
 
     def _cell(self, row: LogRow, cell: Cell) -> int:
-        key, box = cell_key(row, cell), self._grid.cell(1, self._grid.top)
-        return self._symbols.drawings.known(key) or self._symbols.number(
-            key,
-            box.grown(2, 2),
-            lambda p, style: paint_cell(p, row, cell, QRectF(*box), style, NoCache()),
-            entry_words(cell, row.naming),
-        )
+        box = self._grid.cell(1, self._grid.top)
+        return self._part([Piece(tile_of(row, cell), box)], box, entry_words(cell, row.naming))
 
 
 def _last_index(row: LogRow) -> int:

@@ -271,7 +271,7 @@ def test_positions_left_of_the_columns_return_zero() -> None:
 
 
 def test_the_number_of_visible_columns_does_not_depend_on_the_log() -> None:
-    first, last = LogGrid(90, 40, 70, 28, 8, 800, 180, scroll_x=70 * 50_000).columns
+    first, last = LogGrid(90, 40, 70, 28, 8, 800, 180, folded=50_000).columns
 
     assert first == 50_001
     assert last - first < 13
@@ -285,11 +285,11 @@ def test_a_short_log_needs_no_scrolling() -> None:
     assert GRID.farthest(5) == 0
 
 
-def test_scrolling_to_the_end_leaves_space_for_the_next_entry() -> None:
+def test_scrolling_to_the_end_shows_the_last_entry_in_the_last_column() -> None:
     scroll = GRID.farthest(100_000)
-    first, last = LogGrid(90, 40, 70, 28, 8, 800, 180, scroll_x=scroll).columns
+    first, last = LogGrid(90, 40, 70, 28, 8, 800, 180, folded=scroll).columns
 
-    assert first < 100_000 < last
+    assert first < 100_000 == last
 
 
 _NOTHING = Committed(CommitHistory(), 0)
@@ -361,11 +361,10 @@ def test_an_empty_log_announces_the_no_op_entry_of_the_first_leader(
 
 
 def test_scrolling_to_the_bottom_shows_whole_rows_and_the_last_server() -> None:
-    scroll = GRID.lowest(9)
-    scrolled = LogGrid(90, 40, 70, 28, 8, 800, 180, scroll_y=scroll)
+    scrolled = attrs.evolve(GRID, scroll_y=(9 - GRID.row_count) * GRID.pitch)
 
-    assert scroll % GRID.pitch == 0
-    assert scrolled.y(9) <= GRID.height + 2
+    assert scrolled.rows(9)[-1] == 8
+    assert scrolled.y(9) <= GRID.height
 
 
 def test_the_tooltip_of_a_configuration_entry_names_the_members() -> None:

@@ -3,9 +3,10 @@
 import itertools
 import sys
 
+import attrs
 import pytest
-from PySide6.QtCore import QPoint, QPointF, Qt
-from PySide6.QtGui import QWheelEvent
+from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
+from PySide6.QtGui import QMouseEvent, QWheelEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QToolButton
 from pytestqt.qtbot import QtBot
@@ -17,10 +18,11 @@ from raftviz.sim.history import Moment
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
 from raftviz.sim.world import World, new_history
-from raftviz.ui.common.chart_style import Style
 from raftviz.ui.common.theme import DARK, LIGHT, Theme
 from raftviz.ui.logs.layout import LogGrid
 from raftviz.ui.logs.widget import LogsView
+from tests.sim.worlds import led_by
+from tests.ui.logs.test_replication import sending
 
 LEFT = Qt.MouseButton.LeftButton
 
@@ -36,7 +38,7 @@ def world() -> World:
 def view(qtbot: QtBot, world: World) -> LogsView:
     view = LogsView()
     qtbot.addWidget(view)
-    view.resize(800, 180)
+    view.resize(390, 410)
     with qtbot.waitExposed(view):
         view.show()
     view.show_moment(now(world))
@@ -48,12 +50,7 @@ def now(world: World) -> Moment:
 
 
 def grid(view: LogsView) -> LogGrid:
-    size = view.viewport().size()
-    scroll = float(view.horizontalScrollBar().value())
-    made = LogGrid.of(5, size.width(), size.height(), Style.of(LIGHT, view.font()).unit)
-    return LogGrid(
-        made.left, made.top, made.column, made.pitch, made.marks, made.width, made.height, scroll
-    )
+    return view.grid
 
 
 def spot(view: LogsView, row: int, index: int) -> QPoint:
@@ -236,7 +233,7 @@ def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
     world.run_until(ms(500))
     view = LogsView()
     qtbot.addWidget(view)
-    view.resize(800, 180)
+    view.resize(390, 410)
     with qtbot.waitExposed(view):
         view.show()
     view.show_moment(now(world))
@@ -294,3 +291,54 @@ def test_escape_closes_the_field_for_an_index(view: LogsView) -> None:
 
     assert view.going.button.isVisible()
     assert view._follows
+
+
+def test_pointing_at_a_row_names_its_server(view: LogsView) -> None:
+    told = []
+    view.pointed.connect(told.append)
+    place = QPointF(20, view.grid.y(2) + 8)
+    none = Qt.MouseButton.NoButton
+    move = QMouseEvent(
+        QEvent.Type.MouseMove, place, place, none, none, Qt.KeyboardModifier.NoModifier
+    )
+    QApplication.sendEvent(view.viewport(), move)
+    QApplication.sendEvent(view, QEvent(QEvent.Type.Leave))
+
+    assert told == [3, 0]
+
+
+def test_the_row_of_a_server_in_the_ring_can_be_marked(view: LogsView) -> None:
+    before = view.grab().toImage()
+    view.set_pointed(2)
+
+    assert view.grab().toImage() != before
+
+
+@pytest.mark.parametrize("reduced", [False, True])
+def test_a_tile_lands_unless_motion_is_reduced(view: LogsView, reduced: bool) -> None:
+    moment = now(sending())
+    view.set_reduced_motion(reduced=reduced)
+    view.show_moment(moment)
+    before = view.grab().toImage()
+    arrives_us = min(one.arrives_us for one in view.table.replication.arrivals)
+    view.show_moment(attrs.evolve(moment, time_us=arrives_us - 100))
+
+    assert (view.grab().toImage() == before) is reduced
+
+
+def test_heartbeats_neither_read_nor_arrange_the_logs(view: LogsView, monkeypatch) -> None:
+    world = led_by()
+    world.run_until(world.time_us + ms(100))
+    view.show_moment(now(world))
+    view.grab()
+    for name in ("table_at", "logs_pieces"):
+        monkeypatch.setattr(
+            f"raftviz.ui.logs.widget.{name}", lambda *_, **__: calls.append(1) or []
+        )
+    calls: list[int] = []
+    for _ in range(40):
+        world.step()
+        view.show_moment(now(world))
+        view.grab()
+
+    assert not calls

@@ -1,0 +1,401 @@
+"""Arranges the picture of the logs: a row for each server, and a column for each log index."""
+
+from collections.abc import Iterator
+from itertools import groupby
+
+from raftviz.raft.immutable import value
+from raftviz.raft.log import Command, Entry
+from raftviz.sim.host import Status
+from raftviz.sim.units import NEVER, ms
+from raftviz.ui.common.geometry import Box, text_width
+from raftviz.ui.logs.layout import LogGrid
+from raftviz.ui.logs.model import Cell, LogRow, LogsTable, cells, commit_words
+from raftviz.ui.logs.pieces import (
+    AreaLook,
+    CopiesLook,
+    Ink,
+    Motion,
+    Piece,
+    SignLook,
+    SnapshotLook,
+    TextLook,
+    TileLook,
+)
+
+ON_ITS_WAY, WILL_BE_DELETED, COMMITTED = "on its way", "will be deleted", "committed"
+COMPARED = "compared"
+
+SELECTION_GAP = 4.0
+"""The distance between a selected entry and the box of its frame, in pixels."""
+
+_SLIDE_US = ms(3)
+"""The simulated time in which the commit line moves to its next place."""
+
+_Tag = tuple[str, Ink]
+
+
+def logs_pieces(
+    table: LogsTable,
+    grid: LogGrid,
+    selected: int = 0,
+    *,
+    entry: int = 0,
+    framed: int = 0,
+    pointed: int = 0,
+) -> list[Piece]:
+    """Return the visible pieces in the order in which they are painted.
+
+    ``selected`` is the selected server, and ``entry`` is the index of the selected entry in its log.
+    There is a frame around the column ``framed``. The mouse points at the server ``pointed``.
+    """
+    scene, pieces = LogsScene(table, grid), list[Piece]()
+    rows, (first, last) = grid.rows(len(table.rows)), scene.columns
+    for at in rows:
+        server, band = table.rows[at].server, Box(2, grid.y(at) - 2, grid.width - 4, grid.pitch)
+        if server in (selected, pointed):
+            pieces.append(Piece(AreaLook("accent_soft" if server == pointed else "raised"), band))
+        if server == selected and not entry:
+            pieces.append(Piece(AreaLook("text", 1.2), band))
+        pieces += (*scene.names(at), *scene.folds(at), *scene.tiles(at))
+    pieces += scene.commit_line()
+    for at in rows:
+        pieces += scene.marks(at)
+        if table.rows[at].server == selected and first <= entry <= last:
+            box = grid.cell(entry, grid.y(at)).grown(SELECTION_GAP, SELECTION_GAP)
+            pieces.append(Piece(SignLook("selection"), box))
+    if first <= framed <= last:
+        box = Box(grid.x(framed), 2, grid.column, scene.bottom - 2)
+        pieces.append(Piece(AreaLook("accent", 1.6 * grid.unit), box))
+    return [*pieces, *scene.header(), *scene.counts(), *scene.sentence()]
+
+
+def tile_of(row: LogRow, cell: Cell, *, struck: bool = False) -> TileLook:
+    """Return the look of an entry. If the entry was just deleted, it is struck out."""
+    if cell.entry is None:
+        assert cell.gone is not None  # ``cells`` returns no empty cells
+        return TileLook(_plain(cell.gone), struck=True, crashed=True)
+    pale, crashed = cell.committed and not cell.known_committed, row.status is Status.CRASHED
+    committed = cell.committed or cell.known_committed
+    return TileLook(_plain(cell.entry), committed, pale, struck, cell.durable, crashed)
+
+
+def _plain(entry: Entry) -> Entry:
+    """Return an entry without the fields that its tile does not show."""
+    return Entry(0, entry.term, entry.command and Command(entry.command.text), entry.configuration)
+
+
+@value(eq=False)
+class LogsScene:
+    """Yields the pieces of each part of the logs. ``at`` is the number of a row, from 0."""
+
+    table: LogsTable
+    grid: LogGrid
+
+    @property
+    def columns(self) -> tuple[int, int]:
+        """The first and the last index with tiles. If more entries follow, the last column is a fold."""
+        first, last = self.grid.columns
+        return first, last - (self.table.last_index > last > first)
+
+    @property
+    def bottom(self) -> float:
+        """The y coordinate of the lower edge of the last visible row."""
+        return self.grid.y(self.grid.rows(len(self.table.rows)).stop)
+
+    def header(self) -> Iterator[Piece]:
+        """Yield the index of each column, and the indexes that are folded."""
+        grid, (first, last) = self.grid, self.columns
+        size, high = 13 * grid.unit, grid.top - 3
+        for index in range(first, last + 1):
+            text = str(index)
+            if text_width(text, 9) > grid.column + 4:
+                text = f"…{text[-3:]}"
+            yield Piece(TextLook(text, size), Box(grid.x(index), 0, grid.column, high))
+        before = "entry" if first == 1 else "1 …" if first == 2 else f"1–{first - 1} …"
+        yield Piece(TextLook(before, 12 * grid.unit, align=1), Box(2, 0, grid.left - 5, high))
+        if last < grid.columns[1]:
+            after = TextLook(f"… {self.table.last_index}", 12 * grid.unit)
+            yield Piece(after, Box(grid.x(last + 1), 0, grid.column, high))
+
+    def names(self, at: int) -> Iterator[Piece]:
+        """Yield the name and the role of a server."""
+        grid, row, unit = self.grid, self.table.rows[at], self.grid.unit
+        name, y, left = row.naming.name(row.server), grid.y(at), 7 * unit
+        wide = grid.left - left - (grid.fold if grid.folded else 0) - 2
+        ink: Ink = "muted" if row.status is Status.CRASHED else "text"
+        role_ink: Ink = "text" if row.leads else "muted"
+        high = min(grid.pitch - 3, 34 * unit)
+        if high >= 23:
+            top, size = y + max(-1, (grid.entry_height - high) / 2), min(17 * unit, 0.52 * high)
+            above = Box(left, top, wide, 0.55 * high)
+            below = Box(left, top + above.h, wide, 0.45 * high)
+        else:
+            size, used = 12.0, min(text_width(name, 12, bold=True), wide)
+            above = Box(left, y, used, grid.entry_height)
+            below = Box(left + used, y, wide - used, grid.entry_height)
+        yield Piece(TextLook(name, size, ink, -1, bold=True), above)
+        if row.role and below.w > 20:
+            small = min(12 * unit, 0.8 * size)
+            yield Piece(TextLook(row.role, small, role_ink, -1, bold=row.leads), below)
+        after = text_width(name, size, bold=True) + 1
+        if row.leads and after + size <= above.w:
+            crown = Box(left + after, above.y + (above.h - 0.7 * size) / 2, size, 0.7 * size)
+            yield Piece(SignLook("crown", row.term), crown)
+
+    def folds(self, at: int) -> Iterator[Piece]:
+        """Yield what stands for the entries that are folded, in a snapshot, or unknown."""
+        grid, row, (first, last) = self.grid, self.table.rows[at], self.columns
+        log, size, cell = row.log, 12 * grid.unit, grid.cell(first, grid.y(at))
+        whole = cell._replace(w=(last - first) * grid.column + cell.w)
+        if "log" in row.unknown:
+            yield Piece(SnapshotLook("log unknown", size), whole)
+            return
+        stubs = []
+        if grid.folded and log.last_index:
+            stubs.append(cell._replace(x=grid.left - grid.fold, w=grid.fold - 2))
+        if log.last_index > last:
+            stubs.append(grid.cell(last + 1, grid.y(at)))
+        for stub in stubs:
+            yield Piece(AreaLook("muted", 0.8), stub.grown(-0.5, -0.5))
+            yield Piece(TextLook("…", size, bold=True), stub)
+        if log.snapshot_index >= first:
+            area = cell._replace(w=(min(log.snapshot_index, last) - first) * grid.column + cell.w)
+            word = "unknown" if "entries" in row.unknown else "snapshot"
+            text = f"{word} up to entry {log.snapshot_index}"
+            yield Piece(SnapshotLook(text if text_width(text, size) < area.w else word, size), area)
+        if 0 < log.last_index < first - 1 and not self._arriving(row) and row.gone is None:
+            yield Piece(TextLook(f" ends at entry {log.last_index}", size, align=-1), whole)
+
+    def tiles(self, at: int) -> Iterator[Piece]:
+        """Yield the entries of a server."""
+        row, y = self.table.rows[at], self.grid.y(at)
+        doomed = self._first_doomed(row)
+        for cell in cells(row, *self.columns):
+            look = tile_of(row, cell, struck=cell.index >= doomed)
+            yield Piece(look, self.grid.cell(cell.index, y))
+
+    def marks(self, at: int) -> Iterator[Piece]:
+        """Yield what happens in a row: entries on their way, checks, and the leader's indexes."""
+        grid, row, y = self.grid, self.table.rows[at], self.grid.y(at)
+        first, last = self.columns
+        doomed = self._first_doomed(row)
+        tags = {c.index: _tag(row, c, doomed) for c in cells(row, first, last)}
+        yield from self._slots(at, tags)
+        for check in self.table.replication.checks:
+            if not first <= check.index <= last:
+                continue
+            ink: Ink = "accent" if check.matches else "text"
+            if row.server == check.follower:
+                tags[check.index] = check.label, ink
+            elif row.server == check.leader and row.log.term_at(check.index) == check.term:
+                tags[check.index] = COMPARED, ink
+            else:
+                continue
+            yield Piece(AreaLook(ink, 2 * grid.unit), grid.cell(check.index, y).grown(0.5, 0.5))
+        high = min(14 * grid.unit, max(12, grid.marks))
+        top = min(grid.entry_height - 1, grid.pitch - high - 2)
+        if self.table.shows_indexes and row.server != self.table.leader:
+            line = min(13 * grid.unit, max(9, grid.marks / 2))
+            yield from self._indexes(row, y + grid.pitch - line - 1, line)
+            top = min(top, grid.pitch - line - high)
+            if top < grid.entry_height - 6:
+                # Tags would cover the commands, so keep only those that tell what happens now.
+                tags = {index: tag for index, tag in tags.items() if tag and tag[1] != "muted"}
+        yield from self._tags(tags, y + top, high)
+
+    def _first_doomed(self, row: LogRow) -> int:
+        """Return the first index of the entries that a request in flight will delete, or ``NEVER``."""
+        arrivals = self.table.replication.arrivals
+        return min(
+            (one.conflict for one in arrivals if one.follower == row.server and one.conflict),
+            default=NEVER,
+        )
+
+    def _arriving(self, row: LogRow) -> dict[int, tuple[Entry, int, int, int]]:
+        """Return the visible entries that are on their way, with their leader and the times of landing."""
+        (first, last), found = self.columns, dict[int, tuple[Entry, int, int, int]]()
+        mine = [one for one in self.table.replication.arrivals if one.follower == row.server]
+        for one in sorted(mine, key=lambda one: -one.lands_us):
+            start = one.entries[0].index
+            for entry in one.entries[max(0, first - start) : max(0, last - start + 1)]:
+                is_stored = row.log.term_at(entry.index) == entry.term
+                if entry.index > row.log.snapshot_index and not is_stored:
+                    found[entry.index] = entry, one.leader, one.lands_us, one.arrives_us
+        return found
+
+    def _slots(self, at: int, tags: dict[int, _Tag | None]) -> Iterator[Piece]:
+        """Yield a slot for each entry that is on its way, and the tile that lands in this slot."""
+        grid, row = self.grid, self.table.rows[at]
+        size = min(11 * grid.unit, grid.entry_height / 2)
+        for index, (entry, leader, lands_us, arrives_us) in self._arriving(row).items():
+            box = grid.cell(index, grid.y(at))
+            if index not in tags:
+                yield Piece(AreaLook("muted", 1.2, dotted=True), box.grown(-0.5, -0.5))
+                if box.w < 30 or box.h < 21:
+                    tags[index] = ON_ITS_WAY, "muted"
+                else:
+                    for line, words in enumerate(ON_ITS_WAY.rsplit(" ", 1)):
+                        y = box.y + box.h / 2 + (line - 1) * size
+                        yield Piece(TextLook(words, size), box._replace(y=y, h=size))
+            if lands_us < NEVER:
+                dy = grid.pitch * (0.5 if leader > row.server else -0.5)
+                motion = Motion(lands_us, arrives_us, 0.0, dy, appears=True)
+                yield Piece(TileLook(_plain(entry)), box, motion)
+
+    def _tags(self, tags: dict[int, _Tag | None], y: float, high: float) -> Iterator[Piece]:
+        """Yield one tag for each run of entries with the same tag. Tags never cover each other."""
+        grid, size, placed = self.grid, max(9, high - 3), list[tuple[_Tag, float, float]]()
+        for tag, run in groupby(sorted(tags), tags.get):
+            if tag is not None:
+                indexes = [*run]
+                wide = text_width(tag[0], size, bold=tag[1] != "muted") + 4
+                left, right = grid.x(indexes[0]), grid.x(indexes[-1] + 1)
+                if len(set(tags.values()) - {None}) == 1:
+                    wide = max(wide, right - left - 8)
+                free = sum(placed[-1][1:]) + 2 if placed else grid.left - 2
+                placed.append((tag, max((left + right - wide) / 2, free), wide))
+        limit = grid.width - 2
+        while len(placed) > 1 and sum(wide + 2 for _, _, wide in placed) > limit - grid.left + 2:
+            placed.remove(max(placed, key=lambda one: one[0][1] == "muted"))
+        for (text, ink), x, wide in reversed(placed):
+            limit = min(x, limit - wide)
+            look = TextLook(text, size, ink, bold=ink != "muted", framed=True)
+            yield Piece(look, Box(limit, y, wide, high))
+            limit -= 2
+
+    def _indexes(self, row: LogRow, y: float, high: float) -> Iterator[Piece]:
+        """Yield the leader's match_index and next_index for a follower, each with its name and value."""
+        grid, (first, last) = self.grid, self.columns
+        size, side = max(9, min(11 * grid.unit, high)), 0.65 * high
+
+        def place(index: int) -> float:
+            if index < first:
+                return grid.left - side
+            return min(grid.x(min(index, last + 1)) + grid.column / 2, grid.width - side)
+
+        def label(name: str, index: int | None, ink: Ink) -> Piece:
+            text = f"{name} {index}"
+            wide = 0.0 if index is None else text_width(text, size)
+            return Piece(TextLook(text, size, ink), Box(0, y, wide, high))
+
+        dot = place(row.match_index or 0)
+        arrow = max(place(row.next_index or 0), dot + 1.2 * side)
+        match = label("match_index", row.match_index, "text")
+        following = label("next_index", row.next_index, "accent")
+        # Each name stands beside its sign. Without room on the right, next_index is before its sign.
+        match_x, next_x = dot - side / 2 - match.box.w, arrow + side / 2
+        has_signs = True
+        if match_x < 2:
+            match_x = dot + side / 2 if arrow - dot - side > match.box.w else 2
+            next_x = max(next_x, match_x + match.box.w)
+        if next_x + following.box.w > grid.width:
+            next_x = arrow - side / 2 - following.box.w
+            if next_x < max(dot + side / 2, match_x + match.box.w):
+                # The signs would stand beside the wrong names, so write only the values.
+                next_x = grid.width - 6 - following.box.w
+                match_x, has_signs = next_x - match.box.w, False
+        signs = SignLook("match_index"), SignLook("next_index")
+        for sign, x, text, left in zip(
+            signs, (dot, arrow), (match, following), (match_x, next_x), strict=True
+        ):
+            if not text.box.w:  # A recording does not contain this index.
+                continue
+            yield Piece(text.look, text.box.moved(left, 0))
+            if has_signs and not match_x < x < match_x + match.box.w:
+                yield Piece(sign, Box.around(x, y + high / 2, side / 2, side / 2))
+
+    def commit_line(self) -> Iterator[Piece]:
+        """Yield the line after the last committed entry, and its label."""
+        grid, table, (first, last) = self.grid, self.table, self.columns
+        index, unit, moved = table.last_committed, grid.unit, table.replication
+        if not index:
+            return
+        x, motion = grid.x(min(max(index + 1, first), last + 1)), None
+        text = f"{COMMITTED} up to {index}"
+        if first - 1 <= index <= last:
+            text, start = COMMITTED, grid.x(max(moved.committed_before + 1, first))
+            if moved.commit_us < NEVER and start < x:
+                motion = Motion(moved.commit_us, moved.commit_us + _SLIDE_US, start - x, 0.0)
+            line = Box(
+                x - 1.25 * unit, grid.top - 4, 2.5 * unit, self.bottom + grid.line - grid.top + 4
+            )
+            yield Piece(AreaLook("good"), line, motion)
+        wide = min(text_width(text, 13 * unit, bold=True), x - 7)
+        if index < first - 1:
+            text = f"up to {index}"
+            yield Piece(
+                TextLook(text, 12 * unit, "good", 1),
+                Box(2, self.bottom + grid.line, x - 7, grid.line),
+            )
+            text = COMMITTED
+        look = TextLook(text, 13 * unit, "good", 1, bold=True)
+        yield Piece(look, Box(x - 5 - wide, self.bottom, wide, grid.line), motion)
+
+    def counts(self) -> Iterator[Piece]:
+        """Yield below each uncommitted entry of a leader how many copies it knows of and needs."""
+        grid, table, (first, last) = self.grid, self.table, self.columns
+        tallies, size = table.replication.tallies[:2], 12 * grid.unit
+        is_low = grid.footer < 2 * grid.line
+        for place, tally in enumerate(tallies[:1] if is_low else tallies):
+            y = self.bottom + (0 if is_low else 1 + place) * grid.line
+            start = max(first, tally.first, table.last_committed + 1 if is_low else 0)
+            indexes = range(start, min(last, tally.log.last_index) + 1)
+            if len(tallies) > 1 and indexes and not is_low and table.last_committed >= first - 1:
+                name = f"{table.rows[0].naming.name(tally.leader)}:"
+                yield Piece(
+                    TextLook(name, size, "text", 1), Box(2, y, grid.x(start) - 2, grid.line)
+                )
+            for is_old, run in groupby(indexes, tally.is_old):
+                same = [*run]
+                for index in same[:1] if is_old else same:
+                    box = Box(
+                        grid.x(index), y, grid.column * (len(same) if is_old else 1), grid.line
+                    )
+                    labels = tally.labels(index)
+                    if len(labels) > 1 and (is_low or len(tallies) > 1):
+                        labels = (" ".join(label.split()[1] for label in labels),)
+                    if is_old and len(same) > 1:
+                        yield Piece(
+                            TextLook(labels[0], size, "text", framed=True), box.grown(-3, 0)
+                        )
+                        continue
+                    if box.w < 47:
+                        labels = tuple(
+                            one.removesuffix(" term").replace(" of ", "/") for one in labels
+                        )
+                    for line, label in enumerate(labels):
+                        yield Piece(
+                            TextLook(label, size, "text"),
+                            box.moved(0, line * grid.line).grown(-2, 0),
+                        )
+                    has_room = not (is_low or place) and index > table.last_committed
+                    if has_room and not is_old and len(tally.groups) == 1:
+                        dots = CopiesLook(*tally.copies(index)[0], tally.term)
+                        yield Piece(dots, box.moved(0, -grid.line).grown(-3, 0))
+
+    def sentence(self) -> Iterator[Piece]:
+        """Yield the text that says why the next entry is not committed yet."""
+        grid, tallies = self.grid, self.table.replication.tallies
+        lines = 3 if len(tallies) > 1 or any(len(one.groups) > 1 for one in tallies) else 2
+        y = self.bottom + (lines if tallies else 1) * grid.line + 2
+        if grid.footer > 2 * grid.line and (words := commit_words(self.table)):
+            high = min(grid.height - y - 1, 4 * grid.line)
+            # If the logs scroll, the room below the names is for buttons.
+            left = grid.left if grid.farthest(self.table.last_index) else 7 * grid.unit
+            box = Box(left, y, grid.width - left - 4, high)
+            yield Piece(TextLook("\n".join(words[:2]), 13 * grid.unit, "text", wraps=True), box)
+
+
+def _tag(row: LogRow, cell: Cell, doomed: int) -> _Tag | None:
+    """Return the words for the most important state of an entry. A usual entry has none."""
+    is_untold = cell.committed and not cell.known_committed and "commit_index" not in row.unknown
+    states: tuple[tuple[bool, _Tag], ...] = (
+        (cell.entry is None, ("deleted", "text")),
+        (cell.gone is not None, ("replaced", "text")),
+        (cell.index >= doomed, (WILL_BE_DELETED, "text")),
+        (not cell.durable, ("not on disk", "muted")),
+        (cell.conflicts and not cell.committed, ("≠ leader's log", "muted")),
+        (cell.known_committed and not cell.applied, ("not applied", "muted")),
+        (is_untold and row.status is Status.UP, ("not told yet", "muted")),
+    )
+    return next((tag for applies, tag in states if applies), None)
