@@ -98,8 +98,9 @@ class RunSource:
         found = [*map(path_of, self.names), *filter(None, [self.pattern])]
         lessons = found[:1] if self.kind is DocumentKind.LESSON else []
         if self.kind is DocumentKind.CLASS_PLAN:
-            links = {slide.lesson.partition("#")[0] for slide in self._plan().slides}
-            sources = (lesson_named(one, found[0].parent) for one in links if one)
+            links = {slide.lesson.partition("#") for slide in self._plan().slides}
+            folder = found[0].parent
+            sources = (lesson_named(name, folder, step=step) for name, _, step in links if name)
             lessons = [source for source in sources if isinstance(source, Path)]
         for path in lessons:
             with _as_unreadable(path):
@@ -190,10 +191,10 @@ class RunSource:
         return prepared.session
 
 
-def lesson_named(name: str, *folders: Path) -> LessonSource | None:
+def lesson_named(name: str, *folders: Path, step: str = "") -> LessonSource | None:
     """Return the source of the lesson with this name, or None if there is no such lesson."""
     try:
-        return catalog.find_lesson(name, folders)
+        return catalog.find_lesson(name, folders, step)
     except LessonNotFoundError:
         return None
 

@@ -114,12 +114,15 @@ def all_lessons(folders: Iterable[Path] = ()) -> list[LessonFile]:
     )
 
 
-def find_lesson(name: str, folders: Iterable[Path] = ()) -> LessonSource:
+def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> LessonSource:
     """Return the file of a lesson, or a generated lesson. Raises LessonNotFoundError.
 
     ``name`` is a path, the name of a lesson, or an earlier name of the lesson. The function
     searches the lessons that come with raftviz and the lessons in ``folders``. If a path does not
     exist, its file name counts as the name of a lesson.
+
+    The parts of a split lesson share an earlier name. Then the result is the part with the step
+    that has the id ``step``, or else the first part.
     """
     path = Path(name)
     try:
@@ -136,9 +139,13 @@ def find_lesson(name: str, folders: Iterable[Path] = ()) -> LessonSource:
     wanted = name_of(path) if name.endswith(LESSON_SUFFIX) else name
     if found_by_name := known.get(wanted) or generated_lesson(wanted):
         return found_by_name
-    for one in all_lessons(folders):
-        if one.lesson is not None and name in one.lesson.former_names:
-            return one.path
+    parts = {
+        one.path: one.lesson.ids.steps
+        for one in all_lessons(folders)
+        if one.lesson is not None and wanted in one.lesson.former_names
+    }
+    if parts:
+        return min(parts, key=lambda part: step not in parts[part])
     raise LessonNotFoundError(
         f"lesson “{name}” not found" + did_you_mean(name, [*known, weekly_bug.NAME])
     )

@@ -210,13 +210,20 @@ class Solution(StatementBlock):
 class ViewDirective(Block):
     """Changes that a lesson makes to the window.
 
-    A lesson can open panels, set the playback speed, highlight servers and pause the simulation.
+    A lesson can open panels, set the playback speed, highlight or select servers, and pause the simulation.
     """
 
     panels: tuple[str, ...]
     speed: Fraction | None
     highlight: tuple[str, ...]
     pause: bool
+    select: tuple[str, ...] = ()
+    """The server to select, if any."""
+    hide: tuple[str, ...] = ()
+    """What the window omits during the whole step: words from ``HIDDEN_PARTS``."""
+
+
+HIDDEN_PARTS = ("conclusions",)
 
 
 @attrs.frozen

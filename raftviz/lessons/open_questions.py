@@ -3,7 +3,7 @@
 import re
 from functools import lru_cache
 
-from raftviz.lessons.model import Question
+from raftviz.lessons.model import Question, ViewDirective
 from raftviz.lessons.step_progress import StepProgress
 from raftviz.sim.secrecy import NO_SECRETS, Secrecy
 
@@ -19,7 +19,10 @@ def secrecy_of(progress: StepProgress, servers: int) -> Secrecy:
         if isinstance(block, Question) and not progress.is_revealed(at)
     }
     if not questions:
-        return NO_SECRETS
+        # A step can also hide what would answer a question of a later step.
+        views = progress.step.all(ViewDirective)
+        hides = any("conclusions" in view.hide for view in views)
+        return Secrecy(hides_conclusions=True) if hides else NO_SECRETS
     unmarked = frozenset[int]().union(*(_servers_of(one, servers) for one in questions.values()))
     asked = questions.get(progress.block_index)
     # To find a bug, students experiment and move freely in time.

@@ -317,7 +317,7 @@ class _Reader:
         return model.RunComparison(directive.line)
 
     def watch(self, directive: Directive) -> model.Block:
-        values = directive.settings({"panels", "speed", "highlight", "pause"})
+        values = directive.settings({"panels", "speed", "highlight", "pause", "select", "hide"})
         servers = ["leader", *map(server_name, range(1, self.servers + 1))]
 
         def listed(
@@ -331,12 +331,20 @@ class _Reader:
                     raise directive.unknown(kind, name, known, at)
                 yield found
 
+        def among(key: str, kind: str, known: Collection[str]) -> tuple[str, ...]:
+            return tuple(listed(key, kind, known, lambda name: known_word(name, known)))
+
+        selected = among("select", "server", servers)
+        if len(selected) > 1:
+            raise directive.error("“select” must name one server, such as S1", values["select"][1])
         return model.ViewDirective(
             directive.line,
             tuple(listed("panels", "panel", PANEL_TITLES, panel_id)),
             self._speed(directive, *values["speed"]) if "speed" in values else None,
-            tuple(listed("highlight", "server", servers, lambda name: known_word(name, servers))),
+            among("highlight", "server", servers),
             directive.is_yes(values, "pause", "no"),
+            selected,
+            among("hide", "part of the window", model.HIDDEN_PARTS),
         )
 
     def _speed(self, directive: Directive, text: str, at: int) -> Fraction:

@@ -169,7 +169,7 @@ def _lesson(link: str, folders: Sequence[Path]) -> Generator[None, None, Prepare
     name, _, step = link.partition("#")
     if {*name} & {*"/\\."}:  # A plan from a stranger must not read other files.
         raise SlideError(f"“{name}” is not the name of a lesson")
-    text = LessonText.read(catalog.find_lesson(name, folders))
+    text = LessonText.read(catalog.find_lesson(name, folders, step))
     with errors_of(text.source):
         lesson = text.parse_with_pictures()
         ids = lesson.ids.steps

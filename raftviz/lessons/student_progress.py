@@ -9,7 +9,7 @@ import attrs
 
 from raftviz.lessons.database_file import DatabaseFile
 from raftviz.lessons.final_test.numbers import number_of_test
-from raftviz.lessons.outline import LessonIds
+from raftviz.lessons.outline import LessonIds, shipped_summaries
 from raftviz.lessons.progress_tables import FINISHED, REMOVED, give_ids, id_of
 from raftviz.system.text_rules import name_fault
 
@@ -142,6 +142,7 @@ class ProgressStore:
         """Delete the student's progress in one lesson, or in all lessons."""
         if lesson is not None:
             give_ids(self._file.execute, lesson)
+            self._keep_other_parts_finished(lesson)
         for table in ("step", "answer", "challenge"):
             delete = f"DELETE FROM {table} WHERE student = ?"
             if lesson is None:
@@ -154,6 +155,13 @@ class ProgressStore:
             parts = (FINISHED, *lesson.steps, *lesson.questions) if table != "challenge" else ()
             delete += f" AND id IN {_marks(parts)}" if parts else ""
             self._file.execute(delete, self.student, *lesson.former_names, *parts)
+
+    def _keep_other_parts_finished(self, lesson: LessonIds) -> None:
+        """The parts of a split lesson share the mark that it was finished. Give the other parts their own."""
+        for other in (summary.ids for summary in shipped_summaries()):
+            is_part = other.name != lesson.name and {*other.former_names} & {*lesson.former_names}
+            if is_part and FINISHED in self._stored("step", other, self.student):
+                self._insert("step", self.student, other.name, FINISHED)
 
     # Read the progress of students
 

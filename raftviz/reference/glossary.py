@@ -288,6 +288,14 @@ GLOSSARY: tuple[Entry, ...] = (
         ("partitioned",),
     ),
     Entry(
+        "Paxos",
+        "An older algorithm for [consensus], as safe as [Raft]. In Paxos, any server can become the "
+        "[leader] and then fetches missing [entries], and a [log] can have gaps. Raft elects only a "
+        "server with an [up-to-date] log. Entries go only from the leader to [followers], without gaps.",
+        "§3, §10",
+        ("Multi-Paxos",),
+    ),
+    Entry(
         "pipeline",
         "A way to replicate [entries] faster: the [leader] sends the next [AppendEntries] request before "
         "the response to the previous request has arrived.",
@@ -303,9 +311,18 @@ GLOSSARY: tuple[Entry, ...] = (
         ("pre-vote", "pre-votes", "pre-candidate", "pre-candidates"),
     ),
     Entry(
+        "primary-backup",
+        "Replication in which a primary server copies its data to backups. After a failure, an operator "
+        "or another service chooses the next primary. A wrong choice can lose confirmed commands. In "
+        "[Raft], a [majority] elects the [leader], and every new leader has all [committed] entries.",
+        "§5.2, §5.4",
+    ),
+    Entry(
         "Raft",
         "An algorithm for [consensus]. The servers elect a [leader], which receives all commands and "
-        "sends them to the other servers.",
+        "sends them to the other servers. Unlike [primary-backup], Raft replaces a failed leader "
+        "without outside help. Unlike [Paxos], it elects only servers that already have all "
+        "[committed] entries.",
         "§1, §5",
     ),
     Entry(

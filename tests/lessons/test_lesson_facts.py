@@ -15,7 +15,7 @@ from raftviz.session.state_cursor import StateCursor
 
 def step_of(name: str, step: str) -> LessonRun:
     """Return a shipped lesson at the beginning of the step with this id."""
-    run = LessonRun(read_file(find_lesson(name)))
+    run = LessonRun(read_file(find_lesson(name, step=step)))
     run.go(run.lesson.ids.steps.index(step))
     return run
 
@@ -62,7 +62,7 @@ def test_a_lost_command_is_committed_after_the_client_sends_it_again() -> None:
         ("late-copies", "lose-the-command", 'committed("b=2") and copies("b=2") == 1'),
         ("unchecked-entries", "the-follower-that-commits-too-much", 'has(S1, "x=8")'),
         ("old-entries", "two-of-three-servers", "logs_agree and term == 2"),
-        ("unwritten-entries", "a-program-with-a-bug", 'leader == S3 and copies("a=1") == 1'),
+        ("unwritten-entries", "a-program-with-a-bug", 'crashed(S3) and copies("b=2") == 2'),
         ("four-servers", "two-leaders-in-the-same-term", "leaders == 2 and S1.term == S3.term"),
         ("changing-members", "two-commands-at-one-index", "term_at(S1, 3) != term_at(S3, 3)"),
         ("changing-members-and-leaders", "two-leaders-two-changes", "leader == S1 and term == 3"),
@@ -136,3 +136,31 @@ def test_each_missing_condition_for_reads_gives_a_client_a_stale_value(step: str
         pass
     assert holds(run, 'committed("x=2")')
     assert received_result(run.session.branch[run.session.count - 1]) == "1"
+
+
+@pytest.mark.parametrize(
+    ("name", "question"),
+    [
+        ("why-agree", "how-many-may-fail"),
+        ("replicating-a-command", "how-many-are-enough"),
+        ("what-is-committed", "three-of-five"),
+    ],
+)
+def test_the_needed_copies_stay_hidden_until_a_lesson_asks_for_them(
+    name: str, question: str
+) -> None:
+    run = LessonRun(read_file(find_lesson(name)))
+    for step in run.lesson.steps[: run.lesson.ids.steps.index(question)]:
+        run.solve(step)
+        assert run.secrecy.hides_conclusions, step.title
+        run.next()
+    assert run.secrecy.hides_conclusions
+    run.solve(run.current.step)
+    assert not run.secrecy.hides_conclusions
+
+
+def test_the_consistency_check_fails_for_a_follower_that_lacks_entries() -> None:
+    run = step_of("replicating-a-command", "all-the-same-in-the-end")
+    assert holds(run, "leader == S2 and next_index(S4) == 4 and S4.last_log_index == 1")
+    run.solve(run.current.step)
+    assert holds(run, "S4.last_log_index == 4")

@@ -77,12 +77,12 @@ class LessonController(QObject):
 
     # Open and close lessons
 
-    def open(self, name: str) -> bool:
+    def open(self, name: str, step: str = "") -> bool:
         """Open a lesson by its name or file. If this fails, show an error and return False."""
         from raftviz.lessons.source import LessonNotFoundError
 
         try:
-            self.load(name)
+            self.load(name, step)
         except LessonNotFoundError as error:
             self._controller.show_status(with_full_stop(f"The lesson was not opened: {error}"))
             return False
@@ -95,9 +95,10 @@ class LessonController(QObject):
             if first:
                 self.steps.go(first)
 
-    def load(self, name: str) -> None:
+    def load(self, name: str, step: str = "") -> None:
         """Open a lesson or a class plan. ``name`` is a lesson's name or the path of a file.
 
+        If the lesson was split, open the part that has the step with the id ``step``.
         Raises LessonNotFoundError if there is no such lesson.
         """
         if kind_of_file(name) is DocumentKind.CLASS_PLAN:
@@ -107,7 +108,7 @@ class LessonController(QObject):
         from raftviz.lessons.source import LessonText
 
         preferences = self._context.preferences
-        source = find_lesson(name, preferences.lesson_folders)
+        source = find_lesson(name, preferences.lesson_folders, step)
         self.active.start(LessonText.read(source).with_draw(self.progress.draw_number))
         if path := own_file(source):
             preferences.add_recent(str(path.absolute()))
@@ -121,7 +122,7 @@ class LessonController(QObject):
         """
 
         def open_step() -> None:
-            if self.open(name) and self.run and step in (ids := self.run.lesson.ids.steps):
+            if self.open(name, step) and self.run and step in (ids := self.run.lesson.ids.steps):
                 self.steps.go(ids.index(step))
 
         self._filing.keep_before(open_step)

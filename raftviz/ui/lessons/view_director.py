@@ -1,4 +1,4 @@
-"""Applies the directive ``{watch}`` of a step: its speed, its panels and its highlighted servers."""
+"""Applies the directive ``{watch}`` of a step: its speed, its panels and its marked servers."""
 
 from typing import TYPE_CHECKING
 
@@ -62,6 +62,9 @@ class ViewDirector(QObject):
             known["leader"] = leader.id
         unmarked = self._controller.session.spoilers.secrecy.unmarked_servers
         named = [known[word] for word in watch.highlight if word in known]
-        self._withheld = None if unmarked.isdisjoint(named) else (watch, unmarked)
+        selected = [known[word] for word in watch.select if word in known]
+        self._withheld = None if unmarked.isdisjoint(named + selected) else (watch, unmarked)
+        if selected and unmarked.isdisjoint(selected):
+            self._controller.select(PickedServer(selected[0]))
         servers = [PickedServer(server) for server in named if server not in unmarked]
         self.directed.emit(watch.panels, servers)

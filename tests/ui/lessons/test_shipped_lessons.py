@@ -344,3 +344,13 @@ def test_only_the_heartbeat_makes_a_server_execute_an_unchecked_entry(person: Pe
     release(person, is_heartbeat=True)
     student.wait()
     assert student.is_done
+
+
+def test_a_link_to_a_step_of_a_split_lesson_opens_this_step(person: Person) -> None:
+    person.window.lessons.follow_link("lesson:reads#clocks-that-drift")
+    assert Student(person).run.current.step.id == "clocks-that-drift"
+
+
+def test_a_step_about_next_index_selects_the_leader(person: Person) -> None:
+    Student(person, "repairing-a-follower").go_to("the-arrow-goes-back")
+    assert person.window.controller.selected_server == person.leader().id
