@@ -110,6 +110,10 @@ class Milestones:
             index.extend(max(0, count - index.read))
         return index
 
+    def read(self, branch: Branch, most: int) -> bool:
+        """Read up to ``most`` more events in advance. Return whether the whole branch is read."""
+        return self._indexes.of(branch).extend(most)
+
     def between(self, branch: Branch, first: int, last: int) -> list[Milestone]:
         """Return the milestones from the event ``first`` to ``last - 1``, in order.
 

@@ -98,8 +98,8 @@ class Milestone:
 
     @property
     def is_urgent(self) -> bool:
-        """Whether the user waits for this event, so that playback tells it without delay."""
-        return self.is_own or self.kind is Topic.ACTION
+        """Whether playback tells this event at once, in place of another one of the same weight."""
+        return self.is_own or self.kind in (Topic.ACTION, Topic.OVERWRITE)
 
 
 _STAGING = (
