@@ -1,0 +1,1 @@
+"""The panel *Story*, which lists what has happened so far."""
