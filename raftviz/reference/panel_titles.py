@@ -8,6 +8,7 @@ from raftviz.scenario.typed_text import keyword
 
 PANEL_TITLES: dict[str, tuple[str, ...]] = {
     "cluster": ("Cluster",),  # this panel is always visible
+    "story": ("Story",),
     "inspector": ("Inspector",),
     "lessons": ("Lesson",),
     "next-events": ("Next",),

@@ -235,8 +235,8 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
     visible = [
         id_ for id_, dock in docks if id_ != "lessons" and not dock.visibleRegion().isEmpty()
     ]
-    # The inspector is nearly always open, and it needs too much room on a projector.
-    visible = [panel for panel in visible if panel != "inspector"]
+    # The story or the inspector is nearly always open, and needs too much room on a projector.
+    visible = [panel for panel in visible if panel not in ("story", "inspector")]
     settings = {"panels": ", ".join(visible), "select": moments.picked_text(controller.selected)}
     others, runs = {}, list[Directive]()
     if run is not None and lessons.source is not None:

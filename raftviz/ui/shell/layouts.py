@@ -14,6 +14,7 @@ from raftviz.ui.shell.docks import VERSION, new_state, restore_state, save_state
 from raftviz.ui.shell.layout_repair import dock_missing_panels, open_former_layout, version_of
 from raftviz.ui.shell.panel_sizes import PanelSizes
 from raftviz.ui.shell.presenter_mode import PresenterMode
+from raftviz.ui.shell.side_panel import SidePanel
 from raftviz.ui.shell.step_panels import StepPanels
 from raftviz.ui.shell.window_parts import WindowParts
 
@@ -41,6 +42,7 @@ class Layouts:
         self._window = window
         self._step_panels = StepPanels(window)
         self._sizes = PanelSizes(window)
+        self._side_panel = SidePanel(window)
         self.presenter = PresenterMode(window, wear, self._put_back, self.leave_presenter)
         self._preferences = window.context.preferences
         self._left: dict[str, QByteArray] = {}
@@ -138,6 +140,8 @@ class Layouts:
             self.show_for_step(moment.panels)
             if moment.prediction is None:
                 self._window.docks["inspector"].raise_()  # instead of the list of lessons
+                if "inspector" not in moment.panels:
+                    self._side_panel.start()
         elif self._window.context.get(LessonController).run is not None:
             self._show_step()
         else:  # The panels of the previous slide are no longer needed.
@@ -213,6 +217,7 @@ class Layouts:
         window.cluster_dock.show()
         self._sizes.adopt(name)
         self._size_panels()
+        self._side_panel.start()
 
     # React to changes of the window size and the text size
 

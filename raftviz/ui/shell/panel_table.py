@@ -54,6 +54,12 @@ class PanelRow:
         return view
 
 
+def _story(context: AppContext) -> View:
+    from raftviz.ui.story.panel import StoryView
+
+    return StoryView(context)
+
+
 def _rules(context: AppContext) -> View:
     from raftviz.ui.rules.panel import RulesView
 
@@ -164,6 +170,7 @@ def _log_report(context: AppContext) -> View:
 _BESIDE = Place.BESIDE_STAGE
 
 PANELS = (
+    PanelRow("story", _BESIDE, _story),
     PanelRow("inspector", _BESIDE),
     PanelRow("lessons", _BESIDE, _lesson),
     PanelRow("next-events", _BESIDE, _next_events),

@@ -273,6 +273,7 @@ COMMANDS: tuple[Command, ...] = (
         "about", "About raftviz", "Help", ("Shift+F4", "Ctrl+F1"), "Show the version and a short description of raftviz.",
         _show_about,
     ),
+    Command.for_panel("story", "View", ("Ctrl+7",), "Show what has happened so far, term by term."),
     Command.for_panel("inspector", "View", ("Ctrl+4",), "Show the state of the selected object, such as a server."),
     Command(
         "logs", panel_title("logs"), "View", ("Ctrl+5",),
