@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from raftviz.explain.causality_index import CausalityIndex
 from raftviz.explain.event_text import entry_content
 from raftviz.explain.outcomes import join_clauses
-from raftviz.explain.page import ExplanationPage, PageLink, ReasonText, link_to_event
+from raftviz.explain.page import ExplanationPage, PageLink, ReasonText, link_to_cause, link_to_event
+from raftviz.explain.request_attempts import attempts, attempts_before
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader
-from raftviz.raft.state_machine import command_words
 from raftviz.session.selection import PickedEntry, PickedServer
 from raftviz.sim.events import Delivered
 from raftviz.sim.history import Moment
@@ -107,14 +107,12 @@ class _EntryEvents:
         branch, entry = self.moment.branch, self.entry
         assert entry is not None
         command = entry.command
-        if command is not None and command.client:
-            asked = self.causality.facts.first_reaching(
-                ("asked", command.client), command.serial, 0, self.end
-            )
-            if asked is not None:
-                words = f"{self.moment.naming.name(command.client)} sent the request “{command_words(command.text)}”"
-                yield link_to_event(branch, asked, words, naming=self.moment.naming)
         appended = self._appended()
+        if command is not None and command.client:
+            sent = attempts_before(self.causality, branch[appended]) if appended >= 0 else []
+            until = self.stored if self.stored >= 0 else self.end
+            for one in sent or attempts(self.causality, command.client, command.serial, until):
+                yield link_to_cause(branch, one, self.moment.naming)
         if appended >= 0:
             words = f"{self.moment.naming.name(self.leader)} appended the entry as the leader of term {entry.term}"
             yield link_to_event(branch, appended, words, naming=self.moment.naming)

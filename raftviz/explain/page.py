@@ -2,6 +2,7 @@
 
 import attrs
 
+from raftviz.explain.cause_lookup import Cause
 from raftviz.explain.event_text import capitalized, event_sentence
 from raftviz.explain.outcomes import outcome
 from raftviz.raft.addresses import Address, Naming
@@ -94,6 +95,13 @@ def part_picked(part: Address) -> Picked:
 def event_position_text(number: int, record: Record) -> str:
     """Return the number and the time of an event: ``Event 412 at 1,284.20 ms``."""
     return f"Event {number + 1:,} at {ms_text(record.time_us)} ms"
+
+
+def link_to_cause(branch: Branch, cause: Cause, naming: Naming) -> PageLink:
+    """Return a link to the page of a cause. If the cause is no event, return only its text."""
+    if cause.event < 0:
+        return PageLink(capitalized(cause.words, naming))
+    return link_to_event(branch, cause.event, cause.words, naming=naming)
 
 
 def link_to_event(

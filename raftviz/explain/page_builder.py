@@ -14,6 +14,7 @@ from raftviz.explain.entry_page import entry_page
 from raftviz.explain.event_text import capitalized, event_sentence, flight_words
 from raftviz.explain.message_page import message_page
 from raftviz.explain.outcomes import outcome
+from raftviz.explain.request_attempts import attempts_before
 from raftviz.explain.role_text import role_event, role_sentence
 from raftviz.explain.vote_page import vote_page
 from raftviz.raft import reasons as why
@@ -101,11 +102,13 @@ def _with_role(
 def _causes(
     causality: CausalityIndex, moment: Moment, number: int, record: Record
 ) -> Iterator[page.PageLink]:
-    for link in causes_of(causality, number, record):
-        if link.event >= 0:
-            yield page.link_to_event(moment.branch, link.event, link.words, naming=moment.naming)
-        else:
-            yield page.PageLink(capitalized(link.words, causality.history.naming))
+    causes = causes_of(causality, number, record)
+    sent = attempts_before(causality, record)
+    if len(sent) > 1:
+        events = {attempt.event for attempt in sent if attempt.event >= 0}
+        causes = [*sent, *(cause for cause in causes if cause.event not in events)]
+    for cause in causes:
+        yield page.link_to_cause(moment.branch, cause, moment.naming)
 
 
 def _violations_at(
