@@ -7,7 +7,6 @@ from raftviz.files.scenario_files import UnreadableError, read_text
 from raftviz.scenario.errors import ScriptError
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
 from raftviz.system.progress_bar import run_with_progress
 
 if TYPE_CHECKING:
@@ -16,8 +15,8 @@ if TYPE_CHECKING:
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
 
-FIRST_CLUSTER = Settings(seed=4, requests_us=ms(100))
-"""The cluster that a new window shows: five servers, and a client that sends requests."""
+FIRST_CLUSTER = Settings(seed=4)
+"""The cluster that a new window shows: five servers, and no client until the user sends a request."""
 
 
 def open_session(scenario: str | None) -> Session:

@@ -14,6 +14,7 @@ from raftviz.checks.properties import Violation
 from raftviz.raft.immutable import value
 from raftviz.session.auto_speed import SpeedLimits, average_speed
 from raftviz.session.bookmarks import Bookmark
+from raftviz.session.followed_requests import FollowedRequests
 from raftviz.session.history_cursor import HistoryCursor
 from raftviz.session.playback import LONGEST_TICK_S, Playback
 from raftviz.session.undo import Cursor, Edit, EditError, checked_name, free_name
@@ -81,6 +82,7 @@ class Session(HistoryCursor):
         """
         self.pauses_after: Callable[[Record], bool] | None = None
         """A function that returns whether playback must pause after an event. Used for one pause only."""
+        self.followed = FollowedRequests(self)
         self.server_aliases: dict[str, int] = {}
         """The names that a lesson has given to servers."""
         self.named_positions: dict[str, Moment] = {}
@@ -164,6 +166,7 @@ class Session(HistoryCursor):
             wall_s = min(wall_s, LONGEST_TICK_S)
             speed = average_speed(self.speed_limits, self._time_us, wall_s)
             playback.auto_speed = speed * playback.pace
+        playback.limit = self.followed.speed_limit()
         self.play_to(self._time_us + playback.elapsed_us(wall_s))
         return True
 
@@ -179,12 +182,19 @@ class Session(HistoryCursor):
 
         Return False if this event does not happen before ``time_us``.
         """
-        while self.pauses_after is not None and self.next_us <= time_us:
+        while (self.pauses_after is not None or self.followed) and self.next_us <= time_us:
             self.step()
-            if self.pauses_after(self.branch[self.count - 1]):
+            if self.pauses_after is not None and self.pauses_after(self.branch[self.count - 1]):
                 self.pauses_after = None
                 return True
+            if self.followed.reason_to_pause():
+                return True
         return False
+
+    def follow_request(self) -> None:
+        """Play the request in the last event slowly, and pause at its response."""
+        self.followed.add()
+        self.playback.obeys_limit = True
 
     def _stop_at_violation(self, known: int) -> None:
         """If a property was violated again, after ``known`` earlier violations, stop playback there."""

@@ -10,6 +10,7 @@ from raftviz.sim.members import members_at, wanted_voters_at
 from raftviz.sim.network import HeldFlight
 from raftviz.sim.units import ms
 from raftviz.ui.cluster.controller import ClusterController
+from raftviz.ui.cluster.requests import RequestController
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.session.command_type import REQUESTS_US, Command, Says, has_server, requires
 
@@ -119,11 +120,13 @@ def _ask_load(context: AppContext) -> None:
     context.open_dialog(dialog)
 
 
+def _has_regular_requests(context: AppContext) -> bool:
+    return any(client.every_us for client in _moment(context).state.clients.values())
+
+
 def _toggle_requests(context: AppContext) -> None:
     """Start or stop the regular requests of a client."""
-    clients = _moment(context).state.clients.values()
-    steady = any(client.every_us for client in clients)
-    context.session.dispatch(acts.SetRequests(0 if steady else REQUESTS_US))
+    context.session.dispatch(acts.SetRequests(0 if _has_regular_requests(context) else REQUESTS_US))
 
 
 def _add_member(context: AppContext) -> acts.Action | None:
@@ -147,16 +150,22 @@ def _transfer(context: AppContext) -> acts.Action | None:
 
 COMMANDS: tuple[Command, ...] = (
     Command(
+        "type-request", "Type a request…", "Cluster", ("Shift+N",),
+        "Type a command, such as x=5, and choose the server that receives it. Playback then follows the "
+        "command until the client has its response.",
+        lambda c: c.get(RequestController).toggle_field(), short="Request", acts=(acts.Request,),
+    ),
+    Command(
         "request", "Send a request", "Cluster", ("C",),
         "Let a client send a request to the server that the client believes to be the leader.",
-        lambda c: c.get(ClusterController).send_request(), short="Request",
+        lambda c: c.get(RequestController).send_suggestion(),
         acts=(acts.Request,),
     ),
     Command(
         "request-to", "Send a request to the selected server", "Cluster", ("Shift+C",),
         "Let a client send a request to the selected server, even if another server is the "
         "leader.",
-        lambda c: c.get(ClusterController).send_request(c.session.selected_server),
+        lambda c: c.get(RequestController).send_suggestion(c.session.selected_server),
         has_server, says=naming_server("Send a request to {}", "Send a request to the selected server"),
         acts=(acts.Request,),
     ),
@@ -222,7 +231,7 @@ COMMANDS: tuple[Command, ...] = (
         "requests", "Regular requests", "Cluster", ("Ctrl+R",),
         "Start or stop the regular requests of a client. The client sends one request every "
         "100 ms.",
-        _toggle_requests,
+        _toggle_requests, checked=_has_regular_requests,
         acts=(acts.SetRequests,), formerly=("Steady requests",),
     ),
     Command(

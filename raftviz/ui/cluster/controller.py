@@ -1,7 +1,5 @@
-"""The controller that sends client requests, plans partitions and performs typed actions."""
+"""The controller that plans partitions and performs typed actions."""
 
-from raftviz.sim.actions import types as acts
-from raftviz.sim.client import generate_command
 from raftviz.ui.cluster.links import Direction
 from raftviz.ui.cluster.partition_planner import PartitionPlanner
 from raftviz.ui.cluster.widget import ClusterCanvas
@@ -10,27 +8,11 @@ from raftviz.ui.session.modes import Mode
 
 
 class ClusterController:
-    """Sends client requests, and lets the user plan partitions and type actions."""
+    """Lets the user plan partitions and type actions."""
 
     def __init__(self, context: AppContext) -> None:
         self._context = context
         self._canvases: list[ClusterCanvas] = []
-        self._requests_sent = 0
-        context.session.session_changed.connect(self._restart_numbers)
-
-    def _restart_numbers(self) -> None:
-        self._requests_sent = 0
-
-    def send_request(self, server: int | None = None) -> None:
-        """Let a client send a request with a new command to a server.
-
-        If ``server`` is None, the client sends the request to the leader that it knows.
-        """
-        self._requests_sent += 1
-        number, session = self._requests_sent, self._context.session
-        machine = session.session.history.settings.options.machine
-        command = generate_command(machine, "abc"[number % 3], number, -1)
-        session.dispatch(acts.Request(command, server))
 
     # Partitions
 

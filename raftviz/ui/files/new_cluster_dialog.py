@@ -1,4 +1,4 @@
-"""The dialog for a new cluster: buttons for three sizes, and all other settings under "More"."""
+"""The dialog for a new cluster: buttons for three sizes, and most other settings under "More"."""
 
 import random
 from collections.abc import Callable
@@ -13,7 +13,7 @@ from raftviz.raft.state_machine import MACHINES
 from raftviz.reference.option_texts import READS, SWITCHES, OptionText
 from raftviz.sim.settings import Settings
 from raftviz.ui.session.command_type import REQUESTS_US
-from raftviz.ui.widgets.buttons import push_button
+from raftviz.ui.widgets.buttons import CheckBox, push_button
 from raftviz.ui.widgets.combo_box import ComboBox
 from raftviz.ui.widgets.dialog import ScrollingDialog
 from raftviz.ui.widgets.labels import field_label, text_label
@@ -76,7 +76,10 @@ class NewCluster(ScrollingDialog):
         self._create_cluster = create
         self.presets = {size: self._preset(size) for size in PRESETS}
         self.settings = self._make_settings(settings)
-        add_items(self.column, row_layout(None, *self.presets.values(), spacing=10), self.settings)
+        self.requests = CheckBox("A client sends a request every 100 ms")
+        self.requests.setChecked(bool(settings.requests_us))
+        sizes = row_layout(None, *self.presets.values(), spacing=10)
+        add_items(self.column, sizes, self.requests, self.settings)
         self.more = push_button("More", lambda: None, tip="Show all settings of the cluster.")
         self.more.setCheckable(True)
         self.more.setAutoDefault(False)
@@ -115,8 +118,6 @@ class NewCluster(ScrollingDialog):
         self.machine = ComboBox(items=zip(MACHINES, MACHINES, strict=True), chosen=options.machine)
         self.reads = ComboBox(items=[(one.title, one.value) for one in READS], chosen=options.reads)
         self.reads.setToolTip(_tip("\n".join(f"{one.title}: {one.about}" for one in READS)))
-        self.requests = QCheckBox("A client sends a request every 100 ms")
-        self.requests.setChecked(bool(settings.requests_us))
         self.switches = {option.value: QCheckBox(option.title) for option in _SWITCHES}
         for option in _SWITCHES:
             self.switches[option.value].setChecked(getattr(options, option.value))
@@ -136,7 +137,7 @@ class NewCluster(ScrollingDialog):
                 grid.addWidget(part, row, column)
         no_op, *switches = self.switches.values()
         more = row_layout(None, *switches, None, spacing=18)
-        column_layout(area, grid, self.requests, no_op, more, margins=0)
+        column_layout(area, grid, no_op, more, margins=0)
         return area
 
     def _show_settings(self, shown: bool) -> None:  # noqa: FBT001 - Qt calls this method

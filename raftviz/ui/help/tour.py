@@ -39,10 +39,10 @@ STOPS = (
         "cluster",
     ),
     Stop(
-        "Crashes and partitions",
-        "These buttons change the selected server or message. Without a selection, you can crash the "
-        "leader. Right-click a server or a message to see more actions. To partition the network, use the mouse to draw a line that divides the "
-        "servers into two groups.",
+        "Requests, crashes and partitions",
+        "Click Request to send your own command, such as x=5, and watch it until it is committed. The "
+        "other buttons crash the leader or the selected server, and divide the network. Right-click a "
+        "server or a message to see more actions.",
         "actions",
     ),
     Stop(

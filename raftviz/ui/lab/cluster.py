@@ -3,12 +3,14 @@
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+import attrs
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.session.session import Session
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.files.controller import DocumentController
+from raftviz.ui.session.command_type import REQUESTS_US
 from raftviz.ui.session.controller import SessionController
 
 if TYPE_CHECKING:
@@ -39,7 +41,8 @@ class OwnCluster(QObject):
     ) -> None:
         super().__init__(parent)
         self._controller, self._filing = controller, filing
-        self.settings, self.title = FIRST_CLUSTER, TITLE
+        # Without requests, the cluster would never use most of the student's rules.
+        self.settings, self.title = attrs.evolve(FIRST_CLUSTER, requests_us=REQUESTS_US), TITLE
         self.session: Session | None = None
         """The session of the cluster, or None if it was never shown."""
         self.failures: dict[str, RuleFailure] = {}

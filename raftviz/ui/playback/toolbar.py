@@ -1,6 +1,6 @@
 """The playback toolbar: buttons for playback, speed, time, branch and frequent actions."""
 
-from PySide6.QtCore import QEvent, QSize, Qt
+from PySide6.QtCore import QEvent, QPoint, QRect, QSize, Qt
 from PySide6.QtGui import QAction, QResizeEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QSizePolicy, QToolButton, QWidget
 
@@ -24,9 +24,9 @@ _TIME_MENU = ("last-act", "next-act", "go-to", "until", "home", "end")
 """The commands in the menu of the time button."""
 
 _ACTS = {
-    "": (("crash",), ("heal", "partition"), ("request",)),
-    "server": (("restart", "resume-server", "crash"), ("heal", "isolate"), ("request",)),
-    "message": (("drop",), ("hold",), ("request",)),
+    "": (("crash",), ("heal", "partition"), ("type-request",)),
+    "server": (("restart", "resume-server", "crash"), ("heal", "partition"), ("type-request",)),
+    "message": (("drop",), ("hold",), ("type-request",)),
 }
 """The commands on the buttons at the right, if nothing, a server or a message is selected.
 
@@ -39,9 +39,8 @@ _ICONS = {
     "restart": "restart",
     "resume-server": "play",
     "partition": "partition",
-    "isolate": "partition",
     "heal": "heal",
-    "request": "request",
+    "type-request": "request",
     "drop": "crash",
     "hold": "pause",
 }
@@ -100,6 +99,14 @@ class PlaybackToolbar(QFrame):
     def button(self, command: str) -> QToolButton:
         """Return the button that runs the command with this id."""
         return self._buttons.get(command) or self.acts.button(self._context.actions[command])
+
+    def free_area(self) -> QRect:
+        """Return the empty part of the window in the middle of the toolbar and above it."""
+        if not self.isVisible():
+            return QRect()
+        left = (self.present if self.pill.isHidden() else self.pill).geometry().right() + _SPACING
+        corner = self.mapTo(self.window(), QPoint(self.acts.x() - _SPACING, self.height() - 1))
+        return QRect(QPoint(left, 0), corner)
 
     def set_theme(self, theme: Theme, *, playing: bool) -> None:
         """Draw the icons in the colors of a theme.

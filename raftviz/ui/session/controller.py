@@ -280,11 +280,11 @@ class SessionController(SessionPlayer):
 
     # Actions
 
-    def dispatch(self, act: Action) -> None:
+    def dispatch(self, act: Action, *, follows: bool = False) -> None:
         """Perform an action of the user at the displayed time.
 
         If the action fails, has no effect or creates a branch, show a message in the status
-        bar.
+        bar. If ``follows`` is True, the action is a request, and playback follows it to its response.
         """
         branch = self.session.branch
         try:
@@ -306,6 +306,8 @@ class SessionController(SessionPlayer):
             self.branch_opened.emit()
         else:
             self.show_status("")
+        if follows and not record.event.note:
+            self.session.follow_request()
         if not record.event.note and not self.session.playback.playing:
             self.acted_while_paused.emit()
         self.refresh()

@@ -12,6 +12,7 @@ from raftviz.ui.branches.controller import BranchController
 from raftviz.ui.classes.commands import list_slides
 from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.cluster.controller import ClusterController
+from raftviz.ui.cluster.requests import RequestController
 from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common import accessibility as accessible
 from raftviz.ui.common.preferences import Preferences
@@ -92,6 +93,7 @@ class MainWindow(WindowParts):
         register(Highlights(self.stage, self.timeline, self.compare))
         self.stepping = register(Navigation(context))
         self.cluster = register(ClusterController(context))
+        self.requests = register(RequestController(context, self.canvas))
         self.mode_hint = ModeHint(self)
         self.updater = ViewUpdater(self, self.mode_hint)
         context.modes.entered.connect(self.mode_hint.show_mode)
@@ -159,6 +161,8 @@ class MainWindow(WindowParts):
         self.lessons.steps.difference_wanted.connect(self.compare.show_difference)
         self.controller.branch_opened.connect(self.mode_hint.show_new_branch)
         self.controller.acted_while_paused.connect(self.mode_hint.show_paused)
+        self.requests.paused.connect(self.mode_hint.show_reason_of_pause)
+        self.requests.highlighted.connect(self.context.get(Highlights).show_followed)
         self.compare.opened.connect(self.mode_hint.hide)
         self.compare.opened.connect(self.layouts.enter_comparison)
         self.compare.closed.connect(self.layouts.leave_comparison)

@@ -1,6 +1,6 @@
 """A hint that appears for a few seconds, for example when a mode starts or an action opens a branch."""
 
-from PySide6.QtCore import QEvent, QObject, Qt, QTimer
+from PySide6.QtCore import QEvent, QObject, QRect, Qt, QTimer
 from PySide6.QtWidgets import QLabel
 
 from raftviz.ui.common.qt_guard import guarded
@@ -12,25 +12,29 @@ HOW_TO_COMPARE = "Press = to compare both branches."
 
 _SHOWN_MS = 4_000
 
-PAUSED = "The cluster is paused.\nPress ▶ or Space to continue."
+_HOW_TO_CONTINUE = "Press ▶ or Space to continue."
+
+PAUSED = f"The cluster is paused.\n{_HOW_TO_CONTINUE}"
 
 _MARGIN = 22
 """The distance in pixels between the hint and the edges of the cluster or the comparison."""
 
 
 class ModeHint(QLabel):
-    """A hint in the corner of the cluster diagram or of the comparison. The hint ignores mouse clicks."""
+    """A hint beside the stage or the comparison. The hint ignores mouse clicks."""
 
     def __init__(self, window: WindowParts) -> None:
         super().__init__(window)
         self._window = window
-        for area in (window.pages, window.cluster_dock):
+        for area in (window.pages, window.cluster_dock, window.transport.acts):
             area.installEventFilter(self)
         self.setObjectName("note")
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self._timer = QTimer(self, singleShot=True)
         self._timer.timeout.connect(self.hide)
         self._has_shown_paused = False
+        self._pause_text = ""
+        """The text that explains why playback has paused by itself."""
         self._mode: Mode | None = None
         """The mode that the hint explains."""
         self.hide()
@@ -63,9 +67,18 @@ class ModeHint(QLabel):
             self._show_text(f"{self.text()}\n\n{PAUSED}" if self.isVisible() else PAUSED)
             self._timer.start(2 * _SHOWN_MS)
 
+    def show_reason_of_pause(self, reason: str) -> None:
+        """Show why playback has paused by itself, until it continues. An empty reason removes the hint."""
+        self._remove(self._pause_text)
+        self._pause_text = reason and f"{reason}\n{_HOW_TO_CONTINUE}"
+        if reason:
+            self._show_text(self._pause_text)
+            self._timer.stop()
+
     def hide_paused(self) -> None:
-        """Remove the text of ``show_paused`` after the playback has continued."""
+        """Remove the texts about a pause after the playback has continued."""
         self._remove(PAUSED)
+        self.show_reason_of_pause("")
 
     def _remove(self, part: str) -> None:
         text = self.text().replace(part, "").strip()
@@ -81,9 +94,15 @@ class ModeHint(QLabel):
         self._timer.start(_SHOWN_MS)
 
     def _place(self) -> None:
+        """Use the free part of the toolbar, or the space below the stage. Cover the stage only if both are too small."""
         window = self._window
-        area = (window.pages if window.pages.isVisible() else window.cluster_dock).geometry()
-        self.move(area.right() - self.width() - _MARGIN, area.top() + _MARGIN)
+        stage = (window.pages if window.pages.isVisible() else window.cluster_dock).geometry()
+        below = QRect(0, stage.bottom(), stage.width(), window.height() - stage.bottom())
+        for area in (window.transport.free_area(), below):
+            if area.width() >= self.width() and area.height() >= self.height():
+                self.move(area.center() - self.rect().center())
+                return
+        self.move(stage.right() - self.width() - _MARGIN, stage.top() + _MARGIN)
 
     @guarded(default=False)
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:  # noqa: ARG002

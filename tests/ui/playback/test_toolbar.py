@@ -12,7 +12,7 @@ def person(shared_window: SharedWindow) -> Person:
     return shared_window.open(quiet_session())
 
 
-def has_button_texts(person: Person, last: str = "request") -> bool:
+def has_button_texts(person: Person, last: str = "type-request") -> bool:
     """Return whether the buttons have texts, up to the one that runs the command ``last``."""
     button = person.window.transport.button(last)
     return button.toolButtonStyle() is Qt.ToolButtonStyle.ToolButtonTextBesideIcon
@@ -59,7 +59,7 @@ def test_button_texts_reappear_when_a_shorter_text_makes_them_fit(person: Person
     person.click_server(1)
     person.press("Shift+X")
     QApplication.processEvents()
-    assert has_button_texts(person)  # "Heal" is shorter than "Isolate S1".
+    assert has_button_texts(person)  # "Heal" is shorter than "Partition".
 
 
 @pytest.mark.parametrize("scale", [1.0, 1.5])

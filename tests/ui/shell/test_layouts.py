@@ -179,7 +179,7 @@ def test_buttons_without_text_in_a_narrow_window_keep_their_accessible_names(
     person: Person,
 ) -> None:
     person.window.resize(700, 800)
-    request = person.window.transport.button("request")
+    request = person.window.transport.button("type-request")
     assert request.toolButtonStyle() is Qt.ToolButtonStyle.ToolButtonIconOnly
     accessible = QAccessible.queryAccessibleInterface(request)
     assert accessible.text(QAccessible.Text.Name)

@@ -220,7 +220,7 @@ class TestMouse:
         play_until_led(person)
         assert offered(person) == ["Crash leader", "Partition", "Request"]
         person.click_server(4)
-        assert offered(person) == ["Crash S4", "Isolate S4", "Request"]
+        assert offered(person) == ["Crash S4", "Partition", "Request"]
         person.click_button("crash")
         assert offered(person)[0] == "Restart S4"
         person.click_button("restart")
@@ -248,7 +248,7 @@ class TestMouse:
 
     def test_a_message_in_flight_is_selected_by_a_click_and_dropped(self, person: Person) -> None:
         play_until_led(person)
-        person.click_button("request")
+        person.press("C")
         while not acknowledgements(person):
             person.click_button("step")
         # No other object covers the message in the middle of its link.

@@ -1,6 +1,7 @@
 """Tests of the hint that says how to continue the playback."""
 
 import pytest
+from PySide6.QtWidgets import QApplication
 
 from raftviz.sim.units import ms
 from raftviz.ui.shell.mode_hint import PAUSED
@@ -51,3 +52,13 @@ def test_an_action_in_the_past_shows_both_hints(person: Person) -> None:
     person.press("Space")
     assert person.window.mode_hint.isVisible()
     assert PAUSED not in person.window.mode_hint.text()
+
+
+@pytest.mark.parametrize("size", [(1024, 768), (1280, 720), (1366, 768)])
+def test_the_hint_does_not_cover_the_stage(person: Person, size: tuple[int, int]) -> None:
+    window = person.window
+    window.resize(*size)
+    QApplication.processEvents()
+    crash(person, 2)
+    assert window.mode_hint.isVisible()
+    assert not window.mode_hint.geometry().intersects(window.cluster_dock.geometry())
