@@ -193,20 +193,21 @@
     constructor(pane) {
       Object.assign(this, pane, { count: 0, told: 0, scroll: null });
       let sum = 0;
-      [this.times, this.levels, this.sentences, this.sections, this.details] = pane.events;
+      [this.times, this.levels, this.sentences, this.sections, this.details, this.decisions] = pane.events;
       this.times = this.times.map((step) => (sum += step));
       this.boards = { diagram: new Board("Cluster"), logs: new Board("Logs"), timeline: new Board("Timeline") };
       const { diagram, logs, timeline } = this.boards;
       const title = (text) => element("h2", this.name ? `${text}: ${this.name}` : text);
       this.sentence = element("span.sentence");
       this.sentence.setAttribute("aria-live", "polite");
+      this.steps = element("span.steps");
       this.section = button("button.section", () => {
         const card = this.cards[this.violations.findIndex(({ at }) => at[0] === this.told)];
         if (card) Object.assign(card, { open: true }).scrollIntoView({ block: "center" });
         else this.more.hidden = !this.more.hidden;
-        go(this.told ? this.times[this.told] : time, this, this.told);
+        go(this.told ? this.times[this.told] : time, this, this.told, true);
       });
-      this.why = element("div.why", this.sentence, this.section);
+      this.why = element("div.why", element("div.said", this.sentence, this.steps), this.section);
       this.more = Object.assign(element("p.details"), { hidden: true });
       this.noteLine = element("p.muted", this.note);
       this.contents = element("ul.unseen");
@@ -230,7 +231,7 @@
       this.parts = {
         cluster: element("section.card.cluster", ...heading, stage, this.contents),
         timeline: element("section.card.timeline", this.name && title("Timeline"), timeline.canvas),
-        chapters: element("section.card.chapters", title("What happens"), element("ul.links", ...this.links)),
+        chapters: element("section.card.chapters", title("Story"), element("ul.links", ...this.links)),
       };
       timeline.onDrag((x) => go(((x - this.chart.left) / this.chart.wide) * slide.duration));
       logs.onDrag((_, change) => this.scrollBy(-change));
@@ -243,9 +244,9 @@
     }
 
     link(count, at, words, note, kind = "event") {
-      const when = element("time", count === undefined ? "" : `${decimal((slide.start + at) / 1000)} ms`);
+      const when = element("time", count === undefined || kind === "term" ? "" : `${decimal((slide.start + at) / 1000)} ms`);
       const text = element(`span.is-${kind}`, words, note && element("small", note));
-      const link = button("button", () => (go(at, this, count), this.reveal()), when, text);
+      const link = button("button", () => (go(at, this, count, kind !== "bookmark"), this.reveal()), when, text);
       return element("li", Object.assign(link, { disabled: count === undefined }));
     }
 
@@ -385,21 +386,31 @@
       board.put(symbols[3], cursor);
     }
 
-    /** During playback, keep the sentence about an important event for a while, as the window does. */
+    /** Choose the event that the sentence tells, as the window does. A milestone is a count, a weight and an urgency. */
     chooseSentence(now) {
-      const level = (count) => this.levels[count] ?? -1;
-      if (playing) {
-        for (; this.read < this.count; this.read++) if (level(this.read + 1) >= level(this.next)) this.next = this.read + 1;
-        const [next, told] = [level(this.next), level(this.told)];
-        const isOver = now - this.since >= 1000 * data.hold && next >= Math.min(told, levels.HEARTBEAT);
-        if (!(next > told || next >= levels.ACTION || isOver)) return;
+      const { count, milestones } = this;
+      const read = rank(milestones.length, (i) => milestones[i][0], count);
+      const tell = (told, weight, waiting = []) => Object.assign(this, { told, weight, waiting, since: now });
+      if (!playing) {
+        const [told, weight] = milestones[read - 1] ?? [0, data.plainWeight];
+        const isOwn = (isOnEvent || this.stops.includes(count)) && time === this.times[count];
+        if (isOwn && count !== told) tell(count, data.plainWeight);
+        else tell(told, weight);
+      } else if (this.waiting.push(...milestones.slice(this.read, read))) {
+        const last = this.waiting.at(-1);
+        const best = this.waiting.reduce((one, other) => (other[1] >= one[1] ? other : one));
+        const [told, weight, isUrgent] = best;
+        const isNext = weight > this.weight || (isUrgent && weight === this.weight) || now - this.since >= 1000 * data.hold || !this.told;
+        if (isNext) tell(told, weight, last === best ? [] : [last]);
+        else this.waiting = [best, last];
       }
-      Object.assign(this, { told: playing ? this.next : this.count, read: this.count, next: -1, since: now });
+      this.read = read;
     }
 
     showTexts() {
       const { count, told, boards } = this;
       write(this.sentence, `${texts[this.sentences[told]]} ${texts[valueAt(this.silence, count)]}`.trim());
+      write(this.steps, texts[this.decisions[told]]);
       write(this.section, `Why? ${texts[this.sections[told]]}`.trim());
       write(this.more, texts[this.details[told]] || texts[this.sentences[told]]);
       this.why.classList.toggle("broken", this.levels[told] === levels.VIOLATION);
@@ -428,6 +439,8 @@
   // Texts and questions
 
   let slide, panes, story, time, playing, frameAt, request;
+  /** Whether the reader came here for the last event itself, such as by a step, and not by time. */
+  let isOnEvent = false;
 
   /** The first question whose answer the reader cannot see yet. */
   const question = () => slide.passages.find((passage) => passage.question && !passage.isRevealed);
@@ -508,6 +521,7 @@
   function moveTo(at, pane, count) {
     const [last, end] = limit();
     time = clamp(at, 0, end);
+    isOnEvent = false;
     for (const one of panes) one.count = one === pane && at <= end ? count : one.countAt(time);
     panes[0].count = Math.min(panes[0].count, last);
     const open = question();
@@ -520,9 +534,10 @@
     if (time) story.scrollIntoView({ block: "nearest" });
   }
 
-  function go(at, pane, count) {
+  function go(at, pane, count, isEvent = false) {
     playing = false;
     moveTo(at, pane, count);
+    isOnEvent = isEvent;
     show();
   }
 
@@ -537,6 +552,7 @@
       playing = false;
       moveTo(Math.max(...panes.map((pane, i) => pane.times[counts[i]])), panes[0], counts[0]);
       panes.forEach((pane, i) => (pane.count = counts[i]));
+      isOnEvent = true;
       if (panes.some((pane, i) => pane.times[counts[i]] === time && pane.levels[counts[i]] >= least)) return show();
     }
   }
@@ -567,7 +583,7 @@
     frames++;
     const stops = panes.flatMap((pane) => pane.violations.filter((one) => one.stops).map(({ at: [count, when] }) => [when, pane, count]));
     const stop = !question() && stops.filter(([when, pane, count]) => count > pane.count && when <= at).sort((a, b) => a[0] - b[0])[0];
-    if (stop) return go(...stop);
+    if (stop) return go(...stop, true);
     moveTo(at);
     if (time >= slide.duration) playing = false;
     show();

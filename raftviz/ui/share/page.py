@@ -18,30 +18,24 @@ from markdown_it.tree import SyntaxTreeNode
 from PySide6.QtGui import QFont
 
 from raftviz.checks.properties import FIGURE_3, Violation
-from raftviz.explain.action_text import event_words
-from raftviz.explain.event_text import capitalized, flight_words
-from raftviz.explain.outcomes import headline, moment_headline, silence
 from raftviz.explain.page_builder import violation_page
 from raftviz.files import page_file
 from raftviz.files.session_writer import UnwritableError
 from raftviz.lessons.markdown import markdown
 from raftviz.lessons.shared_run import Prediction, SharedRun, ShareError
-from raftviz.raft.addresses import Naming
-from raftviz.raft.reasons import WIN_ELECTION
 from raftviz.raft.variants import VARIANTS
 from raftviz.reference.variant_pages import story_of
 from raftviz.resources import asset_path
 from raftviz.session.auto_speed import speed_changes
 from raftviz.session.bookmarks import Bookmark
 from raftviz.session.held_event import HOLD_S
-from raftviz.session.notability import Notability, notability
+from raftviz.session.milestones import Weight
+from raftviz.session.notability import Notability
 from raftviz.session.playback import SPEEDS, speed_text
 from raftviz.session.selection import PickedEvent, PickedViolation
 from raftviz.session.session import Session
 from raftviz.session.stretch import Stretch
 from raftviz.session.undo import Cursor
-from raftviz.sim.actions.types import MessageAction
-from raftviz.sim.events import Acted
 from raftviz.sim.history import Moment, Record
 from raftviz.sim.host import Host
 from raftviz.system.atomic_write import write_atomically
@@ -53,14 +47,13 @@ from raftviz.ui.help.legend_panel import paint_chart_sample
 from raftviz.ui.logs.model import LogsTable
 from raftviz.ui.share.chart_tracks import ChartSymbols, LogTracks, timelines
 from raftviz.ui.share.diagram_tracks import DiagramSymbols, DiagramTracks
-from raftviz.ui.share.drawings import THEMES, Drawings, Table, Track
+from raftviz.ui.share.drawings import THEMES, Drawings, Table
+from raftviz.ui.share.sentence_tracks import SentenceTracks
 from raftviz.ui.timeline.scene import TimelinePicture
 from raftviz.ui.widgets.pixmap_cache import NoCache
 
 MAX_SYMBOLS = 100_000
 """The maximum number of different symbols in a page. Each command needs about eight."""
-
-_MOST_CHAPTERS = 200
 
 _AT_A_TIME = 20
 """The number of events to read before the window can respond again."""
@@ -116,6 +109,7 @@ class PageExport:
             "speeds": [(speed_text(speed), float(speed)) for speed in SPEEDS],
             "levels": {level.name: level.value for level in Notability},
             "hold": HOLD_S,
+            "plainWeight": Weight.DETAIL,
             **self._drawings.data,
         }
         runs = {"version": page_file.VERSION, "runs": embedded}
@@ -155,44 +149,33 @@ class PageExport:
         self, run: SharedRun, stretch: Stretch, marks: Sequence[Bookmark]
     ) -> Generator[None, None, dict[str, object]]:
         """Return everything that the page shows about one branch."""
-        start, number = stretch.start, self._texts.number
+        start = stretch.start
         start_us, violations = int(start.time_us), stretch.violations
         diagram = DiagramTracks(self._diagram, start_us)
         logs = LogTracks(self._charts, stretch.moment(start.count))
-        events, silent, broken = [], Track(), dict[int, str]()
+        sentences, broken = SentenceTracks(self._texts, stretch), dict[int, str]()
         chapters: list[tuple[Any, ...]] = [
             (*_place(stretch, one), one.name, one.note, "bookmark") for one in marks
         ]
         by_count: dict[int, list[Violation]] = {}
         for one in violations:
             by_count.setdefault(max(start.count, one.event + 1), []).append(one)
-        before_us = start_us
         for count, moment in enumerate(run.moments(stretch)):
             violated = by_count.get(moment.count, ())
             broken |= {server: one.property.title for one in violated for server in one.servers}
-            told, last = moment_headline(moment, violated), moment.last
+            last = moment.last
             is_quiet = bool(count and last and not violated and _is_quiet(last))
             diagram.note(count, moment, broken)
             logs.note(count, moment, is_quiet=is_quiet)
-            silent.note(count, number(silence(moment)) if diagram.lacks_leader else 0)
-            level = notability(last) if last else Notability.ROUTINE
-            level = Notability.VIOLATION if told.is_violation else level
-            details = " ".join(one.sentence for one in last.because) if last else ""
-            texts = map(number, (told.sentence, told.section, details))
-            events.append((moment.time_us - before_us, level, *texts))
-            before_us = moment.time_us
-            if (
-                count
-                and last
-                and len(chapters) < _MOST_CHAPTERS
-                and (chapter := _chapter(last, moment.naming))
-            ):
-                chapters.append((count, before_us - start_us, *chapter, "event"))
+            sentences.note(count, moment, violated, lacks_leader=diagram.lacks_leader)
             if count % _AT_A_TIME == 0:
                 self._check_size()
                 self.progress = min(0.9, self.progress + _AT_A_TIME * self._share)
                 yield
         self._kinds |= diagram.kinds
+        for line in sentences.story():
+            place = _place(stretch, stretch.moment(line.number + 1))
+            chapters.append((*place, line.text, line.note, "term" if line.is_heading else "event"))
         cards = [*_violation_cards(stretch)]
         # A counterexample has a bookmark with the title of its violation.
         titles = {card["title"] for card in cards}
@@ -201,8 +184,7 @@ class PageExport:
             (*card["at"], card["title"], card["reasons"][0], "violation") for card in cards
         ]
         return {
-            "events": [*zip(*events, strict=True)],
-            "silence": silent,
+            **sentences.data,
             "diagram": diagram.data,
             "logs": logs.data,
             "timelines": (yield from timelines(self._charts, stretch, marks)),
@@ -259,23 +241,6 @@ def _is_quiet(record: Record) -> bool:
     if not isinstance(before, Host) or not isinstance(after, Host):
         return before is after
     return all(map(is_, _BESIDE_TIMERS(before), _BESIDE_TIMERS(after)))
-
-
-def _chapter(record: Record, naming: Naming) -> tuple[str, str] | None:
-    """Return the title and the note of the chapter for an action, a crash or a won election."""
-    event, before, after = record.event, record.before, record.after
-    is_stopped = (
-        isinstance(before, Host) and isinstance(after, Host) and before.status is not after.status
-    )
-    if isinstance(event, Acted):
-        moved = record.flights if isinstance(event.act, MessageAction) else ()
-        words = event_words(
-            event, record.part, flight_words(moved[0], naming) if moved else "", naming=naming
-        )
-        return capitalized(words), headline(record, naming).sentence if is_stopped else ""
-    if is_stopped or any(one.reason is WIN_ELECTION for one in record.because):
-        return headline(record, naming).sentence, ""
-    return None
 
 
 def _violation_cards(stretch: Stretch) -> Iterator[dict[str, Any]]:
