@@ -43,6 +43,7 @@
   // Symbols
 
   const darkness = matchMedia("(prefers-color-scheme: dark)");
+  const stillness = matchMedia("(prefers-reduced-motion: reduce)");
   const theme = () => data.themes[+darkness.matches];
   const SANS = '"DejaVu Sans", Verdana, system-ui, sans-serif';
   const MONO = '"DejaVu Sans Mono", Menlo, Consolas, monospace';
@@ -122,10 +123,11 @@
       return this.sprites.set(symbol, { image: context.canvas, left, top }).get(symbol);
     }
 
-    put(symbol, x = 0, y = 0, prefix = "") {
+    /** Place a symbol. If `width` is not 0, stretch the symbol to this width. */
+    put(symbol, x = 0, y = 0, prefix = "", width = 0) {
       if (!symbol) return;
       const { image, left, top } = this.sprites.get(symbol) ?? this.sprite(symbol);
-      this.context.drawImage(image, Math.round(x * this.scale) + left, Math.round(y * this.scale) + top);
+      this.context.drawImage(image, Math.round(x * this.scale) + left, Math.round(y * this.scale) + top, width * this.scale || image.width, image.height);
       if (data.symbols[symbol][4]) this.named.push([symbol, x, y, prefix]);
     }
 
@@ -191,7 +193,7 @@
 
   class Pane {
     constructor(pane) {
-      Object.assign(this, pane, { count: 0, told: 0, scroll: null });
+      Object.assign(this, pane, { count: 0, told: 0, scroll: null, motions: [] });
       let sum = 0;
       [this.times, this.levels, this.sentences, this.sections, this.details, this.decisions] = pane.events;
       this.times = this.times.map((step) => (sum += step));
@@ -239,7 +241,7 @@
       logs.canvas.onwheel = (event) => event.deltaX && (event.preventDefault(), this.scrollBy(event.deltaX));
       logs.canvas.onkeydown = (event) => {
         const columns = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-        if (columns) event.stopPropagation(), this.scrollBy(columns * this.logs.grid[2]);
+        if (columns) event.stopPropagation(), this.scrollBy(columns * valueAt(this.logs.views, this.count)[0]);
       };
     }
 
@@ -288,7 +290,9 @@
       const cursor = this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
-      if ((isBlank || isDue(0)) && this.changes("logs", count, this.scroll)) this.showLogs();
+      const parts = this.motions.map(([since, duration]) => clamp((time - since) / duration, 0, 1));
+      const isMoving = parts.some((part) => part > 0 && part < 1);
+      if ((isBlank || isMoving || isDue(0)) && this.changes("logs", count, this.scroll, parts)) this.showLogs();
       if ((isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
       if (isDue(2) && this.changes("texts", count, this.scroll, this.told, stage(), playing)) this.showTexts();
     }
@@ -323,55 +327,50 @@
       layer(diagram.servers);
     }
 
-    /** The horizontal position of the logs at which their last entries are visible. */
-    get scrollEnd() {
-      const [left, , column] = this.logs.grid;
-      const columns = Math.floor((this.boards.logs.width - left) / column);
-      const [last] = valueAt(this.logs.ends, this.count);
-      return Math.max(this.logs.first - 1, last + (columns > 4) - columns) * column;
-    }
-
+    /** Scroll the logs. If `scroll` is null, they show the same columns as the window. */
     scrollBy(change) {
-      const scroll = Math.max((this.logs.first - 1) * this.logs.grid[2], (this.scroll ?? this.scrollEnd) + change);
-      this.scroll = scroll < this.scrollEnd ? scroll : null;
+      const [column, folded, last, end] = valueAt(this.logs.views, this.count);
+      const scroll = clamp((this.scroll ?? folded) + change / column, Math.min(folded, this.logs.first - 1), folded + end - last);
+      this.scroll = Math.abs(scroll - folded) < 0.01 ? null : scroll;
       show();
     }
 
     showLogs() {
       const [board, { logs, count }] = [this.boards.logs, this];
-      const [left, top, column, pitch, fontSize] = logs.grid;
-      const [, committed, label] = valueAt(logs.ends, count);
-      const scroll = Math.min(this.scroll ?? Infinity, this.scrollEnd);
-      const [first, last] = [Math.floor(scroll / column) + 1, Math.ceil((scroll + board.width - left) / column)];
-      const x = (index) => (index - 1) * column - scroll;
-      const rows = logs.rows.map((track) => valueAt(track, count));
-      const spots = [];
-      const put = (...spot) => spots.push(spot);
-      rows.forEach(([name, next, match, snapshot], row) => {
-        const [y, [end, area, words]] = [row * pitch, snapshot ?? [0]];
-        for (let index = Math.max(first, end + 1); index <= last; index++) {
-          put(valueAt(logs.cells[row][index], count), x(index), y, `${logs.names[row]}, entry ${index}: `);
+      const [cellX, top, pitch, left] = logs.grid;
+      const [column, folded, last, end] = valueAt(logs.views, count);
+      const scroll = Math.min(this.scroll ?? folded, folded + end - last);
+      const shift = (folded - scroll) * column;
+      const [from, to] = [Math.floor(scroll) + 1, Math.ceil(scroll) + last - folded];
+      const x = (index) => cellX + (index - 1 - scroll) * column;
+      this.motions = [];
+      const layer = (tracks, moved = 0) => {
+        for (const [symbol, x, y, since, duration, dx, dy, appears] of tracks.flatMap((track) => logs.lists[valueAt(track, count)])) {
+          const part = duration && !stillness.matches ? (time - since) / duration : 1;
+          const rest = part > 0 && part < 1 ? (1 - part) ** 2 : 0;
+          if (duration) this.motions.push([since, duration]);
+          if (appears && !rest) continue;
+          board.context.globalAlpha = appears ? part : 1;
+          board.put(symbol, x + moved + (rest && dx * rest), y + (rest && dy * rest));
+          board.context.globalAlpha = 1;
         }
-        if (end >= first) {
-          const visible = Math.min(x(end + 1), board.width - left);
-          put(area, x(Math.min(end, last + 1)), y);
-          if (visible >= 2 * column) put(words, (visible - column) / 2, y);
-        }
-        if (match !== null) put(logs.marks[match ? 1 : 2], x(match || 1), y);
-        if (next !== null) put(logs.marks[0], x(next), y);
-      });
-      if (!this.changes("entries", spots, label, rows)) return;
+      };
       board.clear();
-      for (const spot of spots) board.put(...spot);
-      if (committed) board.put(logs.line, x(committed + 1));
-      const font = `${fontSize * board.scale}px ${SANS}`;
-      Object.assign(board.context, { font, fillStyle: theme().muted, textAlign: "center" });
-      for (let index = first; index <= last; index++) {
-        board.context.fillText(index, (left + x(index + 0.5)) * board.scale, (top - 4) * board.scale);
+      if (!shift) layer(logs.folds);
+      logs.cells.forEach((cells, row) => {
+        const compacted = valueAt(logs.snapshots[row], count);
+        for (let index = from; index <= to; index++) {
+          const symbol = index > compacted ? valueAt(cells[index], count) : shift && logs.snapshot;
+          board.put(symbol, x(index), top + row * pitch, `${logs.servers[row]}, entry ${index}: `, shift && column);
+        }
+      });
+      layer(logs.marks, shift);
+      if (shift) {
+        Object.assign(board.context, { font: `${13 * board.scale}px ${SANS}`, fillStyle: theme().muted, textAlign: "center" });
+        for (let index = from; index <= to; index++) board.context.fillText(index, (x(index + 0.5) - 2) * board.scale, (top - 8) * board.scale, column * board.scale);
+        board.clear(0, left - 1);
       }
-      board.clear(0, left - 3);
-      board.put(label);
-      rows.forEach(([name], row) => board.put(name, 0, row * pitch));
+      layer(logs.fixed);
     }
 
     showTimeline(cursor) {
@@ -704,5 +703,5 @@
     const observer = new ResizeObserver(() => $("page").clientWidth && (observer.disconnect(), resize()));
     observer.observe($("page"));
   }
-  if (!slide.passages.length && !matchMedia("(prefers-reduced-motion: reduce)").matches) play();
+  if (!slide.passages.length && !stillness.matches) play();
 })();

@@ -115,6 +115,61 @@ def table_at(moment: Moment, selected: int = 0) -> LogsTable:
     )
 
 
+def table_after(before: LogsTable, moment: Moment, hosts: Mapping[int, Host]) -> LogsTable:
+    """Return ``table_at(moment)``, but keep the rows of ``before`` that the last event has not changed.
+
+    ``before`` is the table before this event, and ``hosts`` are the hosts after it.
+    """
+    last, committed = moment.last, moment.committed
+    if last is None or not before.leader or not _keeps_roles(before, last):
+        return table_at(moment)
+    replication, leads = replication_at(moment, hosts), hosts[before.leader].server
+    view, last_committed = leads.as_leader, committed.last_index
+    was = before.last_committed, before.replication.commit_us
+    has_same_commits = was == (last_committed, replication.commit_us)
+    rows, ends = [], [one.entries[-1].index for one in replication.arrivals]
+    for old in before.rows:
+        row, server = old, old.server
+        log = None if server == before.leader else leads.log
+        if not (
+            has_same_commits
+            and server != last.part
+            and old.leader_log is log
+            and old.next_index == view.next_index.get(server)
+            and old.match_index == view.match_index.get(server)
+        ):
+            row = _row(hosts[server], leads, last, committed, log, old.naming, None)
+        rows.append(row)
+        ends.append(_last_column(row))
+    leader = before.leader
+    return LogsTable(tuple(rows), leader, last_committed, max(ends), leader, replication)
+
+
+def _keeps_roles(table: LogsTable, record: Record) -> bool:
+    """Return whether an event has kept the roles, and whether all servers of a table are plain voters."""
+    before, after = record.before, record.after
+    return (
+        type(before) is Host
+        and type(after) is Host
+        and before.status is after.status
+        and type(before.server.role) is type(after.server.role)
+        and before.server.current_term == after.server.current_term
+        and not after.server.log.configurations
+        and not any(
+            row.gone is not None or row.role == "not a member" or row.log.configurations
+            for row in table.rows
+        )
+    )
+
+
+def _last_column(row: LogRow) -> int:
+    return max(
+        row.log.last_index,
+        (row.next_index or 1) - 1,
+        row.gone.last_index if row.gone is not None else 0,
+    )
+
+
 def is_unchanged_by(table: LogsTable, record: Record) -> bool:
     """Return whether a table is certainly the same after the next event, as after most heartbeats."""
     event, before, after = record.event, record.before, record.after
@@ -171,9 +226,9 @@ def table_of(
         _row(host, leads, last, committed, None if host.id == newest else log, naming, members)
         for host in hosts.values()
     )
-    ends = [max(row.log.last_index, (row.next_index or 1) - 1) for row in rows]
-    ends += [row.gone.last_index for row in rows if row.gone is not None]
-    return LogsTable(rows, leader, committed.last_index, max(ends, default=0), newest)
+    return LogsTable(
+        rows, leader, committed.last_index, max(map(_last_column, rows), default=0), newest
+    )
 
 
 def no_entries_words(moment: Moment) -> str:

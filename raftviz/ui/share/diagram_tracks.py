@@ -23,9 +23,6 @@ from raftviz.ui.help.legend_model import TITLES, kinds_in
 from raftviz.ui.share.drawings import Drawings, Table, Track
 from raftviz.ui.share.ring_changes import RingChanges
 
-SIZE = (520.0, 330.0)
-"""The size of the diagram. A page scales it to the screen."""
-
 TEXT_SCALE = 1.2
 """The text size of the labels. With it, they are still readable on a phone."""
 
@@ -141,8 +138,8 @@ class DiagramSymbols:
 class DiagramTracks:
     """Collects what the diagram shows. Call ``note`` for each moment, in order."""
 
-    def __init__(self, symbols: DiagramSymbols, start_us: int) -> None:
-        self._symbols, self._start_us = symbols, start_us
+    def __init__(self, symbols: DiagramSymbols, start_us: int, size: tuple[float, float]) -> None:
+        self._symbols, self._start_us, self._size = symbols, start_us, size
         self.kinds: set[str] = set()
         """The ids of the rows of the legend that explain the symbols so far."""
         self._lists = Table()
@@ -166,7 +163,7 @@ class DiagramTracks:
         return {
             **self._layers,
             "servers": self._servers,
-            "size": SIZE,
+            "size": self._size,
             "lists": self._lists.rows,
             "timers": [*self._timers.values()],
             "routes": self._routes.rows,
@@ -191,7 +188,7 @@ class DiagramTracks:
         if is_new:
             for host in moment.state.hosts.values():
                 self._note_timer(count, host)
-            self._laid = trajectories(moment, SIZE, TEXT_SCALE)
+            self._laid = trajectories(moment, self._size, TEXT_SCALE)
         elif last:
             if isinstance(last.after, Host):
                 self._note_timer(count, last.after)
@@ -205,7 +202,7 @@ class DiagramTracks:
 
     def _note_picture(self, count: int, moment: Moment, broken: dict[int, str]) -> None:
         picture = cluster_picture(
-            moment, moment.time_us, SIZE, broken=broken, text_scale=TEXT_SCALE
+            moment, moment.time_us, self._size, broken=broken, text_scale=TEXT_SCALE
         )
         known, number = len(self._lists), self._lists.number
         for layer, source in _LAYERS.items():

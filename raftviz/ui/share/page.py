@@ -8,7 +8,6 @@ import base64
 import hashlib
 from collections.abc import Generator, Iterator, Mapping, Sequence
 from html import escape
-from operator import attrgetter, is_
 from pathlib import Path
 from string import Template
 from typing import Any
@@ -36,8 +35,7 @@ from raftviz.session.selection import PickedEvent, PickedViolation
 from raftviz.session.session import Session
 from raftviz.session.stretch import Stretch
 from raftviz.session.undo import Cursor
-from raftviz.sim.history import Moment, Record
-from raftviz.sim.host import Host
+from raftviz.sim.history import Moment
 from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.cluster.symbol_data import ClusterPicture
 from raftviz.ui.common.geometry import Box
@@ -45,22 +43,23 @@ from raftviz.ui.help import legend_samples
 from raftviz.ui.help.legend_model import LEGEND, Row
 from raftviz.ui.help.legend_panel import paint_chart_sample
 from raftviz.ui.logs.model import LogsTable
-from raftviz.ui.share.chart_tracks import ChartSymbols, LogTracks, timelines
+from raftviz.ui.share.chart_tracks import ChartSymbols, timelines
 from raftviz.ui.share.diagram_tracks import DiagramSymbols, DiagramTracks
 from raftviz.ui.share.drawings import THEMES, Drawings, Table
+from raftviz.ui.share.log_tracks import LogTracks
 from raftviz.ui.share.sentence_tracks import SentenceTracks
+from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.timeline.scene import TimelinePicture
 from raftviz.ui.widgets.pixmap_cache import NoCache
 
 MAX_SYMBOLS = 100_000
 """The maximum number of different symbols in a page. Each command needs about eight."""
 
+STAGE, COMPARED_STAGE = (900, 410), (720, 380)
+"""The size of the stage of one run, and of each side of a comparison. A page scales it to the screen."""
+
 _AT_A_TIME = 20
 """The number of events to read before the window can respond again."""
-
-_BESIDE_TIMERS = attrgetter(
-    "unknown", *(name for name in attrs.fields_dict(Host) if not name.startswith("timer_"))
-)
 
 _IN_EACH_LEGEND = (
     "cell:",
@@ -85,7 +84,8 @@ class PageExport:
         font = QFont()
         font.setPixelSize(12)
         self._drawings, self._texts, self._kinds = Drawings(), Table(""), set[str]()
-        self._diagram = DiagramSymbols(self._drawings, font.family())
+        self._family = font.family()
+        self._diagram = DiagramSymbols(self._drawings, self._family)
         self._charts = ChartSymbols(self._drawings, font)
 
     def working(self) -> Generator[None, None, None]:
@@ -151,8 +151,9 @@ class PageExport:
         """Return everything that the page shows about one branch."""
         start = stretch.start
         start_us, violations = int(start.time_us), stretch.violations
-        diagram = DiagramTracks(self._diagram, start_us)
-        logs = LogTracks(self._charts, stretch.moment(start.count))
+        stage = stage_layout(STAGE if len(run.stretches) == 1 else COMPARED_STAGE)
+        diagram = DiagramTracks(self._diagram, start_us, stage.ring[2:])
+        logs = LogTracks(self._drawings, self._family, stretch.moment(start.count), stage.logs[2:])
         sentences, broken = SentenceTracks(self._texts, stretch), dict[int, str]()
         chapters: list[tuple[Any, ...]] = [
             (*_place(stretch, one), one.name, one.note, "bookmark") for one in marks
@@ -163,10 +164,8 @@ class PageExport:
         for count, moment in enumerate(run.moments(stretch)):
             violated = by_count.get(moment.count, ())
             broken |= {server: one.property.title for one in violated for server in one.servers}
-            last = moment.last
-            is_quiet = bool(count and last and not violated and _is_quiet(last))
             diagram.note(count, moment, broken)
-            logs.note(count, moment, is_quiet=is_quiet)
+            logs.note(count, moment)
             sentences.note(count, moment, violated, lacks_leader=diagram.lacks_leader)
             if count % _AT_A_TIME == 0:
                 self._check_size()
@@ -233,14 +232,6 @@ def _place(stretch: Stretch, position: Cursor | Bookmark | Moment) -> tuple[int,
     """Return the number of events and the time from the start of a stretch to a position."""
     start = stretch.start
     return max(0, position.count - start.count), max(0, round(position.time_us - start.time_us))
-
-
-def _is_quiet(record: Record) -> bool:
-    """Return whether an event changed only messages and timers. Half of all events are like this."""
-    before, after = record.before, record.after
-    if not isinstance(before, Host) or not isinstance(after, Host):
-        return before is after
-    return all(map(is_, _BESIDE_TIMERS(before), _BESIDE_TIMERS(after)))
 
 
 def _violation_cards(stretch: Stretch) -> Iterator[dict[str, Any]]:

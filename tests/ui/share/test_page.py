@@ -19,15 +19,12 @@ from raftviz.files.startup_document import open_session
 from raftviz.lessons import shared_run
 from raftviz.lessons.catalog import find_lesson, read_file
 from raftviz.lessons.model import Notes
-from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.variants import VARIANTS
 from raftviz.resources import asset_path
 from raftviz.scenario.variant_codes import code_of
 from raftviz.sim.actions.types import Crash
 from raftviz.sim.units import ms
 from raftviz.ui.cluster import glyphs
-from raftviz.ui.logs.layout import entry_words
-from raftviz.ui.logs.model import cells, table_of
 from raftviz.ui.share import dialog as animation_dialog
 from raftviz.ui.share.page_dialog import ShareDialog
 from tests.ui.files.test_save_and_open import choose_file
@@ -141,23 +138,6 @@ class TestContents:
     def test_a_symbol_that_changes_in_the_window_changes_in_the_page(self, out, monkeypatch):
         monkeypatch.setattr(glyphs, "server", lambda p, *_: p.drawText(QPointF(), "new symbol"))
         assert "new symbol" in everything_in(write_page(out, whole(crash(), 0, ms(20))))
-
-    @pytest.mark.parametrize("scenario", ["figure-7", "returning-server"])
-    def test_the_logs_equal_those_of_the_window_after_each_event(self, out, scenario):
-        shared = whole(open_session(scenario))
-        data = block_of(write_page(out, shared), "data")
-        tracks = data["slides"][0]["panes"][0]["logs"]["cells"]
-        for count, moment in enumerate(shared.stretches[0].moments()):
-            rows = table_of(moment.state.hosts, moment.last, moment.committed).rows
-            for row, columns in zip(rows, tracks, strict=True):
-                symbols = (
-                    [0, *(it for at, it in zip(one[::2], one[1::2], strict=True) if at <= count)][
-                        -1
-                    ]
-                    for one in columns.values()
-                )
-                shown = [data["symbols"][symbol][4] for symbol in symbols if symbol]
-                assert shown == [entry_words(cell, STANDARD_NAMING) for cell in cells(row, 1, 1000)]
 
     @pytest.mark.parametrize("name", ["page.js", "page.css"])
     def test_the_script_and_the_styles_are_the_same_in_each_encoding(self, name):

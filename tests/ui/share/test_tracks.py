@@ -7,12 +7,19 @@ import pytest
 from raftviz.files.startup_document import open_session
 from raftviz.sim.units import ms
 from raftviz.ui.cluster.scene import cluster_picture
+from raftviz.ui.common.geometry import Box
+from raftviz.ui.logs.layout import grid_for
+from raftviz.ui.logs.model import table_at
+from raftviz.ui.logs.scene import logs_pieces
 from raftviz.ui.share import diagram_tracks
-from raftviz.ui.share.diagram_tracks import SIZE, TEXT_SCALE, DiagramSymbols, DiagramTracks
+from raftviz.ui.share.diagram_tracks import TEXT_SCALE, DiagramSymbols, DiagramTracks
 from raftviz.ui.share.drawings import Drawings
+from raftviz.ui.share.log_tracks import LogTracks
 from tests.ui.share.pages import session_of, whole
 
 pytestmark = pytest.mark.usefixtures("qapp")
+
+SIZE, LOGS = (500, 410), (400, 410)
 
 BUSY = """cluster 5 seed=3 loss=5%
 requests every 40ms
@@ -48,7 +55,7 @@ RUNS = pytest.mark.parametrize(
 
 def ring_tracks(stretch):
     symbols = DiagramSymbols(Drawings(), "")
-    tracks = DiagramTracks(symbols, 0)
+    tracks = DiagramTracks(symbols, 0, SIZE)
     for count, moment in enumerate(stretch.moments()):
         tracks.note(count, moment, {})
     return symbols, tracks.data
@@ -65,6 +72,74 @@ def test_the_ring_equals_that_of_the_window_after_each_event(run):
             assert shown == tuple(getattr(symbols, layer)(picture)), (count, layer)
         flying = [one[2] for one in data["messages"] if one[0] <= count < one[0] + one[1]]
         assert sorted(flying) == sorted(map(symbols.message, picture.messages.ways))
+
+
+class Looks(Drawings):
+    """Gives each symbol a number without painting it."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.keys = [None]
+
+    def symbol(self, key, *_) -> int:
+        self.keys.append(key)
+        return len(self.keys) - 1
+
+
+@RUNS
+def test_the_logs_equal_those_of_the_window_after_each_event(run):
+    stretch, looks = stretch_of(run), Looks()
+    tracks = LogTracks(looks, "", stretch.moment(0), LOGS)
+    for count, moment in enumerate(stretch.moments()):
+        tracks.note(count, moment)
+    data = tracks.data
+    left, top, pitch, _ = data["grid"]
+    for count, moment in enumerate(stretch.moments()):
+        layers = (*data["folds"], *data["marks"], *data["fixed"])
+        spots = [spot for track in layers for spot in data["lists"][value_at(track, count)]]
+        column, folded, last, _ = value_at(data["views"], count)
+        for row, cells in enumerate(data["cells"]):
+            for index in range(max(folded, value_at(data["snapshots"][row], count)) + 1, last + 1):
+                x, y = left + (index - 1 - folded) * column, top + row * pitch
+                spots.append((value_at(cells.get(index, ()), count), x, y))
+        shown = {
+            (looks.keys[symbol][0], Box(x, y, *looks.keys[symbol][1:3]), *motion[:1])
+            for symbol, x, y, *motion in spots
+            if symbol
+        }
+        table = table_at(moment)
+        assert shown == {
+            (
+                one.look,
+                one.box._replace(x=round(one.box.x, 1), y=round(one.box.y, 1)),
+                *([one.motion.start_us] if one.motion else []),
+            )
+            for one in logs_pieces(table, grid_for(table, *LOGS, 1.0))
+        }, count
+
+
+@pytest.mark.parametrize(
+    ("words", "is_shared"), [("x=34", True), ("y=34", False), ("x=345", False)]
+)
+def test_symbols_that_differ_only_in_digits_are_painted_once(words, is_shared):
+    drawings, painted = Drawings(), set()
+    for text in ("x=12", words):
+        drawings.symbol(
+            text,
+            Box(0, 0, 9, 9),
+            lambda p, _, text=text: (painted.add(text), p.drawText(0, 0, text)),
+        )
+    assert (words not in painted) == is_shared
+    assert drawings.data["symbols"][-1][-1] == ({"12": "34"} if is_shared else None)
+
+
+def test_a_symbol_is_painted_again_if_a_number_has_two_meanings():
+    drawings = Drawings()
+    for text in ("x=2", "x=3"):
+        drawings.symbol(
+            text, Box(0, 0, 9, 9), lambda p, _, text=text: p.drawText(0, 0, f"t2 {text}")
+        )
+    assert "t2 x=3" in str(drawings.data["parts"])
 
 
 def test_most_events_do_not_arrange_the_ring_again(monkeypatch):

@@ -1,0 +1,259 @@
+"""Lists which pieces the logs of a shared page show after each event.
+
+The pieces come from ``LogsScene``. A long run repeats the same few situations at ever higher indexes. So
+each part of the scene is arranged only once for each situation, which is counted from the first column.
+"""
+
+from collections.abc import Callable, Hashable, Iterable
+
+from PySide6.QtCore import QRectF
+
+from raftviz.raft.log import Log
+from raftviz.sim.history import Moment, hosts_at
+from raftviz.sim.host import Host
+from raftviz.sim.units import NEVER
+from raftviz.ui.common.geometry import Box
+from raftviz.ui.logs.layout import LogGrid, entry_words, grid_for
+from raftviz.ui.logs.model import (
+    Cell,
+    LogRow,
+    LogsTable,
+    cells,
+    is_unchanged_by,
+    table_after,
+    table_at,
+)
+from raftviz.ui.logs.painter import paint_look
+from raftviz.ui.logs.pieces import Look, Piece, SnapshotLook, TextLook
+from raftviz.ui.logs.scene import LogsScene, tile_of
+from raftviz.ui.share.drawings import Drawings, Table, Track
+
+EARLIER_ENTRIES = 200
+"""The maximum number of log entries from the time before its start that a page shows in each log."""
+
+
+class LogTracks:
+    """Collects what the logs show. Call ``note`` for each moment, in order.
+
+    Each entry has a track of its own, so that the reader can scroll back to folded entries.
+    """
+
+    def __init__(
+        self, drawings: Drawings, family: str, start: Moment, size: tuple[float, float]
+    ) -> None:
+        self._drawings, self._family, self._start_us = drawings, family, int(start.time_us)
+        self._moment, self._table = start, table_at(start)
+        self._hosts = hosts_at(start)
+        rows, (width, height) = self._table.rows, size
+        while (grid := LogGrid.of(len(rows), width, height, 1.0)).row_count < len(rows):
+            height += grid.pitch
+        self._grid = grid
+        self._first = max(1, self._table.last_index - EARLIER_ENTRIES)
+        self._lists = Table()
+        self._arranged: dict[Hashable, int] = {}
+        """The number of a list of pieces, by the part of the scene and its situation."""
+        self._tiles: dict[Hashable, int] = {}
+        self._doomed = [NEVER] * len(rows)
+        self._views, self._header, self._line, self._counts, self._words = (
+            Track() for _ in range(5)
+        )
+        self._names, self._folds, self._marks, self._snapshots = (
+            [Track() for _ in rows] for _ in range(4)
+        )
+        self._cells: list[dict[int, Track]] = [{} for _ in rows]
+
+    @property
+    def data(self) -> dict[str, object]:
+        """The tracks, as the script of the page reads them."""
+        grid, rows = self._grid, self._table.rows
+        cell = grid.cell(grid.folded + 1, grid.top)
+        return {
+            "size": (grid.width, grid.height),
+            "grid": (cell.x, grid.top, grid.pitch, grid.left),
+            "first": self._first,
+            "servers": [row.naming.name(row.server) for row in rows],
+            "lists": self._lists.rows,
+            "views": self._views,
+            "cells": self._cells,
+            "snapshots": self._snapshots,
+            "snapshot": self._symbol(SnapshotLook("snapshot", 12), cell),
+            "folds": [*self._folds, self._header],
+            "marks": [self._line, *self._marks, self._counts],
+            "fixed": [*self._names, self._words],
+        }
+
+    def note(self, count: int, moment: Moment) -> None:
+        """Add the logs after the first ``count`` events of the page."""
+        before, old_grid, last = self._table, self._grid, moment.last
+        is_same_secrecy, self._moment = moment.secrecy is self._moment.secrecy, moment
+        if last and isinstance(last.after, Host):
+            self._hosts[last.part] = last.after
+        if count and last and is_same_secrecy and is_unchanged_by(before, last):
+            return
+        table = self._table = table_after(before, moment, self._hosts)
+        grid = self._grid = grid_for(table, old_grid.width, old_grid.height, 1.0)
+        scene = LogsScene(table, grid)
+        first, end = scene.columns
+        view = grid.column, grid.folded, end, max(table.last_index, end)
+        is_moved = not count or view != self._views[-1]
+        if is_moved:
+            self._views.note(count, view)
+            self._header.note(count, self._list(scene.header()))
+        shape = grid.column, end - first, grid.folded > 0
+        is_resized = not count or grid.column != old_grid.column or grid.folded < old_grid.folded
+        for at, row in enumerate(table.rows):
+            old = before.rows[at]
+            messages = _messages(table, row, first)
+            if is_moved or row is not old or messages != _messages(before, row, first):
+                self._note_row(count, scene, at, (shape, messages))
+                start = self._first if not count else _first_change(row, old)
+                self._note_cells(count, at, old, min(start, first) if is_resized else start)
+        now, was = table.replication, before.replication
+        is_committed = (
+            table.last_committed != before.last_committed or now.commit_us != was.commit_us
+        )
+        if is_moved or is_committed:
+            self._line.note(count, self._list(scene.commit_line()))
+        if is_moved or is_committed or now.tallies != was.tallies or not now.tallies:
+            self._counts.note(count, self._list(scene.counts()))
+            self._words.note(count, self._list(scene.sentence()))
+
+    def _note_row(
+        self, count: int, scene: LogsScene, at: int, around: tuple[Hashable, Hashable]
+    ) -> None:
+        row, folded = scene.table.rows[at], scene.grid.folded
+        name = "name", at, row.role, row.status, row.leads, row.term, folded > 0
+        self._names[at].note(count, self._once(name, lambda: scene.names(at)))
+        self._snapshots[at].note(count, row.log.snapshot_index)
+        situation = _situation(row, folded)
+        if situation is None:
+            folds, marks = self._list(scene.folds(at)), self._list(scene.marks(at))
+        else:
+            ends = "folds", at, situation[0], around[0]
+            folds = self._once(ends, lambda: scene.folds(at))
+            marks = self._once((at, situation, around), lambda: scene.marks(at))
+        self._folds[at].note(count, folds)
+        self._marks[at].note(count, marks)
+
+    def _note_cells(self, count: int, at: int, old: LogRow, start: int) -> None:
+        row, tracks = self._table.rows[at], self._cells[at]
+        arrivals = self._table.replication.arrivals
+        doomed = min(
+            [one.conflict for one in arrivals if one.conflict and one.follower == row.server],
+            default=NEVER,
+        )
+        if doomed != self._doomed[at]:
+            start, self._doomed[at] = min(start, doomed, self._doomed[at]), doomed
+        start = max(start, min(self._first, self._grid.folded + 1), row.log.snapshot_index + 1)
+        last = max(_last_index(row), _last_index(old))
+        if start > last:
+            return
+        shown = {
+            cell.index: self._tile(row, cell, struck=cell.index >= doomed)
+            for cell in cells(row, start, last)
+        }
+        for index in range(start, last + 1):
+            tracks.setdefault(index, Track()).note(count, shown.get(index, 0))
+
+    def _tile(self, row: LogRow, cell: Cell, *, struck: bool) -> int:
+        entry, grid = cell.entry, self._grid
+        states = cell.committed, cell.known_committed, cell.durable, struck, row.status
+        key = id(entry or cell.gone), entry is None, grid.column, states
+        if key not in self._tiles:
+            look, box = tile_of(row, cell, struck=struck), grid.cell(1, 0)
+            self._tiles[key] = self._symbol(look, box, entry_words(cell, row.naming))
+        return self._tiles[key]
+
+    def _once(self, situation: Hashable, arrange: Callable[[], Iterable[Piece]]) -> int:
+        number = self._arranged.get(situation)
+        if number is None:
+            number = self._arranged[situation] = self._list(arrange())
+        return number
+
+    def _list(self, pieces: Iterable[Piece]) -> int:
+        return self._lists.number(tuple(map(self._spot, pieces)))
+
+    def _spot(self, piece: Piece) -> tuple[float, ...]:
+        """Return the symbol and the position of a piece, followed by its motion if it has one."""
+        look, box, motion = piece.look, piece.box, piece.motion
+        about = look.text if type(look) is TextLook and look.wraps else ""
+        spot = self._symbol(look, box, about), round(box.x, 1), round(box.y, 1)
+        if motion is None:
+            return spot
+        times = motion.start_us - self._start_us, motion.end_us - motion.start_us
+        return *spot, *times, round(motion.dx, 1), round(motion.dy, 1), int(motion.appears)
+
+    def _symbol(self, look: Look, box: Box, about: str = "") -> int:
+        _, _, wide, high = box
+        key = look, wide, high, about
+        return self._drawings.known(key) or self._drawings.symbol(
+            key,
+            Box(-2, -2, wide + 4, high + 4),
+            lambda p, theme: paint_look(p, look, QRectF(0, 0, wide, high), theme, self._family),
+            about,
+        )
+
+
+def _messages(table: LogsTable, row: LogRow, first: int) -> Hashable:
+    """Return the entries on their way to a server, and its checks, counted from the first column."""
+    server, replication = row.server, table.replication
+    checks = [
+        (
+            one.index - first,
+            one.follower == server,
+            one.label,
+            row.log.term_at(one.index) == one.term,
+        )
+        for one in replication.checks
+        if server in (one.follower, one.leader)
+    ]
+    arrivals = [(one, first) for one in replication.arrivals if one.follower == server]
+    return *checks, *arrivals
+
+
+def _situation(row: LogRow, folded: int) -> tuple[Hashable, ...] | None:
+    """Return where the states of a log's entries change, counted from the first column.
+
+    Return None for a log with rare features, whose pieces also depend on other things.
+    """
+    log = row.log
+    if (
+        row.gone is not None
+        or row.unknown
+        or log.snapshot_index > folded
+        or log.last_index < folded
+    ):
+        return None
+    ends = (
+        log.last_index,
+        _same_until(log, row.durable),
+        _same_until(log, row.leader_log),
+        row.commit_index,
+        row.last_applied,
+        row.last_committed,
+    )
+    return *[end - folded if end > folded else 0 for end in ends], row.status
+
+
+def _same_until(log: Log, other: Log | None) -> int:
+    return log.last_index if other is None or other is log else log.last_common_index(other)
+
+
+def _last_index(row: LogRow) -> int:
+    return max(row.log.last_index, row.gone.last_index if row.gone else 0)
+
+
+def _first_change(row: LogRow, old: LogRow) -> int:
+    """Return the lowest index at which an entry can have another tile than in the previous row."""
+    if old.status is not row.status or old.gone is not row.gone:
+        return 0
+    same = NEVER
+    for was, now in ((old.log, row.log), (old.durable, row.durable)):
+        if was is not now:
+            is_compacted = was.snapshot_index != now.snapshot_index
+            same = min(same, 0 if is_compacted else was.last_common_index(now))
+    if old.commit_index != row.commit_index:
+        same = min(same, old.commit_index, row.commit_index)
+    if old.last_committed != row.last_committed:
+        same = min(same, old.last_committed, row.last_committed)
+    return same + 1
