@@ -17,6 +17,7 @@ from selenium.webdriver import ActionChains, Keys
 from selenium.webdriver.common.actions.action_builder import ActionBuilder
 from selenium.webdriver.common.actions.pointer_input import PointerInput
 
+from raftviz.explain.story import Story
 from raftviz.files.startup_document import open_session
 from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.sim.units import ms
@@ -24,12 +25,17 @@ from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common.theme import DARK, LIGHT
 from raftviz.ui.logs.layout import entry_words
 from raftviz.ui.logs.model import cells, table_of
-from raftviz.ui.share.diagram_tracks import SIZE, TEXT_SCALE
+from raftviz.ui.logs.widget import LogsView
+from raftviz.ui.share.diagram_tracks import TEXT_SCALE
+from raftviz.ui.share.page import STAGE
+from raftviz.ui.stage.layout import stage_layout
 from tests.browsers.browser import BROWSERS, LAPTOP, PHONE, Browser
 from tests.ui.share.pages import session_of, step_of, whole, write_page
 from tests.ui.user import open_window
 
 pytestmark = pytest.mark.usefixtures("qapp")
+
+PARTS = stage_layout(STAGE)
 
 EVENTFUL = """cluster 5 seed=3 loss=5%
 timeout S1
@@ -78,13 +84,18 @@ def test_a_page_plays_to_its_end_with_another_speed(browser, eventful):
     assert browser.time_ms == 1200
 
 
+def said(browser: Browser) -> str:
+    """Return the sentence and the steps below it."""
+    return browser.text(".sentence, .steps").strip()
+
+
 def test_steps_show_the_same_sentences_as_the_window(browser, eventful, qtbot):
     browser.open(eventful)
     with open_window(qtbot, session_of(EVENTFUL)) as person:
         for key, command in [(Keys.RIGHT, "step")] * 25 + [(Keys.LEFT, "step-back")] * 5:
             browser.press(key)
             person.window.command_actions[command].trigger()
-            assert browser.text(".sentence") == person.window.why.accessibleDescription()
+            assert said(browser) == person.window.why.accessibleDescription()
 
 
 def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot):
@@ -109,26 +120,41 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
                 for row in rows
                 for cell in cells(row, first, 100)
             ]
-            assert [line for line in shown if line[0] == "S"] == servers + entries
+            assert [line for line in shown if re.match(r"S\d[:,]", line)] == servers + entries
             assert sum(not line.startswith(("S", "Lost")) for line in shown) == len(
                 picture.messages
             )
-            assert browser.text(".sentence") == window.why.accessibleDescription()
+            assert said(browser) == window.why.accessibleDescription()
 
 
 def diagrams(browser: Browser, session, theme) -> tuple[Image.Image, Image.Image]:
     """Return the diagram in the page, and the diagram of the window in the same size."""
     canvas = ClusterCanvas()
-    canvas.resize(*map(int, SIZE))
+    canvas.resize(*map(int, PARTS.ring[2:]))
     canvas.set_theme(theme)
     canvas.set_text_scale(TEXT_SCALE)
     canvas.show_picture(session.moment, session.time_us)
+    return images(browser, ".cluster canvas", canvas)
+
+
+def logs(browser: Browser, session, theme) -> tuple[Image.Image, Image.Image]:
+    """Return the logs in the page, and the logs of the window in the same size."""
+    view = LogsView()
+    view.set_theme(theme)
+    view.horizontalScrollBar().setFixedHeight(0)
+    view.resize(*map(int, PARTS.logs[2:]))
+    view.show()
+    view.show_moment(session.moment)
+    return images(browser, ".logs canvas", view)
+
+
+def images(browser: Browser, selector: str, canvas) -> tuple[Image.Image, Image.Image]:
     image, buffer = QImage(canvas.size() * 2, QImage.Format.Format_RGB32), QBuffer()
     image.setDevicePixelRatio(2)
     canvas.render(image)
     canvas.deleteLater()
     image.save(buffer, "PNG")
-    url = browser.run("return document.querySelector('.cluster canvas').toDataURL()")
+    url = browser.run("return document.querySelector(arguments[0]).toDataURL()", selector)
     files = base64.b64decode(url.partition(",")[2]), bytes(buffer.data())
     size = canvas.width(), canvas.height()
     page, window = (Image.open(io.BytesIO(data)).convert("RGB").resize(size) for data in files)
@@ -152,7 +178,7 @@ def different_pixels(*images: Image.Image) -> int:
 
 
 @pytest.mark.parametrize("theme", [LIGHT, DARK], ids=["light", "dark"])
-def test_the_diagram_looks_like_that_of_the_window(browser, eventful, theme):
+def test_the_stage_looks_like_that_of_the_window(browser, eventful, theme):
     browser = Browser(browser.kind, dark=True) if theme.dark else browser
     try:
         browser.resize(LAPTOP, ratio=2)
@@ -162,6 +188,7 @@ def test_the_diagram_looks_like_that_of_the_window(browser, eventful, theme):
             browser.go_to(time_us)
             session.seek(time_us)
             assert different_pixels(*diagrams(browser, session, theme)) < 20, time_us
+            assert different_pixels(*logs(browser, session, theme)) < 20, time_us
         # The comparison notices if the messages are at other places.
         browser.go_to(ms(8))
         session.seek(ms(10))
@@ -171,9 +198,41 @@ def test_the_diagram_looks_like_that_of_the_window(browser, eventful, theme):
             browser.close()
 
 
-def test_the_logs_scroll_back_to_their_first_entries(browser, eventful):
-    browser.resize(PHONE)
+@pytest.mark.parametrize(("size", "is_beside"), [(LAPTOP, True), (PHONE, False)])
+def test_the_logs_are_beside_the_ring_if_there_is_room(browser, eventful, size, is_beside):
+    browser.resize(size)
     browser.open(eventful)
+    ring, table = (browser.find(one).rect for one in (".cluster canvas", ".logs canvas"))
+    assert (table["x"] >= ring["x"] + ring["width"] - 1) == is_beside
+    assert (table["y"] >= ring["y"] + ring["height"]) != is_beside
+
+
+def test_no_canvas_is_black_after_its_size_changes_during_playback(browser, eventful):
+    browser.open(eventful, paused=False)
+    script = """
+    const corner = (canvas) => canvas.getContext('2d').getImageData(0, 0, 1, 1).data[0];
+    dispatchEvent(new Event('resize'));
+    return [...document.querySelectorAll('main canvas')].map(corner)"""
+    assert all(browser.run(script))
+
+
+def test_the_story_leads_to_the_moments_of_its_lines(browser, eventful):
+    session = session_of(EVENTFUL)
+    session.go_to_end()
+    lines = Story(session.milestones, session.branch).lines(session.moment)
+    browser.open(eventful)
+    assert browser.texts(".chapters .is-term") == [one.text for one in lines if one.is_heading]
+    assert browser.texts(".chapters .is-event") == [
+        one.text + one.note for one in lines if not one.is_heading
+    ]
+    browser.click(".chapters li:last-child button")
+    assert browser.time_ms == lines[-1].time_us // 100 / 10
+
+
+def test_the_logs_scroll_back_to_their_first_entries(browser, tmp_path):
+    browser.resize(PHONE)
+    session = session_of("cluster 3\ntimeout S1\nrequests every 30ms\nat 500ms")
+    browser.open(write_page(tmp_path / "a.html", whole(session)))
     browser.press(Keys.END)
     assert "entry 1:" not in browser.text(".unseen li")
     browser.find(".logs canvas").send_keys(Keys.LEFT * 20)
