@@ -19,7 +19,6 @@ from raftviz.lessons.shared_run import SharedRun, shared_step, sides_of
 from raftviz.lessons.source import LessonNotFoundError, LessonText, errors_of
 from raftviz.lessons.step_progress import Answer
 from raftviz.scenario.errors import ScriptError
-from raftviz.session.notability import important_counts
 from raftviz.session.selection import Picked, server_of
 from raftviz.session.session import Session
 from raftviz.session.stretch import Stretch
@@ -210,7 +209,7 @@ def _stops_of(session: Session, passed: Sequence[Stop]) -> list[Stop]:
     start, end = passed[0].cursor, passed[-1].cursor
     first = min(start.count, start.branch.shared_with(end.branch))
     stops, approach = [], passed[1].state
-    for count in important_counts(session.checker, end.branch, first, end.count):
+    for count in session.milestones.stops(end.branch, first, end.count):
         cursor = Cursor(end.branch, count, end.branch.time_at(count))
         # After a question, do not stop at the actions with which the lesson begins to answer it.
         is_setup = cursor.time_us == start.time_us and passed[0].state and passed[0].state.is_asking
@@ -237,7 +236,7 @@ def _moment(title: str, moment: ShownMoment) -> PreparedSlide:
         line = side.branch
         first = start.count if side is session else line.count_at(start.time_us)
         last = end.count if side is session else line.count_at(side.simulate_until(end.time_us))
-        for count in important_counts(side.checker, line, first, last):
+        for count in side.milestones.stops(line, first, last):
             time_us = line.time_at(count)
             positions.add(
                 Cursor(branch, count if side is session else branch.count_at(time_us), time_us)

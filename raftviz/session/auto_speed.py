@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
 from raftviz.raft.immutable import value
 from raftviz.raft.server import Candidate, Leader, PreCandidate
+from raftviz.session.milestones import milestone_at
 from raftviz.session.notability import is_notable
 from raftviz.sim.history import Branch, Record
 from raftviz.sim.host import Host
@@ -119,6 +120,15 @@ class EventLookahead:
         self.count += 1
         return self._ahead.step()
 
+    @property
+    def is_own_step(self) -> bool:
+        """Whether the event that was read last is a step of the user's own command."""
+        branch = self._branch
+        if self.count > len(branch) and self._ahead is not None:
+            branch = self._ahead.branch
+        milestone = milestone_at(self._cursor.history, branch, self.count - 1)
+        return milestone is not None and milestone.is_own
+
     def _simulate_ahead(self) -> World:
         branch, history = self._branch, self._cursor.history
         end_us = self._cursor.end_of(branch)
@@ -207,7 +217,7 @@ class SpeedLimits:
                 break
             self._known_us = record.time_us
             notable = is_notable(record) or self._cursor.is_violation(events.count - 1)
-            self._limits += self._limits_of(record, notable=notable)
+            self._limits += self._limits_of(record, notable=notable or events.is_own_step)
             left -= record.time_us > time_us
 
     def _limits_of(self, record: Record, *, notable: bool) -> Iterable[SpeedLimit]:

@@ -42,9 +42,7 @@ class HeldEvent:
                 self._waiting += session.milestones.told_between(branch, self._read, count)
             self._tell_next(now_s)
         else:
-            told, moment = session.milestones.told(branch, count), session.moment
-            if not session.is_on_event:
-                moment = session.milestones.told_moment(moment)
+            told, moment = session.milestones.told(branch, count), session.told_moment
             is_told = told is not None and told.number + 1 == moment.count
             self._tell(moment.count, told.weight if told and is_told else Weight.DETAIL, now_s)
             self._waiting = []

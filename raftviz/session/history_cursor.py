@@ -106,6 +106,11 @@ class HistoryCursor:
         return self._stepped_to == self.cursor
 
     @property
+    def told_moment(self) -> Moment:
+        """The moment after the event that the sentence below the stage tells while playback is paused."""
+        return self.moment if self.is_on_event else self.milestones.told_moment(self.moment)
+
+    @property
     def is_recording(self) -> bool:
         """Whether the history was read from a recording, and so cannot be changed."""
         return self.history.is_recording

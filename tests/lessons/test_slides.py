@@ -6,7 +6,6 @@ import pytest
 
 from raftviz.lessons.class_plan import Slide, read_plan
 from raftviz.lessons.slides import PreparedSlide, SlideError, preparing
-from raftviz.session.notability import is_important
 from tests.lessons.test_shipped_lessons import SHIPPED
 
 
@@ -31,7 +30,8 @@ def moment(*settings: str, scenario: str = "leader-crashes") -> PreparedSlide:
 def test_a_moment_stops_after_each_important_event_and_at_its_end() -> None:
     slide = moment()
     branch = slide.session.branch
-    important = {branch[at].time_us for at in range(len(branch)) if is_important(branch[at])}
+    is_stop = slide.session.milestones.is_stop
+    important = {branch[at].time_us for at in range(len(branch)) if is_stop(branch, at)}
     assert len(important) > 3
     assert {stop.cursor.time_us for stop in slide.stops[1:-1]} == important
 
@@ -39,7 +39,7 @@ def test_a_moment_stops_after_each_important_event_and_at_its_end() -> None:
 def test_a_stretch_that_plays_stops_only_at_its_end() -> None:
     slide = moment("until: leader.term > 0", "play: slowly")
     (_, end) = slide.stops
-    assert is_important(slide.session.branch[end.cursor.count - 1])
+    assert slide.session.milestones.is_stop(slide.session.branch, end.cursor.count - 1)
     assert slide.speed < 1
 
 

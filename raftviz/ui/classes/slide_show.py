@@ -390,7 +390,7 @@ def _preview(prepared: PreparedSlide) -> QPixmap:
     cursor = prepared.session.second_cursor()
     cursor.restore_cursor(prepared.stops[0].cursor)
     picture = AnimationPicture((PREVIEW.width(), PREVIEW.height() + 60), LIGHT)
-    picture.show_moment(cursor.moment, cursor.moment, cursor.violations)
+    picture.show_moment(cursor.moment, cursor.told_moment, cursor.violations)
     preview = picture.grab().scaledToWidth(
         PREVIEW.width(), Qt.TransformationMode.SmoothTransformation
     )

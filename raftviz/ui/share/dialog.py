@@ -189,7 +189,7 @@ def copy_picture(context: AppContext) -> None:
     picture = AnimationPicture(SIZE, _theme(context))
     with QPainter(image) as painter:
         for at, side in enumerate(sides):
-            picture.show_moment(side.moment, side.moment, side.violations)
+            picture.show_moment(side.moment, side.told_moment, side.violations)
             picture.render(painter, QPoint(at * wide, 0))
     picture.deleteLater()
     QGuiApplication.clipboard().setImage(image)
