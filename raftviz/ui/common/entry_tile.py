@@ -18,7 +18,7 @@ _MOST_DOTS = 12
 _PALE = 0.55
 """The share of the term's color in a committed entry, if its server does not know about the commit."""
 
-_NARROWEST, _LOWEST, _HIGH = 30, 28, 40
+_NARROWEST, _LOWEST, _HIGH = 30, 28, 32
 """The width that a command needs, and the heights that two and three lines need, in pixels."""
 
 
@@ -49,7 +49,8 @@ def paint_tile(
         painter.setPen(pen(blend(fill, theme.text, 0.6), 1.5 * width))
         painter.drawLine(QLineF(inner.bottomLeft(), inner.topRight()))
         painter.drawLine(QLineF(inner.topLeft(), inner.bottomRight()))
-    ink = max(colors.on_solid, colors.on_fill, key=lambda color: contrast(color, fill))
+    strong = max(colors.on_solid, theme.text, key=lambda color: contrast(color, fill))
+    ink = strong if committed else colors.on_fill
     _write_entry(painter, box.adjusted(2, 1, -2, -1), entry, family, ink)
 
 
@@ -61,7 +62,7 @@ def _write_entry(painter: QPainter, room: QRectF, entry: Entry, family: str, ink
         words = "joint" if members.outgoing else "config"
     if wide + 4 < _NARROWEST:
         write_fitted(painter, room, term, family, min(0.6 * high, 15), ink, bold=True)
-    elif high + 2 < _LOWEST:
+    elif high + 2 < (_LOWEST if wide >= 38 else _LOWEST - 7):
         font = sized_font(family, max(_SMALLEST_PX, 0.42 * high))
         used = QFontMetricsF(font).horizontalAdvance(term) + 2
         write(painter, room.adjusted(1, 0, 0, 0), term, font, ink, LEFT)

@@ -78,7 +78,7 @@ def paint_chart_sample(
         paint_signs(painter, sample, style, CRASHES, ())
         return
     has_footer = bool(sample.last_committed or sample.replication.tallies)
-    pitch, marks = (HEIGHT - 22, 2.0) if has_footer else (HEIGHT - 2, 14.0)
+    pitch, marks = (HEIGHT - 22, 2.0) if has_footer else (HEIGHT - 4, 13.0)
     left = 2.0 if sample.last_index > 1 else WIDTH / 4 + 1
     column = (WIDTH - 4) / max(sample.last_index, 2)
     grid = LogGrid(left, 3.0, column, pitch, marks, WIDTH, 2 * HEIGHT)

@@ -26,6 +26,9 @@ _NARROW, _NARROWEST = _TILE + 4, 25
 _LINE, _FOOTER_LINES = 15, 5
 """The height of a line of text below the rows, and the number of these lines."""
 
+ONE_LINE_BELOW = 26
+"""In a lower row, the role stands beside the name of the server instead of below it."""
+
 _LOWEST_ROW = 19
 """If rows of this height do not fit, the user must scroll."""
 
@@ -74,8 +77,10 @@ class LogGrid:
         left, top, line = round(82 * unit), round(22 * unit), _LINE * unit
         footer = _FOOTER_LINES * line + 4
         if height - top - footer < max(rows * 26, 130):
-            footer = line + 1
+            footer = line + 4
         pitch = floor(min(max((height - top - footer) / rows, _LOWEST_ROW), 68 * unit))
+        if pitch < ONE_LINE_BELOW and width >= 420:
+            left += 30
         across = max(width - left - 4, 40)
         usual = max(floor(across / (min(max(pitch, 44), 54 * unit) + 2)), _FEWEST_COLUMNS)
         most = max(1, floor(across / (narrowest or _NARROW)))
@@ -294,15 +299,8 @@ def entry_words(cell: Cell, naming: Naming) -> str:
 def _conflict(table: LogsTable, row: LogRow, entry: Entry) -> str:
     leader, log = row.naming.name(table.newest_leader or table.leader), row.leader_log
     term = log.term_at(entry.index) if log is not None else None
-    if term is None:
-        return (
-            f"The leader {leader} has no entry with this index yet. The next entries of {leader} will "
-            "replace this entry."
-        )
-    return (
-        f"The leader {leader} has an entry from term {term} at this index. The leader's entry will "
-        "replace this entry."
-    )
+    held = "no entry" if term is None else f"an entry from term {term}"
+    return f"The leader {leader} has {held} at this index."
 
 
 def _title(entry: Entry, naming: Naming) -> str:

@@ -281,7 +281,7 @@ def _row(
 
 def _role(host: Host, members: Configuration | None) -> str:
     if host.status is not Status.UP and "status" not in host.unknown:
-        return host.status.value
+        return str(host.status.value)
     if host.unknown & {"status", "role"}:
         return ""
     return role_name(host.server) if members is None else role_in_cluster(host, members)

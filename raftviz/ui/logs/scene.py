@@ -8,7 +8,7 @@ from raftviz.raft.log import Command, Entry
 from raftviz.sim.host import Status
 from raftviz.sim.units import NEVER, ms
 from raftviz.ui.common.geometry import Box, text_width
-from raftviz.ui.logs.layout import LogGrid
+from raftviz.ui.logs.layout import ONE_LINE_BELOW, LogGrid
 from raftviz.ui.logs.model import Cell, LogRow, LogsTable, cells, commit_words
 from raftviz.ui.logs.pieces import (
     AreaLook,
@@ -125,7 +125,7 @@ class LogsScene:
         ink: Ink = "muted" if row.status is Status.CRASHED else "text"
         role_ink: Ink = "text" if row.leads else "muted"
         high = min(grid.pitch - 3, 34 * unit)
-        if high >= 23:
+        if grid.pitch >= ONE_LINE_BELOW:
             top, size = y + max(-1, (grid.entry_height - high) / 2), min(17 * unit, 0.52 * high)
             above = Box(left, top, wide, 0.55 * high)
             below = Box(left, top + above.h, wide, 0.45 * high)
@@ -134,7 +134,7 @@ class LogsScene:
             above = Box(left, y, used, grid.entry_height)
             below = Box(left + used, y, wide - used, grid.entry_height)
         yield Piece(TextLook(name, size, ink, -1, bold=True), above)
-        if row.role and below.w > 20:
+        if row.role and below.w > 36:
             small = min(12 * unit, 0.8 * size)
             yield Piece(TextLook(row.role, small, role_ink, -1, bold=row.leads), below)
         after = text_width(name, size, bold=True) + 1
@@ -192,7 +192,7 @@ class LogsScene:
             else:
                 continue
             yield Piece(AreaLook(ink, 2 * grid.unit), grid.cell(check.index, y).grown(0.5, 0.5))
-        high = min(14 * grid.unit, max(12, grid.marks))
+        high = min(14 * grid.unit, max(12, grid.marks), 18)
         top = min(grid.entry_height - 1, grid.pitch - high - 2)
         if self.table.shows_indexes and row.server != self.table.leader:
             line = min(13 * grid.unit, max(9, grid.marks / 2))

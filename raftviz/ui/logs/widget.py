@@ -19,17 +19,13 @@ from raftviz.ui.logs.goto_entry import GoToEntry
 from raftviz.ui.logs.model import (
     LogsTable,
     commit_words,
-    is_unchanged_by,
     no_entries_words,
-    table_at,
 )
 from raftviz.ui.logs.pieces import Piece, TextLook
 from raftviz.ui.logs.renderer import LogsRenderer
 from raftviz.ui.logs.scene import logs_pieces
+from raftviz.ui.logs.table_reader import TableReader
 from raftviz.ui.widgets.buttons import tool_button
-
-_MOST_SKIPPED = 40
-"""After more events than this, building the table is faster than checking whether they changed it."""
 
 
 class LogsView(PaintedArea):
@@ -61,7 +57,7 @@ class LogsView(PaintedArea):
         self._follows = True
         self._moves_itself = False
         self._reach = 0
-        self._hidden_variants: frozenset[str] = frozenset()
+        self._reader = TableReader()
         self._shown: tuple[int, ...] = ()
         self.setAccessibleName(panel_title("logs"))
         self.horizontalScrollBar().valueChanged.connect(self._scrolled)
@@ -86,31 +82,13 @@ class LogsView(PaintedArea):
         before, self._moment = self._moment, moment
         if before is None or moment.history is not before.history:
             self._follows, self._marked = True, 0
-        if before is None or not self._has_same_table(before, moment):
-            self._read_table(moment)
-        if self._renderer.set_time(None if self._reduced_motion else moment.time_us):
-            self.viewport().update()
-
-    def _has_same_table(self, before: Moment, moment: Moment) -> bool:
-        table = self.table
-        return (
-            table is not None
-            and moment.branch is before.branch
-            and 0 <= moment.count - before.count <= _MOST_SKIPPED
-            and moment.secrecy == before.secrecy
-            and moment.history.hidden_variants == self._hidden_variants
-            and all(
-                is_unchanged_by(table, moment.branch[n]) for n in range(before.count, moment.count)
-            )
-        )
-
-    def _read_table(self, moment: Moment) -> None:
-        table = table_at(moment, self._selected)
-        self._hidden_variants = frozenset(moment.history.hidden_variants)
-        if table != self.table or not table.last_index:
+        table = self._reader.read(moment, self._selected)
+        if table is not self.table:
             self.table = table
             self._fit()
             self._describe(table)
+        if self._renderer.set_time(None if self._reduced_motion else moment.time_us):
+            self.viewport().update()
 
     def set_reduced_motion(self, *, reduced: bool) -> None:
         """Set whether entries and the commit line appear at their places without moving."""
@@ -141,7 +119,7 @@ class LogsView(PaintedArea):
         """
         self._selected, self._entry = server, entry
         if self._moment is not None:
-            self._read_table(self._moment)
+            self.show_moment(self._moment)
         if entry:
             self._bring_into_view(entry)
         if server:
@@ -277,19 +255,21 @@ class LogsView(PaintedArea):
     def _place_button(self) -> None:
         """Place the buttons “Newest” and “Go to…” below the names. Hide the buttons that are not needed.
 
-        If the footer is too low, the buttons are at the top right.
+        If the footer is too low, the buttons stand side by side.
         """
         grid = self.grid
-        right, bottom = round(grid.width) - 8, round(grid.height) - 3
+        left, bottom = 4, round(grid.height) - 1
         self._button.setVisible(not self._follows)
         self.going.setVisible(self.horizontalScrollBar().maximum() > 0 or self.going.is_asking)
         for widget in (self.going, self._button):
             if widget.isHidden():
                 continue
             wide, high = widget.sizeHint().width(), widget.sizeHint().height()
-            corner = (4, bottom - high) if grid.footer > 2 * grid.line else (right - wide, 1)
-            widget.setGeometry(QRect(*corner, wide, high))
-            right, bottom = right - wide - 4, bottom - high - 2
+            widget.setGeometry(QRect(left, bottom - high, wide, high))
+            if grid.footer > 2 * grid.line:
+                bottom -= high + 2
+            else:
+                left += wide + 4
 
     # Handle Qt events
 

@@ -315,7 +315,7 @@ class TestConflicts:
 
         assert [cell.conflicts for cell in cells(row, 1, 3)] == [False, False, True]
 
-    def test_the_tooltip_describes_the_entry_that_will_replace_this_one(self) -> None:
+    def test_the_tooltip_describes_the_entry_of_the_leader(self) -> None:
         row = self.of_two((1, 4), (1, 2))
 
         assert "S1" in _words(row, 2)

@@ -331,10 +331,8 @@ def test_heartbeats_neither_read_nor_arrange_the_logs(view: LogsView, monkeypatc
     world.run_until(world.time_us + ms(100))
     view.show_moment(now(world))
     view.grab()
-    for name in ("table_at", "logs_pieces"):
-        monkeypatch.setattr(
-            f"raftviz.ui.logs.widget.{name}", lambda *_, **__: calls.append(1) or []
-        )
+    for name in ("table_reader.table_at", "widget.logs_pieces"):
+        monkeypatch.setattr(f"raftviz.ui.logs.{name}", lambda *_, **__: calls.append(1) or [])
     calls: list[int] = []
     for _ in range(40):
         world.step()
