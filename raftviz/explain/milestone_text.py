@@ -1,8 +1,6 @@
 """The words for a milestone: a sentence for the band below the stage, and a shorter one for the story."""
 
-from raftviz.explain.event_text import entry_content
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import ClientRequest, ClientResponse
 from raftviz.raft.plurals import counted
@@ -31,16 +29,23 @@ def duration_words(duration_us: int) -> str:
     return ms_words(duration_us if is_short else round(duration_us / US_PER_MS) * US_PER_MS)
 
 
-def _entries_words(entries: tuple[Entry, ...], naming: Naming) -> str:
+def _entries_words(entries: tuple[Entry, ...]) -> str:
     """Return entries in a few words, such as “x=1 and y=2” or “5 entries”."""
     if len(entries) > _MOST_NAMED:
         return f"{len(entries):,} entries"
-    return " and ".join(
-        f"entry {entry.index}"
-        if entry.command is UNKNOWN_COMMAND or entry.configuration
-        else ("" if entry.command else "the ") + entry_content(entry, naming)
-        for entry in entries
-    )
+    return " and ".join(map(_entry_words, entries))
+
+
+def _entry_words(entry: Entry) -> str:
+    if entry.command is UNKNOWN_COMMAND or entry.configuration:
+        return f"entry {entry.index}"
+    return _command_words(entry.text) if entry.command else "the no-op"
+
+
+def _command_words(text: str) -> str:
+    """Return a command for a sentence. It needs quotation marks, unless it looks like ``x=1``."""
+    words = command_words(text)
+    return words if "=" in words and " " not in words else f"“{words}”"
 
 
 def _operation(client: Part) -> Operation:
@@ -52,29 +57,37 @@ def _operation(client: Part) -> Operation:
 class MilestoneText:
     """The words for a milestone. ``moment`` gives the branch, the names and what must stay secret.
 
-    Both texts are empty if the reasons of the event already say what matters.
+    A text is empty if the reasons of the event already say what matters.
     """
 
     def __init__(self, milestone: Milestone, moment: Moment) -> None:
         self._milestone, self._moment, self._naming = milestone, moment, moment.naming
         self._record = moment.branch[milestone.number]
         self._me = self._naming.name(self._record.part) if self._record.part else ""
-        self._entries = _entries_words(milestone.entries, self._naming)
+        self._entries = _entries_words(milestone.entries)
         self._concludes = not (moment.secrecy.hides_conclusions or moment.history.is_bug_hunt)
 
     @property
     def sentence(self) -> str:  # noqa: PLR0911 - one return for each kind
         """The sentence for the band below the stage."""
         milestone = self._milestone
-        if any("exception" in one.values and one.reason in _RULES for one in self._record.because):
+        if any(
+            one.reason in _RULES and one.template == one.reason.exception
+            for one in self._record.because
+        ):
             return ""  # The reason says what a bug did.
         match milestone.kind:
             case Topic.TIE:
                 return self._tie() + (
-                    " No candidate can get a majority." if self._concludes else ""
+                    " No candidate can get a majority."
+                    if self._concludes and self._is_correct
+                    else ""
                 )
             case Topic.OVERWRITE:
                 return self._overwrite()
+            case Topic.STEP_DOWN if self._because(why.STEP_DOWN) and self._sender:
+                term = self._server.current_term
+                return f"{self._me} is no longer the leader: it learned of the higher term {term} from {self._sender}."
             case _ if not milestone.is_own:
                 return self._copies() if milestone.kind is Topic.MAJORITY else ""
             case Topic.APPEND:
@@ -127,6 +140,13 @@ class MilestoneText:
         return ""
 
     @property
+    def _is_correct(self) -> bool:
+        """Whether the servers are known to follow the rules, so that the guarantees of Raft hold."""
+        history = self._moment.history
+        has_bug = history.network_at(self._moment.branch, self._milestone.number).variants
+        return not (has_bug or history.needs_own_rules or history.is_recording)
+
+    @property
     def _server(self) -> Server:
         assert isinstance(self._record.after, Host)
         return self._record.after.server
@@ -142,7 +162,7 @@ class MilestoneText:
         assert self._milestone.request is not None
         sender = self._moment.branch[self._milestone.request].after
         assert isinstance(sender, Client)
-        return command_words(sender.waiting or _operation(sender).command.text)
+        return _command_words(sender.waiting or _operation(sender).command.text)
 
     def _because(self, reason: Reason) -> Explanation | None:
         return next((one for one in self._record.because if one.reason is reason), None)
@@ -177,16 +197,14 @@ class MilestoneText:
         return f"{stored}. Now {names} {'have' if len(holders) > 1 else 'has'} it.{needed}"
 
     def _commit(self) -> str:
-        because, moment = self._because(why.LEADER_COMMITS), self._moment
+        because = self._because(why.LEADER_COMMITS)
         holders = because.values.get("holders") if because else None
         if not (self._concludes and isinstance(holders, frozenset) and len(holders) > 1):
             return self.line
         stored = f"a majority ({self._naming.names(holders)}) stores it"
         if self._milestone.entries[-1].term < self._server.current_term:
             stored += " and a later entry from the current term"
-        has_bug = moment.history.network_at(moment.branch, self._milestone.number).variants
-        is_safe = not (has_bug or moment.history.needs_own_rules or moment.history.is_recording)
-        safe = " It is safe: no server can win an election without it." if is_safe else ""
+        safe = " It is safe: no server can win an election without it." if self._is_correct else ""
         return f"{self._me} committed {self._entries}, because {stored}.{safe}"
 
     def _response(self) -> str:

@@ -241,6 +241,7 @@ class Session(HistoryCursor):
         record = perform(world, act)
         self.count = len(self.branch)
         self._time_us = float(max(self._time_us, world.time_us))
+        self._stepped_to = self.cursor
         self._add_edit(words, before)
         return record
 

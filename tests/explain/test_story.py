@@ -6,8 +6,11 @@ import pytest
 from raftviz.explain.milestone_text import duration_words
 from raftviz.explain.outcomes import moment_headline
 from raftviz.explain.story import EARLIER, MOST_LINES, Story
+from raftviz.raft.variants import VARIANTS
+from raftviz.scenario.action_grammar import act_to_text
 from raftviz.session.milestone_index import moment_after
 from raftviz.session.milestones import Topic
+from raftviz.sim.actions import types as acts
 from raftviz.sim.secrecy import OPEN_QUESTION
 from tests.session.stories import ELECTED, OVERWRITTEN, TRAFFIC, played, shipped
 
@@ -100,3 +103,13 @@ def test_the_sentence_names_the_overwritten_command():
 def test_an_open_question_hides_the_conclusion_of_a_sentence(kind):
     moment = last_moment(shipped("split-vote"), kind)
     assert len(sentence(attrs.evolve(moment, secrecy=OPEN_QUESTION))) < len(sentence(moment))
+
+
+def test_a_commit_is_called_safe_only_if_no_bug_is_enabled():
+    text = ELECTED + "request x=1 to S1\nrun 100ms"
+    correct, broken = (
+        sentence(last_moment(played(text.replace("request", f"{before}request")), Topic.COMMIT))
+        for before in ("", f"{act_to_text(acts.EnableVariant(next(iter(VARIANTS))))}\n")
+    )
+    assert correct.startswith(broken)
+    assert correct != broken

@@ -59,8 +59,8 @@ STOPS = (
     ),
     Stop(
         "Why did this happen?",
-        "The highlighted sentence explains the last event and names the section of the Raft paper that "
-        "describes it. Click the sentence to see the causes and effects of the event.",
+        "The highlighted sentence tells the last event that matters, with its section of the Raft "
+        "paper. Click the sentence to see the causes and effects of the event.",
         "reason",
     ),
     Stop(

@@ -12,7 +12,6 @@ from PySide6.QtGui import QUndoStack
 
 from raftviz.raft.addresses import Naming
 from raftviz.session.held_event import HeldEvent
-from raftviz.session.notability import last_important_event
 from raftviz.session.selection import (
     Picked,
     PickedClient,
@@ -126,7 +125,7 @@ class SessionController(SessionPlayer):
     def explained_moment(self) -> Moment:
         """The state of the simulation after the event that is explained below the diagram.
 
-        During playback, this event is the last important event, such as a commit or a crash.
+        This is a milestone, such as a commit or a crash, unless the user has stepped onto another event.
         """
         return self._held_event.moment(self.session)
 
@@ -378,7 +377,7 @@ class SessionController(SessionPlayer):
             selected is None or isinstance(selected, PickedServer)
         ):
             server = 0 if selected is None else selected.id
-            number = last_important_event(session.branch, session.count, server)
+            number = session.milestones.last_stop(session.branch, session.count, server)
             return selected if number is None else PickedEvent(number, server)
         return selected
 
