@@ -173,7 +173,7 @@ class RequestField(QFrame):
         )
         self.resize(width, self.heightForWidth(width))
         toolbar = self._window.menuWidget()
-        top = toolbar.height() if toolbar.isVisible() else _MARGIN
+        top = toolbar.height() if toolbar is not None and toolbar.isVisible() else _MARGIN
         self.move(QPoint(max(0, self._window.width() - width - _MARGIN), top))
 
     @guarded(default=False)
