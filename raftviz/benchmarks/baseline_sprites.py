@@ -1,7 +1,7 @@
-"""A simple widget that paints only circles, as a baseline for the speed of the cluster diagram.
+"""A simple widget that paints only circles, as a baseline for the speed of the stage.
 
-For each symbol of the diagram, the widget paints a circle with the same size and position. It
-paints no links and no text, and does not compute a layout. So the diagram cannot be much faster
+For each symbol, label and log entry, the widget paints a circle with the same size and position. It
+paints no links and no text, and does not compute a layout. So the stage cannot be much faster
 than this widget.
 """
 
@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from itertools import cycle
 from math import ceil
 
-from PySide6.QtCore import QRectF, QSize, Qt
+from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent, QPixmap
 from PySide6.QtWidgets import QWidget
 
@@ -19,16 +19,17 @@ from raftviz.ui.cluster.sprites import draw_fragments
 from raftviz.ui.cluster.symbol_data import ClusterPicture, MessageSign
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.common.qt_guard import guarded
+from raftviz.ui.stage.widget import Stage
 
 
 class BareSprites(QWidget):
-    """A widget that paints one circle for each symbol of a cluster diagram."""
+    """A widget that paints one circle for each symbol of a stage."""
 
-    def __init__(self, picture: ClusterPicture, size: QSize) -> None:
+    def __init__(self, stage: Stage) -> None:
         super().__init__()
         self.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
-        self.resize(size)
-        boxes = list(boxes_of(picture))
+        self.resize(stage.size())
+        boxes = list(boxes_of(stage))
         self.count = len(boxes)
         self._pixmap, places = _circles(sorted({(ceil(box.w), ceil(box.h)) for box in boxes}))
         # Each circle has ten values, in the order of Qt's PixmapFragment: the position (x and y),
@@ -54,7 +55,16 @@ class BareSprites(QWidget):
             draw_fragments(painter, self._values, self._pixmap)
 
 
-def boxes_of(picture: ClusterPicture) -> Iterator[Box]:
+def boxes_of(stage: Stage) -> Iterator[Box]:
+    """Yield the bounding box of each symbol in the ring, and of each name and entry in the logs."""
+    picture, logs = stage.canvas.picture, stage.logs
+    assert picture is not None
+    yield from _ring_boxes(picture)
+    for thing in logs.accessible_things():
+        yield Box(logs.x() + thing.box.x, logs.y() + thing.box.y, thing.box.w, thing.box.h)
+
+
+def _ring_boxes(picture: ClusterPicture) -> Iterator[Box]:
     """Yield the bounding box of each message, server, client, vote and label in a diagram."""
     for sign in picture.messages:
         yield sign.box

@@ -1,4 +1,4 @@
-"""Measure how long the cluster diagram and the whole window take to paint a frame."""
+"""Measure how long the stage and the whole window take to paint a frame."""
 
 import gc
 import tracemalloc
@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import partial
 
+import attrs
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QApplication, QWidget
 
@@ -16,10 +17,10 @@ from raftviz.sim.history import Moment
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import US_PER_S, ms
 from raftviz.sim.world import World, new_history
-from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.qapplication import application
 from raftviz.ui.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
+from raftviz.ui.stage.widget import Stage
 
 _SIZE = QSize(1600, 1000)
 _FRAMES = 300
@@ -41,10 +42,10 @@ _LEFT_ALONE_S = 600
 
 
 def measure() -> Figures:
-    """Measure how many ms it takes to paint a frame of the cluster diagram, and of the whole window."""
+    """Measure how many ms it takes to paint a frame of the stage, and of the whole window."""
     qt = application(screen=False)
     figures = {
-        f"{servers}x{messages}": _canvas(busy_world(servers, messages))
+        f"{servers}x{messages}": _stage(busy_world(servers, messages))
         for servers, messages in ((5, 30), (9, 200), (50, 5000))
     }
     figures["window"] = _whole_window()
@@ -71,23 +72,22 @@ def busy_world(servers: int, messages: int) -> World:
     return world
 
 
-def _canvas(world: World) -> Figures:
-    """Measure how long the cluster diagram takes to paint a frame. Also measure the baseline.
+def _stage(world: World) -> Figures:
+    """Measure how long the stage takes to paint a frame. Also measure the baseline.
 
     The first frames show times between two events, so only the messages move. The next frames show
     a running simulation. The baseline is the time to paint only circles.
     """
-    canvas = ClusterCanvas()
-    canvas.resize(_SIZE)
-    canvas.show_picture(_now(world), world.time_us)
-    assert canvas.picture is not None
-    bare = BareSprites(canvas.picture, _SIZE)
-    for widget in (canvas, bare):
-        widget.show()
+    stage = Stage()
+    stage.resize(_SIZE)
+    stage.show_moment(_now(world))
+    stage.show()
+    bare = BareSprites(stage)
+    bare.show()
     QApplication.processEvents()
-    ours, least = _in_turn(_still_frames(canvas, world), bare.repaint)
-    playing, _ = _in_turn(_playing_frames(canvas, world), bare.repaint)
-    _close(canvas, bare)
+    ours, least = _in_turn(_still_frames(stage, world), bare.repaint)
+    playing, _ = _in_turn(_playing_frames(stage, world), bare.repaint)
+    _close(stage, bare)
     return {
         "sprites": bare.count,
         **percentiles(ours),
@@ -99,7 +99,7 @@ def _canvas(world: World) -> Figures:
 Frame = Callable[[], None]
 
 
-def _still_frames(canvas: ClusterCanvas, world: World) -> Iterable[Frame]:
+def _still_frames(stage: Stage, world: World) -> Iterable[Frame]:
     """Yield functions that each paint one frame. All frames show times before the next event.
 
     From one frame to the next, only the messages move.
@@ -107,30 +107,30 @@ def _still_frames(canvas: ClusterCanvas, world: World) -> Iterable[Frame]:
     moment, gap = _now(world), world.next_us() - world.time_us
     frames = _FRAMES + _WARM_UP
     for number in range(frames):
-        yield _painted(canvas, moment, moment.time_us + gap * number / frames)
+        yield _painted(stage, attrs.evolve(moment, time_us=moment.time_us + gap * number / frames))
 
 
-def _playing_frames(canvas: ClusterCanvas, world: World) -> Iterable[Frame]:
+def _playing_frames(stage: Stage, world: World) -> Iterable[Frame]:
     """Yield functions that each paint one frame of a simulation that runs at the speed 1/20×."""
     time_us = float(world.time_us)
     for _ in range(_FRAMES + _WARM_UP):
         time_us += _SLOW_FRAME_US
         world.run_until(int(time_us))
-        yield _painted(canvas, _now(world), time_us)
+        yield _painted(stage, attrs.evolve(_now(world), time_us=time_us))
 
 
-def _painted(canvas: ClusterCanvas, moment: Moment, time_us: float) -> Frame:
+def _painted(stage: Stage, moment: Moment) -> Frame:
     def paint() -> None:
-        canvas.show_picture(moment, time_us)
-        canvas.repaint()
+        stage.show_moment(moment)
+        stage.repaint()
 
     return paint
 
 
 def _in_turn(ours: Iterable[Frame], bare: Frame) -> tuple[Sequence[float], Sequence[float]]:
-    """Paint frames of the diagram and of the baseline alternately. Return the seconds for each frame.
+    """Paint frames of the stage and of the baseline alternately. Return the seconds for each frame.
 
-    If another program slows the computer down, the diagram and the baseline both take longer. So
+    If another program slows the computer down, the stage and the baseline both take longer. So
     the ratio of their times changes little.
     """
     took = [(seconds(paint), seconds(bare)) for paint in ours]
@@ -219,8 +219,8 @@ def _play_until(controller: SessionController, clock: _Clock, until_s: int) -> N
 
 def lines(frames: Figures) -> Iterator[str]:
     """Return the results as lines of text."""
-    *diagrams, (_, window) = frames.items()
-    for name, figures in diagrams:
+    *stages, (_, window) = frames.items()
+    for name, figures in stages:
         yield (
             "frame with {servers} servers and {messages} messages: median {p50_ms:.2f} ms, 99th percentile "
             "{p99_ms:.2f} ms, {ratio:.1f} times as long as {sprites:,} filled circles; while playing at "

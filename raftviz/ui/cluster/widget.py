@@ -50,6 +50,8 @@ class ClusterCanvas(QWidget):
     """Emitted with the ``Action`` that the user chose in the diagram."""
     command_wanted = Signal(str)
     """Emitted with the id of a command that the user chose in the diagram or in a screen reader."""
+    pointed = Signal(int)
+    """Emitted when the mouse enters or leaves a server. The argument is the server, or 0."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -70,6 +72,7 @@ class ClusterCanvas(QWidget):
         self._painter: Painter | None = None
         self._pressed: QPointF | None = None
         self._by_keys = False
+        self._under_mouse = 0
         self.planner = PartitionPlanner(self)
         self.planner.changed.connect(self._renew)
         self.planner.accepted.connect(self.acted)
@@ -115,6 +118,10 @@ class ClusterCanvas(QWidget):
         """
         self._highlights[by] = highlighted
         self._renew()
+
+    def set_pointed(self, server: int) -> None:
+        """Highlight the server at whose log the mouse points. 0 removes the highlight."""
+        self.set_highlighted(frozenset([PickedServer(server)] if server else []), by="pointer")
 
     def set_broken(self, broken: Mapping[int, str]) -> None:
         """Mark the servers that violate a property of Raft.
@@ -256,7 +263,9 @@ class ClusterCanvas(QWidget):
         """
         here, pressed = event.position(), self._pressed
         if pressed is None:
-            show_clickable(self, self._is_on_rules(here) or self.picked_at(here) is not None)
+            found = self.picked_at(here)
+            show_clickable(self, self._is_on_rules(here) or found is not None)
+            self._point_at(server_of(found) or 0)
             return
         far = (here - pressed).manhattanLength() >= QApplication.startDragDistance()
         draws = self.planner.stroke is not None or (far and self._may_begin_at(pressed))
@@ -264,6 +273,16 @@ class ClusterCanvas(QWidget):
             self.planner.draw(self.picture, Line(pressed.x(), pressed.y(), here.x(), here.y()))
             self.setCursor(Qt.CursorShape.CrossCursor)
             self.update()
+
+    @guarded
+    def leaveEvent(self, event: QEvent) -> None:  # noqa: ARG002
+        """Report that the mouse points at no server."""
+        self._point_at(0)
+
+    def _point_at(self, server: int) -> None:
+        if server != self._under_mouse:
+            self._under_mouse = server
+            self.pointed.emit(server)
 
     def _may_begin_at(self, where: QPointF) -> bool:
         found = self.picked_at(where)

@@ -151,8 +151,8 @@ class CompareController(QObject):
         view.step_wanted.connect(self._move_to)
         for pane in view.panes.values():
             self._connect_views(pane)
-            pane.canvas.set_text_scale(self._text_scale)
-            pane.canvas.set_reduced_motion(reduced=self._context.preferences.reduced_motion)
+            pane.stage.set_text_scale(self._text_scale)
+            pane.stage.set_reduced_motion(reduced=self._context.preferences.reduced_motion)
         view.set_theme(self._theme)
         return view
 
@@ -247,7 +247,7 @@ class CompareController(QObject):
         if beside is not None and self.view is not None:
             for kind, pane in self.view.panes.items():
                 here = kind is beside.focus
-                pane.canvas.set_highlighted(things if here else frozenset())
+                pane.stage.set_highlighted(things if here else frozenset())
                 pane.timeline.set_lit(events if here else ())
 
     def _read_on(self) -> None:
@@ -261,15 +261,15 @@ class CompareController(QObject):
             self.view.fit_all()
 
     def set_text_scale(self, scale: float) -> None:
-        """Set the text size of both diagrams."""
+        """Set the text size of both stages."""
         self._text_scale = scale
         for pane in self.view.panes.values() if self.view is not None else ():
-            pane.canvas.set_text_scale(scale)
+            pane.stage.set_text_scale(scale)
 
     def set_reduced_motion(self, *, reduced: bool) -> None:
-        """Set whether messages and timers in both diagrams move in steps instead of smoothly."""
+        """Set whether messages and timers in both stages move in steps instead of smoothly."""
         for pane in self.view.panes.values() if self.view is not None else ():
-            pane.canvas.set_reduced_motion(reduced=reduced)
+            pane.stage.set_reduced_motion(reduced=reduced)
 
     def set_theme(self, theme: Theme) -> None:
         """Paint in the colors of ``theme``."""

@@ -1,4 +1,4 @@
-"""The page that compares two branches: a summary, both diagrams, and details below them."""
+"""The page that compares two branches: a summary, both stages, and details below them."""
 
 from collections.abc import Mapping
 
@@ -50,7 +50,7 @@ from raftviz.ui.widgets.dock import GAP
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import column_layout, row_layout
 
-_DIAGRAMS, _DETAILS = 3, 2
+_DIAGRAMS, _DETAILS = 7, 3
 """The relative heights of the diagrams and the details."""
 
 
@@ -150,7 +150,6 @@ class CompareView(QWidget):
         panes = self.panes.values()
         for title, page in (
             ("Differences", self._list),
-            (panel_title("logs"), _side_by_side(*(pane.logs for pane in panes))),
             (panel_title("timeline"), _side_by_side(*(pane.timeline for pane in panes))),
         ):
             self.tabs.addTab(title)

@@ -1,4 +1,4 @@
-"""One of the two compared branches: its name, its diagram, its logs and its timeline."""
+"""One of the two compared branches: its name, its stage and its timeline."""
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QFocusEvent
@@ -6,15 +6,14 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel
 
 from raftviz.checks.properties import Violation
 from raftviz.compare.event_differences import Comparison, Side
-from raftviz.session.selection import Picked, PickedEntry, PickedMessage, PickedServer, server_of
+from raftviz.session.selection import Picked, PickedMessage, server_of
 from raftviz.sim.history import Moment, hosts_at
-from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common.icons import branch_icon
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.stylesheet import set_style_property
 from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.compare.overlays import DifferenceMarks, EntryMarks, EventMarks, ServerMarks
-from raftviz.ui.logs.widget import LogsView
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.timeline.widget import TimelineView
 from raftviz.ui.widgets.labels import ElidedLabel
 from raftviz.ui.widgets.layouts import column_layout, row_layout
@@ -23,9 +22,9 @@ _BY_KEY = (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason)
 
 
 class Pane(QFrame):
-    """One of the two compared branches: its name, its diagram, its logs and its timeline.
+    """One of the two compared branches: its name, its stage and its timeline.
 
-    After a click on the diagram, the logs or the timeline, the user's actions change this branch.
+    After a click on the stage or the timeline, the user's actions change this branch.
     """
 
     focus_wanted = Signal()
@@ -39,8 +38,8 @@ class Pane(QFrame):
         self._marks: DifferenceMarks | None = None
         self.setProperty("card", "true")
         self.setAccessibleName("Left side" if kind is Side.LEFT else "Right side")
-        self.canvas = ClusterCanvas()
-        self.logs = LogsView()
+        self.stage = Stage()
+        self.canvas, self.logs = self.stage.canvas, self.stage.logs
         self.timeline = TimelineView()
         self.note = ElidedLabel()
         self._server_marks = ServerMarks(self.canvas)
@@ -49,7 +48,7 @@ class Pane(QFrame):
         column = column_layout(self, margins=(10, 8, 10, 8), spacing=4)
         column.addLayout(self._header())
         column.addWidget(self.note)
-        column.addWidget(self.canvas, 1)
+        column.addWidget(self.stage, 1)
         charts = (self.logs, self.timeline)
         for view in (self.canvas, *charts, *(chart.viewport() for chart in charts)):
             view.installEventFilter(self)
@@ -73,16 +72,15 @@ class Pane(QFrame):
 
     def show_moment(self, moment: Moment, violations: list[Violation]) -> None:
         """Show the state of the branch at this moment."""
-        self.canvas.set_broken({s: v.property.title for v in violations for s in v.servers})
+        self.stage.set_violations(violations)
         self.timeline.set_violations(
             [(v.time_us, sorted(v.servers), v.property.title) for v in violations]
         )
         self.show_time(moment)
-        self.logs.show_moment(moment)
 
     def show_time(self, moment: Moment) -> None:
-        """Update the diagram and the timeline when only the time has changed."""
-        self.canvas.show_picture(moment, moment.time_us)
+        """Update the stage and the timeline when only the time has changed."""
+        self.stage.show_moment(moment)
         self.timeline.show_moment(moment)
 
     def show_name(self, name: str, color: int) -> None:
@@ -128,11 +126,7 @@ class Pane(QFrame):
         """
         if isinstance(picked, PickedMessage) and not message:
             picked = None
-        self.canvas.set_selected(picked)
-        if isinstance(picked, PickedEntry):
-            self.logs.set_selected(picked.server, picked.index)
-        else:
-            self.logs.set_selected(picked.id if isinstance(picked, PickedServer) else 0)
+        self.stage.set_selected(picked)
         self.timeline.set_selected(server_of(picked) or 0)
 
     def show_focus(self, *, has: bool, can_change: bool) -> None:
@@ -147,7 +141,7 @@ class Pane(QFrame):
     def set_theme(self, theme: Theme) -> None:
         """Paint in the colors of ``theme``."""
         self._theme, self._color = theme, -1
-        for view in (self.canvas, self.logs, self.timeline):
+        for view in (self.stage, self.timeline):
             view.set_theme(theme)
         for marks in (self._server_marks, self._entry_marks):
             marks.set_theme(theme)

@@ -14,20 +14,20 @@ from raftviz.session.session import Session
 from raftviz.session.undo import Cursor
 from raftviz.sim.history import Moment
 from raftviz.system.atomic_write import write_atomically
-from raftviz.ui.cluster.widget import ClusterCanvas
-from raftviz.ui.common.fonts import word_scale
+from raftviz.ui.common.fonts import changed_font, word_scale
 from raftviz.ui.common.stylesheet import palette_of, sheet_of
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.explain.reason_band import ReasonBand
 from raftviz.ui.share.gif_encoder import GifEncoder, Pixels
 from raftviz.ui.share.model import FRAME_MS, LAST_FRAME_MS
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.widgets.layouts import column_layout
 
 _MARGIN = 8
 
 
 class AnimationPicture(QWidget):
-    """Paints the diagram and the explanation into an image. This widget is never visible.
+    """Paints the stage and the explanation into an image. This widget is never visible.
 
     The text size in the image depends only on the theme, not on the text size in the window.
     """
@@ -38,22 +38,23 @@ class AnimationPicture(QWidget):
         palette.setColor(QPalette.ColorRole.Window, QColor(theme.surface))
         self.setPalette(palette)
         self.setStyleSheet(sheet_of(theme))
-        self._canvas, self._why = ClusterCanvas(), ReasonBand()
-        self._canvas.set_theme(theme)
-        self._canvas.set_text_scale(theme.text_scale)
+        self._stage, self._why = Stage(), ReasonBand()
+        self._stage.set_theme(theme)
+        self._stage.set_text_scale(theme.text_scale)
+        self._stage.logs.setFont(changed_font(self.font(), theme.text_scale / word_scale()))
         self._why.enlarge(theme.text_scale / word_scale())
-        column_layout(self, (self._canvas, 1), self._why, margins=_MARGIN, spacing=_MARGIN)
+        column_layout(self, (self._stage, 1), self._why, margins=_MARGIN, spacing=_MARGIN)
         self.resize(*size)
         self.grab()  # This call makes Qt calculate the sizes and positions of the widgets.
 
     def show_moment(self, moment: Moment, explained: Moment, violations: list[Violation]) -> None:
         """Choose what the picture shows.
 
-        The diagram shows the cluster at ``moment``. The sentence below the diagram explains the
+        The stage shows the cluster at ``moment``. The sentence below the stage explains the
         last event before the moment ``explained``.
         """
-        self._canvas.set_broken({s: v.property.title for v in violations for s in v.servers})
-        self._canvas.show_picture(moment, moment.time_us)
+        self._stage.set_violations(violations)
+        self._stage.show_moment(moment)
         self._why.show_moment(explained, violations)
 
     def paint(self, moment: Moment, explained: Moment, violations: list[Violation]) -> Pixels:

@@ -80,6 +80,8 @@ def _open_version_1(
                 window.docks[row.id].show()
     docks.settle()
     _join_rows_below(window, layout)
+    # Qt keeps the tabs of an area that has lost all docks, until it restores a layout.
+    docks.restore_state(window, docks.save_state(window))
     return True
 
 

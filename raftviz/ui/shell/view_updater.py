@@ -59,7 +59,7 @@ class ViewUpdater(QObject):
             self._compare.show_time()
         else:
             moment = session.moment
-            window.stage.show_time(moment, moment.time_us)
+            window.stage.show_moment(moment)
             window.timeline.show_moment(moment)
         window.transport.show_time(session)
         self._show_details()

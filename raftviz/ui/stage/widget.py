@@ -33,13 +33,9 @@ class Stage(QWidget):
         return QSize(940, 520)
 
     def show_moment(self, moment: Moment) -> None:
-        """Show the cluster after an event, or after a jump to another time."""
+        """Show the cluster at this moment. If only the time has changed, this is fast."""
         self.canvas.show_picture(moment, moment.time_us)
         self.logs.show_moment(moment)
-
-    def show_time(self, moment: Moment, time_us: float) -> None:
-        """Show the cluster at a time between the last event of ``moment`` and the next event."""
-        self.canvas.show_picture(moment, time_us)
 
     def set_violations(self, violations: Iterable[Violation]) -> None:
         """Mark the servers that violate a property of Raft."""
