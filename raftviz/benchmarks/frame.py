@@ -107,7 +107,7 @@ def _still_frames(stage: Stage, world: World) -> Iterable[Frame]:
     moment, gap = _now(world), world.next_us() - world.time_us
     frames = _FRAMES + _WARM_UP
     for number in range(frames):
-        yield _painted(stage, attrs.evolve(moment, time_us=moment.time_us + gap * number / frames))
+        yield _painted(stage, attrs.evolve(moment, time_us=moment.time_us + gap * number // frames))
 
 
 def _playing_frames(stage: Stage, world: World) -> Iterable[Frame]:
@@ -116,7 +116,7 @@ def _playing_frames(stage: Stage, world: World) -> Iterable[Frame]:
     for _ in range(_FRAMES + _WARM_UP):
         time_us += _SLOW_FRAME_US
         world.run_until(int(time_us))
-        yield _painted(stage, attrs.evolve(_now(world), time_us=time_us))
+        yield _painted(stage, attrs.evolve(_now(world), time_us=int(time_us)))
 
 
 def _painted(stage: Stage, moment: Moment) -> Frame:

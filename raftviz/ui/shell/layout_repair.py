@@ -67,6 +67,8 @@ def _open_version_1(
     logs = docks.placeholder(window, "logs")
     is_restored = docks.restore_state(window, state, 1)
     had_logs = not logs.isHidden()
+    # Qt remembers the position of a removed dock. Among tabs, it would leave an empty tab bar.
+    window.addDockWidget(docks.AREA, logs)
     window.removeDockWidget(logs)
     logs.setParent(None)
     if not is_restored:

@@ -117,7 +117,7 @@ class PanelSizes:
         window = self._window
         bars = (window.menuWidget(), window.statusBar())
         taken = sum(bar.height() for bar in bars if not bar.isHidden())
-        return window.height() - taken - SEPARATOR - GAP
+        return window.contentsRect().height() - taken - SEPARATOR - GAP
 
     def _docks(self, place: Place) -> list[Dock]:
         """Return the docks inside the window that have this default position, the open docks first."""

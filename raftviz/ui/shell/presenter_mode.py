@@ -17,6 +17,7 @@ from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.session.modes import Mode
 from raftviz.ui.shell.docks import restore_state, save_state
 from raftviz.ui.shell.window_parts import WindowParts
+from raftviz.ui.widgets.dock import GAP
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import column_layout
 from raftviz.ui.widgets.overlay import Overlay
@@ -234,6 +235,7 @@ class PresenterMode(QObject):
         window = self._window
         for part in (window.menu_bar, window.transport, window.statusBar()):
             part.setVisible(shown)
+        window.setContentsMargins(0, 0, 0, 0 if shown else GAP)
 
     def update_note(self) -> None:
         """If the speaker notes are visible, show the notes for the current lesson step or the current time."""

@@ -25,6 +25,8 @@ class Stage(QWidget):
         self.canvas, self.logs = ClusterCanvas(), LogsView()
         for part in (self.canvas, self.logs):
             part.setParent(self)
+        self.canvas.pointed.connect(self.logs.set_pointed)
+        self.logs.pointed.connect(self.canvas.set_pointed)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
         self.setMinimumSize(320, 200)
 
@@ -57,8 +59,9 @@ class Stage(QWidget):
         self.logs.set_theme(theme)
 
     def set_reduced_motion(self, *, reduced: bool) -> None:
-        """Set whether messages and timers move in steps instead of smoothly."""
+        """Set whether messages, timers and entries move in steps instead of smoothly."""
         self.canvas.set_reduced_motion(reduced=reduced)
+        self.logs.set_reduced_motion(reduced=reduced)
 
     def set_text_scale(self, scale: float) -> None:
         """Set the text size, as a factor of the normal size. The logs use the widget's font."""

@@ -81,8 +81,7 @@ class Dock(QDockWidget):
         window, place = self.parent(), self.geometry()
         if not isinstance(window, QMainWindow) or (place.x() < 0 and not self.isFloating()):
             # If a dock is hidden behind another tab, Qt gives it a negative position. Then its
-            # gaps must not add to the minimum size of the area.
-            self._around.setContentsMargins(0, 0, 0, 0)
+            # edges do not matter.
             return
         has_tab = any(not other.isHidden() for other in window.tabifiedDockWidgets(self))
         has_title = self.titleBarWidget() is None
@@ -90,6 +89,6 @@ class Dock(QDockWidget):
             place.left() == 0,
             not has_tab and not has_title and not self.isFloating(),
             place.right() >= window.width() - 1,
-            place.bottom() >= window.height() - 1 and window.statusBar().isHidden(),
+            False,  # The window has a status bar or a margin there.
         )
         self._around.setContentsMargins(*(GAP if at_edge else 0 for at_edge in at_edges))
