@@ -367,9 +367,6 @@ _STEPS = (6, 12)
 _QUESTIONS = 3
 _MINUTES = (5, 15)
 
-VISIBLE_LOGS = 5
-"""How many servers are visible in the logs panel, in a window of 1280×720 pixels."""
-
 
 def find_warnings(lesson: model.Lesson) -> list[LessonFault]:
     """Return the warnings for a lesson, sorted by line. The lesson must have no errors."""
@@ -406,21 +403,6 @@ def _step_warnings(lesson: model.Lesson) -> Iterator[LessonFault]:
                 f"the step “{step.title}” has {words} words; shorten it to {_RECOMMENDED_WORDS}"
             )
             yield LessonFault(step.line, message)
-        for block in step.all(model.ViewDirective):
-            if _has_hidden_rows(block):
-                message = (
-                    f"at 1280×720 pixels, the logs panel shows {VISIBLE_LOGS} servers, so not all "
-                    "highlighted servers are visible; highlight fewer servers"
-                )
-                yield LessonFault(block.line, message)
-
-
-def _has_hidden_rows(view: model.ViewDirective) -> bool:
-    """Return whether a student must scroll the logs panel to see all highlighted servers."""
-    servers = [int(word[1:]) for word in view.highlight if word != "leader"]
-    return (
-        "logs" in view.panels and max(servers, default=0) - min(servers, default=0) >= VISIBLE_LOGS
-    )
 
 
 _WORDS_PER_S = 2.5

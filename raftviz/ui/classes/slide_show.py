@@ -389,7 +389,7 @@ def _preview(prepared: PreparedSlide) -> QPixmap:
     """Return a picture of the cluster at the start of a slide."""
     cursor = prepared.session.second_cursor()
     cursor.restore_cursor(prepared.stops[0].cursor)
-    picture = AnimationPicture((PREVIEW.width(), PREVIEW.height() + 60), LIGHT)
+    picture = AnimationPicture((3 * PREVIEW.width() // 2, 3 * PREVIEW.height() // 2 + 70), LIGHT)
     picture.show_moment(cursor.moment, cursor.told_moment, cursor.violations)
     preview = picture.grab().scaledToWidth(
         PREVIEW.width(), Qt.TransformationMode.SmoothTransformation

@@ -1,4 +1,4 @@
-"""Paints the cluster diagram and the logs for a handout, with the painters of their widgets."""
+"""Paints the stage for a handout, with the painters of the window."""
 
 from base64 import b64encode
 from html import escape
@@ -11,18 +11,21 @@ from raftviz.ui.cluster.painter import Painter
 from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.cluster.screen_reader_text import summary
 from raftviz.ui.common.chart_style import Style
+from raftviz.ui.common.geometry import Box
 from raftviz.ui.common.theme import LIGHT
-from raftviz.ui.logs.layout import LogGrid, grid_for
-from raftviz.ui.logs.model import LogsTable, table_at
+from raftviz.ui.logs.layout import grid_for
+from raftviz.ui.logs.model import table_at
 from raftviz.ui.logs.painter import paint_logs
+from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.widgets.pixmap_cache import PixmapCache
 
 PAGE_WIDTH = 680
 """The width of the text and of the pictures in a handout, in pixels of 1/96 inch."""
 
-_WIDTH = 900
-"""The width of a picture before it is scaled to the page."""
-_DIAGRAM_WIDTH, _DIAGRAM_HEIGHT = 460, 360
+_WIDTH, _HEIGHT = 900, 380
+"""The size of the stage before it is scaled to the page."""
+_MOST_BESIDE = 8
+"""The number of entries that fit beside the ring."""
 _FONT_PX = 13
 _PIXEL_RATIO = 2.5
 """This ratio results in more than 300 dots per inch on paper."""
@@ -39,34 +42,31 @@ def picture_html(moment: Moment) -> str:
 
 
 def _image(moment: Moment) -> QImage:
-    """Paint short logs beside the diagram, and long logs below it. Omit the logs if all are empty."""
+    """Paint the stage. Omit the logs if all are empty."""
     font = QFont()
     font.setPixelSize(_FONT_PX)
-    style = Style.of(LIGHT, font)
-    table = table_at(moment)
-    grid = _grid(table, style)
-    width, height = max(_WIDTH, round(grid.width)), _DIAGRAM_HEIGHT
-    is_beside = bool(table.last_index) and grid.width <= _WIDTH - _DIAGRAM_WIDTH
-    is_below = bool(table.last_index) and not is_beside
-    size = QSize(width, height + round(grid.height) if is_below else height)
+    style, table = Style.of(LIGHT, font), table_at(moment)
+    areas = _areas(table.last_index)
+    ring, logs = areas.ring, areas.logs
+    size = QSize(_WIDTH, round(logs.y + logs.h))
     image = QImage(size * _PIXEL_RATIO, QImage.Format.Format_RGB32)
     image.setDevicePixelRatio(_PIXEL_RATIO)
     image.fill(LIGHT.surface)
     with QPainter(image) as painter:
         painter.save()
-        diagram = cluster_picture(
-            moment, moment.time_us, (_DIAGRAM_WIDTH if is_beside else width, height)
-        )
+        diagram = cluster_picture(moment, moment.time_us, (ring.w, ring.h))
         Painter(LIGHT, font.family(), _PIXEL_RATIO).paint(painter, diagram)
         painter.restore()
         if table.last_index:
-            corner = (_DIAGRAM_WIDTH, (height - grid.height) // 2) if is_beside else (0, height)
-            painter.translate(*corner)
+            painter.translate(logs.x, logs.y)
+            grid = grid_for(table, logs.w, logs.h, style.unit)
             paint_logs(painter, table, grid, style, 0, PixmapCache())
     return image
 
 
-def _grid(table: LogsTable, style: Style) -> LogGrid:
-    """Return a grid that fits beside the diagram, or a wider grid if the logs are long."""
-    width = _WIDTH - _DIAGRAM_WIDTH if table.last_index <= 8 else _WIDTH
-    return grid_for(table, width, _DIAGRAM_HEIGHT, style.unit)
+def _areas(last_index: int) -> StageLayout:
+    """Return the areas of the ring and the logs. Paper cannot scroll, so long logs get the full width."""
+    if 0 < last_index <= _MOST_BESIDE:
+        return stage_layout((_WIDTH, _HEIGHT))
+    logs = Box(0, _HEIGHT, _WIDTH, _HEIGHT if last_index else 0)
+    return StageLayout(Box(0, 0, _WIDTH, _HEIGHT), logs)

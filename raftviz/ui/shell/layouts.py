@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from time import monotonic
 
-from PySide6.QtCore import QByteArray, QSize
+from PySide6.QtCore import QByteArray, QSize, QTimer
 
 from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
@@ -62,6 +62,11 @@ class Layouts:
         self._shown_s = 0.0
         self._named: tuple[str, ...] = ()
         """The ids of the panels that belong to the current step of a lesson."""
+        # The other panels below the stage need more height than the timeline. Qt is still moving the
+        # docks when it emits this signal.
+        window.docks["timeline"].visibilityChanged.connect(
+            lambda: QTimer.singleShot(0, window, self._fit_tab)
+        )
 
     @property
     def name(self) -> str:
@@ -233,6 +238,11 @@ class Layouts:
     def _size_panels(self) -> None:
         if self._has_stage:
             self._sizes.apply(self.name, self._step_panels.height)
+
+    def _fit_tab(self) -> None:
+        if self._window.isVisible():
+            self.note_sizes()
+            self._size_panels()
 
     def fit(self) -> None:
         """Adapt the sizes of the panels to the size of the window."""

@@ -24,6 +24,9 @@ _MOST_WIDTH = 0.4
 _LEAST_HEIGHT, _MOST_HEIGHT = 120, 220
 """The limits for the default height of the panels below the stage, in pixels at normal text size."""
 
+_TABLE_HEIGHT = 200
+"""The height in pixels below the stage while another panel covers the timeline."""
+
 _STAGE_AREA = 0.5
 """The fraction of the window's area that the default sizes leave to the stage with its sentence."""
 
@@ -89,16 +92,20 @@ class PanelSizes:
         window = self._window
         self._limit_stage()
         settle()
+        timeline = window.docks["timeline"]
+        is_covered = timeline.x() < 0 and timeline.isVisible() and is_docked(window, timeline)
+        wanted = max(step_height, _TABLE_HEIGHT if is_covered else 0)
+        is_raised = False
         defaults = {place: self._default(layout, place) for place in Place}
         for place, default in defaults.items():
             size = default * self._factors.get((layout, place), 1.0)
             if place is Place.BELOW_STAGE:
-                most = self._height() - _STAGE_HEIGHT
-                size = max(size, min(step_height * self.text_scale, most))
+                needed = min(wanted * self.text_scale, self._height() - _STAGE_HEIGHT)
+                size, is_raised = max(size, needed), needed > size
             docks = self._docks(place)
             resize_docks(window, docks[:1], [round(size)] * len(docks[:1]), _ALONG[place])
             settle()
-        own = [Place.BESIDE_STAGE] if step_height else Place
+        own = [Place.BESIDE_STAGE] if is_raised else Place
         self._given = {(layout, place): (self._size(place), defaults[place]) for place in own}
 
     def _default(self, layout: str, place: Place) -> float:
@@ -110,7 +117,7 @@ class PanelSizes:
             return width
         stage_width = max(1.0, window.width() - width - SEPARATOR - GAP)
         spare = self._height() - _STAGE_AREA * window.width() * window.height() / stage_width
-        return min(max(_LEAST_HEIGHT * scale, spare - 1), _MOST_HEIGHT * scale)
+        return min(max(_LEAST_HEIGHT * (2 + scale) / 3, spare - 1), _MOST_HEIGHT * scale)
 
     def _height(self) -> int:
         """Return the height in pixels that the stage and the panels below it share."""

@@ -11,7 +11,6 @@ from PySide6.QtWidgets import QApplication, QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
 from raftviz.lessons.catalog import find_lesson, read_file
-from raftviz.lessons.checker import VISIBLE_LOGS
 from raftviz.raft.cluster import Options
 from raftviz.scenario.errors import did_you_mean
 from raftviz.session.selection import PickedEntry, PickedServer
@@ -769,8 +768,8 @@ def test_the_panel_scrolls_to_what_follows_an_answer_or_a_task(
     assert is_fully_visible(card(place))
 
 
-def test_the_checker_knows_how_many_logs_are_visible(qtbot: QtBot, file: Path) -> None:
-    file.write_text(HEAD.replace("servers: 3", "servers: 7") + CRASH, encoding="utf-8")
+def test_a_lesson_shows_the_logs_of_nine_servers_at_once(qtbot: QtBot, file: Path) -> None:
+    file.write_text(HEAD.replace("servers: 3", "servers: 9") + CRASH, encoding="utf-8")
     with open_window(qtbot, Session.of_settings(Settings())) as person:
         person.window.resize(1280, 720)
         assert person.window.lessons.open(str(file))
@@ -778,7 +777,7 @@ def test_the_checker_knows_how_many_logs_are_visible(qtbot: QtBot, file: Path) -
         person.window.layouts.show_for_step(("logs",))
         QApplication.processEvents()
         grid = person.window.logs.grid
-    assert int((grid.height - grid.top) / grid.pitch) == VISIBLE_LOGS
+    assert len(grid.rows(9)) == 9
 
 
 @pytest.mark.parametrize("size", [(1600, 1000), (1280, 720)])

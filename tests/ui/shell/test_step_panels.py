@@ -187,7 +187,7 @@ class TestLayoutsWithADockForTheLogs:
         docks = user.window.docks
         user.window.layouts.show_for_step(("clients",))
         QApplication.processEvents()
-        assert docks["clients"].y() == docks["timeline"].y()
+        assert docks["clients"].geometry().bottom() == docks["timeline"].geometry().bottom()
 
     def test_the_changes_of_the_user_remain(self, start_with, start) -> None:
         """The rules are open, the plots are closed, *Why* floats, and *Clients* is beside *Inspector*."""

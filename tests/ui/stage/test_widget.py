@@ -1,0 +1,85 @@
+"""Tests of the stage in the main window."""
+
+import pytest
+from PySide6.QtCore import QEvent, QPoint
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.session.selection import PickedServer
+from raftviz.session.session import Session
+from raftviz.sim.settings import Settings
+from raftviz.sim.units import ms
+from tests.ui.user import Person
+
+
+@pytest.fixture
+def person(shared_window):
+    session = Session.of_settings(Settings(seed=4, requests_us=ms(50)))
+    session.advance_to(ms(1_500))
+    user = shared_window.open(session)
+    yield user
+    user.window.layouts.choose("explore")
+
+
+@pytest.mark.parametrize("layout", ["explore", "lesson", "presenter"])
+@pytest.mark.parametrize(
+    ("size", "scale"), [((1280, 720), 1.0), ((1280, 720), 1.5), ((1024, 768), 1.0)]
+)
+def test_five_logs_with_six_entries_are_beside_the_ring(
+    person: Person, layout, size, scale
+) -> None:
+    window = person.window
+    window.looks.choose_text_scale(scale)
+    window.layouts.choose(layout)
+    window.showNormal()
+    window.resize(*size)
+    QApplication.processEvents()
+    grid = window.logs.grid
+    assert window.logs.x() == window.canvas.width()
+    assert len(grid.rows(5)) == 5
+    assert grid.column_count >= 6
+    assert min(grid.cell(1, 0).w, grid.cell(1, 0).h) >= 32
+
+
+def test_pointing_at_a_server_marks_its_log(person: Person) -> None:
+    window = person.window
+    unmarked = window.logs.grab().toImage()
+    QTest.mouseMove(window.canvas, person.server_at(2))
+    assert window.logs.grab().toImage() != unmarked
+    QApplication.sendEvent(window.canvas, QEvent(QEvent.Type.Leave))
+    assert window.logs.grab().toImage() == unmarked
+
+
+def test_pointing_at_a_log_marks_its_server(person: Person) -> None:
+    logs, canvas = person.window.logs, person.window.canvas
+    QTest.mouseMove(logs.viewport(), QPoint(20, round(logs.grid.y(2)) + 5))
+    assert canvas.picture.highlighted == {PickedServer(3)}
+    QApplication.sendEvent(logs, QEvent(QEvent.Type.Leave))
+    assert not canvas.picture.highlighted
+
+
+def test_the_shortcut_and_the_id_of_the_logs_focus_them(person: Person) -> None:
+    window = person.window
+    for show in (lambda: person.press("Ctrl+5"), lambda: window.context.show_panel("logs")):
+        window.canvas.setFocus()
+        show()
+        assert window.focusWidget() is window.logs
+
+
+def test_in_a_comparison_the_visible_logs_ask_for_an_entry(person: Person) -> None:
+    for key in ("N", "=", "F7"):
+        person.press(key)
+    panes = person.window.compare.view.panes.values()
+    assert [pane.logs.going.field.isVisible() for pane in panes].count(True) == 1
+
+
+def test_a_tab_that_covers_the_timeline_gets_more_height(person: Person) -> None:
+    window = person.window
+    window.resize(1280, 720)
+    heights = []
+    for panel in ("timeline", "state-machines", "timeline"):
+        window.context.show_panel(panel)
+        for _ in range(3):
+            QApplication.processEvents()
+        heights.append(window.docks[panel].height())
+    assert heights[0] == heights[2] < heights[1]
