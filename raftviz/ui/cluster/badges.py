@@ -1,31 +1,24 @@
-"""Places texts in free areas of the cluster diagram: badges, and the labels of a partition's sides."""
+"""The badges and keys of the cluster diagram, and the labels of a partition's sides."""
 
-from collections.abc import Iterable, Iterator, Sequence
-from itertools import product
-from math import hypot
+from collections.abc import Iterable
 
 from raftviz.explain.bug_text import title_of
-from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import Configuration, is_quorum, majority
+from raftviz.raft.server import Leader
+from raftviz.sim.history import State
 from raftviz.sim.partition import PartitionSide
 from raftviz.sim.secrecy import Secrecy
-from raftviz.ui.cluster.layout import line_height
-from raftviz.ui.cluster.layout_types import Layout, arc_room
-from raftviz.ui.cluster.symbol_data import TIMER_REACH, Label, RulesMark, Tone, VoterSets, VotersKey
-from raftviz.ui.common.geometry import Box, Line, text_width
-
-MARGIN = 10.0
-"""The distance in pixels between a text and the edge of the diagram."""
+from raftviz.ui.cluster.free_space import FreeSpace, near_servers
+from raftviz.ui.cluster.layout_types import Layout, line_height
+from raftviz.ui.cluster.symbol_data import Label, RulesMark, Tone, VoterSets, VotersKey
+from raftviz.ui.common.geometry import Box, text_width
 
 MARK = 1.5
 """The width of the symbol before each text of the legend for voters, as a multiple of the text size."""
 
-_STEPS = 10
-"""The number of steps in which a text is moved to the right to find a free area.
-
-The text is moved down in the same number of steps.
-"""
+HEARTBEAT_KEY = "● heartbeat   ○ its response   × lost"
+"""The text that explains the only messages without a caption."""
 
 
 def mark(plan: Layout, on: tuple[str, ...], *, is_named: bool = True) -> RulesMark | None:
@@ -37,80 +30,23 @@ def mark(plan: Layout, on: tuple[str, ...], *, is_named: bool = True) -> RulesMa
     """
     if not on:
         return None
-    reaches = ((plan.servers, TIMER_REACH * plan.radius), (plan.clients, plan.client_width))
-    taken = [Box.around(s.x, s.y, r, r) for spots, r in reaches for s in spots.values()]
-    taken += [slot.box for slot in plan.slots.values()]
     size, texts = min(plan.font, 15.0), [f"{counted(len(on), 'bug')} enabled"]
     if len(on) == 1 and is_named:
         texts.insert(0, f"Bug: {title_of(on[0])}")
-    badges = []
-    for words in texts:
-        wide, high = text_width(words, size, bold=True) + 2.9 * size, 2.0 * size
-        right, low = plan.width - wide - MARGIN, plan.height - high - MARGIN
-        corners = [(x, y) for y in (MARGIN, low) for x in (MARGIN, right)]
-        badges += [RulesMark(words, Box(x, y, wide, high), size) for x, y in corners]
-    free = (badge for badge in badges if not any(badge.box.touches(other) for other in taken))
-    return next(free, badges[-1])
+    widths = {words: text_width(words, size, bold=True) + 2.9 * size for words in texts}
+    words = next((words for words in texts if widths[words] <= plan.footer.w), texts[-1])
+    return RulesMark(words, plan.footer._replace(w=widths[words]), size)
 
 
-@value(eq=False)
-class FreeSpace:
-    """The free areas of a diagram.
-
-    Texts in these areas do not cover the ring of servers, the clients, the ``labels`` of servers, the
-    badges in ``marks`` and the partition lines in ``walls``.
-    """
-
-    plan: Layout
-    labels: Sequence[Label]
-    walls: Sequence[Line]
-    marks: Sequence[Box]
-
-    def sizes(self, largest: float) -> Iterator[tuple[float, list[Box]]]:
-        """Yield the text sizes to try, each with the boxes that the text must not cover.
-
-        At first, keep the areas free that are reserved for the labels of servers.
-        """
-        plan = self.plan
-        reach = plan.radius + arc_room(plan.radius)
-        taken = [*self.marks, *(Box.around(s.x, s.y, reach, reach) for s in plan.servers.values())]
-        wide, high = plan.client_width + 2 * plan.message, plan.client + plan.message
-        taken += [Box.around(s.x, s.y, wide, high) for s in plan.clients.values()]
-        shown = [*taken, *(label.box for label in self.labels)]
-        yield largest * plan.font, [*taken, *(slot.box for slot in plan.slots.values())]
-        yield largest * plan.font, shown
-        yield 0.85 * plan.font, shown
-
-    def place(
-        self, size: tuple[float, float], taken: Iterable[Box], sides: Iterable[int], *, low: bool
-    ) -> Box | None:
-        """Return the free area of this size that is nearest to a corner, or None.
-
-        ``sides`` contains -1 for the corner on the left, and 1 for the corner on the right. If
-        ``low`` is True, these are the lower corners.
-        """
-        plan, (wide, high) = self.plan, size
-        room_x, room_y = plan.width - 2 * MARGIN - wide, plan.height - 2 * MARGIN - high
-        if room_x < 0 or room_y < 0:
-            return None
-        lefts, top = [room_x if side > 0 else 0.0 for side in sides], room_y if low else 0.0
-        steps = [
-            (min(hypot(x - left, y - top) for left in lefts), Box(MARGIN + x, MARGIN + y, *size))
-            for i, j in product(range(_STEPS + 1), repeat=2)
-            for x, y in [(room_x * i / _STEPS, room_y * j / _STEPS)]
-        ]
-        steps.sort(key=lambda step: step[0])
-        return next((box for _, box in steps if self._is_free(box, taken)), None)
-
-    def _is_free(self, box: Box, taken: Iterable[Box]) -> bool:
-        plan, ring = self.plan, self.plan.ring
-        if any(box.grown(4, 4).touches(other) for other in taken):
-            return False
-        if any(box.grown(6, 6).is_crossed_by(*wall) for wall in self.walls):
-            return False
-        # Messages move inside the ellipse of servers.
-        dx, dy = box.distances(ring.x, ring.y)
-        return hypot(dx / (ring.a + plan.message), dy / (ring.b + plan.message)) >= 1
+def heartbeat_key(plan: Layout, state: State, badge: RulesMark | None) -> tuple[Label, ...]:
+    """Return the label that explains heartbeats, while a server is a leader and the footer has room."""
+    font, footer = 0.88 * plan.font, plan.footer
+    wide = text_width(HEARTBEAT_KEY, font) + font
+    box = footer._replace(x=footer.x + footer.w - wide, w=wide)
+    has_leader = any(h.is_up and isinstance(h.server.role, Leader) for h in state.hosts.values())
+    if not has_leader or box.x < 0 or (badge is not None and badge.box.touches(box)):
+        return ()
+    return (Label(HEARTBEAT_KEY, box, font, align=1, tone="muted"),)
 
 
 def voter_sets(server: int, members: Configuration) -> VoterSets:
@@ -135,15 +71,15 @@ def voters_key(space: FreeSpace, sides: Iterable[Configuration]) -> VotersKey | 
     voters in different ways, the legend does not say how many votes are needed.
     """
     changes = {(side.outgoing, side.voters) for side in sides if side.outgoing}
-    if not changes or not space.plan.slots:
+    if not changes or not space.plan.has_labels:
         return None
     old = new = ""
     if len(changes) == 1:
         old, new = (f": {majority(len(voters))} of {len(voters)} votes" for voters in changes.pop())
     for words in ((f"old members{old}", f"new members{new}"), (f"old{old}", f"new{new}")):
-        for font, taken in space.sizes(1.0):
+        for font in (space.plan.font, 0.85 * space.plan.font):
             wide = max(text_width(text, font) for text in words) + MARK * font
-            box = space.place((wide, 2 * line_height(font)), taken, (-1, 1), low=False)
+            box = near_servers(space, tuple(space.plan.servers), (wide, 2 * line_height(font)))
             if box is not None:
                 return VotersKey(*words, box, font)
     return None
@@ -151,47 +87,30 @@ def voters_key(space: FreeSpace, sides: Iterable[Configuration]) -> VotersKey | 
 
 def partition_labels(
     space: FreeSpace, sides: tuple[PartitionSide, ...], secrecy: Secrecy
-) -> tuple[Label, ...]:
-    """Return the labels that describe the sides of a partition. Each label consists of two lines.
+) -> tuple[FreeSpace, tuple[Label, ...]]:
+    """Return the space that is left, and the labels that describe the sides of a partition.
 
     Each label uses the list of members that its side of the partition knows. In a small diagram, the
     text can be smaller. If the diagram has no room for a label, omit this label.
     """
-    found: tuple[Label, ...] = ()
-    for font, taken in space.sizes(1.08):
-        found = tuple(_labels(space, sides, taken, font, secrecy))
-        if len(found) == (1 if secrecy.hides_conclusions else 2) * len(sides):
-            break
-    return found
-
-
-def _labels(
-    space: FreeSpace,
-    sides: tuple[PartitionSide, ...],
-    taken: list[Box],
-    font: float,
-    secrecy: Secrecy,
-) -> Iterator[Label]:
-    plan, ring, step = space.plan, space.plan.ring, line_height(font)
+    plan, labels = space.plan, list[Label]()
     all_vote = all(side.members.has_vote(server) for side in sides for server in plan.servers)
     for side in sides:
         count = _count(side, "servers" if all_vote else "members", secrecy)
-        verdict = "can commit" if side.can_commit else "cannot commit"
-        verdict = "" if secrecy.hides_conclusions else verdict
-        wide = max(text_width(words, font, bold=True) for words in (count, verdict))
-        spots = [plan.servers[server] for server in side.servers]
-        x = sum(spot.x - ring.x for spot in spots) / len(spots)
-        y = sum(spot.y - ring.y for spot in spots) / len(spots)
-        near = [to for to in (-1, 1) if to * x > -0.1 * ring.a]
-        box = space.place((wide, 2 * step), taken, near, low=y > ring.b / 2)
-        if box is not None:
-            taken.append(box)
-            align = -1 if box.x + wide / 2 < ring.x else 1
-            above, below = Box(box.x, box.y, wide, step), Box(box.x, box.y + step, wide, step)
-            yield Label(count, above, font, bold=True, align=align)
-            tone: Tone = "good" if side.can_commit else "broken"
-            if verdict:
-                yield Label(verdict, below, font, bold=True, align=align, tone=tone)
+        lines: list[tuple[str, Tone]] = [(count, "text")]
+        if not secrecy.hides_conclusions:
+            lines.append(("can commit", "good") if side.can_commit else ("cannot commit", "broken"))
+        for font in (plan.font, 0.85 * plan.font, 0.7 * plan.font):
+            step = line_height(font)
+            wide = max(text_width(words, font, bold=True) for words, _ in lines)
+            box = near_servers(space, side.servers, (wide, len(lines) * step))
+            if box is not None:
+                space = space.without(box)
+                for at, (words, tone) in enumerate(lines):
+                    line = Box(box.x, box.y + at * step, wide, step)
+                    labels.append(Label(words, line, font, bold=True, tone=tone))
+                break
+    return space, tuple(labels)
 
 
 def _count(side: PartitionSide, noun: str, secrecy: Secrecy) -> str:

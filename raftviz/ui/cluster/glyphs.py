@@ -3,7 +3,7 @@
 The symbols are centered on the point (0, 0). The caller moves the painter and enables antialiasing.
 """
 
-from math import atan2, degrees, pi
+from math import atan2, degrees, floor, inf, pi
 
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter, QPainterPath, QPen
@@ -14,7 +14,6 @@ from raftviz.ui.cluster import symbol_data
 from raftviz.ui.cluster.badges import MARK
 from raftviz.ui.common import chart_style
 from raftviz.ui.common.chart_style import LEFT, colored, paint_not_durable, write
-from raftviz.ui.common.geometry import text_width
 from raftviz.ui.common.theme import TermColor, Theme
 
 CENTER = QPointF(0, 0)
@@ -39,9 +38,15 @@ def pen(color: str, width: float, *dashes: float) -> QPen:
     return made
 
 
-def words(p: QPainter, text: str, x: float, y: float, font: QFont, color: str) -> None:
-    """Draw a text centered on a point."""
+def words(
+    p: QPainter, text: str, x: float, y: float, font: QFont, color: str, *, most: float = inf
+) -> None:
+    """Draw a text centered on a point. If it is wider than ``most``, use a smaller font."""
     metrics = QFontMetricsF(font)
+    if (wide := metrics.horizontalAdvance(text)) > most:
+        font = font_of(font.family(), floor(font.pixelSize() * most / wide), bold=font.bold())
+        metrics = QFontMetricsF(font)
+        text = metrics.elidedText(text, Qt.TextElideMode.ElideMiddle, most + 2)
     p.setFont(font)
     p.setPen(QColor(color))
     at = QPointF(x - metrics.horizontalAdvance(text) / 2, y + metrics.capHeight() / 2)
@@ -66,20 +71,6 @@ def cross(size: float) -> QPainterPath:
     return lines(((-1, -1), (1, 1)), ((1, -1), (-1, 1)), size=size)
 
 
-def return_arrow(size: float, *, arrives: bool = True) -> QPainterPath:
-    """Return the path of a U-shaped arrow, the symbol of a response.
-
-    ``size`` is about half the width of the arrow. If ``arrives`` is False, a bar replaces the
-    arrowhead.
-    """
-    path = lines(((-0.5, 0.62), (0.35, 0.62)), size=size)
-    path.arcTo(QRectF(-0.07 * size, -0.22 * size, 0.84 * size, 0.84 * size), -90, 180)
-    path.lineTo(-0.8 * size, -0.22 * size)
-    side = -0.36 if arrives else -0.8
-    path.addPath(lines(((side, -0.66), (-0.8, -0.22), (side, 0.22)), size=size))
-    return path
-
-
 def crown(width: float, height: float) -> QPainterPath:
     """Return the path of a crown with three points. Its bottom is at y = 0."""
     half = width / 2
@@ -92,7 +83,7 @@ def crown(width: float, height: float) -> QPainterPath:
 
 # Servers
 
-_TERM_Y = 0.46
+_TERM_Y = 0.54
 """The vertical position of a server's term, as a fraction of the server's radius."""
 
 _OUTLINES: dict[ClusterRole, tuple[float, ...]] = {
@@ -118,14 +109,18 @@ def server(p: QPainter, face: symbol_data.ServerFace, theme: Theme, family: str)
         inner = radius - 1.4 * outline.widthF()
         p.drawEllipse(CENTER, inner, inner)
     ink = theme.muted if down else colors.on_fill
-    y, size = (-0.3, 0.62) if small else (-0.02, 0.5)
-    words(p, face.name, 0, y * radius, font_of(family, size * radius, bold=True), ink)
-    size, term = (0.6, face.term_words.replace("term ", "t")) if small else (0.3, face.term_words)
+    y, size = (-0.26, 0.66) if small else (-0.28, 0.48)
+    name = font_of(family, size * radius, bold=True)
+    words(p, face.name, 0, y * radius, name, ink, most=1.7 * radius)
+    if not small:
+        role = font_of(family, 0.31 * radius, bold=face.role_words != "follower")
+        words(p, face.role_words, 0, 0.17 * radius, role, ink, most=1.76 * radius)
+    size, term = (0.5, face.term_words.replace("term ", "t")) if small else (0.28, face.term_words)
     font = font_of(family, size * radius)
-    words(p, term, 0, _TERM_Y * radius, font, ink)
+    words(p, term, 0, (_TERM_Y - 0.1 * small) * radius, font, ink, most=1.3 * radius)
     if face.role == "leader":
         # On small servers, the crown is on the outline.
-        y, wide, high = (0.86, 0.62, 0.4) if small else (0.42, 0.56, 0.32)
+        y, wide, high = (0.86, 0.62, 0.4) if small else (0.56, 0.46, 0.28)
         colored(p, pen(colors.line, max(1.0, 0.022 * radius)), colors.solid)
         p.drawPath(crown(wide * radius, high * radius).translated(0, -y * radius))
     if face.voters:
@@ -134,7 +129,7 @@ def server(p: QPainter, face: symbol_data.ServerFace, theme: Theme, family: str)
         _mark_paused(p, radius, theme)
     if face.unwritten and not down:
         half = QFontMetricsF(font).horizontalAdvance(term) / 2
-        corner = QPointF(half + 0.22 * radius, (_TERM_Y - size / 2) * radius)
+        corner = QPointF(half + 0.2 * radius, (_TERM_Y - size / 2) * radius)
         paint_not_durable(p, corner, max(4.0, 0.17 * radius), theme)
     if face.broken:
         x, size = 0.74 * radius, 0.25 * radius
@@ -256,14 +251,15 @@ def client(p: QPainter, sign: symbol_data.ClientSign, theme: Theme, family: str)
     wide, high = sign.half
     colored(p, QPen(QColor(theme.muted), max(1.3, 0.06 * high) * theme.stroke), theme.surface)
     p.drawRoundedRect(QRectF(-wide, -high, 2 * wide, 2 * high), 0.35 * high, 0.35 * high)
-    y = -0.36 * high if sign.command else 0.0
-    words(p, sign.name, 0, y, font_of(family, 0.78 * high, bold=True), theme.text)
-    if sign.command:
-        size = min(0.66 * high, 18 * wide / text_width(sign.command, 10.0))
-        font = font_of(family, size)  # its size has a minimum, so a long command may not fit
-        middle = Qt.TextElideMode.ElideMiddle
-        text = QFontMetricsF(font).elidedText(sign.command, middle, 2 * wide - 2)
-        words(p, text, 0, 0.46 * high, font, theme.text)
+    # Many clients share a corner. Each of them then has room only for its name.
+    is_wide = high >= 13
+    name = f"client {sign.name}" if is_wide and wide > 2 * high else sign.name
+    y = -0.4 * high if sign.command and is_wide else 0.0
+    font = font_of(family, (0.68 if is_wide else 1.1) * high, bold=True)
+    words(p, name, 0, y, font, theme.text, most=2 * wide - 3)
+    if y:
+        text, font = f"waits for {sign.command}", font_of(family, 0.62 * high)
+        words(p, text, 0, 0.46 * high, font, theme.text, most=2 * wide - 8)
 
 
 def cut(p: QPainter, mark: symbol_data.CutMark, size: float, theme: Theme) -> None:

@@ -6,14 +6,15 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.immutable import value
 from raftviz.ui.common.geometry import Box
 
-MOST_WITH_LABELS = 12
-"""The maximum number of servers in a diagram with labels. Larger clusters have no room for labels.
-"""
-
 
 def arc_room(radius: float) -> float:
     """Return the space that the timer and the selection ring need around a server."""
-    return 0.21 * radius + 9.0
+    return 0.21 * radius + 6.0
+
+
+def line_height(font: float) -> float:
+    """Return the distance between two lines of a label."""
+    return round(1.32 * font)
 
 
 class Position(NamedTuple):
@@ -23,19 +24,6 @@ class Position(NamedTuple):
     y: float
     nx: float
     ny: float
-
-
-@value
-class Slot:
-    """The area that is reserved for a server's label.
-
-    ``align`` is -1 for left, 0 for centered and 1 for right. The server's role is in the first
-    line, or in the last line if ``upwards`` is True.
-    """
-
-    box: Box
-    align: int
-    upwards: bool = False
 
 
 @value
@@ -55,10 +43,10 @@ class Ring:
 class Layout:
     """The positions of all objects in a diagram.
 
-    ``radius`` is the radius of a server, ``client`` is half the height of a client, ``message`` is
-    half the size of a message, and ``font`` is the text size of the labels. ``slots`` contains the
-    areas of the labels. It is empty if the diagram has no labels. ``lines`` is the maximum number of
-    lines in a label.
+    ``radius`` is the radius of a server, ``client`` and ``client_width`` are half the height and half the
+    width of a client, ``message`` is the size of a message's dot, and ``font`` is the text size of the labels.
+    ``corners`` are the places that are reserved for clients, and ``footer`` is the line for badges.
+    Large clusters and very small diagrams have no labels.
     """
 
     width: float
@@ -66,12 +54,14 @@ class Layout:
     ring: Ring
     radius: float
     client: float
+    client_width: float
     message: float
     font: float
     servers: dict[int, Position]
-    slots: dict[int, Slot]
     clients: dict[Address, Position]
-    lines: int
+    corners: tuple[Box, ...]
+    footer: Box
+    has_labels: bool
 
     @property
     def lane(self) -> float:
@@ -79,17 +69,21 @@ class Layout:
 
         Because of this distance, messages in opposite directions can pass each other.
         """
-        return 0.5 * self.message
+        return 0.55 * self.message
 
     @property
-    def client_width(self) -> float:
-        """Half the width of a client."""
-        return 1.45 * self.client
+    def client_boxes(self) -> list[Box]:
+        """The areas that the clients cover."""
+        if len(self.clients) > len(self.corners):
+            return [*self.corners]
+        return [*self.corners[: len(self.clients)]]
 
     def spot(self, address: Address) -> Position:
         """Return the position of a server or a client."""
         return self.servers[address] if address > 0 else self.clients[address]
 
-    def rim(self, address: Address) -> float:
-        """Return the distance from the center of a server or client at which its links end."""
-        return self.radius if address > 0 else 1.2 * self.client
+    def rim(self, address: Address, ux: float, uy: float) -> float:
+        """Return the distance from the center of a server or client to its outline, in a direction."""
+        if address > 0:
+            return self.radius
+        return min(self.client_width / max(abs(ux), 0.01), self.client / max(abs(uy), 0.01))

@@ -15,7 +15,7 @@ from raftviz.sim.network import Link, LinkQuality, Network
 from raftviz.sim.partition import separate_groups
 from raftviz.ui.cluster.layout_types import Layout
 from raftviz.ui.cluster.symbol_data import ClusterPicture, CutMark, LinkLine
-from raftviz.ui.common.geometry import Box, Line
+from raftviz.ui.common.geometry import Line
 
 Groups = tuple[frozenset[int], ...]
 
@@ -27,7 +27,7 @@ def rim_to_rim(plan: Layout, source: Address, target: Address, shift: float = 0.
     """
     p, q = plan.spot(source), plan.spot(target)
     length, (ux, uy) = hypot(q.x - p.x, q.y - p.y), Line(p.x, p.y, q.x, q.y).direction
-    near, far = plan.rim(source), plan.rim(target)
+    near, far = plan.rim(source, ux, uy), plan.rim(target, ux, uy)
     if near + far > 0.9 * length:
         near = far = 0.45 * length
     return Line(
@@ -147,7 +147,7 @@ def _reach_out(
 ) -> tuple[float, float]:
     """Return the end of a partition line: a point outside the ring.
 
-    The line is shorter if it would otherwise touch a client or a label.
+    The line is shorter if it would otherwise touch a client or leave the diagram.
     """
     ux, uy = Line(from_x, from_y, x, y).direction
     rx, ry = Line(plan.ring.x, plan.ring.y, x, y).direction
@@ -155,9 +155,7 @@ def _reach_out(
     ring = 1.07 / hypot(rx / plan.ring.a, ry / plan.ring.b)
     room = max(1.35 * plan.radius, ring - hypot(x - plan.ring.x, y - plan.ring.y))
     out = 0.45 * plan.radius + straight**4 * (room - 0.45 * plan.radius)
-    wide, high = plan.client_width + 6, plan.client + 6
-    boxes = [Box.around(spot.x, spot.y, wide, high) for spot in plan.clients.values()]
-    boxes += [slot.box.grown(4, 4) for slot in plan.slots.values()]
+    boxes = [box.grown(6, 6) for box in (*plan.corners, plan.footer)]
     while out > 0 and any(box.is_crossed_by(x, y, x + ux * out, y + uy * out) for box in boxes):
         out -= 2
     out = max(0.0, out)

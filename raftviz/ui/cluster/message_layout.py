@@ -4,23 +4,38 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from math import hypot
 
-from raftviz.raft.addresses import Naming
+import attrs
+
+from raftviz.explain.message_words import DECIDING_FIELDS, Importance, MessageWords, message_words
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.immutable import value
 from raftviz.sim.actions.types import Deliver
 from raftviz.sim.events import Acted, Lost
 from raftviz.sim.history import Branch, Moment, Record
 from raftviz.sim.network import Flight, HeldFlight
 from raftviz.sim.units import NEVER, ms
+from raftviz.ui.cluster import captions
 from raftviz.ui.cluster.layout_types import Layout
 from raftviz.ui.cluster.links import partition_crossing, rim_to_rim
-from raftviz.ui.cluster.symbol_data import HELD_BARS, JumpSign, LostSign, MessageFace, Messages, Way
-from raftviz.ui.common.geometry import Line, text_width
-from raftviz.ui.common.message_symbols import SHAPED_BY, SHAPES, Shape, shape_of, text_of
+from raftviz.ui.cluster.symbol_data import (
+    DOT,
+    HELD_BARS,
+    LOST,
+    Caption,
+    JumpSign,
+    LostSign,
+    MessageFace,
+    Messages,
+    Route,
+    Way,
+)
+from raftviz.ui.common.geometry import Line
+from raftviz.ui.common.message_symbols import REQUESTS, Shape, shape_of
 
 MOST_WITH_TAGS = 1_000
 """If more than this number of messages are in flight, they are drawn as simple symbols.
 
-These symbols have no term, no text and no fading line behind them.
+These symbols have no caption and no fading line behind them.
 """
 
 FALL_US = ms(40)
@@ -29,7 +44,7 @@ FALL_US = ms(40)
 _MOST_RECORDS = 3_000
 """The maximum number of previous events that are searched for lost messages."""
 
-TAIL = 2.6
+TAIL = 2.2
 """The length of the fading line behind a moving message, as a multiple of half the message size."""
 
 _STEPS = 4
@@ -38,22 +53,11 @@ _STEPS = 4
 
 @lru_cache(maxsize=4096)
 def face(
-    shape: Shape, text: str, term: int, size: float, *, tags: bool = True, held: bool = False
+    shape: Shape, term: int, size: float, *, held: bool = False, says: bool = False
 ) -> MessageFace:
-    """Return the appearance of a message with this shape.
-
-    If ``tags`` is False, the message has no text and no term.
-    """
-    bars = HELD_BARS * size if held else 0.0
-    if not tags:
-        return MessageFace(shape, "", term, size, size + bars, size, held)
-    _, wide, high, _ = SHAPES[shape]
-    if wide:
-        wide, high = wide * size, high * size
-    else:
-        wide = text_width(text, 0.95 * size) / 2 + 0.6 * size if text else 0.9 * size
-        wide, high = min(wide, 2.3 * size), 0.95 * size
-    return MessageFace(shape, text, term, size, wide + bars, high, held)
+    """Return the appearance of the dot of a message."""
+    half = (DOT + 0.15) * size
+    return MessageFace(shape, term, size, half + HELD_BARS * size * held, half, held, says)
 
 
 LinearMotion = tuple[float, float, float, float]
@@ -78,6 +82,14 @@ class Trajectories:
     """For each lost message: its path, the time of the loss, and the completed part of the path."""
     jumps: tuple[tuple[Way, int, float], ...]
     """For each message that a user delivered early: its path, the time, and its last position."""
+    captioned: tuple[int, ...]
+    """The places in ``flying`` of the most important messages with a caption, in the order of their rank."""
+
+    @property
+    def routes(self) -> tuple[Route, ...]:
+        """The arrows to the receivers of the messages with a caption."""
+        some = (self.flying[at] for at in self.captioned)
+        return tuple(sorted({Route(way.line, way.face.term, way.face.size) for way in some}))
 
 
 def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectories:
@@ -112,7 +124,7 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
         if isinstance(event, Lost) and event.why != "untold":
             way = laid_out(event.flight)[1]
             part = way.progress + way.rate * (record.time_us - way.since_us)
-            losses.append((way, record.time_us, part))
+            losses.append((_lost(plan, way), record.time_us, part))
         elif isinstance(event, Acted) and isinstance(event.act, Deliver):
             for flight in record.flights:
                 way = _way(plan, moment, flight, tags=tags)
@@ -127,7 +139,27 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
         min([end for _, _, _, end in laid], default=NEVER),
         tuple(losses),
         tuple(jumps),
+        _captioned([way for _, way, _, _ in laid]),
     )
+
+
+def _captioned(flying: list[Way]) -> tuple[int, ...]:
+    ranks = [(way.caption.rank, way.flight_id, at) for at, way in enumerate(flying) if way.caption]
+    return tuple([at for _, _, at in sorted(ranks)[: captions.MOST_CAPTIONS]])
+
+
+def wanted_captions(
+    laid: Trajectories, messages: Messages, lost: Iterable[LostSign], selected: int | None
+) -> list[tuple[int, Caption, float, float]]:
+    """Return the captions to place, with the positions of their messages. The selected message is first."""
+    order = [*laid.captioned]
+    if selected is not None:
+        first = [at for at, way in enumerate(laid.flying) if way.flight_id == selected]
+        order = [*dict.fromkeys(first + order)]
+    signs = [(laid.flying[at], messages.xs[at], messages.ys[at]) for at in order]
+    signs += [(sign.way, sign.cross_x, sign.cross_y) for sign in lost]
+    wanted = [(way.flight_id, way.caption, x, y) for way, x, y in signs if way.caption]
+    return wanted[: captions.MOST_CAPTIONS]
 
 
 def _course(way: Way) -> LinearMotion:
@@ -137,21 +169,11 @@ def _course(way: Way) -> LinearMotion:
 
 
 def _way(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
-    message = flight.message
-    shape, text, term = (
-        shape_of(message),
-        text_of(message, moment.naming),
-        getattr(message, "term", 0),
-    )
-    if flight.unknown & SHAPED_BY:
-        shape, text = "box", "?"
-    look = face(shape, text, term, plan.message, tags=tags)
-    line = _lane(plan, flight, look)
-    held = isinstance(flight, HeldFlight)
-    # A held message has a bar on each side. Calculate the position of the message without these
-    # bars. Otherwise, the message would jump when the user holds it.
-    if held:
-        look = face(shape, text, term, plan.message, tags=tags, held=True)
+    message, held = flight.message, isinstance(flight, HeldFlight)
+    shape = "box" if flight.unknown & DECIDING_FIELDS else shape_of(message)
+    words = message_words(moment, flight) if tags and plan.has_labels else None
+    look = face(shape, getattr(message, "term", 0), plan.message, held=held, says=words is not None)
+    line = _lane(plan, flight.source, flight.target)
     since = flight.since_us if flight.since_us >= 0 else flight.sent_us
     span = flight.arrives_us - since
     squeeze = _squeeze(plan, moment, flight)
@@ -164,14 +186,37 @@ def _way(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
         since,
         squeeze * (flight.progress if span > 0 else 1.0),
         squeeze * (1.0 - flight.progress) / span if span > 0 and not held else 0.0,
+        _caption(plan, flight, look, words) if words or (held and plan.has_labels) else None,
     )
 
 
-def _lane(plan: Layout, flight: Flight, look: MessageFace) -> Line:
-    """Return the path of a message beside its link."""
-    line = rim_to_rim(plan, flight.source, flight.target, plan.lane)
-    (ux, uy), length = line.direction, hypot(line.x2 - line.x1, line.y2 - line.y1) or 1.0
-    clear = min((abs(ux) * look.half_w + abs(uy) * look.half_h) / length, 0.42)
+def _caption(
+    plan: Layout, flight: Flight, look: MessageFace, words: MessageWords | None
+) -> Caption | None:
+    if look.held or words is None:
+        text = words.text if words else "heartbeat" if look.shape in REQUESTS else "response"
+        words = MessageWords(f"held: {text}", Importance.REFUSAL, words.entries if words else ())
+    committed = getattr(flight.message, "leader_commit", 0)
+    looks = captions.caption_face(words, look.shape, look.term, plan.font, committed)
+    return captions.caption(plan, flight.source, flight.target, looks, words.importance)
+
+
+def _lost(plan: Layout, way: Way) -> Way:
+    """Return the trajectory of a lost message, whose caption says that it is lost."""
+    if way.caption is None:
+        return way
+    words = MessageWords(f"lost: {way.caption.face.words}", Importance.LOSS)
+    looks = captions.caption_face(words, LOST, 0, plan.font)
+    caption = captions.caption(plan, way.source, way.target, looks, words.importance)
+    return attrs.evolve(way, caption=caption)
+
+
+@lru_cache(maxsize=4096)
+def _lane(plan: Layout, source: Address, target: Address) -> Line:
+    """Return the path of a message beside its link. It begins and ends outside the timers."""
+    line = rim_to_rim(plan, source, target, plan.lane)
+    length = hypot(line.x2 - line.x1, line.y2 - line.y1) or 1.0
+    clear = min((0.12 * plan.radius + DOT * plan.message) / length, 0.42)
     return Line(*line.at(clear), *line.at(1 - clear))
 
 

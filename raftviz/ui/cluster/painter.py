@@ -1,13 +1,13 @@
 """Paints the cluster diagram.
 
 The layers from bottom to top are: links and partition lines, messages, lost messages, timers,
-clients, labels and servers. The servers are on top, so that no message hides the name of a server.
+clients, labels, servers and the captions of messages.
 """
 
 from array import array
 from math import ceil
 
-from PySide6.QtCore import QLineF, QPointF, QRect, Qt
+from PySide6.QtCore import QLineF, QPointF, QRect, QRectF, Qt
 from PySide6.QtGui import QColor, QPainter, QPixmap, QPolygonF
 
 from raftviz.session.selection import PickedLink
@@ -52,18 +52,31 @@ class Painter:
         colored(p, None, self.theme.accent_soft)
         for picked in picture.highlighted:
             sign = picture.sign(picked)
-            if sign is not None and not isinstance(sign, symbol_data.Pip):
+            if isinstance(sign, symbol_data.CaptionSign | symbol_data.ClientSign):
+                p.drawRoundedRect(QRectF(*sign.box.grown(7, 7)), 10, 10)
+            elif sign is not None and not isinstance(sign, symbol_data.Pip):
                 p.drawEllipse(QPointF(sign.x, sign.y), sign.reach + 10, sign.reach + 10)
         for jump in picture.jumps:
             p.setOpacity(marker_opacity(jump.left))
             shapes.paint_jump(p, jump, self.theme)
             p.setOpacity(1.0)
+        shapes.paint_ties(p, picture.captions, self.theme)
         self.atlas.make_room()
-        messages = self.swarm.lay_out(picture.messages, tags=picture.tags)
+        messages = self.swarm.lay_out(picture.messages)
         for fragments in (messages, array("d", self._others(picture))):
             draw_fragments(p, fragments, self.atlas.pixmap)
         for server in picture.servers:
             self._server(p, server)
+        captions = array("d", self._captions(picture))
+        draw_fragments(p, captions, self.atlas.pixmap)
+
+    def _captions(self, picture: symbol_data.ClusterPicture) -> list[float]:
+        """Return the sprites of the captions, in whole device pixels, so that their texts are sharp."""
+        ratio, values = self.ratio, list[float]()
+        for sign in picture.captions:
+            x, y = round(sign.x * ratio) / ratio, round(sign.y * ratio) / ratio
+            values += fragment(x, y, self.atlas.sprite(shapes.caption(sign.face)), ratio)
+        return values
 
     def _others(self, picture: symbol_data.ClusterPicture) -> list[float]:
         """Return the sprites of all symbols except messages in flight and servers."""
@@ -74,7 +87,10 @@ class Painter:
             if server.timer is not None:
                 others += self.arcs.lay_out(server, server.timer)
         for sign in picture.selected_signs:
-            ring = self.atlas.sprite(shapes.selection(sign.reach))
+            if isinstance(sign, symbol_data.CaptionSign):
+                ring = self.atlas.sprite(shapes.caption_selection(sign.face))
+            else:
+                ring = self.atlas.sprite(shapes.selection(sign.reach))
             others += fragment(sign.x, sign.y, ring, self.ratio)
         # The other symbols stay the same between two events.
         marks = (picture.rules, picture.voters)
@@ -97,7 +113,7 @@ class Painter:
     def _lost(self, lost: symbol_data.LostSign) -> tuple[float, ...]:
         """Return the sprites of a lost message and of the cross where it was lost."""
         face, atlas = lost.way.face, self.atlas
-        falls = atlas.sprite(shapes.message(face, tag=True))
+        falls = atlas.sprite(shapes.message(face))
         cross = atlas.sprite(shapes.lost_cross(face.size))
         return (
             *fragment(lost.x, lost.y, falls, self.ratio, lost.opacity),
@@ -136,8 +152,8 @@ _WIDEST = 14.0
 class BackgroundLayer:
     """Paints the background of the diagram: the links and the partition lines.
 
-    Two pixmaps cache the result. The first pixmap contains everything except the links of clients,
-    which change with each request. The second pixmap contains everything.
+    Two pixmaps cache the result. The first pixmap contains everything except the links of clients
+    and the arrows of messages, which change often. The second pixmap contains everything.
     """
 
     def __init__(self, theme: Theme, ratio: float) -> None:
@@ -153,7 +169,7 @@ class BackgroundLayer:
     def paint(self, p: QPainter, picture: symbol_data.ClusterPicture) -> None:
         """Paint the background. Update the pixmaps first if the diagram has changed."""
         chosen = picture.selected if isinstance(picture.selected, PickedLink) else None
-        of = (picture.links, picture.walls, picture.width, picture.height, chosen)
+        of = (picture.links, picture.walls, picture.width, picture.height, chosen, picture.routes)
         if of != self._above_of:
             self._renew(picture, chosen)
             self._above_of = of
@@ -173,7 +189,7 @@ class BackgroundLayer:
             with self._painter(self._below) as p:
                 shapes.paint_links(p, picture, self.theme)
         mine = [link.line for link in picture.links if link.source < 0]
-        if not mine and chosen is None:
+        if not mine and chosen is None and not picture.routes:
             self._above = self._below
             return
         if self._above.size() != self._below.size() or self._above is self._below:
@@ -181,6 +197,8 @@ class BackgroundLayer:
         with self._painter(self._above) as p:
             p.drawPixmap(self._box.topLeft(), self._below)
             shapes.paint_client_links(p, mine, self.theme)
+            for route in picture.routes:
+                shapes.paint_route(p, route, self.theme)
             p.setPen(signs.pen(self.theme.text, 2.5))
             for link in picture.links:
                 if chosen == PickedLink(link.source, link.target):
@@ -202,6 +220,7 @@ def _box_of(picture: symbol_data.ClusterPicture) -> QRect:
     """Return the rectangle around the partition lines and all links."""
     ends = [QPointF(picture.width / 2, picture.height / 2)]
     lines = (*picture.walls, *(link.line for link in picture.links))
+    lines += tuple(route.line for route in picture.routes)
     ends += [QPointF(*end) for line in lines for end in (line[:2], line[2:])]
     box = QPolygonF(ends).boundingRect().adjusted(-_WIDEST, -_WIDEST, _WIDEST, _WIDEST)
     return box.toAlignedRect().intersected(QRect(0, 0, round(picture.width), round(picture.height)))

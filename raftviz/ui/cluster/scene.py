@@ -5,41 +5,33 @@ Between two events, only timers and messages change. All other parts are calcula
 
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
-from typing import NamedTuple
 
 import attrs
 
-from raftviz.explain.vote_states import Votes, votes_for, votes_of
 from raftviz.raft.addresses import Naming
-from raftviz.raft.cluster import Cluster
-from raftviz.raft.immutable import value
-from raftviz.raft.plurals import counted
-from raftviz.raft.quorum import majority
-from raftviz.raft.server import Follower, PreCandidate
-from raftviz.session.selection import Picked, PickedServer
+from raftviz.session.selection import Picked, PickedMessage
 from raftviz.sim.client import Client
 from raftviz.sim.history import Moment, State
 from raftviz.sim.host import Host, Status
-from raftviz.sim.members import Members, cluster_at, has_lease, role_in_cluster
+from raftviz.sim.members import cluster_at, has_lease, role_in_cluster
 from raftviz.sim.partition import partition_sides, side_members
 from raftviz.sim.units import NEVER
-from raftviz.ui.cluster import message_layout
-from raftviz.ui.cluster.badges import FreeSpace, mark, partition_labels, voter_sets, voters_key
-from raftviz.ui.cluster.layout import layout, line_height, pip_pitch, two_lines
+from raftviz.system.text_rules import for_display
+from raftviz.ui.cluster import captions, message_layout
+from raftviz.ui.cluster.badges import heartbeat_key, mark, partition_labels, voter_sets, voters_key
+from raftviz.ui.cluster.free_space import FreeSpace
+from raftviz.ui.cluster.layout import layout
 from raftviz.ui.cluster.layout_types import Layout
 from raftviz.ui.cluster.links import PlannedPartition, links, partition_lines, rim_to_rim
+from raftviz.ui.cluster.server_labels import LabelContext, is_small, role_words, server_labels
 from raftviz.ui.cluster.symbol_data import (
     ClientSign,
     ClusterPicture,
-    Label,
     LinkLine,
     Messages,
-    Pip,
     ServerFace,
     ServerSign,
-    Tone,
 )
-from raftviz.ui.common.geometry import Box, text_width
 
 _TIMER_STEPS = 12
 """If *Reduced motion* is on, the arc of a timer shrinks in this number of steps."""
@@ -48,32 +40,6 @@ Broken = Mapping[int, str]
 """For each server that violates a property of Raft, the name of this property."""
 
 _NOTHING: Broken = {}
-
-_SMALL = 2.5
-"""A server is small if its radius is below this multiple of the size of the labels."""
-
-
-class Words(NamedTuple):
-    """One line of text in the label beside a server. Its position is not calculated yet."""
-
-    text: str
-    bold: bool = False
-    tone: Tone = "text"
-
-
-@value(eq=False)
-class LabelContext:
-    """The data of the cluster that determines the labels of all servers.
-
-    ``cluster`` contains the initial members of the cluster and its current options. ``members``
-    contains a list of the current members for each server, because the sides of a partition can know
-    different lists. ``broken`` contains the names of violated properties, by server.
-    """
-
-    cluster: Cluster
-    members: Mapping[int, Members]
-    broken: Mapping[int, str]
-    naming: Naming
 
 
 def cluster_picture(
@@ -103,10 +69,15 @@ def cluster_picture(
     )
     timers = [_timer(host, time_us, reduced_motion=reduced_motion) for host in hosts]
     placed = zip(still.servers, timers, strict=True)
+    messages = message_layout.message_signs(ways, time_us, reduced_motion=reduced_motion)
+    lost = message_layout.lost_signs(ways, time_us, reduced_motion=reduced_motion)
+    chosen = selected.flight_id if isinstance(selected, PickedMessage) else None
+    wanted = message_layout.wanted_captions(ways, messages, lost, chosen)
     return attrs.evolve(
         still,
-        messages=message_layout.message_signs(ways, time_us, reduced_motion=reduced_motion),
-        lost=message_layout.lost_signs(ways, time_us, reduced_motion=reduced_motion),
+        messages=messages,
+        lost=lost,
+        captions=captions.placed(wanted, still.keep_free) if wanted else (),
         servers=tuple([ServerSign(sign.face, sign.x, sign.y, timer) for sign, timer in placed]),
         jumps=message_layout.jump_signs(ways, time_us),
         selected=selected,
@@ -155,13 +126,11 @@ def _static_parts(
     walls = partition_lines(plan, tuple([frozenset(side.servers) for side in sides]))
     badge = mark(plan, state.network.variants, is_named=names_bugs)
     context = LabelContext(cluster, members, broken, moment.naming)
-    pips, labels = _words(plan, state, context)
-    marks = [badge.box] if badge is not None else []
-    known = [side.configuration for side in members.values()]
-    key = voters_key(FreeSpace(plan, labels, walls, marks), known)
-    if plan.slots and sides:
-        marks += [key.box] if key is not None else []
-        labels += partition_labels(FreeSpace(plan, labels, walls, marks), sides, moment.secrecy)
+    space, pips, labels = server_labels(FreeSpace(plan, walls), state, context)
+    if plan.has_labels:
+        space, names = partition_labels(space, sides, moment.secrecy)
+        labels += names + heartbeat_key(plan, state, badge)
+    key = voters_key(space, [side.configuration for side in members.values()])
     still = ClusterPicture(
         plan.width,
         plan.height,
@@ -176,23 +145,9 @@ def _static_parts(
         laid.tags,
         rules=badge,
         voters=key,
+        routes=laid.routes,
     )
     return still, tuple(state.hosts.values()), laid
-
-
-def _words(
-    plan: Layout, state: State, context: LabelContext
-) -> tuple[tuple[Pip, ...], tuple[Label, ...]]:
-    if not plan.slots:
-        return (), ()
-    labels: tuple[Label, ...] = ()
-    for server, host in state.hosts.items():
-        broken = context.broken.get(server, "")
-        lines = tuple(_server_words(host, context, broken, plan.lines))
-        labels += _labels(plan, server, lines, is_broken=bool(broken))
-    if not any(map(_shows_votes, state.hosts.values())):
-        return (), labels
-    return tuple(_pips(plan, state.hosts, Votes.of(state), context)), labels
 
 
 def _client_links(plan: Layout, state: State) -> Iterator[LinkLine]:
@@ -220,15 +175,16 @@ def _server(host: Host, plan: Layout, context: LabelContext) -> ServerSign:
         host.id,
         context.naming.name(host.id),
         term,
-        f"term {number}" if plan.slots else number,
+        f"term {number}" if plan.has_labels else number,
         "follower" if crashed else role_in_cluster(host, members.configuration),
         host.status,
         plan.radius,
-        plan.radius < _SMALL * plan.font,
+        is_small(plan),
         bool(host.disk.writes),
         context.broken.get(host.id, ""),
         voter_sets(host.id, members.configuration),
         has_lease(host, context.cluster.options),
+        role_words(host, context)[0],
     )
     return ServerSign(face, plan.servers[host.id].x, plan.servers[host.id].y)
 
@@ -244,105 +200,7 @@ def _timer(host: Host, time_us: float, *, reduced_motion: bool) -> float | None:
 
 def _client(plan: Layout, client: Client, naming: Naming) -> ClientSign:
     spot, operation = plan.clients[client.id], client.operation
-    command = "" if operation is None else operation.command.text
-    command = command if len(command) <= 8 else command[:7] + "…"
+    command = "" if operation is None else for_display(operation.command.text)
+    command = command if len(command) <= 10 else command[:9] + "…"
     size = plan.client_width, plan.client
     return ClientSign(client.id, naming.name(client.id), command, spot.x, spot.y, size)
-
-
-def _server_words(host: Host, context: LabelContext, broken: str, most: int) -> list[Words]:
-    """Return the lines of a server's label: its role, and details such as its votes.
-
-    ``broken`` is the name of a violated property, or empty. ``most`` is the maximum number of
-    lines.
-    """
-    first, second = _role_words(host, context)
-    told = not host.unknown & {"status", "role"}
-    bold = told and not (host.is_up and isinstance(host.server.role, Follower))
-    role = Words(first, bold, "text" if bold else "muted")
-    if broken:
-        name = [Words(line, bold=True, tone="broken") for line in two_lines(broken)]
-        return [role, *name][-most:]
-    counts = _shows_votes(host) and most < 3
-    return [role] if not second or counts else [role, Words(second, tone="muted")]
-
-
-def _role_words(host: Host, context: LabelContext) -> tuple[str, str]:
-    unknown = host.unknown
-    if "status" in unknown:
-        return "state unknown", ""
-    members = context.members[host.id].configuration
-    role = "role unknown" if "role" in unknown else role_in_cluster(host, members)
-    if host.status is Status.CRASHED:
-        entries = counted(host.disk.durable.log.last_index, "entry")
-        return "crashed", f"disk: {'unknown' if 'durable' in unknown else entries}"
-    if host.status is Status.PAUSED:
-        waiting = len(host.backlog)
-        return "paused", counted(waiting, "message") if waiting else role
-    if has_lease(host, context.cluster.options):
-        return role, "has a lease"
-    return role, _vote_words(host, context.cluster)
-
-
-def _vote_words(host: Host, cluster: Cluster) -> str:
-    """Return how many votes a candidate has and how many it needs, such as “2 of 3 votes”.
-
-    The second number depends on the members of the cluster, according to the candidate's log.
-    """
-    role = votes_of(host.server)
-    if role is None:
-        return ""
-    members = cluster.configuration_of(host.server)
-    is_unknown = "votes" in host.unknown
-
-    def granted(voters: tuple[int, ...]) -> str:
-        return "?" if is_unknown else str(sum(voter in role.granted for voter in voters))
-
-    old, new = members.outgoing, members.voters
-    if old:
-        return f"old {granted(old)}/{majority(len(old))}, new {granted(new)}/{majority(len(new))}"
-    noun = "pre-vote" if isinstance(role, PreCandidate) else "vote"
-    return f"{granted(new)} of {counted(majority(len(new)), noun)}"
-
-
-def _shows_votes(host: Host) -> bool:
-    return host.is_up and votes_of(host.server) is not None and "votes" not in host.unknown
-
-
-@lru_cache(maxsize=256)
-def _labels(
-    plan: Layout, server: int, lines: tuple[Words, ...], *, is_broken: bool
-) -> tuple[Label, ...]:
-    """Return the text lines of a server's label."""
-    step, slot, labels = line_height(plan.font), plan.slots[server], []
-    y = slot.box.y
-    if slot.upwards:
-        y += slot.box.h - len(lines) * step
-        if not is_broken or plan.lines > 2:
-            lines = (*lines[1:], lines[0])
-    for words in lines:
-        size = plan.font
-        while (wide := text_width(words.text, size, bold=words.bold)) > slot.box.w:
-            size -= 0.5
-        x = slot.box.x + (slot.box.w - wide) * (slot.align + 1) / 2
-        box, of = Box(x, y, wide, step), PickedServer(server)
-        labels.append(Label(words.text, box, size, words.bold, slot.align, words.tone, of))
-        y += step
-    return tuple(labels)
-
-
-def _pips(
-    plan: Layout, hosts: Mapping[int, Host], votes: Votes, context: LabelContext
-) -> Iterator[Pip]:
-    """Yield the vote symbols of all candidates: a row with one symbol for each voter."""
-    step, pitch = line_height(plan.font), pip_pitch(plan)
-    for server, host in hosts.items():
-        if server in context.broken or not _shows_votes(host):
-            continue
-        slot, asked = plan.slots[server], votes_for(host.server, context.cluster)
-        rows = len(_server_words(host, context, "", plan.lines)) + 0.5
-        y = slot.box.y + (slot.box.h - rows * step if slot.upwards else rows * step)
-        left = slot.box.x + (slot.box.w - pitch * len(asked)) * (slot.align + 1) / 2
-        for i, vote in enumerate(asked):
-            state, x = votes.of_voter(host, vote.voter), left + pitch * (i + 0.5)
-            yield Pip(vote, state, x, y, (0.45 * pitch, 0.45 * pitch))

@@ -63,12 +63,20 @@ def timer(face: symbol_data.ServerFace) -> tuple[float, Shape, Shape]:
 
 
 @lru_cache(maxsize=1024)
-def message(face: symbol_data.MessageFace, *, tag: bool) -> Shape:
-    """Return a message. If ``tag`` is True, it shows the number of its term."""
-    size = 2 * face.half_w + 3, 2 * face.half_h + 3
-    return Shape(
-        (face, tag), *size, lambda p, *look: message_glyphs.message(p, face, *look, tag=tag)
-    )
+def message(face: symbol_data.MessageFace) -> Shape:
+    """Return the dot of a message."""
+    size = 2 * face.half_w + 3, 2 * face.half_h + 5
+    return Shape(face, *size, lambda p, theme, _: message_glyphs.message(p, face, theme))
+
+
+@lru_cache(maxsize=256)
+def caption(face: symbol_data.CaptionFace) -> Shape:
+    """Return the caption of a message."""
+    size = 2 * face.half_w + 2, 2 * face.half_h + 2
+    return Shape(face, *size, lambda p, *look: message_glyphs.caption(p, face, *look))
+
+
+paint_route = message_glyphs.route
 
 
 def tail(way: symbol_data.Way, length: float) -> Shape:
@@ -76,11 +84,11 @@ def tail(way: symbol_data.Way, length: float) -> Shape:
 
     Each direction has its own shape, because rotating an image takes 30 times as long as copying it.
     """
-    (ux, uy), term, width = way.line.direction, way.face.term, 0.36 * way.face.size
+    (ux, uy), term, width = way.line.direction, way.face.term, 0.34 * way.face.size
 
     def paint(p: QPainter, theme: Theme, _: str) -> None:
         head, side = QPointF(ux, uy) * (length / 2), QPointF(-uy, ux) * (width / 2)
-        color, fading = QColor(theme.term(term).line), QLinearGradient(-head, head)
+        color, fading = QColor(message_glyphs.line_color(theme, term)), QLinearGradient(-head, head)
         for part, alpha in ((0.0, 0), (0.55, 150), (1.0, 230)):
             color.setAlpha(alpha)
             fading.setColorAt(part, color)
@@ -109,6 +117,17 @@ def selection(radius: float) -> Shape:
         side,
         side,
         lambda p, theme, _: paint_selection(p, box, theme, round_ends=True),
+    )
+
+
+def caption_selection(face: symbol_data.CaptionFace) -> Shape:
+    """Return the frame around a selected caption."""
+    box = QRectF(-face.half_w, -face.half_h, 2 * face.half_w, 2 * face.half_h)
+    return Shape(
+        ("frame", face.half_w, face.half_h),
+        box.width() + 12,
+        box.height() + 12,
+        lambda p, theme, _: paint_selection(p, box, theme, round_ends=False),
     )
 
 
@@ -143,6 +162,9 @@ def _label(label: symbol_data.Label, family: str) -> Placed:
     wide, high, ascent = metrics.horizontalAdvance(label.text), metrics.height(), metrics.ascent()
 
     def draw(p: QPainter, label: symbol_data.Label, theme: Theme, _: str) -> None:
+        # In a crowded diagram, links can pass behind a label.
+        ground = QRectF(-wide / 2 - 1, -0.55 * label.size, wide + 2, 1.15 * label.size)
+        colored(p, None, theme.surface).drawRoundedRect(ground, 3, 3)
         p.setFont(font())
         p.setPen(QColor(getattr(theme, label.tone)))
         p.drawText(QPointF(-round(wide / 2), ascent - round(high / 2)), label.text)
@@ -179,6 +201,18 @@ def paint_client_links(p: QPainter, lines: Iterable[Line], theme: Theme) -> None
     """Paint the links between waiting clients and the servers that must respond."""
     p.setPen(pen(theme.link, 1.4, 4, 2))
     p.drawLines([QLineF(*line) for line in lines])
+
+
+def paint_ties(p: QPainter, captions: Iterable[symbol_data.CaptionSign], theme: Theme) -> None:
+    """Paint a thin line from each message to its caption, unless the caption covers the message."""
+    apart = [
+        QLineF(*one.tie)
+        for one in captions
+        if abs(one.y - one.dot_y) > one.face.half_h or abs(one.x - one.dot_x) > one.face.half_w
+    ]
+    if apart:
+        p.setPen(QColor(theme.muted))
+        p.drawLines(apart)
 
 
 def paint_jump(p: QPainter, jump: symbol_data.JumpSign, theme: Theme) -> None:

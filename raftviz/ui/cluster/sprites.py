@@ -160,7 +160,7 @@ class MessageLayer:
         self._backs: tuple[list[float], list[float]] = ([], [])
         self._values = array("d")
 
-    def lay_out(self, messages: Messages, *, tags: bool) -> "array[float]":
+    def lay_out(self, messages: Messages) -> "array[float]":
         """Return the numbers that Qt needs to draw these messages.
 
         The next call overwrites the result.
@@ -170,7 +170,7 @@ class MessageLayer:
             self._tail, self._generation = of
             self._ways, self._looks = None, {}
         if messages.ways is not self._ways:
-            self._renew(messages.ways, tags=tags)
+            self._renew(messages.ways)
         xs, ys, end = messages.xs, messages.ys, 0
         values = memoryview(self._values)
         if self._tail:
@@ -182,13 +182,13 @@ class MessageLayer:
         values[end + 1 :: DOUBLES] = array("d", ys)
         return self._values
 
-    def _renew(self, ways: Sequence[Way], *, tags: bool) -> None:
+    def _renew(self, ways: Sequence[Way]) -> None:
         """Update the list of messages. Messages that were already in flight keep their images."""
         known, looks = self._looks, {}
         for way in ways:
             kept = known.get(way.flight_id)
             if kept is None or kept.way is not way:
-                kept = self._looked_up(way, tags=tags)
+                kept = self._looked_up(way)
             looks[way.flight_id] = kept
         self._ways, self._looks = ways, looks
         order = looks.values()
@@ -197,10 +197,10 @@ class MessageLayer:
         self._values.frombytes(b"".join([*tails, *[one.head for one in order]]))
         self._backs = [one.back_x for one in order], [one.back_y for one in order]
 
-    def _looked_up(self, way: Way, *, tags: bool) -> _Looks:
+    def _looked_up(self, way: Way) -> _Looks:
         atlas, length, (ux, uy) = self.atlas, self._tail, way.line.direction
         shown = 0.0 if way.face.held else 1.0  # A held message does not move, so it has no tail.
-        head = tail = atlas.sprite(shapes.message(way.face, tag=tags))
+        head = tail = atlas.sprite(shapes.message(way.face))
         if length:
             tail = atlas.sprite(shapes.tail(way, length))
         return _Looks(

@@ -10,7 +10,8 @@ from typing import Literal, NamedTuple
 
 from raftviz.explain.vote_states import VoteState
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value, value
+from raftviz.raft.log import Entry
 from raftviz.session import selection
 from raftviz.sim.host import Status
 from raftviz.sim.members import ClusterRole
@@ -101,12 +102,13 @@ class ServerFace:
     """The appearance of a server, which stays the same between two events.
 
     - ``term``: the current term. For a crashed server, this is the term on its disk.
-    - ``is_small``: whether the term is shown as "t3", not as "term 3". The shorter text is twice as
-      large. To leave room for it, the leader's crown moves to the outline.
+    - ``is_small``: whether the server has no room for its role. Its term is then shown as "t3", and
+      the leader's crown moves to the outline.
     - ``unwritten``: whether the server is still writing to its disk.
     - ``broken``: the name of a property of Raft that the server violates, or empty.
     - ``voters``: whether the server is an old or a new voter during a membership change.
     - ``lease``: whether the server is a leader with a valid lease.
+    - ``role_words``: the word below the name, such as "leader" or "crashed".
     """
 
     id: int
@@ -121,6 +123,7 @@ class ServerFace:
     broken: str = ""
     voters: VoterSets = ""
     lease: bool = False
+    role_words: str = ""
 
     @property
     def words(self) -> str:
@@ -190,24 +193,97 @@ class ClientSign(Sign):
         return hypot(*self.half)
 
 
-HELD_BARS = 0.55
-"""The width of the bar on each side of a held message, as a multiple of half the message size."""
+DOT, HELD_BARS = 0.4, 0.55
+"""The radius of a message's dot, and the width of each bar beside a held message, in message sizes."""
 
 
 @value
 class MessageFace:
-    """The appearance of a message. Its width is ``2 * half_w``, and its height is ``2 * half_h``.
+    """The appearance of a message's dot. Its width is ``2 * half_w``, and its height is ``2 * half_h``.
 
-    If a user holds the message, ``held`` is True, and the symbol has a bar on each side.
+    If a user holds the message, ``held`` is True, and the dot has a bar on each side. A message
+    that ``says`` something is a square, so that it differs from a heartbeat even without its caption.
     """
 
     shape: Shape
-    text: str
     term: int
     size: float
     half_w: float
     half_h: float
     held: bool = False
+    says: bool = False
+
+
+LOST = "lost"
+"""The shape of the caption of a lost message."""
+
+
+@frequent_value
+class CaptionFace:
+    """The appearance of the caption of a message.
+
+    ``tiles`` are the first entries that the message carries, each with whether it is committed.
+    """
+
+    shape: Shape
+    words: str
+    term: int
+    font: float
+    half_w: float
+    half_h: float
+    tiles: tuple[tuple[Entry, bool], ...] = ()
+    has_more: bool = False
+
+
+@value
+class Caption:
+    """A caption before it is placed. Captions with a lower ``rank`` are placed first.
+
+    If its center is on ``lane`` or at one of the ``spots``, the caption covers no server.
+    """
+
+    face: CaptionFace
+    rank: int
+    lane: Line
+    spots: tuple[tuple[float, float], ...]
+
+
+@frequent_value
+class CaptionSign:
+    """The caption of a message at its current position. The message itself is at (``dot_x``, ``dot_y``)."""
+
+    flight_id: int
+    face: CaptionFace
+    x: float
+    y: float
+    dot_x: float
+    dot_y: float
+
+    @property
+    def tie(self) -> Line:
+        """The line from the message to the nearest point on the middle line of its caption."""
+        reach = self.face.half_w - self.face.half_h
+        return Line(
+            self.dot_x, self.dot_y, min(max(self.dot_x, self.x - reach), self.x + reach), self.y
+        )
+
+    @property
+    def picked(self) -> selection.PickedMessage:
+        """The message that this caption describes."""
+        return selection.PickedMessage(self.flight_id)
+
+    @property
+    def box(self) -> Box:
+        """The rectangle that the caption covers."""
+        return Box.around(self.x, self.y, self.face.half_w, self.face.half_h)
+
+
+class Route(NamedTuple):
+    """The arrow from the sender of a message to its receiver. ``size`` is the length of its head."""
+
+    line: Line
+    term: int
+    size: float
 
 
 @value
@@ -226,6 +302,7 @@ class Way:
     since_us: int
     progress: float
     rate: float
+    caption: Caption | None = None
 
 
 @value
@@ -378,7 +455,7 @@ class VotersKey:
 class ClusterPicture:
     """All data that the painter needs to draw the cluster diagram at one time.
 
-    ``tags`` is False if there are so many messages that the diagram does not show their terms.
+    ``tags`` is False if there are so many messages that they have neither captions nor tails.
     """
 
     width: float
@@ -397,6 +474,14 @@ class ClusterPicture:
     jumps: tuple[JumpSign, ...] = ()
     rules: RulesMark | None = None
     voters: VotersKey | None = None
+    captions: tuple[CaptionSign, ...] = ()
+    routes: tuple[Route, ...] = ()
+
+    @property
+    def keep_free(self) -> list[Box]:
+        """The labels and badges, which no caption may cover."""
+        badges = [badge for badge in (self.rules, self.voters) if badge is not None]
+        return [one.box for some in (self.labels, self.pips, badges) for one in some]
 
     def server(self, number: int) -> ServerSign:
         """Return the symbol of a server. Raises StopIteration if the server does not exist."""
@@ -410,18 +495,19 @@ class ClusterPicture:
         every: Iterator[MessageSign | LostSign] = iter((*self.messages, *self.lost))
         return next((sign for sign in every if sign.id == flight_id), None)
 
-    def sign(self, picked: selection.Picked) -> Sign | None:
+    def sign(self, picked: selection.Picked) -> Sign | CaptionSign | None:
         """Return the symbol of an object, or None if the object has no symbol."""
         if isinstance(picked, selection.PickedMessage):
-            return self.message(picked.flight_id)
+            captions = (one for one in self.captions if one.flight_id == picked.flight_id)
+            return next(captions, None) or self.message(picked.flight_id)
         every = (*self.servers, *self.clients, *self.pips)
         return next((sign for sign in every if sign.picked == picked), None)
 
     @property
-    def selected_signs(self) -> list[Sign]:
+    def selected_signs(self) -> list[Sign | CaptionSign]:
         """The symbols of the selected object and of the server to which this object belongs."""
         server = selection.server_of(self.selected)
-        signs: list[Sign] = [sign for sign in self.servers if sign.id == server]
+        signs: list[Sign | CaptionSign] = [sign for sign in self.servers if sign.id == server]
         if self.selected is not None and not isinstance(self.selected, selection.PickedServer):
             other = self.sign(self.selected)
             signs += [other] if other is not None else []
@@ -433,9 +519,10 @@ class ClusterPicture:
         share, server = min(away, key=itemgetter(0))
         if share <= 1:
             return server
-        for client in self.clients:
-            if client.box.contains(x, y):
-                return client.picked
+        boxed: list[ClientSign | CaptionSign] = [*self.clients, *self.captions]
+        for sign in boxed:
+            if sign.box.contains(x, y):
+                return sign.picked
         found = self._text_at(x, y) or self._message_at(x, y)
         # The timer around a server belongs to the server, but messages on the timer come first.
         return found or (server if share <= TIMER_REACH else self._link_at(x, y))

@@ -94,13 +94,20 @@ class Line(NamedTuple):
         x, y = self.at(0.5)
         return Box.around(x, y, abs(self.x2 - x), abs(self.y2 - y))
 
+    def nearest(self, x: float, y: float) -> tuple[float, float]:
+        """Return the point of the line that is nearest to a point."""
+        x1, y1, x2, y2 = self
+        dx, dy = x2 - x1, y2 - y1
+        length = dx * dx + dy * dy
+        part = ((x - x1) * dx + (y - y1) * dy) / length if length else 0.0
+        if part <= 0:
+            return x1, y1
+        return (x2, y2) if part >= 1 else (x1 + dx * part, y1 + dy * part)
+
     def distance(self, x: float, y: float) -> float:
         """Return the distance between a point and the nearest point of the line."""
-        dx, dy = self.x2 - self.x1, self.y2 - self.y1
-        length = dx * dx + dy * dy
-        part = ((x - self.x1) * dx + (y - self.y1) * dy) / length if length else 0.0
-        nx, ny = self.at(min(1.0, max(0.0, part)))
-        return float(((x - nx) ** 2 + (y - ny) ** 2) ** 0.5)
+        near_x, near_y = self.nearest(x, y)
+        return hypot(x - near_x, y - near_y)
 
     def crossing(self, other: "Line") -> float | None:
         """Return the point of this line at which another line crosses it.

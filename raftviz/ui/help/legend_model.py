@@ -58,17 +58,18 @@ pip:pre-vote | Pre-vote | An empty circle: this server would vote for the candid
 
 Messages between servers
 shape:vote | RequestVote request | A candidate asks for a vote.
-shape:granted | Vote granted | A check mark: a server votes for the candidate.
-shape:refused | Vote rejected | A cross: a server does not vote for the candidate.
-shape:stack | AppendEntries request | The leader sends log entries. The number shows how many.
-shape:dot | Heartbeat | An AppendEntries request without log entries.
-shape:accepted | AppendEntries response | An arrow that turns back: the follower accepted the
-    request of the leader.
-shape:rejected | AppendEntries rejected | An arrow that ends at a bar: the follower rejected the
+shape:granted | Vote granted | A server votes for the candidate.
+shape:refused | Vote rejected | A server does not vote for the candidate, and says why.
+shape:stack | AppendEntries request | The leader sends log entries. The tiles are the first of them.
+shape:dot | Heartbeat | A dot without words: an AppendEntries request without log entries. Its
+    response is a small ring.
+shape:accepted | AppendEntries response | The follower stores all entries up to this
+    index.
+shape:rejected | AppendEntries rejected | The follower rejected the
     request, for example because the logs differ.
 shape:pre_vote | PreVote request | A server asks whether it would get a vote.
-shape:pre_granted | Pre-vote granted | A check mark: the server would get the vote.
-shape:pre_refused | Pre-vote rejected | A cross: the server would not get the vote.
+shape:pre_granted | Pre-vote granted | The server would get the vote.
+shape:pre_refused | Pre-vote rejected | The server would not get the vote.
 shape:crown | TimeoutNow request | The leader tells another server to start an election immediately,
     so that this server becomes the next leader.
 shape:lens | ReadIndex request | To answer a read request, a follower asks the leader for the index
@@ -77,6 +78,7 @@ shape:lens_answer | ReadIndex response | The index of the last committed entry. 
     this entry before it answers the client.
 shape:box | InstallSnapshot request | The leader sends a part of its snapshot.
 shape:received | InstallSnapshot response | The follower has received a part of the snapshot.
+route | Receiver | The arrow leads from the sender of a message to its receiver.
 tail | Direction | The tail of a message points back to the sender.
 lost | Lost | The message leaves its path and disappears. The cross shows where it was lost.
 held | Held | Two bars: the message does not move until you release it.
@@ -88,7 +90,8 @@ client | Client | A client sends one request at a time.
 client:waiting | Waiting | A command below the client's name: the client has sent this command and
     waits for the response. A dashed line connects the client to the server.
 shape:ask | Request | A client sends a command to a server.
-shape:done | Response | A check mark: the client's command was committed and applied.
+shape:done | Response | The cluster has executed the command. For a read, the response has the
+    value.
 shape:hint | Not the leader | A response from a server that is not the leader. If this server knows
     the leader, the response contains the name of the leader.
 
@@ -222,7 +225,12 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
     for link in picture.links:
         if link.cut is not None and not link.cut.by_partition:
             yield "cut:both" if link.cut.both else "cut:one way"
-    symbols = {"lost": picture.lost, "jump": picture.jumps, "wall": picture.walls}
+    symbols = {
+        "lost": picture.lost,
+        "jump": picture.jumps,
+        "wall": picture.walls,
+        "route": picture.routes,
+    }
     yield from (kind for kind, signs in symbols.items() if signs)
     if picture.rules is not None:
         yield "rules"

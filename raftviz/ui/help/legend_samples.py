@@ -9,8 +9,9 @@ from typing import Any, get_args
 import attrs
 import numpy as np
 
+from raftviz.explain.message_words import Importance, MessageWords
 from raftviz.explain.vote_states import VoteState
-from raftviz.raft.log import Entry, Log
+from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.quorum import Configuration
 from raftviz.session.selection import PickedServer, PickedVote
 from raftviz.sim.host import Status
@@ -18,7 +19,9 @@ from raftviz.sim.members import ClusterRole
 from raftviz.sim.settings import Settings
 from raftviz.sim.world import new_history
 from raftviz.ui.cluster import message_layout as flying
+from raftviz.ui.cluster.captions import caption_face
 from raftviz.ui.cluster.symbol_data import (
+    CaptionSign,
     ClientSign,
     ClusterPicture,
     CutMark,
@@ -28,6 +31,7 @@ from raftviz.ui.cluster.symbol_data import (
     LostSign,
     Messages,
     Pip,
+    Route,
     RulesMark,
     ServerFace,
     ServerSign,
@@ -94,21 +98,42 @@ def _pip(state: VoteState, *, is_pre_vote: bool = False) -> ClusterPicture:
 
 
 _TEXTS: dict[Shape, str] = {
-    "vote": "?",
-    "pre_vote": "?",
-    "stack": "3",
-    "ask": "x=1",
-    "hint": "S2?",
+    "vote": "vote for me?",
+    "granted": "yes",
+    "refused": "no: voted for S2",
+    "stack": "store #4",
+    "accepted": "stored #4",
+    "rejected": "no: I lack #3",
+    "pre_vote": "would you vote?",
+    "pre_granted": "yes, I would",
+    "pre_refused": "no",
+    "crown": "start an election",
+    "lens": "what is committed?",
+    "lens_answer": "#4 is committed",
+    "box": "snapshot to #20",
+    "received": "got a part",
+    "ask": "request x=1",
+    "done": "done: x=1",
+    "hint": "no: ask S2",
 }
+"""An example of the caption of each kind of message."""
 
 
 def _message(shape: Shape, *, held: bool = False, tail: float = 0.0) -> ClusterPicture:
     return _cluster(messages=Messages((_way(shape, held=held),), [_X], [_Y], tail))
 
 
+def _caption(shape: Shape) -> ClusterPicture:
+    entries = (Entry(4, 2, Command("x=1")),) if shape == "stack" else ()
+    words = MessageWords(_TEXTS[shape], Importance.REQUEST, entries)
+    faces = (caption_face(words, shape, _way(shape).face.term, font) for font in (12, 11, 10, 9, 8))
+    face = next(face for face in faces if 2 * face.half_w <= WIDTH)
+    return _cluster(captions=(CaptionSign(1, face, _X, _Y, _X, _Y),))
+
+
 def _way(shape: Shape, *, held: bool = False) -> Way:
     clients = shape in ("ask", "done", "hint")
-    face = flying.face(shape, _TEXTS.get(shape, ""), 0 if clients else 2, _SIZE, held=held)
+    face = flying.face(shape, 0 if clients else 2, _SIZE, held=held)
     return Way(1, 1, 2, face, Line(0.0, _Y, WIDTH, _Y), 0, 0.5, 0.0)
 
 
@@ -185,15 +210,19 @@ SAMPLES: dict[str, Sample] = {
     # Votes, messages and clients
     **{f"pip:{state}": _pip(state) for state in get_args(VoteState)},
     "pip:pre-vote": _pip("granted", is_pre_vote=True),
-    **{f"shape:{shape}": _message(shape) for shape in SHAPES},
+    **{
+        f"shape:{shape}": _caption(shape) if shape in _TEXTS else _message(shape)
+        for shape in SHAPES
+    },
     "tail": _message("stack", tail=20.0),
+    "route": _cluster(routes=(Route(Line(10.0, _Y, WIDTH - 10.0, _Y), 2, _SIZE),)),
     "held": _message("stack", held=True),
     "lost": _cluster(links=(_link(18.0),), lost=(LostSign(_way("dot"), _X, 38.0, _X, 18.0, 0.85),)),
     "jump": _cluster(jumps=(JumpSign(_way("stack"), 24.0, _Y, WIDTH - 14.0, _Y, 1.0),)),
     "client": _cluster(clients=(ClientSign(-1, "C1", "", _X, _Y, (22.0, 15.0)),)),
     "client:waiting": _cluster(
-        clients=(ClientSign(-1, "C1", "x=1", 30.0, _Y, (22.0, 15.0)),),
-        links=(LinkLine(-1, 1, Line(54.0, _Y, WIDTH - 6.0, _Y)),),
+        clients=(ClientSign(-1, "C1", "x=1", 44.0, _Y, (42.0, 17.0)),),
+        links=(LinkLine(-1, 1, Line(88.0, _Y, WIDTH - 6.0, _Y)),),
     ),
     # Links and bugs
     "cut:both": _cluster(links=(_link(both=True, by_partition=False),)),

@@ -6,7 +6,7 @@ from PySide6.QtCore import QEvent, QPointF, QRect, QRectF, QSignalBlocker, QSize
 from PySide6.QtGui import QColor, QFocusEvent, QFont, QFontMetrics, QKeyEvent, QPainter
 from PySide6.QtWidgets import QStyleOptionViewItem
 
-from raftviz.raft.addresses import STANDARD_NAMING, name
+from raftviz.raft.addresses import name
 from raftviz.sim.network import HeldFlight
 from raftviz.sim.pending_events import PendingEvent, PendingEventKind
 from raftviz.ui.cluster import glyphs as signs
@@ -14,7 +14,7 @@ from raftviz.ui.cluster.message_glyphs import message
 from raftviz.ui.cluster.message_layout import face
 from raftviz.ui.cluster.symbol_data import ClientSign
 from raftviz.ui.common.chart_style import write
-from raftviz.ui.common.message_symbols import shape_of, text_of
+from raftviz.ui.common.message_symbols import shape_of
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.next_events.model import Next, about, due_words, sentence
 from raftviz.ui.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
@@ -94,13 +94,8 @@ class NextDelegate(RowDelegate):
         theme, family = self.theme, self._list.font().family()
         if row.flight is not None:
             sent, held = row.flight.message, isinstance(row.flight, HeldFlight)
-            shape, text, term = (
-                shape_of(sent),
-                text_of(sent, STANDARD_NAMING),
-                getattr(sent, "term", 0),
-            )
-            look = face(shape, text, term, size, held=held)
-            message(painter, look, theme, family, tag=True)
+            term = getattr(sent, "term", 0)
+            message(painter, face(shape_of(sent), term, 2 * size, held=held), theme)
         elif row.address < 0:
             sign = ClientSign(row.address, name(row.address), "", 0, 0, (2.1 * size, 1.5 * size))
             signs.client(painter, sign, theme, family)

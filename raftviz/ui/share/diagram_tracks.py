@@ -92,10 +92,10 @@ class DiagramSymbols:
         radius, ring, knob = shapes.timer(sign.face)
         return *self._spot(ring, sign.x, sign.y), self.number(knob), round(radius, 1)
 
-    def message(self, way: Way, *, tags: bool = True) -> int:
+    def message(self, way: Way) -> int:
         """Return the number of the symbol for a message."""
         face = way.face
-        shape = shapes.message(face, tag=tags)
+        shape = shapes.message(face)
         term = f", term {face.term}" if face.term else ""
         return self._drawings.known(shape.key) or self.number(
             shape, TITLES[f"shape:{face.shape}"] + term
@@ -235,7 +235,7 @@ class DiagramTracks:
                 ends = (*way.line.at(way.progress), way.line.x2, way.line.y2)
                 route = self._routes.number((tail, *(round(value, 1) for value in ends)))
                 duration = min(NEVER, round((1 - way.progress) / way.rate)) if way.rate else 0
-                symbol = self._symbols.message(way, tags=bool(messages.tail))
+                symbol = self._symbols.message(way)
                 known = way, [count, 0, symbol, route, way.since_us - self._start_us, duration]
                 self._messages.append(known[1])
                 self.kinds |= {f"shape:{way.face.shape}", "tail" if tail else "held"}

@@ -43,7 +43,7 @@ def kind_of(message: Message, record: Record) -> Kind:
     successful response counts as the response to a heartbeat if it was sent when a heartbeat
     arrived.
     """
-    kind = SHAPES[shape_of(message)][0]
+    kind = SHAPES[shape_of(message)]
     if kind is Kind.ENTRIES_ANSWER and isinstance(record.event, Delivered):
         asked = record.event.flight.message
         if isinstance(asked, AppendEntriesRequest) and not asked.entries:

@@ -119,16 +119,16 @@ def test_a_diagram_without_messages_has_no_fragments_of_earlier_messages() -> No
     swarm, many, none = MessageLayer(Atlas(LIGHT, "", 1.0)), quiet_world(), world()
     before = cluster_picture(now(many), many.time_us, (900.0, 700.0))
     after = cluster_picture(now(none), none.time_us, (400.0, 300.0))
-    assert swarm.lay_out(before.messages, tags=True)
-    assert not swarm.lay_out(after.messages, tags=True)
+    assert swarm.lay_out(before.messages)
+    assert not swarm.lay_out(after.messages)
 
 
 def test_messages_without_positions_are_rejected() -> None:
     layer, seen = MessageLayer(Atlas(LIGHT, "", 1.0)), quiet_world()
     messages = cluster_picture(now(seen), seen.time_us, (900.0, 700.0)).messages
-    assert layer.lay_out(messages, tags=True)
+    assert layer.lay_out(messages)
     with pytest.raises(ValueError, match="different structures"):
-        layer.lay_out(attrs.evolve(messages, xs=[], ys=[]), tags=True)
+        layer.lay_out(attrs.evolve(messages, xs=[], ys=[]))
 
 
 def test_a_diagram_that_does_not_fit_into_the_atlas_is_painted_completely(

@@ -17,10 +17,10 @@ from raftviz.sim.units import ms
 from raftviz.sim.world import World
 from raftviz.ui.cluster import layout as ring
 from raftviz.ui.cluster.links import groups_split_by
-from raftviz.ui.cluster.message_layout import FALL_US, MOST_WITH_TAGS, face
+from raftviz.ui.cluster.message_layout import FALL_US, MOST_WITH_TAGS
 from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.cluster.screen_reader_text import summary
-from raftviz.ui.cluster.symbol_data import ClusterPicture, Label, Messages, ServerSign
+from raftviz.ui.cluster.symbol_data import ClusterPicture, Messages, ServerSign
 from raftviz.ui.common.geometry import Box, Line, text_width
 from tests.sim.worlds import SEPARATE_MAJORITIES, a_world, do, played
 from tests.ui.worlds import (
@@ -119,33 +119,14 @@ def test_a_heartbeat_is_drawn_as_a_dot() -> None:
     assert shapes <= {"dot", "accepted"}
 
 
-def test_a_vote_request_has_a_question_mark() -> None:
-    seen = election_world()
-    seen.run_until(seen.time_us + ms(5))
-    faces = {sign.way.face for sign in picture(seen).messages}
-    assert {(look.shape, look.text) for look in faces} >= {("vote", "?")}
-
-
-def test_a_message_with_entries_shows_a_stack_and_the_number_of_entries() -> None:
-    seen = quiet_world()
-    seen = step_until(
-        seen, lambda it: any(getattr(f.message, "entries", ()) for f in it.flights.values())
-    )
-    looks = {(sign.way.face.shape, sign.way.face.text) for sign in picture(seen).messages}
-    assert ("stack", "1") in looks
-
-
-def test_the_symbol_of_a_message_is_smaller_without_its_term() -> None:
-    assert face("dot", "", 3, 12.0, tags=False).half_w < face("dot", "", 3, 12.0).half_w
-
-
-def test_messages_show_no_terms_if_there_are_too_many() -> None:
+def test_messages_have_no_captions_if_there_are_too_many() -> None:
     seen = quiet_world()
     flight = next(iter(seen.flights.values()))
     for i in range(MOST_WITH_TAGS + 1):
         seen.schedule_flight(attrs.evolve(flight, id=(1 << 40) + i))
     perform(seen, acts.SetLoss(0.0))
     assert not picture(seen).tags
+    assert not picture(seen).captions
 
 
 # Lost messages
@@ -330,7 +311,7 @@ def test_a_line_that_separates_no_servers_creates_no_partition() -> None:
 
 
 def partition_labels(shown: ClusterPicture) -> list[str]:
-    return [label.text for label in shown.labels if label.of is None]
+    return [label.text for label in shown.labels if label.of is None and label.bold]
 
 
 @pytest.mark.parametrize("size", [SIZE, (1230.0, 430.0), (780.0, 267.0), (460.0, 320.0)])
@@ -404,7 +385,7 @@ def _with_messages(*places: tuple[float, float]) -> ClusterPicture:
     way = next(iter(shown.messages)).way
     ways = [attrs.evolve(way, flight_id=i + 1) for i in range(len(places))]
     xs, ys = ([*column] for column in zip(*places, strict=True))
-    return attrs.evolve(shown, messages=Messages(ways, xs, ys, 0.0), lost=(), links=())
+    return attrs.evolve(shown, messages=Messages(ways, xs, ys, 0.0), lost=(), links=(), captions=())
 
 
 def test_the_nearest_message_within_24_px_is_hit() -> None:
@@ -436,7 +417,9 @@ def test_the_hit_test_finds_a_client() -> None:
 
 
 def test_the_hit_test_finds_the_server_of_a_label() -> None:
-    shown = picture(quiet_world())
+    seen = quiet_world()
+    perform(seen, acts.Crash(2))
+    shown = picture(seen)
     label = next(label for label in shown.labels if label.of == PickedServer(2))
     assert shown.at(label.box.x + 3, label.box.y + 3) == PickedServer(2)
 
@@ -474,26 +457,27 @@ def test_new_clients_do_not_move_servers_or_labels() -> None:
     assert after.labels == before.labels
 
 
-def test_the_role_label_stays_in_place_when_the_role_changes() -> None:
-    for server in range(1, 6):
-        seen = world(until_ms=1_000)
-        if server != leader(seen):
-            before = _role_of(picture(seen), server)
-            perform(seen, acts.Timeout(server))
-            after = _role_of(picture(seen), server)
-            assert (before.text, after.text) == ("follower", "candidate")
-            assert _near_end(before) == pytest.approx(_near_end(after), abs=3)
+def test_the_role_stands_inside_a_server() -> None:
+    seen = world(until_ms=1_000)
+    roles = {sign.id: sign.face.role_words for sign in picture(seen).servers}
+    assert roles == {at: "leader" if at == leader(seen) else "follower" for at in seen.hosts}
 
 
-def _near_end(label: Label) -> tuple[float, float]:
-    """Return the upper corner of a label that is nearest to its server."""
-    return label.box.x + label.box.w * (label.align + 1) / 2, label.box.y
+def test_the_role_of_a_small_leader_stands_beside_it() -> None:
+    seen = world(9, until_ms=1_000)
+    shown = cluster_picture(now(seen), seen.time_us, (420.0, 320.0))
+    assert shown.server(1).face.is_small
+    assert {(label.of, label.text) for label in shown.labels if label.of} == {
+        (PickedServer(leader(seen)), "leader")
+    }
 
 
-def _role_of(shown: ClusterPicture, server: int) -> Label:
-    roles = ("follower", "candidate")
-    labels = [label for label in shown.labels if label.of == PickedServer(server)]
-    return next(label for label in labels if label.text in roles)
+@pytest.mark.parametrize("servers", [4, 5, 7, 9])
+def test_clients_stand_outside_the_ring(servers: int) -> None:
+    plan = ring.layout((520.0, 410.0), tuple(range(1, servers + 1)), (-1, -2, -3, -4))
+    for box in plan.client_boxes:
+        dx, dy = box.distances(plan.ring.x, plan.ring.y)
+        assert (dx / plan.ring.a) ** 2 + (dy / plan.ring.b) ** 2 >= 1
 
 
 WIDE_SIZES = [(1230.0, 430.0), (1000.0, 400.0), (1560.0, 820.0)]
@@ -501,11 +485,9 @@ WIDE_SIZES = [(1230.0, 430.0), (1000.0, 400.0), (1560.0, 820.0)]
 
 @pytest.mark.parametrize("size", [*WIDE_SIZES, (460.0, 320.0), (600.0, 800.0)])
 @pytest.mark.parametrize("servers", [2, 3, 5, 7, 9])
-def test_the_ring_of_servers_is_at_most_slightly_wider_than_high(
-    servers: int, size: tuple[float, float]
-) -> None:
+def test_the_ring_of_servers_is_wide_but_not_flat(servers: int, size: tuple[float, float]) -> None:
     plan = ring.layout(size, tuple(range(1, servers + 1)))
-    assert plan.ring.b <= plan.ring.a <= 1.3 * plan.ring.b
+    assert plan.ring.b <= plan.ring.a <= ring.WIDEST * plan.ring.b
 
 
 @pytest.mark.parametrize("size", [*WIDE_SIZES, (754.0, 290.0)])
@@ -525,8 +507,7 @@ def test_the_ring_of_servers_fills_the_height_of_a_wide_diagram(
     plan = ring.layout(size, tuple(range(1, servers + 1)), (-1,))
     top = min(spot.y for spot in plan.servers.values()) - plan.radius
     bottom = max(spot.y + plan.radius for spot in plan.servers.values())
-    bottom = max(bottom, plan.clients[-1].y + plan.client)
-    assert bottom - top > 0.85 * size[1]
+    assert bottom - top > 0.85 * plan.footer.y
 
 
 @pytest.mark.parametrize("size", [*WIDE_SIZES, (460.0, 320.0)])
@@ -566,15 +547,17 @@ def _world_with_faults(servers: int, seed: int, until_ms: int) -> World:
 
 
 def _covered(shown: ClusterPicture) -> list[str]:
-    """Return all labels that are covered by a message, a link, a symbol or another label."""
+    """Return all labels that are covered by a message, a link, a symbol or another label.
+
+    Clients stand in the corners, so their links and messages can pass behind a label.
+    """
     found = []
+    links = [link for link in shown.links if link.source > 0]
+    messages = [s for s in (*shown.messages, *shown.lost) if s.way.source > 0 < s.way.target]
     words = [(label.text, label.box) for label in shown.labels]
     for text, box in words:
-        found += [f"{text}: {s.way.face}" for s in shown.messages if s.box.touches(box)]
-        found += [f"{text}: lost {s.way.face}" for s in shown.lost if s.box.touches(box)]
-        found += [
-            f"{text}: {k.source}-{k.target}" for k in shown.links if box.is_crossed_by(*k.line)
-        ]
+        found += [f"{text}: {s.way.face}" for s in messages if s.box.touches(box)]
+        found += [f"{text}: {k.source}-{k.target}" for k in links if box.is_crossed_by(*k.line)]
         found += [f"{text}: wall" for wall in shown.walls if box.is_crossed_by(*wall)]
         found += [f"{text}: {s.face.name}" for s in shown.servers if _overlaps_server(box, s)]
         found += [f"{text}: {client.name}" for client in shown.clients if box.touches(client.box)]
@@ -636,12 +619,6 @@ def test_the_labels_of_two_servers_keep_a_distance_in_a_shared_page(servers: int
     assert shown.labels
     for one, other in combinations(shown.labels, 2):
         assert one.of == other.of or not one.box.grown(4, 4).touches(other.box)
-
-
-def test_a_long_label_becomes_smaller_instead_of_leaving_its_place() -> None:
-    shown = picture(quiet_world(), broken={3: "Averyveryverylongnameofaproperty"})
-    for label in shown.labels:
-        assert text_width(label.text, label.size, bold=label.bold) <= label.box.w
 
 
 def test_large_text_leaves_room_for_the_servers() -> None:

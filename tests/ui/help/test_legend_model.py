@@ -27,14 +27,14 @@ KINDS = {kind for row in ROWS for kind in row.kinds}
 
 # Fields that are not symbols: ids, positions and texts.
 PLAIN = {
-    ServerFace: {"id", "name", "term_words", "radius", "is_small"},
+    ServerFace: {"id", "name", "term_words", "radius", "is_small", "role_words"},
     ServerSign: {"face", "x", "y"},
     ClientSign: {"id", "name", "x", "y", "half"},
-    MessageFace: {"text", "term", "size", "half_w", "half_h"},
+    MessageFace: {"term", "size", "half_w", "half_h"},
     Cell: {"index", "entry"},
     ClusterPicture: {
         *("width", "height", "messages", "servers", "clients", "pips", "labels"),
-        "tags",
+        *("tags", "captions"),
     },
     TimelinePicture: {
         *("scale", "lanes", "head_x", "legs", "ticks", "arrows", "bands", "density"),
@@ -60,6 +60,7 @@ SHOWN = {
     MessageFace: {
         "shape": {f"shape:{shape}" for shape in SHAPES},
         "held": {"held"},
+        "says": {"shape:dot"},
     },
     Cell: {
         "committed": {"cell:committed", "cell:uncommitted"},
@@ -74,6 +75,7 @@ SHOWN = {
         "walls": {"wall"},
         "lost": {"lost"},
         "jumps": {"jump"},
+        "routes": {"route"},
         "rules": {"rules"},
         "voters": {"voters"},
         "selected": {"selected"},

@@ -1,0 +1,137 @@
+"""Places the captions of messages, which say in words what each message is.
+
+A caption rides on its message, but stops before it would cover a server. If it would cover another
+caption, it moves aside. If there is no room, the less important message stays a dot. The script of shared
+pages repeats ``placed``.
+"""
+
+from collections.abc import Iterable, Sequence
+from functools import lru_cache
+from itertools import groupby
+from math import ceil, hypot
+
+from raftviz.explain.message_words import MessageWords
+from raftviz.raft.addresses import Address
+from raftviz.ui.cluster.layout_types import Layout
+from raftviz.ui.cluster.symbol_data import TIMER_REACH, Caption, CaptionFace, CaptionSign
+from raftviz.ui.common.geometry import Box, Line, text_width
+from raftviz.ui.common.message_symbols import Shape
+
+MOST_CAPTIONS = 10
+"""The maximum number of messages with a caption. More captions would hide the links."""
+
+MOST_TRIED = 16
+"""The number of other places that are tried for a caption, beginning at its message."""
+
+GAP = 2.0
+"""The minimum distance in pixels between two captions."""
+
+PADDING, TAG, TILE = 0.55, 0.72, 3.7
+"""The space beside the words, the text size of the term and the width of a tile, in text sizes."""
+
+_MOST_TILES = 2
+
+_STEPS = 12
+"""The number of places that are tried along a link."""
+
+Point = tuple[float, float]
+
+
+def caption_face(
+    words: MessageWords, shape: Shape, term: int, font: float, committed: int = 0
+) -> CaptionFace:
+    """Return the appearance of a caption. Entries up to the index ``committed`` are committed."""
+    tiles = tuple((entry, entry.index <= committed) for entry in words.entries[:_MOST_TILES])
+    has_more = len(words.entries) > _MOST_TILES
+    wide = text_width(words.text, font) + 2 * PADDING * font + tag_width(term, font)
+    wide += len(tiles) * TILE * font + (font if has_more else 0.0)
+    high = (2.3 if tiles else 1.7) * font
+    return CaptionFace(shape, words.text, term, font, wide / 2, high / 2, tiles, has_more)
+
+
+def tag_width(term: int, font: float) -> float:
+    """Return the width of the term at the beginning of a caption. Messages of clients have no term."""
+    return text_width(f"t{term}", TAG * font) + 0.2 * font if term else 0.0
+
+
+def caption(
+    plan: Layout, source: Address, target: Address, face: CaptionFace, rank: int
+) -> Caption | None:
+    """Return a caption with the places where it covers no server or client, or None if there are none."""
+    ends = min(source, target), max(source, target)
+    places = _places(plan, *ends, 4 * ceil(face.half_w / 4), ceil(face.half_h))
+    return Caption(face, rank, *places) if places else None
+
+
+@lru_cache(maxsize=2048)
+def _places(
+    plan: Layout, source: Address, target: Address, half_w: float, half_h: float
+) -> tuple[Line, tuple[Point, ...]] | None:
+    """Return the longest free stretch on or beside a link, and all free places near the link."""
+    link = Line(*plan.spot(source)[:2], *plan.spot(target)[:2])
+    (ux, uy), reach = link.direction, TIMER_REACH * plan.radius
+    # At this distance, the caption touches the link with its edge.
+    aside = abs(uy) * half_w + abs(ux) * half_h
+    near = 3.4 * aside + hypot(half_w, half_h) + reach
+    servers = [spot for spot in plan.servers.values() if link.distance(spot.x, spot.y) < near]
+    clients = [box.grown(half_w + GAP, half_h + GAP) for box in plan.client_boxes]
+
+    def place(step: int, shift: float) -> Point | None:
+        x, y = link.at(step / _STEPS)
+        x = min(max(x - uy * shift, half_w + 1), plan.width - half_w - 1)
+        y += ux * shift
+        if not half_h < y < plan.footer.y - half_h or any(box.contains(x, y) for box in clients):
+            return None
+        for spot in servers:
+            dx, dy = abs(x - spot.x) - half_w, abs(y - spot.y) - half_h
+            if dx < reach and dy < reach and hypot(max(dx, 0.0), max(dy, 0.0)) < reach:
+                return None
+        return x, y
+
+    lane, spots = None, list[Point]()
+    for shift in (0.0, 0.55, -0.55, 1.1, -1.1, 1.8, -1.8, 2.6, -2.6, 3.4, -3.4):
+        if len(spots) > 3 and abs(shift) > 2:
+            break
+        row = [place(step, shift * aside) for step in range(1, _STEPS)]
+        runs = [[*filter(None, run)] for is_free, run in groupby(row, bool) if is_free]
+        spots += filter(None, row[::2] if shift else row)
+        if lane is None and runs:
+            longest = max(runs, key=len)
+            lane = Line(*longest[0], *longest[-1])
+    return (lane, tuple(spots)) if lane else None
+
+
+def placed(
+    wanted: Iterable[tuple[int, Caption, float, float]], keep_free: Sequence[Box]
+) -> tuple[CaptionSign, ...]:
+    """Return the captions that have room. They cover neither each other nor ``keep_free``.
+
+    ``wanted`` has the id, the caption and the position of each message, the most important first.
+    """
+    taken = [(b.x + b.w / 2, b.y + b.h / 2, b.w / 2 + GAP, b.h / 2 + GAP) for b in keep_free]
+    signs = []
+    for flight_id, one, x, y in wanted:
+        wide, high = one.face.half_w, one.face.half_h
+        at = _first_free((one.lane.nearest(x, y),), wide, high, taken)
+        if at is None:
+            others = sorted([(hypot(a - x, b - y), a, b) for a, b in one.spots])[:MOST_TRIED]
+            at = _first_free([(a, b) for _, a, b in others], wide, high, taken)
+        if at is not None:
+            taken.append((*at, wide + GAP, high + GAP))
+            signs.append(CaptionSign(flight_id, one.face, *at, x, y))
+    return tuple(signs)
+
+
+def _first_free(
+    places: Iterable[Point],
+    wide: float,
+    high: float,
+    taken: list[tuple[float, float, float, float]],
+) -> Point | None:
+    for x, y in places:
+        for other_x, other_y, other_wide, other_high in taken:
+            if abs(y - other_y) < high + other_high and abs(x - other_x) < wide + other_wide:
+                break
+        else:
+            return x, y
+    return None

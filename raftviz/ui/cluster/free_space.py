@@ -1,0 +1,106 @@
+"""Finds free places for the labels of servers and of a partition's sides."""
+
+from collections.abc import Iterable, Iterator
+from functools import lru_cache
+from itertools import combinations, product
+from math import atan2, cos, hypot, pi, sin
+
+import attrs
+
+from raftviz.raft.immutable import value
+from raftviz.ui.cluster.layout_types import Layout, arc_room
+from raftviz.ui.common.geometry import Box, Line
+
+GAP = 5.0
+"""The minimum distance in pixels between two labels. Without it, they would look like one text."""
+
+_TURNS, _STEPS = 24, 16
+"""The number of places that are tried around a server, and across the diagram."""
+
+Size = tuple[float, float]
+
+
+@value
+class FreeSpace:
+    """The free areas of a diagram. ``walls`` are its partition lines, and ``taken`` are its labels so far."""
+
+    plan: Layout
+    walls: tuple[Line, ...]
+    taken: tuple[Box, ...] = ()
+
+    def without(self, box: Box) -> "FreeSpace":
+        """Return the space that is left after a label was placed in ``box``."""
+        return attrs.evolve(self, taken=(*self.taken, box))
+
+
+@lru_cache(maxsize=512)
+def beside_server(space: FreeSpace, server: int, size: Size) -> Box | None:
+    """Return a free place beside a server, outside the ring if possible, or None."""
+    return _first_free(space, [*_around(space.plan, server, size)], (server,))
+
+
+@lru_cache(maxsize=128)
+def near_servers(space: FreeSpace, servers: tuple[int, ...], size: Size) -> Box | None:
+    """Return a free place that is nearer to one of these servers than to all others, or None."""
+    plan = space.plan
+    x = sum(plan.servers[server].x for server in servers) / len(servers)
+    y = sum(plan.servers[server].y for server in servers) / len(servers)
+    across, down = plan.width - size[0] - 2 * GAP, plan.footer.y - size[1] - 2 * GAP
+    boxes = [
+        Box(GAP + across * i / _STEPS, round(GAP + down * j / _STEPS), *size)
+        for i, j in product(range(_STEPS + 1), repeat=2)
+    ]
+    boxes.sort(key=lambda box: hypot(box.x + box.w / 2 - x, box.y + box.h / 2 - y))
+    return _first_free(space, boxes, servers)
+
+
+def _around(plan: Layout, server: int, size: Size) -> Iterator[Box]:
+    """Yield the places that touch the timer of a server, beginning at the outside of the ring."""
+    spot, reach = plan.servers[server], plan.radius + arc_room(plan.radius)
+    outward = atan2(spot.ny, spot.nx)
+    for turn in sorted(range(-_TURNS // 2, _TURNS // 2), key=abs):
+        angle = outward + 2 * pi * turn / _TURNS
+        ux, uy = cos(angle), sin(angle)
+        # Slide the box along the circle: at the sides it is centered, in between it touches with a corner.
+        x = spot.x + ux * reach + size[0] / 2 * max(-1.0, min(1.0, 2.2 * ux))
+        y = spot.y + uy * reach + size[1] / 2 * max(-1.0, min(1.0, 2.2 * uy))
+        box = Box.around(x, y, size[0] / 2, size[1] / 2)
+        left = min(max(box.x, 2.0), plan.width - box.w - 2.0)
+        yield box._replace(x=left, y=round(box.y))
+
+
+def _first_free(space: FreeSpace, boxes: list[Box], owners: tuple[int, ...]) -> Box | None:
+    """Return the first free box. Prefer boxes that no link crosses and that no client will need."""
+    plan = space.plan
+    pairs = combinations(plan.servers.values(), 2)
+    links = [Line(p.x, p.y, q.x, q.y) for p, q in pairs]
+    free = [box for box in boxes if _is_free(space, box) and _nearest(plan, box) in owners]
+    clear = plan.lane + 0.5 * plan.message
+    for lines, areas in (
+        ((*links, *space.walls), plan.corners),
+        ((*links, *space.walls), ()),
+        (space.walls, ()),
+        ((), ()),
+    ):
+        for box in free:
+            if not _is_crossed(box.grown(clear, clear), lines) and not any(map(box.touches, areas)):
+                return box
+    return None
+
+
+def _is_crossed(box: Box, lines: Iterable[Line]) -> bool:
+    return any(box.is_crossed_by(*line) for line in lines)
+
+
+def _nearest(plan: Layout, box: Box) -> int:
+    return min(plan.servers, key=lambda server: hypot(*box.distances(*plan.servers[server][:2])))
+
+
+def _is_free(space: FreeSpace, box: Box) -> bool:
+    plan = space.plan
+    if box.x < 0 or box.y < 0 or box.x + box.w > plan.width or box.y + box.h > plan.footer.y + 2:
+        return False
+    reach = plan.radius + arc_room(plan.radius) - 4
+    if any(hypot(*box.distances(spot.x, spot.y)) < reach for spot in plan.servers.values()):
+        return False
+    return not any(map(box.grown(GAP, GAP).touches, (*space.taken, *plan.client_boxes)))

@@ -1,0 +1,146 @@
+"""The labels beside servers: their votes, their disk after a crash, and violated properties."""
+
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from raftviz.explain.vote_states import Votes, votes_for, votes_of
+from raftviz.raft.addresses import Naming
+from raftviz.raft.cluster import Cluster
+from raftviz.raft.immutable import value
+from raftviz.raft.plurals import counted
+from raftviz.raft.quorum import majority
+from raftviz.raft.server import PreCandidate
+from raftviz.session.selection import PickedServer
+from raftviz.sim.history import State
+from raftviz.sim.host import Host, Status
+from raftviz.sim.members import Members, has_lease, role_in_cluster
+from raftviz.ui.cluster.free_space import FreeSpace, beside_server
+from raftviz.ui.cluster.layout_types import Layout, line_height
+from raftviz.ui.cluster.symbol_data import Label, Pip, Tone
+from raftviz.ui.common.geometry import Box, text_width
+
+_SMALL = 2.4
+"""A server has no room for its role if its radius is below this multiple of the size of the labels."""
+
+_SIZES = (1.0, 0.85, 0.7)
+"""The text sizes to try for a label. 1 is the usual size."""
+
+
+class Words(NamedTuple):
+    """One line of text in the label beside a server. Its position is not calculated yet."""
+
+    text: str
+    bold: bool = False
+    tone: Tone = "text"
+
+
+@value(eq=False)
+class LabelContext:
+    """The data of the cluster that determines the labels of all servers.
+
+    ``cluster`` contains the initial members of the cluster and its current options. ``members``
+    contains a list of the current members for each server, because the sides of a partition can know
+    different lists. ``broken`` contains the names of violated properties, by server.
+    """
+
+    cluster: Cluster
+    members: Mapping[int, Members]
+    broken: Mapping[int, str]
+    naming: Naming
+
+
+def is_small(plan: Layout) -> bool:
+    """Return whether the role of a server stands beside it, because it does not fit inside."""
+    return plan.radius < _SMALL * plan.font
+
+
+def server_labels(
+    space: FreeSpace, state: State, context: LabelContext
+) -> tuple[FreeSpace, tuple[Pip, ...], tuple[Label, ...]]:
+    """Return the space that is left, the symbols of votes, and the labels of all servers."""
+    plan, pips, labels = space.plan, list[Pip](), list[Label]()
+    for host in state.hosts.values() if plan.has_labels else ():
+        lines = _lines(host, context, plan)
+        has_pips = _shows_votes(host) and host.id not in context.broken
+        asked = votes_for(host.server, context.cluster) if has_pips else ()
+        for font in (plan.font * part for part in _SIZES) if lines else ():
+            step, pitch = line_height(font), font * (1.3 if len(asked) <= 5 else 1.05)
+            wide = max(len(asked) * pitch, *(text_width(w.text, font, bold=w.bold) for w in lines))
+            box = beside_server(space, host.id, (wide, (len(lines) + has_pips) * step))
+            if box is None:
+                continue
+            space = space.without(box)
+            labels += _labels(host.id, lines, box, font)
+            left, y = box.x + (wide - pitch * len(asked)) / 2, box.y + box.h - step / 2
+            for at, vote in enumerate(asked):
+                told, x = Votes.of(state).of_voter(host, vote.voter), left + pitch * (at + 0.5)
+                pips.append(Pip(vote, told, x, y, (0.45 * pitch, 0.45 * pitch)))
+            break
+    return space, tuple(pips), tuple(labels)
+
+
+def _labels(server: int, lines: list[Words], box: Box, font: float) -> Iterator[Label]:
+    step = line_height(font)
+    for at, words in enumerate(lines):
+        wide = text_width(words.text, font, bold=words.bold)
+        line = Box(box.x + (box.w - wide) / 2, box.y + at * step, wide, step)
+        yield Label(words.text, line, font, words.bold, 0, words.tone, PickedServer(server))
+
+
+def _lines(host: Host, context: LabelContext, plan: Layout) -> list[Words]:
+    """Return the lines of a server's label. A follower without details has none."""
+    role, detail = role_words(host, context)
+    lines = [Words(role, bold=True)] if is_small(plan) and role != "follower" else []
+    if broken := context.broken.get(host.id):
+        return lines + [Words(line, bold=True, tone="broken") for line in _two_lines(broken)]
+    return [*lines, Words(detail, tone="muted")] if detail else lines
+
+
+def _two_lines(words: str) -> list[str]:
+    """Split the name of a safety property into two lines of similar length."""
+    parts = words.split()
+    halves = [(" ".join(parts[:cut]), " ".join(parts[cut:])) for cut in range(1, len(parts) + 1)]
+    return [line for line in min(halves, key=lambda pair: max(map(len, pair))) if line]
+
+
+def role_words(host: Host, context: LabelContext) -> tuple[str, str]:
+    """Return the role or the status of a server, and a detail such as its votes."""
+    unknown = host.unknown
+    if "status" in unknown:
+        return "state unknown", ""
+    members = context.members[host.id].configuration
+    role = "role unknown" if "role" in unknown else role_in_cluster(host, members)
+    if host.status is Status.CRASHED:
+        entries = counted(host.disk.durable.log.last_index, "entry")
+        return "crashed", f"disk: {'unknown' if 'durable' in unknown else entries}"
+    if host.status is Status.PAUSED:
+        waiting = len(host.backlog)
+        return "paused", counted(waiting, "message") if waiting else role
+    if has_lease(host, context.cluster.options):
+        return role, "has a lease"
+    return role, _vote_words(host, context.cluster)
+
+
+def _vote_words(host: Host, cluster: Cluster) -> str:
+    """Return how many votes a candidate has and how many it needs, such as “2 of 3 votes”.
+
+    The second number depends on the members of the cluster, according to the candidate's log.
+    """
+    role = votes_of(host.server)
+    if role is None:
+        return ""
+    members = cluster.configuration_of(host.server)
+    is_unknown = "votes" in host.unknown
+
+    def granted(voters: tuple[int, ...]) -> str:
+        return "?" if is_unknown else str(sum(voter in role.granted for voter in voters))
+
+    old, new = members.outgoing, members.voters
+    if old:
+        return f"old {granted(old)}/{majority(len(old))}, new {granted(new)}/{majority(len(new))}"
+    noun = "pre-vote" if isinstance(role, PreCandidate) else "vote"
+    return f"{granted(new)} of {counted(majority(len(new)), noun)}"
+
+
+def _shows_votes(host: Host) -> bool:
+    return host.is_up and votes_of(host.server) is not None and "votes" not in host.unknown
