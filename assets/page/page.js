@@ -350,7 +350,7 @@
           const rest = part > 0 && part < 1 ? (1 - part) ** 2 : 0;
           if (duration) this.motions.push([since, duration]);
           if (appears && !rest) continue;
-          board.context.globalAlpha = appears ? part : 1;
+          board.context.globalAlpha = appears ? Math.min(1, 5 * part) : 1;
           board.put(symbol, x + moved + (rest && dx * rest), y + (rest && dy * rest));
           board.context.globalAlpha = 1;
         }

@@ -83,7 +83,7 @@ Look = TileLook | TextLook | AreaLook | SnapshotLook | CopiesLook | SignLook
 class Motion:
     """Between two simulated times, a piece moves to its place from ``dx`` and ``dy`` pixels away.
 
-    If ``appears`` is True, the piece fades in, and it is invisible at all other times.
+    If ``appears`` is True, the piece fades in quickly, and it is invisible at all other times.
     """
 
     start_us: int
@@ -114,4 +114,5 @@ class Piece:
             return self.box, 0.0 if motion.appears else 1.0
         part = (time_us - motion.start_us) / (motion.end_us - motion.start_us)
         rest = (1 - part) ** 2
-        return self.box.moved(motion.dx * rest, motion.dy * rest), part if motion.appears else 1.0
+        opacity = min(1.0, 5 * part) if motion.appears else 1.0
+        return self.box.moved(motion.dx * rest, motion.dy * rest), opacity

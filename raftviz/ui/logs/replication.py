@@ -21,6 +21,9 @@ from raftviz.sim.units import NEVER
 MATCH, OTHER_TERM, MISSING = "= match", "≠ other term", "≠ missing"
 OLD_TERM = "old term"
 
+_MOST_FLIGHTS = 1_000
+"""If more messages are in flight, the logs do not follow single messages, to save time."""
+
 _LANDING = 0.3
 """Entries land in the follower's row during this last part of their flight."""
 
@@ -150,13 +153,13 @@ class Replication:
 
 def replication_at(moment: Moment, hosts: Mapping[int, Host]) -> Replication:
     """Return what happens to the logs. Omit all that would answer a question or reveal a hidden bug."""
-    flights = moment.branch.flights(moment.count).values()
+    flights = moment.branch.flights(moment.count)
     hides_bug = moment.hides_bug
     concludes = not (hides_bug or moment.secrecy.hides_conclusions)
     predicts = concludes and not moment.secrecy.hides_later_events and not moment.history.own_rules
     rules = rules_at(moment) if predicts else None
     arrivals, answered = [], []
-    for flight in flights:
+    for flight in flights.values() if len(flights) <= _MOST_FLIGHTS else ():
         message = flight.message
         if type(message) is AppendEntriesResponse:
             answered.append((flight.cause, flight.id))
