@@ -294,7 +294,7 @@ class Log:
         if self._array is other._array and self._base == other._base:
             return high
         low = max(self.snapshot_index, other.snapshot_index)
-        if high <= low:
+        if high <= low or self.slice(low + 1, high) == other.slice(low + 1, high):
             return high
         # Compare whole slices in a binary search. This is much faster than comparing entry by
         # entry.

@@ -53,6 +53,7 @@ class LogTracks:
         self._arranged: dict[Hashable, int] = {}
         """The number of a list of pieces, by the part of the scene and its situation."""
         self._tiles: dict[Hashable, int] = {}
+        self._messages: dict[int, tuple[Hashable, ...]] = {}
         self._doomed = [NEVER] * len(rows)
         self._views, self._header, self._line, self._counts, self._words = (
             Track() for _ in range(5)
@@ -91,8 +92,9 @@ class LogTracks:
         if count and last and is_same_secrecy and is_unchanged_by(before, last):
             return
         table = self._table = table_after(before, moment, self._hosts)
-        grid = self._grid = grid_for(table, old_grid.width, old_grid.height, 1.0)
-        scene = LogsScene(table, grid)
+        if not (count and _has_same_columns(table, before)):
+            self._grid = grid_for(table, old_grid.width, old_grid.height, 1.0)
+        grid, scene = self._grid, LogsScene(table, self._grid)
         first, end = scene.columns
         view = grid.column, grid.folded, end, max(table.last_index, end)
         is_moved = not count or view != self._views[-1]
@@ -101,22 +103,31 @@ class LogTracks:
             self._header.note(count, self._list(scene.header()))
         shape = grid.column, end - first, grid.folded > 0
         is_resized = not count or grid.column != old_grid.column or grid.folded < old_grid.folded
-        for at, row in enumerate(table.rows):
-            old = before.rows[at]
-            messages = _messages(table, row, first)
-            if is_moved or row is not old or messages != _messages(before, row, first):
+        old_messages, self._messages = self._messages, _messages(table, first)
+        for at, (row, old) in enumerate(zip(table.rows, before.rows, strict=True)):
+            messages = self._messages.get(row.server)
+            if is_moved or row is not old or messages != old_messages.get(row.server):
                 self._note_row(count, scene, at, (shape, messages))
                 start = self._first if not count else _first_change(row, old)
                 self._note_cells(count, at, old, min(start, first) if is_resized else start)
         now, was = table.replication, before.replication
-        is_committed = (
-            table.last_committed != before.last_committed or now.commit_us != was.commit_us
-        )
-        if is_moved or is_committed:
+        is_moved |= table.last_committed != before.last_committed or now.commit_us != was.commit_us
+        if is_moved:
             self._line.note(count, self._list(scene.commit_line()))
-        if is_moved or is_committed or now.tallies != was.tallies or not now.tallies:
+        if is_moved or now.lacks_leader or was.lacks_leader or now.tallies != was.tallies:
+            self._note_counts(count, scene, shape)
+
+    def _note_counts(self, count: int, scene: LogsScene, shape: Hashable) -> None:
+        folded, tallies = scene.grid.folded, scene.table.replication.tallies
+        if len(tallies) == 1 and not tallies[0].is_old(tallies[0].first):
+            (tally,) = tallies
+            ends = tally.first, tally.log.last_index, scene.table.last_committed + 1
+            groups = [_counted_from(folded, sorted(group)) for group in tally.groups]
+            situation = "counts", shape, tally.term, _counted_from(folded, ends), *groups
+            self._counts.note(count, self._once(situation, scene.counts))
+        else:
             self._counts.note(count, self._list(scene.counts()))
-            self._words.note(count, self._list(scene.sentence()))
+        self._words.note(count, self._list(scene.sentence()))
 
     def _note_row(
         self, count: int, scene: LogsScene, at: int, around: tuple[Hashable, Hashable]
@@ -138,16 +149,16 @@ class LogTracks:
     def _note_cells(self, count: int, at: int, old: LogRow, start: int) -> None:
         row, tracks = self._table.rows[at], self._cells[at]
         arrivals = self._table.replication.arrivals
-        doomed = min(
-            [one.conflict for one in arrivals if one.conflict and one.follower == row.server],
-            default=NEVER,
-        )
+        doomed = NEVER
+        for one in arrivals:
+            if one.conflict and one.follower == row.server:
+                doomed = min(doomed, one.conflict)
         if doomed != self._doomed[at]:
             start, self._doomed[at] = min(start, doomed, self._doomed[at]), doomed
+        if start >= NEVER:
+            return
         start = max(start, min(self._first, self._grid.folded + 1), row.log.snapshot_index + 1)
         last = max(_last_index(row), _last_index(old))
-        if start > last:
-            return
         shown = {
             cell.index: self._tile(row, cell, struck=cell.index >= doomed)
             for cell in cells(row, start, last)
@@ -161,7 +172,9 @@ class LogTracks:
         key = id(entry or cell.gone), entry is None, grid.column, states
         if key not in self._tiles:
             look, box = tile_of(row, cell, struck=struck), grid.cell(1, 0)
-            self._tiles[key] = self._symbol(look, box, entry_words(cell, row.naming))
+            self._tiles[key] = self._symbol(
+                look, box, entry_words(cell, row.naming), cell.committed
+            )
         return self._tiles[key]
 
     def _once(self, situation: Hashable, arrange: Callable[[], Iterable[Piece]]) -> int:
@@ -183,9 +196,10 @@ class LogTracks:
         times = motion.start_us - self._start_us, motion.end_us - motion.start_us
         return *spot, *times, round(motion.dx, 1), round(motion.dy, 1), int(motion.appears)
 
-    def _symbol(self, look: Look, box: Box, about: str = "") -> int:
+    def _symbol(self, look: Look, box: Box, about: str = "", *states: bool) -> int:
+        """Return the symbol of a look. ``states`` are what else its description depends on."""
         _, _, wide, high = box
-        key = look, wide, high, about
+        key = look, wide, high, *states
         return self._drawings.known(key) or self._drawings.symbol(
             key,
             Box(-2, -2, wide + 4, high + 4),
@@ -194,21 +208,45 @@ class LogTracks:
         )
 
 
-def _messages(table: LogsTable, row: LogRow, first: int) -> Hashable:
-    """Return the entries on their way to a server, and its checks, counted from the first column."""
-    server, replication = row.server, table.replication
-    checks = [
-        (
-            one.index - first,
-            one.follower == server,
-            one.label,
-            row.log.term_at(one.index) == one.term,
-        )
-        for one in replication.checks
-        if server in (one.follower, one.leader)
-    ]
-    arrivals = [(one, first) for one in replication.arrivals if one.follower == server]
-    return *checks, *arrivals
+def _has_same_columns(table: LogsTable, before: LogsTable) -> bool:
+    """Return whether two tables certainly have the same grid: both only extend logs without a repair."""
+    if table.last_index != before.last_index or not table.leader:
+        return False
+    for one in (table, before):
+        if any(not check.matches for check in one.replication.checks) or any(
+            arrival.conflict or arrival.entries[0].index < one.last_index - 1
+            for arrival in one.replication.arrivals
+        ):
+            return False
+    return all(
+        row.log is old.log
+        or (_is_prefix(old) and _is_prefix(row) and row.leader_log is old.leader_log)
+        for row, old in zip(table.rows, before.rows, strict=True)
+    )
+
+
+def _is_prefix(row: LogRow) -> bool:
+    """Return whether a follower's log is the beginning of the leader's log."""
+    return row.leader_log is not None and _same_until(row.log, row.leader_log) == row.log.last_index
+
+
+def _messages(table: LogsTable, first: int) -> dict[int, tuple[Hashable, ...]]:
+    """Return the checks of each server, counted from the first column, and the entries on their way to it."""
+    found: dict[int, tuple[Hashable, ...]] = {}
+    for check in table.replication.checks:
+        column = check.index - first
+        found[check.follower] = *found.get(check.follower, ()), (column, check.label)
+        log = next(row.log for row in table.rows if row.server == check.leader)
+        mark = column, check.matches, log.term_at(check.index) == check.term
+        found[check.leader] = *found.get(check.leader, ()), mark
+    for one in table.replication.arrivals:
+        arrival = id(one.entries), one.leader, one.lands_us, one.arrives_us, one.conflict, first
+        found[one.follower] = *found.get(one.follower, ()), arrival
+    return found
+
+
+def _counted_from(folded: int, indexes: Iterable[int]) -> tuple[int, ...]:
+    return tuple([index - folded if index > folded else 0 for index in indexes])
 
 
 def _situation(row: LogRow, folded: int) -> tuple[Hashable, ...] | None:
@@ -232,7 +270,7 @@ def _situation(row: LogRow, folded: int) -> tuple[Hashable, ...] | None:
         row.last_applied,
         row.last_committed,
     )
-    return *[end - folded if end > folded else 0 for end in ends], row.status
+    return *_counted_from(folded, ends), row.status
 
 
 def _same_until(log: Log, other: Log | None) -> int:

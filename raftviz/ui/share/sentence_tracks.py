@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from raftviz.checks.properties import Violation
 from raftviz.explain.decision_steps import decision_line
-from raftviz.explain.outcomes import moment_headline, silence
+from raftviz.explain.outcomes import headline, moment_headline, silence
 from raftviz.explain.story import EARLIER, Story, StoryLine
 from raftviz.raft.reasons import HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 from raftviz.session.milestone_index import moment_after
@@ -43,6 +43,7 @@ class SentenceTracks:
             for one in between
             if one.weight and milestones.is_stop(stretch.branch, one.number)
         ]
+        self._counts = {one.number + 1 for one in between}
         self._detailed = {*self._told, *(one.number + 1 for one in between if one.weight)}
         self._has_all_steps = len(stretch) <= MOST_DECISIONS
         self._events: list[tuple[int, ...]] = []
@@ -95,7 +96,11 @@ class SentenceTracks:
         return is_routine and len(because) == 1 and because[0].reason.id in _HEARTBEAT_IDS
 
     def _about(self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool) -> _Texts:
-        told, last, number = moment_headline(moment, violated), moment.last, self._texts.number
+        last, number = moment.last, self._texts.number
+        if last is None or has_steps or violated or moment.count in self._counts:
+            told = moment_headline(moment, violated)
+        else:
+            told = headline(last, moment.naming)
         level = notability(last) if last else Notability.ROUTINE
         return (
             Notability.VIOLATION if told.is_violation else level,
