@@ -42,6 +42,7 @@ from raftviz.ui.common.geometry import Box, Line
 from raftviz.ui.common.message_symbols import SHAPES, Shape
 from raftviz.ui.common.time_axis import Lanes, TimeScale
 from raftviz.ui.logs.model import LogRow, LogsTable
+from raftviz.ui.logs.replication import Arrival, ConsistencyCheck, Replication, Tally
 from raftviz.ui.timeline.index import TimelineIndex
 from raftviz.ui.timeline.scene import Arrows, Band, Fork, Mark, TimelinePicture, timeline_picture
 
@@ -149,7 +150,18 @@ def _log(log: Log, commit: int = 0, **changes: Any) -> LogsTable:
     fields |= dict.fromkeys(("commit_index", "last_applied", "last_committed"), commit)
     fields |= {"server": 2, "status": Status.UP, "term": 2, "leads": False}
     row = LogRow(**(fields | changes))
-    return LogsTable((row,), 1, 0, (row.gone or log).last_index)
+    return LogsTable(
+        (row,),
+        1,
+        0,
+        (row.gone or log).last_index,
+        shows_indexes=bool(row.next_index or row.match_index),
+    )
+
+
+def _replicating(log: Log, **fields: Any) -> LogsTable:
+    """Return a picture of a log. ``fields`` are those of ``Replication``."""
+    return attrs.evolve(_log(log), last_index=2, replication=Replication(**fields))
 
 
 _ONE, _TWO = Log.of_terms(2), Log.of_terms(2, 2)
@@ -244,12 +256,18 @@ SAMPLES: dict[str, Sample] = {
     "cell:unapplied": _log(_ONE, commit=1, last_applied=0),
     "cell:not durable": _log(_ONE, durable=Log()),
     "cell:conflicts": _log(Log.of_terms(1), leader_log=_ONE),
-    "cell:gone": _log(_ONE, gone=Log.of_terms(2, 1)),
+    "cell:gone": _log(_ONE, gone=Log.of_terms(2, 1), gone_after=1),
     "cell:snapshot": _log(Log.of_terms(1, 1, 1).compact(2), commit=3),
     "row:crashed": _log(_TWO, last_committed=1, status=Status.CRASHED),
-    "mark:next_index": _log(_ONE, next_index=1),
-    "mark:match_index": _log(_ONE, match_index=1),
-    "line:commit": attrs.evolve(_log(_TWO, commit=1), last_committed=1),
+    "mark:next_index": _log(_TWO, next_index=1),
+    "mark:match_index": _log(_TWO, match_index=2),
+    "line:commit": attrs.evolve(_log(Log.of_terms(2, 2, 2), commit=2), last_committed=2),
+    "slot": _replicating(_ONE, arrivals=(Arrival(1, 2, (_TWO[2],)),)),
+    "check": _replicating(_TWO, checks=(ConsistencyCheck(1, 2, 1, 2, 2),)),
+    "cell:struck": _replicating(
+        Log.of_terms(1, 1), arrivals=(Arrival(1, 2, (_TWO[2],), conflict=2),)
+    ),
+    "copies": _replicating(_TWO, tallies=(Tally(2, 2, _TWO, 1, ((2, 1, 0, 0, 0),)),)),
     # Timeline
     **{f"band:{role.name.lower()}": _band(role) for role in RoleCode},
     **{f"band:{status.name.lower()}": _band(status=status) for status in StatusCode},
