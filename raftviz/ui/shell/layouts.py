@@ -110,9 +110,9 @@ class Layouts:
     def _put_back(self) -> None:
         """Undo what a lesson step or a slide has done to the panels and their sizes."""
         self.note_sizes()
-        had_height = self._step_panels.height
+        had_room = self._step_panels.room is not None
         self._step_panels.put_back()
-        if had_height:
+        if had_room:
             self._size_panels()
 
     def follow_lesson(self) -> None:
@@ -237,7 +237,7 @@ class Layouts:
 
     def _size_panels(self) -> None:
         if self._has_stage:
-            self._sizes.apply(self.name, self._step_panels.height)
+            self._sizes.apply(self.name, self._step_panels.room)
 
     def _fit_tab(self) -> None:
         if self._window.isVisible():

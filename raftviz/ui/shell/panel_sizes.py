@@ -6,6 +6,7 @@ stage. If the user drags a separator, the new size is kept as a factor of the de
 
 from PySide6.QtCore import Qt
 
+from raftviz.raft.immutable import value
 from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.shell.docks import area_size, is_docked, resize_docks, settle
 from raftviz.ui.shell.panel_table import PANELS, Place
@@ -24,19 +25,26 @@ _MOST_WIDTH = 0.4
 _LEAST_HEIGHT, _MOST_HEIGHT = 120, 220
 """The limits for the default height of the panels below the stage, in pixels at normal text size."""
 
-_TABLE_HEIGHT = 200
-"""The height in pixels below the stage while another panel covers the timeline."""
-
 _STAGE_AREA = 0.5
 """The fraction of the window's area that the default sizes leave to the stage with its sentence."""
-
-_STAGE_HEIGHT = 400
-"""The height in pixels that the panels of a lesson step leave to the stage with its sentence."""
 
 _LEAST_STAGE_WIDTH, _LEAST_STAGE_HEIGHT = 0.45, 320
 """The minimum size of the stage: a fraction of the window's width, and a height in pixels."""
 
 _ALONG = {Place.BESIDE_STAGE: Qt.Orientation.Horizontal, Place.BELOW_STAGE: Qt.Orientation.Vertical}
+
+
+@value
+class RoomBelow:
+    """A request for more height below the stage, in pixels at normal text size."""
+
+    height: int
+    leaves: int = 400
+    """The stage with its sentence keeps this height, even if the request is then not met."""
+
+
+_FOR_TAB = RoomBelow(200)
+"""The room for a panel that covers the timeline."""
 
 
 class PanelSizes:
@@ -84,23 +92,23 @@ class PanelSizes:
         width = round(self._default(EXPLORE, Place.BESIDE_STAGE))
         resize_docks(self._window, [dock], [width], Qt.Orientation.Horizontal)
 
-    def apply(self, layout: str, step_height: int = 0) -> None:
+    def apply(self, layout: str, room: RoomBelow | None = None) -> None:
         """Set the sizes of the panels for the present size of the window and of the text.
 
-        ``step_height`` is the height that a lesson step needs below the stage, at normal text size.
+        ``room`` is the room that a lesson step needs.
         """
         window = self._window
         self._limit_stage()
         settle()
         timeline = window.docks["timeline"]
         is_covered = timeline.x() < 0 and timeline.isVisible() and is_docked(window, timeline)
-        wanted = max(step_height, _TABLE_HEIGHT if is_covered else 0)
+        room = room or (_FOR_TAB if is_covered else None)
         is_raised = False
         defaults = {place: self._default(layout, place) for place in Place}
         for place, default in defaults.items():
             size = default * self._factors.get((layout, place), 1.0)
-            if place is Place.BELOW_STAGE:
-                needed = min(wanted * self.text_scale, self._height() - _STAGE_HEIGHT)
+            if place is Place.BELOW_STAGE and room is not None:
+                needed = min(room.height * self.text_scale, self._height() - room.leaves)
                 size, is_raised = max(size, needed), needed > size
             docks = self._docks(place)
             resize_docks(window, docks[:1], [round(size)] * len(docks[:1]), _ALONG[place])

@@ -8,12 +8,13 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDockWidget
 
 from raftviz.ui.shell.docks import is_docked, move_home, resize_docks, settle, tab_index, tabify
+from raftviz.ui.shell.panel_sizes import RoomBelow
 from raftviz.ui.shell.panel_table import PANELS, PanelRow, Place
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.widgets.dock import Dock
 
-_PANEL_HEIGHT, _TIMELINE_HEIGHT = 290, 165
-"""The heights in pixels of a step's panel below the stage, and of the timeline if a step names it."""
+_FOR_TIMELINE, _FOR_PANEL, _FOR_CHART = RoomBelow(165), RoomBelow(290), RoomBelow(360, leaves=330)
+"""The room for a step that names only the timeline, another panel, or a wide panel."""
 
 _MOST_MOVED = 2
 """The number of panels that fit beside the timeline."""
@@ -28,8 +29,8 @@ class StepPanels:
         """The docks that were moved for the current step, each with all tabs of its old position."""
         self._opened: list[Dock] = []
         """The docks of the panels that were opened for the current step of a lesson."""
-        self.height = 0
-        """The height in pixels that the step needs below the stage, at normal text size, or 0."""
+        self.room: RoomBelow | None = None
+        """The room that the step needs below the stage, or None."""
 
     def show(self, panels: tuple[str, ...]) -> None:
         """Show the lesson, the timeline if it is open, and the panels with these ids at the same time."""
@@ -53,7 +54,10 @@ class StepPanels:
         if any(
             dock in self._moved or _row(window, dock).place is Place.BELOW_STAGE for dock in named
         ):
-            self.height = _TIMELINE_HEIGHT if named == [timeline] else _PANEL_HEIGHT
+            is_wide = any(_row(window, dock).is_wide for dock in named)
+            self.room = (
+                _FOR_CHART if is_wide else _FOR_TIMELINE if named == [timeline] else _FOR_PANEL
+            )
         if self._moved:
             self._share_width([timeline, *self._moved])
 
@@ -74,7 +78,7 @@ class StepPanels:
     def _share_width(self, row: list[Dock]) -> None:
         """Divide the width of the stage among the docks below it. The timeline is the first dock."""
         window = self._window
-        parts = [2, *(6 if _row(window, dock).is_wide else 3 for dock in row[1:])]
+        parts = [3, *(7 if _row(window, dock).is_wide else 3 for dock in row[1:])]
         widths = [window.cluster_dock.width() * part // sum(parts) for part in parts]
         resize_docks(window, row, widths, Qt.Orientation.Horizontal)
 
@@ -91,7 +95,7 @@ class StepPanels:
             settle()
         for dock in self._opened:
             dock.hide()
-        self._opened, self.height = [], 0
+        self._opened, self.room = [], None
 
     def _move_back(self, dock: Dock, old_tabs: list[QDockWidget]) -> None:
         """Give a dock its old tab. If its old neighbors have left the window, use its default position."""
