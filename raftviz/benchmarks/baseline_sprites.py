@@ -76,6 +76,7 @@ def _ring_boxes(picture: ClusterPicture) -> Iterator[Box]:
     yield from (client.box for client in picture.clients)
     yield from (_square(pip.x, pip.y, pip.reach) for pip in picture.pips)
     yield from (label.box for label in picture.labels)
+    yield from (caption.box for caption in picture.captions)
 
 
 def _tail_box(sign: MessageSign) -> Box:

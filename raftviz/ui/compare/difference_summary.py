@@ -44,7 +44,7 @@ _SENTENCE_STARTS = {RULES.name: "The servers have", "quality": "Messages have"}
 _MAX_ENTRIES = 3
 """The maximum number of log entries to list for a server whose log differs.
 
-The logs panel shows all entries.
+The stage shows the other entries.
 """
 
 

@@ -181,7 +181,7 @@ def _copy_animation(context: AppContext, path: Path) -> None:
 
 
 def copy_picture(context: AppContext) -> None:
-    """Copy the diagram with its sentence. In a comparison, copy both diagrams side by side."""
+    """Copy the stage with its sentence. In a comparison, copy both stages side by side."""
     beside, (wide, high) = context.session.comparing.beside, SIZE
     sides = beside.cursors if beside else (context.session.session,)
     image = QImage(_SHARPNESS * wide * len(sides), _SHARPNESS * high, QImage.Format.Format_RGB32)
