@@ -1,23 +1,16 @@
 """Decide how notable an event is.
 
-Playback is slower at notable events, and the *Why* panel explains them for a longer time.
+Playback is slower at notable events. Which events are told in words, ``milestones`` decides.
 """
 
 from enum import IntEnum
 
-from raftviz.checks.checker import Checker
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES, START_AFTER_PRE_VOTES, TAKE_OVER
 from raftviz.raft.reasons import LEADER_COMMITS, SEND_HEARTBEAT, START_ELECTION, WIN_ELECTION
 from raftviz.raft.server import role_name
 from raftviz.sim.events import Acted
-from raftviz.sim.history import Branch, Part, Record
+from raftviz.sim.history import Part, Record
 from raftviz.sim.host import Host
-
-_MOST_SEARCHED = 5_000
-"""The maximum number of events in which ``last_important_event`` searches. This takes a few ms."""
-
-_MOST_STOPS = 12
-"""If there are more important events in a row, a presentation skips the less important ones."""
 
 
 class Notability(IntEnum):
@@ -77,37 +70,3 @@ def _host_change(before: Part | None, after: Part) -> Notability:
 def is_notable(record: Record) -> bool:
     """Return whether an event is notable: an action, a change of role or term, or a commit."""
     return notability(record) >= Notability.CHANGE
-
-
-def is_important(record: Record) -> bool:
-    """Return whether an event is an action, an election or a commit of a leader."""
-    return notability(record) >= Notability.COMMIT
-
-
-def important_counts(checker: Checker, branch: Branch, first: int, last: int) -> list[int]:
-    """Return the positions between two positions at which a presentation stops, as numbers of events.
-
-    It stops after important events and after the first violation of each property, once for each time.
-    """
-    levels = {number: notability(branch[number]) for number in range(first, last)}
-    violated = {one.property: one.event for one in reversed(checker.violations_at(branch, last))}
-    levels |= {number: Notability.VIOLATION for number in violated.values() if number >= first}
-    found: dict[int, int] = {}
-    for least in range(Notability.COMMIT, Notability.VIOLATION + 1):
-        found = {branch[at].time_us: at + 1 for at, level in levels.items() if level >= least}
-        if len(found) <= _MOST_STOPS:
-            break
-    return [*found.values()]
-
-
-def last_important_event(branch: Branch, count: int, server: int = 0) -> int | None:
-    """Return the number of the last important event among the first ``count`` events of a branch.
-
-    If the most recent events are not important, return None. If ``server`` is not 0, search only the
-    events of this server.
-    """
-    for number in range(count - 1, max(0, count - _MOST_SEARCHED) - 1, -1):
-        record = branch[number]
-        if server in (0, record.part) and is_important(record):
-            return number
-    return None

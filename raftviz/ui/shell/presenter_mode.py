@@ -8,7 +8,6 @@ from PySide6.QtGui import QGuiApplication, QPainterPath
 from PySide6.QtWidgets import QLabel
 
 from raftviz.session.edits import bookmarks_on
-from raftviz.session.notability import is_important, last_important_event
 from raftviz.ui.classes.plans import ClassPlans
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.screens import distinct_screens, fill, place
@@ -91,7 +90,7 @@ class PresenterMode(QObject):
         if self._plans.show is not None:
             self._plans.show.forward()
         else:
-            controller.travel(lambda: controller.session.step_to(is_important))
+            controller.travel(controller.session.step_to_milestone)
 
     def back(self) -> None:
         """Go to the previous important event, or to the previous slide."""
@@ -100,7 +99,7 @@ class PresenterMode(QObject):
         if self._plans.show is not None:
             self._plans.show.back()
         else:
-            number = last_important_event(session.branch, max(0, session.count - 1))
+            number = session.milestones.last_stop(session.branch, max(0, session.count - 1))
             controller.seek_event(-1 if number is None else number)
 
     def toggle(self) -> None:

@@ -78,3 +78,16 @@ def test_screen_readers_get_each_line(person):
     person.window.controller.seek(400_000)
     assert lines.count() == len(lines.lines)
     assert all(line.text in lines.item(row).text() for row, line in enumerate(lines.lines))
+
+
+def test_page_down_and_page_up_visit_the_same_milestones(person):
+    story(person)
+    session, presenter = person.session, person.window.presenter
+    stops = [
+        at + 1 for at in range(session.count) if session.milestones.is_stop(session.branch, at)
+    ]
+    session.go_to_start()
+    for move, counts in ((presenter.forward, stops), (presenter.back, stops[-2::-1])):
+        for count in counts:
+            move()
+            assert person.window.controller.explained_moment.count == count
