@@ -9,6 +9,7 @@ from raftviz.lessons.model import (
     MeasurementTask,
     Question,
     Task,
+    ViewDirective,
     WritingTask,
 )
 from raftviz.raft.plurals import counted
@@ -222,6 +223,8 @@ class StepProgress:
             if isinstance(block, Question) or (
                 isinstance(block, LessonAction) and block.when is None
             ):
+                break
+            if found and isinstance(block, ViewDirective) and block.pause:
                 break
             if isinstance(block, Task):
                 found[at] = block

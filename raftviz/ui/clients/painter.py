@@ -8,12 +8,10 @@ from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
 from raftviz.ui.clients.layout import Bar, Chart, Crowd
 from raftviz.ui.clients.model import Operation
+from raftviz.ui.clients.words import WAITS_PX, placed_words
 from raftviz.ui.common.chart_style import LEFT, RIGHT, Style, clipped, colored, pen, write
 from raftviz.ui.common.time_axis import Lanes, Tick, TimeScale, ticks
 from raftviz.ui.timeline.marker_painter import paint_axis, paint_cursor
-
-WAITS_PX = 10.0
-"""How far the bar of an operation without a response extends beyond the last event, in pixels."""
 
 
 @value(eq=False)
@@ -92,6 +90,7 @@ def paint_chart(
                 _paint_crowd(painter, crowd, rows)
             for bar in seen.bars:
                 _paint_bar(painter, bar, rows, selected=bar.operation is selected)
+            _paint_words(painter, seen, rows)
         paint_axis(painter, rows, style, cursor_us)
         paint_cursor(painter, rows, style, cursor_us)
     names = QRectF(0, 0, style.gutter, lanes.bottom)
@@ -134,23 +133,17 @@ def _paint_bar(painter: QPainter, bar: Bar, rows: Rows, *, selected: bool) -> No
         corners = ((0, -0.7 * side), (side, 0), (0, 0.7 * side))
         painter.drawPolygon([QPointF(x + dx, y + dy) for dx, dy in corners])
         painter.fillRect(QRectF(x - 0.7, y - 3, 1.4, box.height() + 4), QColor(theme.text))
-    _paint_words(painter, bar, box, rows.style)
 
 
-def _paint_words(painter: QPainter, bar: Bar, box: QRectF, style: Style) -> None:
-    """Write the command into the bar. If there is room, add the response."""
-    theme, operation = style.theme, bar.operation
-    metrics = QFontMetricsF(style.small)
-    result = "" if bar.waits else f" → {operation.result or '–'}"
-    room = box.adjusted(5, 0, -4, 0)
-    # If the bar begins to the left of the visible time range, begin its text at the left edge of
-    # this range.
-    room.setLeft(max(room.left(), 4.0))
-    for text in (f"{operation.text}{result}", operation.text):
-        if metrics.horizontalAdvance(text) <= room.width():
-            color = theme.broken if operation.unexplained else theme.text
-            write(painter, room, text, style.small, color, LEFT)
-            return
+def _paint_words(painter: QPainter, seen: Chart, rows: Rows) -> None:
+    style = rows.style
+    for bar, text, left in placed_words(
+        seen, rows.scale.width, QFontMetricsF(style.small).horizontalAdvance
+    ):
+        color = style.theme.broken if bar.operation.unexplained else style.theme.text
+        write(
+            painter, rows.bar(bar.row, left, rows.scale.width, 1.0), text, style.small, color, LEFT
+        )
 
 
 def _paint_crowd(painter: QPainter, crowd: Crowd, rows: Rows) -> None:

@@ -354,3 +354,14 @@ def test_a_link_to_a_step_of_a_split_lesson_opens_this_step(person: Person) -> N
 def test_a_step_about_next_index_selects_the_leader(person: Person) -> None:
     Student(person, "repairing-a-follower").go_to("the-arrow-goes-back")
     assert person.window.controller.selected_server == person.leader().id
+
+
+def test_playback_pauses_at_the_consistency_check_between_two_tasks(person: Person) -> None:
+    student = Student(person, "replicating-a-command")
+    student.go_to("patience")
+    student.press("3", "R")
+    student.wait()
+    assert person.state.hosts[3].server.log.last_index == 3
+    assert not student.run.current.is_done
+    student.wait()
+    assert student.run.current.is_done
