@@ -1,10 +1,11 @@
 """Arranges the picture of the logs: a row for each server, and a column for each log index."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from itertools import groupby
 
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Command, Entry
+from raftviz.session.selection import Picked, PickedEntry
 from raftviz.sim.host import Status
 from raftviz.sim.units import NEVER, ms
 from raftviz.ui.common.geometry import Box, text_width
@@ -28,6 +29,9 @@ COMPARED = "compared"
 SELECTION_GAP = 4.0
 """The distance between a selected entry and the box of its frame, in pixels."""
 
+_HALO = 2.5
+"""The width of the halo around a highlighted entry, in pixels."""
+
 _SLIDE_US = ms(3)
 """The simulated time in which the commit line moves to its next place."""
 
@@ -42,11 +46,13 @@ def logs_pieces(
     entry: int = 0,
     framed: int = 0,
     pointed: int = 0,
+    highlighted: Collection[Picked] = (),
 ) -> list[Piece]:
     """Return the visible pieces in the order in which they are painted.
 
     ``selected`` is the selected server, and ``entry`` is the index of the selected entry in its log.
     There is a frame around the column ``framed``. The mouse points at the server ``pointed``.
+    The entries in ``highlighted`` have a halo.
     """
     scene, pieces = LogsScene(table, grid), list[Piece]()
     rows, (first, last) = grid.rows(len(table.rows)), scene.columns
@@ -56,6 +62,7 @@ def logs_pieces(
             pieces.append(Piece(AreaLook("accent_soft" if server == pointed else "raised"), band))
         if server == selected and not entry:
             pieces.append(Piece(AreaLook("text", 1.2), band))
+        pieces += scene.halos(at, highlighted)
         pieces += (*scene.names(at), *scene.folds(at), *scene.tiles(at))
     pieces += scene.commit_line()
     for at in rows:
@@ -165,6 +172,16 @@ class LogsScene:
             yield Piece(SnapshotLook(text if text_width(text, size) < area.w else word, size), area)
         if 0 < log.last_index < first - 1 and not self._arriving(row) and row.gone is None:
             yield Piece(TextLook(f" ends at entry {log.last_index}", size, align=-1), whole)
+
+    def halos(self, at: int, highlighted: Collection[Picked]) -> Iterator[Piece]:
+        """Yield a halo for each highlighted entry of a server."""
+        row, (first, last) = self.table.rows[at], self.columns
+        for one in highlighted:
+            if not isinstance(one, PickedEntry) or one.server != row.server:
+                continue
+            if first <= one.index <= last and row.log.term_at(one.index) == one.term:
+                box = self.grid.cell(one.index, self.grid.y(at)).grown(_HALO, _HALO)
+                yield Piece(AreaLook("accent", _HALO), box)
 
     def tiles(self, at: int) -> Iterator[Piece]:
         """Yield the entries of a server."""

@@ -7,7 +7,7 @@ from PySide6.QtCore import QEvent, QPointF, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QAccessible, QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QWheelEvent
 
 from raftviz.reference.panel_titles import panel_title
-from raftviz.session.selection import PickedEntry, PickedServer
+from raftviz.session.selection import Picked, PickedEntry, PickedServer
 from raftviz.sim.history import Moment
 from raftviz.ui.common.accessibility import Thing
 from raftviz.ui.common.chart_style import Style
@@ -54,6 +54,7 @@ class LogsView(PaintedArea):
         self._moment: Moment | None = None
         self._selected = 0
         self._entry = 0
+        self._highlights: dict[str, frozenset[Picked]] = {}
         self._follows = True
         self._moves_itself = False
         self._reach = 0
@@ -101,6 +102,11 @@ class LogsView(PaintedArea):
         if server != self._pointed:
             self._pointed = server
             self._repaint()
+
+    def set_highlighted(self, highlighted: frozenset[Picked], by: str = "") -> None:
+        """Highlight entries. This replaces the earlier highlights of the feature ``by``."""
+        self._highlights[by] = highlighted
+        self._repaint()
 
     def _repaint(self) -> None:
         self._renderer.clear()
@@ -282,7 +288,13 @@ class LogsView(PaintedArea):
             return []
         pointed = self._under_mouse or self._pointed
         pieces = logs_pieces(
-            table, grid, self._selected, entry=self._entry, framed=self._marked, pointed=pointed
+            table,
+            grid,
+            self._selected,
+            entry=self._entry,
+            framed=self._marked,
+            pointed=pointed,
+            highlighted=frozenset[Picked]().union(*self._highlights.values()),
         )
         if not table.last_index:
             room = Box(grid.left + 12, grid.top + 8, grid.width - grid.left - 24, 5 * grid.line)

@@ -52,6 +52,7 @@ class Stage(QWidget):
     def set_highlighted(self, highlighted: frozenset[Picked], by: str = "") -> None:
         """Highlight objects. See ``ClusterCanvas.set_highlighted``."""
         self.canvas.set_highlighted(highlighted, by)
+        self.logs.set_highlighted(highlighted, by)
 
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme``."""

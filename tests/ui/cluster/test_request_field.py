@@ -128,7 +128,7 @@ def test_the_shortcuts_send_at_once_and_do_not_start_playback(person: Person, ke
     assert not person.session.playback.playing
 
 
-@pytest.mark.parametrize("seed", [4])
+@pytest.mark.parametrize("seed", [1, 2, 4])
 def test_the_suggested_partition_has_two_leaders_that_both_take_a_write(
     shared_window, seed
 ) -> None:
@@ -149,3 +149,11 @@ def test_the_suggested_partition_has_two_leaders_that_both_take_a_write(
     logs = {server: person.state.hosts[server].server.log for server in (old, new)}
     assert [log[log.last_index].text for log in logs.values()] == ["x=1", "x=2"]
     assert [client.answered for client in person.state.clients.values()] == [0, 1]
+
+
+def test_the_logs_mark_the_entries_of_the_request(person: Person) -> None:
+    enter(open_field(person), "x=5")
+    watch(person)
+    marked = person.window.logs.grab().toImage()
+    person.window.logs.set_highlighted(frozenset(), by="request")
+    assert person.window.logs.grab().toImage() != marked
