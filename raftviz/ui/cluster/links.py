@@ -198,15 +198,18 @@ class PlannedPartition:
     direction: Direction = Direction.BOTH
 
     @classmethod
-    def of_network(cls, network: Network, servers: Collection[int]) -> "PlannedPartition":
+    def of_network(
+        cls, network: Network, servers: Collection[int], leader: int = 0
+    ) -> "PlannedPartition":
         """Return a plan with the two sides of the current partition.
 
         If the network is not divided into two sides, suggest a side with a minority and a side with
-        a majority of the servers.
+        a majority of the servers. The minority contains ``leader``, so that the majority elects a second
+        leader.
         """
         if len(network.groups) == 2:
             return cls(*network.groups)
-        ordered = sorted(servers)
+        ordered = sorted(servers, key=lambda server: (server < leader, server))
         minority = max(1, (len(ordered) - 1) // 2)
         return cls(frozenset(ordered[:minority]), frozenset(ordered[minority:]))
 

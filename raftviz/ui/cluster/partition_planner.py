@@ -3,8 +3,9 @@
 import attrs
 from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QFrame, QWidget
+from PySide6.QtWidgets import QBoxLayout, QFrame, QWidget
 
+from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.history import Moment
 from raftviz.ui.cluster.links import Direction, PlannedPartition, groups_split_by
 from raftviz.ui.cluster.symbol_data import ClusterPicture
@@ -14,8 +15,8 @@ from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import column_layout, row_layout
 
 _INSTRUCTION = (
-    "Click a server or press its number to move it to the other side of the partition. You can "
-    "also use the mouse to draw a line that separates the two sides."
+    "Click a server to move it to the other side, or draw a line between the sides. Clients can "
+    "reach both sides."
 )
 
 
@@ -26,19 +27,32 @@ class PartitionBar(QFrame):
         super().__init__(parent)
         self.setObjectName("why")
         self.setAccessibleName("Partition")
+        self.setToolTip("You can also press the number of a server to move it to the other side.")
         self.cut = OptionButton("Cut the network (Enter)")
         self.cut.setProperty("primary", "true")
-        self.cancel = OptionButton("Cancel (Esc)")
+        self.cancel = OptionButton("Cancel")
+        self.cancel.setToolTip("Leave the network as it is   Esc")
         self.direction = OptionButton("")
         self.direction.setToolTip(
             "Choose whether messages are lost in both directions or in one direction   Alt+X"
         )
-        row = row_layout(None, self.direction, None, self.cancel, self.cut)
-        column_layout(self, text_label(_INSTRUCTION), row, margins=(14, 8, 14, 8), spacing=6)
+        self._row = row_layout(None, self.direction, row_layout(None, None, self.cancel, self.cut))
+        self._column = column_layout(
+            self, text_label(_INSTRUCTION), self._row, margins=(14, 8, 14, 8), spacing=6
+        )
         for button in (self.cut, self.cancel, self.direction):
             # A click on a button does not move the focus away from the diagram. So the Enter key
             # still starts the partition.
             button.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+
+    def fit(self, width: int) -> int:
+        """Put the buttons in two rows if they do not fit in one. Return the height for this width."""
+        for direction in (QBoxLayout.Direction.LeftToRight, QBoxLayout.Direction.TopToBottom):
+            self._row.setDirection(direction)
+            self._column.invalidate()
+            if self._column.minimumSize().width() <= width:
+                break
+        return self.heightForWidth(width)
 
     def show_plan(self, plan: PlannedPartition) -> None:
         """Show in which direction messages are lost.
@@ -104,7 +118,9 @@ class PartitionPlanner(QObject):
         """Start to plan a partition, with a suggestion for its two sides."""
         if self._moment is not None:
             state = self._moment.state
-            plan = PlannedPartition.of_network(state.network, tuple(state.hosts))
+            host = leader_of(state.hosts)
+            leader = 0 if host is None else host.id
+            plan = PlannedPartition.of_network(state.network, tuple(state.hosts), leader)
             self._set_plan(attrs.evolve(plan, direction=direction), opens_bar=True)
             self._canvas.setFocus()
             self.toggled.emit()
@@ -198,7 +214,7 @@ class PartitionPlanner(QObject):
     def place_bar(self) -> None:
         """Place the bar at the bottom of the diagram."""
         room = self._canvas.rect()
-        height = self._bar.heightForWidth(room.width())
+        height = self._bar.fit(room.width())
         self._bar.setGeometry(0, room.height() - height, room.width(), height)
 
     def _set_plan(self, plan: PlannedPartition, *, opens_bar: bool = False) -> None:

@@ -139,3 +139,12 @@ def test_opening_another_session_cancels_a_planned_partition(person: Person) -> 
     person.press("X")
     person.window.controller.open(Session.of_settings(Settings(servers=3)))
     assert not person.window.cluster.is_planning
+
+
+@pytest.mark.parametrize("width", [1024, 1280])
+def test_the_buttons_of_the_bar_have_room_for_their_texts(person: Person, width: int) -> None:
+    person.window.resize(width, 720)
+    person.press("X")
+    QApplication.processEvents()
+    for button in (bar(person).direction, bar(person).cancel, bar(person).cut):
+        assert button.width() >= button.sizeHint().width()
