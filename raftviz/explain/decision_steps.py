@@ -112,8 +112,9 @@ def hides_steps(moment: Moment) -> bool:
     Even without a mark, the values show which rule is wrong. And if only wrong steps were missing, the gaps
     would show it.
     """
-    is_hunt = moment.history.is_bug_hunt and bool(moment.variants)
-    return moment.secrecy.hides_conclusions or is_hunt or moment.hides_bug
+    if moment.secrecy.hides_conclusions:
+        return True
+    return bool(moment.variants) and (moment.history.is_bug_hunt or moment.hides_bug)
 
 
 def decision_at(moment: Moment) -> Decision | None:

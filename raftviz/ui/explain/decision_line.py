@@ -39,8 +39,13 @@ class DecisionLine(QWidget):
         """The text that the line shows."""
         return "" if self.isHidden() else "".join(label.text() for label in self._labels)
 
-    def show_decision(self, decision: "Decision | None", usual: QFont, width: int) -> None:
-        """Show as many steps as fit into ``width``. If not even one step fits, hide the line."""
+    def show_decision(
+        self, decision: "Decision | None", usual: QFont, width: int, below: int = 0
+    ) -> None:
+        """Show as many steps as fit into ``width``. If not even one step fits, hide the line.
+
+        ``below`` is the empty space below the text, in pixels.
+        """
         for texts, factor in _choices(decision):
             fonts = [changed_font(usual, factor, bold=bool(at % 2)) for at in range(len(texts))]
             widths = (
@@ -55,7 +60,8 @@ class DecisionLine(QWidget):
                     label.setFont(font)
                     set_plain(label, text)
                     label.setVisible(bool(text))
-                self.setFixedHeight(QFontMetrics(usual, self).height())
+                self.setContentsMargins(0, 0, 0, below)
+                self.setFixedHeight(QFontMetrics(usual, self).height() + below)
                 self.show()
                 return
         self.hide()

@@ -25,14 +25,17 @@ from raftviz.ui.widgets.layouts import column_layout, row_layout
 if TYPE_CHECKING:
     from raftviz.explain.decision_steps import Decision
 
-_SCALE = 1.2
+_SCALE = 1.3
 """The text size of the sentence, as a factor of the normal text size in the window."""
 
-_STEPS_SCALE = 0.9
+_STEPS_SCALE = 0.82
 """The text size of the steps, as a factor of the size of the sentence."""
 
-_LINES = 2.55
+_LINES = 2.5
 """The height of the texts, in lines of the sentence. The steps fit below two lines of smaller text."""
+
+_LEAST_HEIGHT = 64
+"""The height in pixels at the normal text size."""
 
 _SIDE, _TOP, _GAP = 16, 4, 14
 """The space in pixels beside the texts, above and below them, and before “Why?”."""
@@ -88,9 +91,11 @@ class _Sentence(GlossaryLabel):
         box = QRect(0, 0, width, 10_000)
         return QFontMetrics(font, self).boundingRect(box, Qt.TextFlag.TextWordWrap, text).height()
 
-    def least_height(self, text: str, width: int) -> int:
-        """Return the height that a text needs in the smallest size."""
-        return self._height(text, changed_font(self.usual_font(), _SMALLER[-1]), width)
+    def height_in(self, text: str, width: int, room: int) -> int | None:
+        """Return the height of a text in the largest size that fits into ``room``, or None."""
+        usual = self.usual_font()
+        heights = (self._height(text, changed_font(usual, factor), width) for factor in _SMALLER)
+        return next((height for height in heights if height <= room), None)
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -145,7 +150,7 @@ class ReasonBand(QFrame):
     def _fit(self) -> None:
         """Reserve room for the sentence and the steps, so that the cluster diagram above keeps its size."""
         metrics = QFontMetrics(self._sentence.usual_font(), self)
-        self.setFixedHeight(round(metrics.lineSpacing() * _LINES) + 2 * _TOP)
+        self.setFixedHeight(max(_LEAST_HEIGHT, round(metrics.lineSpacing() * _LINES) + 2 * _TOP))
 
     def enlarge(self, times: float) -> None:
         """Multiply the text size by a factor."""
@@ -212,8 +217,11 @@ class ReasonBand(QFrame):
         area = self.contentsRect().adjusted(_SIDE, _TOP, -_SIDE, -_TOP)
         width = area.width() - _GAP - self._why.sizeHint().width()
         room = area.height() - QFontMetrics(font, self).height()
-        fits = self._decision is not None and self._sentence.least_height(text, width) <= room
-        self.steps.show_decision(self._decision if fits else None, font, width)
+        needed = None if self._decision is None else self._sentence.height_in(text, width, room)
+        if needed is None:
+            self.steps.hide()
+        else:
+            self.steps.show_decision(self._decision, font, width, below=(room - needed) // 3)
         # Pictures are taken without an event loop, which would apply the layout.
         if (layout := self.layout()) is not None:
             layout.activate()

@@ -13,6 +13,7 @@ from raftviz.reference.rulebook import CHAPTERS, RULES, Rule
 from raftviz.session.branch_index import EventIndex
 from raftviz.sim.history import Moment
 from raftviz.sim.units import ms
+from raftviz.ui.common.fonts import changed_font
 from raftviz.ui.common.hover import show_clickable, show_tooltip
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
@@ -166,7 +167,9 @@ class RuleDelegate(RowDelegate):
         font = self._list.font()
         line = QFontMetrics(font).lineSpacing()
         if isinstance(row, str):
-            return QSize(width, round(2.2 * line))
+            metrics = QFontMetrics(changed_font(font, bold=True))
+            box = metrics.boundingRect(0, 0, width - 20, 10_000, Qt.TextFlag.TextWordWrap, row)
+            return QSize(width, box.height() + round(1.2 * line))
         key = (width, line, row.id)
         if key not in self._heights:
             room = self.places(QRect(0, 0, width, 10), font)["words"]
@@ -182,7 +185,7 @@ class RuleDelegate(RowDelegate):
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         if isinstance(row, str):
-            self._paint_title(painter, option.rect, row, 10)
+            self._paint_title(painter, option.rect, row, 10, wraps=True)
         else:
             self._paint_ground(painter, option.rect, standing.heat, option.state)
             self._paint_rule(painter, option.rect, self._list.font(), row, standing)

@@ -6,13 +6,13 @@ from functools import partial
 import attrs
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QListView, QTextBrowser
+from PySide6.QtWidgets import QListView, QSizePolicy
 
 from raftviz.explain.bug_text import bug_sentence
 from raftviz.raft import rules as functions
 from raftviz.reference.glossary import words_in
 from raftviz.reference.rulebook import RULES, fired
-from raftviz.reference.source_code import SourceMissingError, source_of
+from raftviz.reference.source_code import SourceMissingError, source_of, without_docstring
 from raftviz.session.branch_index import EventIndex, Indexes
 from raftviz.session.session import Session
 from raftviz.sim.history import Moment
@@ -50,7 +50,6 @@ class RulesView(IndexedView[EventIndex]):
         self.steps.code_wanted.connect(self._show_function)
         self.list = RulesList(self.turn)
         self.code = PageBrowser("Code of the rule", margin=12)
-        self.code.setLineWrapMode(QTextBrowser.LineWrapMode.NoWrap)
         self.code.setVisible(False)
         self._note = text_label(tone="muted")
         self._note.setContentsMargins(14, 8, 14, 2)
@@ -71,13 +70,13 @@ class RulesView(IndexedView[EventIndex]):
 
     def _fill(self, actions: Mapping[str, QAction]) -> None:
         split = movable_parts(self.steps, self.list, self.code, heights=(250, 300, 300))
+        # The parts scroll by themselves, so they must not make the whole panel scroll, too.
+        split.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
         self.switch = tool_button("Code", tip="Show the Python code of the selected rule   Ctrl+U")
         self.switch.setCheckable(True)
         self.switch.toggled.connect(self._switch_code)
         last, following = (action_button(actions[id_]) for id_ in ("rule-last", "rule-next"))
-        row = row_layout(
-            None, last, following, None, self.switch, margins=(10, 6, 10, 8), spacing=8
-        )
+        row = row_layout(None, last, following, None, self.switch, margins=6, spacing=6)
         self.broken = text_label(tone="strong")
         self.broken.setContentsMargins(14, 2, 14, 2)
         self.broken.hide()
@@ -176,12 +175,14 @@ class RulesView(IndexedView[EventIndex]):
         self.look_at(next(rule for rule in (*used, *RULES) if function in RULES[rule].code))
         self._function = function
         self.list.hide()
+        self._words.hide()
         self.switch.setChecked(True)
         self._show_code()
 
     def _show_list(self) -> None:
         self._function = None
         self.list.show()
+        self._show_words()
         self._show_code()
 
     def turn(self, where: str) -> None:
@@ -239,9 +240,15 @@ class RulesView(IndexedView[EventIndex]):
 
     def _piece(self, thing: Callable[..., object], colored: Callable[..., str]) -> str:
         try:
-            pieces = [colored(source_of(one), self._theme) for one in self._followed(thing)]
+            sources = [source_of(one) for one in self._followed(thing)]
         except SourceMissingError as error:
             return f"<p>{error}.</p>"
+        # Beside the steps, the panel has room only for the statements of the function.
+        is_short = self._function is not None
+        pieces = (
+            colored(without_docstring(one) if is_short else one, self._theme, wraps=is_short)
+            for one in sources
+        )
         return "<p><b>A bug is enabled. The servers use this code instead:</b></p>".join(pieces)
 
     def _followed(self, thing: Callable[..., object]) -> list[Callable[..., object]]:

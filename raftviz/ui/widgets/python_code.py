@@ -14,12 +14,13 @@ from raftviz.ui.common.fonts import CODE_POINTS, mono_font
 from raftviz.ui.common.theme import Theme
 
 
-def colored(source: Source, theme: Theme) -> str:
+def colored(source: Source, theme: Theme, *, wraps: bool = False) -> str:
     """Return Python code as HTML, with its file, its line number and the colors of a theme."""
     where = f"{source.path}, line {source.line}"
+    style = "margin: 0; white-space: pre-wrap" if wraps else "margin: 0"
     return (
         f'<p style="margin: 10px 0 2px 0; color: {theme.muted}">{escape(where)}</p>'
-        f'<pre style="margin: 0">{_highlighted(source.text, theme)}</pre>'
+        f'<pre style="{style}">{_highlighted(source.text, theme)}</pre>'
     )
 
 
