@@ -119,10 +119,9 @@ class RulePhrases:
         return _timer(result)
 
     def hears_from_leader(self, result: bool, server: Server, recently: bool) -> StepPhrase:
-        # The vote needs the opposite of this rule, so the mark shows whether the server can go on.
-        if result:
-            return StepPhrase("still hears from a leader", holds=False)
-        return StepPhrase("knows no working leader", holds=True)
+        hears = recently and server.current_term
+        text = "still hears from a leader" if hears else "knows no working leader"
+        return StepPhrase(text, not result)  # a vote needs the opposite of this rule
 
     def may_vote(self, result: bool, voted_for: int, candidate: int) -> StepPhrase:
         voted = "itself" if voted_for == self.server.id else self.naming.name(voted_for)

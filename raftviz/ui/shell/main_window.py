@@ -219,6 +219,7 @@ class MainWindow(WindowParts):
         self.inspector.controls.acted.connect(controller.dispatch)
         self.inspector.field_asked.connect(lambda field: self.context.show_in_panel("why", field))
         self.why.asked.connect(self._ask_of_last)
+        self.why.steps_wanted.connect(lambda: self.context.open_panel("rules"))
         for view in (self.why, self.inspector):
             view.word_wanted.connect(lambda word: self.context.show_in_panel("glossary", word))
 

@@ -283,19 +283,19 @@ COMMANDS: tuple[Command, ...] = (
     Command.for_panel("timeline", "View", ("Ctrl+6",), "Show the events of each server over time."),
     Command.for_panel(
         "rules", "View", ("F2",),
-        "Show the rules of Raft, and mark the rules that the servers used in the last event.",
+        "Show the steps of the last decision with their values, and the rules of Raft with their code.",
     ),
     Command(
         "rule-next", "Next use of the rule", "View", ("Ctrl+.",),
         "Go to the next event in which a server uses the rule that is selected in the Rules panel. If "
         "there is no such event yet, continue the simulation until a server uses this rule.",
-        lambda c: c.open_panel("rules").turn("next"), short="Next use ▶",
+        lambda c: c.open_panel("rules").turn("next"), short="Next ▶",
         formerly=("Next time of the rule",),
     ),
     Command(
         "rule-last", "Previous use of the rule", "View", ("Alt+.",),
         "Go back to the previous event in which a server uses the rule that is selected in the Rules panel.",
-        lambda c: c.open_panel("rules").turn("last"), short="◀ Previous use",
+        lambda c: c.open_panel("rules").turn("last"), short="◀ Previous",
         formerly=("Last time of the rule",),
     ),
     Command(

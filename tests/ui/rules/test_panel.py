@@ -264,3 +264,11 @@ def test_a_click_on_a_step_shows_only_its_function(person: Person) -> None:
     assert view.list.rule.id == "vote-once"
     view.toggle_code()
     assert view.list.isVisible()
+
+
+def test_a_click_on_the_steps_below_the_sentence_opens_the_panel(person: Person) -> None:
+    step_to(person, "grant-vote")
+    person.window.context.open_panel("inspector")
+    band = person.window.why
+    QTest.mouseClick(band, LEFT, pos=band.steps.geometry().center())
+    assert rules(person).steps.isVisible()
