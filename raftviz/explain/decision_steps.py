@@ -1,4 +1,7 @@
-"""The steps of a server's decision, with their values: “✓ term 2 ≥ 2 · ✗ has voted for S1 → refuses”."""
+"""The steps of a server's decision, with their values.
+
+An example is “✓ term 2 ≥ 2 · ✗ has voted for S1 → refuses”.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator

@@ -60,7 +60,8 @@ STOPS = (
     Stop(
         "Why did this happen?",
         "The highlighted sentence tells the last event that matters, with its section of the Raft "
-        "paper. Click the sentence to see the causes and effects of the event.",
+        "paper. Click the sentence to see the causes and effects of the event. The line below "
+        "it shows what the server checked. Click this line to see all steps and their code.",
         "reason",
     ),
     Stop(

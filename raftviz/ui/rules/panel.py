@@ -5,7 +5,7 @@ from functools import partial
 
 import attrs
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QAction
+from PySide6.QtGui import QAction, QTextCursor
 from PySide6.QtWidgets import QListView, QSizePolicy
 
 from raftviz.explain.bug_text import bug_sentence
@@ -30,6 +30,9 @@ from raftviz.ui.widgets.safe_html import PageBrowser
 
 NO_RULE = "Select a rule first: click it, or use the arrow keys."
 FIRST_TIME = "No earlier event uses this rule."
+
+_MOST_STEPS = 0.7
+"""The largest share of the height that the steps take by themselves."""
 
 
 class RulesView(IndexedView[EventIndex]):
@@ -69,7 +72,9 @@ class RulesView(IndexedView[EventIndex]):
         self.list.selectionModel().currentChanged.connect(self._show_code)
 
     def _fill(self, actions: Mapping[str, QAction]) -> None:
-        split = movable_parts(self.steps, self.list, self.code, heights=(250, 300, 300))
+        split = self._split = movable_parts(
+            self.steps, self.list, self.code, heights=(250, 300, 300)
+        )
         # The parts scroll by themselves, so they must not make the whole panel scroll, too.
         split.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
         self.switch = tool_button("Code", tip="Show the Python code of the selected rule   Ctrl+U")
@@ -99,6 +104,15 @@ class RulesView(IndexedView[EventIndex]):
         if moment != self._stepped or moment.hides_bug != self._hid_bug:
             self._stepped, self._hid_bug = moment, moment.hides_bug
             self.steps.show_moment(moment, self._theme)
+        self._make_room_for_steps()
+
+    def _make_room_for_steps(self) -> None:
+        """Enlarge the steps so that they need no scroll bar. They never shrink, so the list stays calm."""
+        steps, *others = self._split.sizes()
+        wanted = min(self.steps.needed_height, round(_MOST_STEPS * (steps + sum(others))))
+        if wanted > steps and (rest := sum(others)):
+            left = steps + rest - wanted
+            self._split.setSizes([wanted, *(size * left // rest for size in others)])
 
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme``."""
@@ -237,6 +251,7 @@ class RulesView(IndexedView[EventIndex]):
         self.code.setFont(mono_font(8.5))
         things = rule.code if self._function is None else (self._function,)
         self.code.setHtml("".join(self._piece(thing, colored) for thing in things))
+        self.code.moveCursor(QTextCursor.MoveOperation.Start)
 
     def _piece(self, thing: Callable[..., object], colored: Callable[..., str]) -> str:
         try:

@@ -268,7 +268,7 @@ def test_a_click_on_a_step_shows_only_its_function(person: Person) -> None:
 
 def test_a_click_on_the_steps_below_the_sentence_opens_the_panel(person: Person) -> None:
     step_to(person, "grant-vote")
-    person.window.context.open_panel("inspector")
+    assert person.window.panels["rules"].view is None
     band = person.window.why
     QTest.mouseClick(band, LEFT, pos=band.steps.geometry().center())
     assert rules(person).steps.isVisible()
