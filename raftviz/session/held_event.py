@@ -4,6 +4,7 @@ from raftviz.session.milestone_index import moment_after
 from raftviz.session.milestones import Milestone, Topic, Weight
 from raftviz.session.session import Session
 from raftviz.sim.history import Branch, Moment
+from raftviz.sim.secrecy import NO_SECRETS
 
 HOLD_S = 2.0
 """During playback, the sentence stays for this number of seconds, unless a heavier milestone happens."""
@@ -25,13 +26,14 @@ class HeldEvent:
         self._waiting: list[Milestone] = []
         """The milestones that can be told next: the heaviest one since the told event, and the last one."""
         self._since_s = 0.0
+        self._secrecy = NO_SECRETS
 
     def follow(self, session: Session, now_s: float) -> bool:
-        """Choose an event for the new displayed time. Return whether the chosen event has changed.
+        """Choose an event for the new displayed time. Return whether the sentence can have changed.
 
         ``now_s`` is the real time in seconds.
         """
-        before, branch, count = (self._branch, self._count), session.branch, session.count
+        before, branch, count = self._shown, session.branch, session.count
         is_next = branch is self._branch and self._read <= count
         if (
             session.playback.playing
@@ -46,8 +48,13 @@ class HeldEvent:
             is_told = told is not None and told.number + 1 == moment.count
             self._tell(moment.count, told.weight if told and is_told else Weight.DETAIL, now_s)
             self._waiting = []
-        self._branch, self._read = branch, count
-        return before != (self._branch, self._count)
+        self._branch, self._read, self._secrecy = branch, count, session.spoilers.secrecy
+        return before != self._shown
+
+    @property
+    def _shown(self) -> tuple[object, ...]:
+        """Everything on which the words of the sentence depend."""
+        return self._branch, self._count, self._weight, self._secrecy.hides_conclusions
 
     def _tell_next(self, now_s: float) -> None:
         if not self._waiting:

@@ -11,6 +11,7 @@ from raftviz.session.milestone_index import MOST_STOPS
 from raftviz.session.milestones import Topic, Weight
 from raftviz.session.session import Session
 from raftviz.sim.actions import types as acts
+from raftviz.sim.secrecy import OPEN_QUESTION
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
 from tests.session.stories import ELECTED, OVERWRITTEN, TRAFFIC, played, shipped, told_kinds
@@ -139,3 +140,10 @@ def test_auto_speed_is_slow_at_the_first_copy_of_an_own_command():
     time_us = session.branch[copy.number].time_us
     slow = session.history.settings.heartbeat_us / HEARTBEAT_S / NOTABLE_SLOWDOWN
     assert speed_at(time_us, SpeedLimits(session).around(time_us)) <= slow
+
+
+def test_the_sentence_changes_when_a_question_begins_to_hide_conclusions():
+    session, held = shipped("split-vote"), HeldEvent()
+    held.follow(session, 0.0)
+    session.spoilers.of_lesson = lambda: OPEN_QUESTION
+    assert held.follow(session, 0.0)

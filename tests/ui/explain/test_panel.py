@@ -11,11 +11,10 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.checks.properties import ELECTION_SAFETY, Violation
 from raftviz.explain.navigation import NavigationHistory
-from raftviz.explain.outcomes import headline, silence
+from raftviz.explain.outcomes import moment_headline, silence
 from raftviz.explain.page import PageLink, ReasonText
 from raftviz.files.scenario_files import read_scenario
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.messages import AppendEntriesResponse, ClientRequest
 from raftviz.raft.server import Candidate
 from raftviz.session.notability import Notability, notability
@@ -337,15 +336,17 @@ class TestWaysToOpen:
         person.press("Q")
         assert view(person).walk.subject == PickedEvent(explained)
 
-    def test_the_band_shows_the_last_event_while_paused(self, person: Person) -> None:
+    def test_the_band_shows_the_last_milestone_while_paused(self, person: Person) -> None:
         band = person.window.why
         person.press("Space")
         person.wait(5.0, frames=50)
-        notable = band.accessibleDescription()
         person.press("Space")
-        last = person.session.moment.last
-        assert last is not None
-        assert band.accessibleDescription() == headline(last, STANDARD_NAMING).sentence != notable
+        told = person.session.told_moment
+        assert told.count < person.session.count
+        assert band.accessibleDescription().startswith(moment_headline(told, []).sentence)
+        person.press("Right")
+        stepped = moment_headline(person.session.moment, [])
+        assert band.accessibleDescription().startswith(stepped.sentence)
 
     def test_the_band_says_whose_timer_expires_after_a_crash_of_the_leader(
         self, person: Person
