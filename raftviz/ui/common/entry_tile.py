@@ -72,8 +72,9 @@ def _write_entry(painter: QPainter, room: QRectF, entry: Entry, family: str, ink
         has_dots = members is not None and high + 2 >= _HIGH and members.members[-1] <= _MOST_DOTS
         upper, lower = (0.34, 0.32) if has_dots else (0.4, 0.5)
         size = min(0.36 * high, 0.33 * wide)
+        term_size = max(10, min(0.29 * high, 0.5 * wide))
         above = QRectF(x + 2, y + 1, wide - 2, upper * high)
-        write_fitted(painter, above, term, family, max(10, 0.8 * size), ink, align=LEFT)
+        write_fitted(painter, above, term, family, term_size, ink, align=LEFT)
         below = QRectF(x, y + upper * high, wide, lower * high)
         write_fitted(painter, below, words, family, max(12, size), ink, bold=True)
         if members is not None and has_dots:

@@ -228,23 +228,23 @@ class LogsScene:
             default=NEVER,
         )
 
-    def _arriving(self, row: LogRow) -> dict[int, tuple[Entry, int, int, int]]:
-        """Return the visible entries that are on their way, with their leader and the times of landing."""
-        (first, last), found = self.columns, dict[int, tuple[Entry, int, int, int]]()
+    def _arriving(self, row: LogRow) -> dict[int, tuple[Entry, int, int]]:
+        """Return the visible entries that are on their way, with the times of landing."""
+        (first, last), found = self.columns, dict[int, tuple[Entry, int, int]]()
         mine = [one for one in self.table.replication.arrivals if one.follower == row.server]
         for one in sorted(mine, key=lambda one: -one.lands_us):
             start = one.entries[0].index
             for entry in one.entries[max(0, first - start) : max(0, last - start + 1)]:
                 is_stored = row.log.term_at(entry.index) == entry.term
                 if entry.index > row.log.snapshot_index and not is_stored:
-                    found[entry.index] = entry, one.leader, one.lands_us, one.arrives_us
+                    found[entry.index] = entry, one.lands_us, one.arrives_us
         return found
 
     def _slots(self, at: int, tags: dict[int, _Tag | None]) -> Iterator[Piece]:
         """Yield a slot for each entry that is on its way, and the tile that lands in this slot."""
         grid, row = self.grid, self.table.rows[at]
         size = min(11 * grid.unit, grid.entry_height / 2)
-        for index, (entry, leader, lands_us, arrives_us) in self._arriving(row).items():
+        for index, (entry, lands_us, arrives_us) in self._arriving(row).items():
             box = grid.cell(index, grid.y(at))
             if index not in tags:
                 yield Piece(AreaLook("muted", 1.2, dotted=True), box.grown(-0.5, -0.5))
@@ -255,30 +255,31 @@ class LogsScene:
                         y = box.y + box.h / 2 + (line - 1) * size
                         yield Piece(TextLook(words, size), box._replace(y=y, h=size))
             if lands_us < NEVER:
-                dy = grid.pitch * (0.5 if leader > row.server else -0.5)
-                motion = Motion(lands_us, arrives_us, 0.0, dy, appears=True)
+                motion = Motion(lands_us, arrives_us, 0.8 * grid.column, 0.0, appears=True)
                 yield Piece(TileLook(_plain(entry)), box, motion)
 
     def _tags(self, tags: dict[int, _Tag | None], y: float, high: float) -> Iterator[Piece]:
-        """Yield one tag for each run of entries with the same tag. Tags never cover each other."""
-        grid, size, placed = self.grid, max(9, high - 3), list[tuple[_Tag, float, float]]()
-        for tag, run in groupby(sorted(tags), tags.get):
-            if tag is not None:
-                indexes = [*run]
-                wide = text_width(tag[0], size, bold=tag[1] != "muted") + 4
-                left, right = grid.x(indexes[0]), grid.x(indexes[-1] + 1)
-                if len(set(tags.values()) - {None}) == 1:
-                    wide = max(wide, right - left - 8)
-                free = sum(placed[-1][1:]) + 2 if placed else grid.left - 2
-                placed.append((tag, max((left + right - wide) / 2, free), wide))
-        limit = grid.width - 2
-        while len(placed) > 1 and sum(wide + 2 for _, _, wide in placed) > limit - grid.left + 2:
-            placed.remove(max(placed, key=lambda one: one[0][1] == "muted"))
-        for (text, ink), x, wide in reversed(placed):
-            limit = min(x, limit - wide)
-            look = TextLook(text, size, ink, bold=ink != "muted", framed=True)
-            yield Piece(look, Box(limit, y, wide, high))
-            limit -= 2
+        """Yield one tag for each run of entries with the same tag.
+
+        The important tags are placed first. A tag without room at its entries is left to the tooltip.
+        """
+        grid, size, taken = self.grid, max(9, high - 3), list[Box]()
+        runs = [(tag, [*run]) for tag, run in groupby(sorted(tags), tags.get) if tag is not None]
+        for (text, ink), run in sorted(runs, key=lambda one: one[0][1] == "muted"):
+            left, right = grid.x(run[0]), grid.x(run[-1] + 1)
+            wide = text_width(text, size, bold=ink != "muted") + 4
+            if len(runs) == 1:
+                wide = max(wide, right - left - 8)
+            middle = max(grid.left - 2, min((left + right - wide) / 2, grid.width - 2 - wide))
+            beside = (x for box in taken for x in (box.x + box.w + 2, box.x - wide - 2))
+            for x in (middle, *beside):
+                box = Box(x, y, wide, high)
+                is_near = x < right - grid.column / 3 and x + wide > left + grid.column / 3
+                fits = grid.left - 2 <= x <= grid.width - 2 - wide
+                if is_near and fits and not any(map(box.touches, taken)):
+                    taken.append(box)
+                    yield Piece(TextLook(text, size, ink, bold=ink != "muted", framed=True), box)
+                    break
 
     def _indexes(self, row: LogRow, y: float, high: float) -> Iterator[Piece]:
         """Yield the leader's match_index and next_index for a follower, each with its name and value."""

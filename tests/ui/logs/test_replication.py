@@ -68,7 +68,7 @@ def test_a_tile_lands_in_its_slot_until_the_request_arrives():
     slot = grid.cell(2, grid.y(arrival.follower - 1))
     tile = next(p for p in pieces(moment) if p.motion and p.motion.appears and p.box == slot)
     early, late = tile.at(arrival.lands_us + 1), tile.at(arrival.arrives_us - 1)
-    assert early[0].y < late[0].y == pytest.approx(slot.y, abs=0.1)
+    assert early[0].x > late[0].x == pytest.approx(slot.x, abs=0.1)
     assert tile.at(None)[1] == tile.at(moment.time_us)[1] == 0 < early[1] < late[1]
 
 
@@ -94,6 +94,16 @@ def test_each_result_of_the_consistency_check_marks_both_entries():
     seen = [set(texts(moment)) for moment in moments(repair())]
     assert labels <= set().union(*seen)
     assert all(scene.COMPARED in one for one in seen if one & labels)
+
+
+def test_the_result_of_a_check_stands_below_its_entry():
+    for moment in moments(repair()):
+        table = table_at(moment)
+        grid = grid_for(table, *ROOM, 1)
+        for check in table.replication.checks:
+            marks = scene.LogsScene(table, grid).marks(check.follower - 1)
+            box = next(p.box for p in marks if getattr(p.look, "text", "") == check.label)
+            assert box.x < grid.x(check.index) + grid.column / 2 < box.x + box.w
 
 
 def test_a_conflicting_entry_is_struck_out_before_it_is_deleted():
