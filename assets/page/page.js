@@ -131,6 +131,11 @@
       if (data.symbols[symbol][4]) this.named.push([symbol, x, y, prefix]);
     }
 
+    line(...ends) {
+      const [x1, y1, x2, y2] = ends.map((value) => value * this.scale);
+      Object.assign(this.context, { strokeStyle: theme().muted, lineWidth: this.scale }).stroke(new Path2D(`M${x1},${y1}L${x2},${y2}`));
+    }
+
     /** Place a symbol. If it is a timer, show only the fraction `left` of its ring. */
     place([symbol, x, y, knob, radius, fraction], left = fraction) {
       if (!knob) return this.put(symbol, x, y);
@@ -283,7 +288,9 @@
         const all = this.diagram.messages;
         const sent = rank(all.length, (i) => all[i][0], count);
         this.flying = [];
-        for (let i = 0; i < sent; i++) if (all[i][0] + all[i][1] > count) this.flying.push(all[i]);
+        for (let i = 0; i < sent; i++) if (all[i][1] > count) this.flying.push(all[i]);
+        // After its times, a message can have a caption: its symbol, its places, its rank and its id.
+        this.flying.sort((a, b) => (a[8] ?? 99) - (b[8] ?? 99) || a[9] - b[9] || 0);
       }
       this.showDiagram();
       this.chooseSentence(now);
@@ -302,11 +309,18 @@
       const layer = (track) => diagram.lists[valueAt(track, count)].forEach((spot) => board.place(spot));
       board.clear();
       layer(diagram.links);
-      const places = this.flying.map(([, , symbol, route, since, duration]) => {
-        const [tail, x, y, endX, endY] = diagram.routes[route];
+      const places = this.flying.map(([, , symbol, route, since, duration, caption, spots]) => {
+        const [tail, arrow, x, y, endX, endY] = diagram.routes[route];
         const part = duration ? clamp((time - since) / duration, 0, 1) : 0;
-        return [tail, symbol, x + (endX - x) * part, y + (endY - y) * part];
+        return [tail, symbol, x + (endX - x) * part, y + (endY - y) * part, caption, spots, arrow];
       });
+      const captioned = places.slice(0, diagram.captions[0]).filter((place) => place[4]);
+      for (const arrow of new Set(captioned.map((place) => place[6]))) board.put(arrow);
+      const lost = diagram.losses.filter(([first, since, duration]) => first <= count && since <= time && time < since + duration);
+      const captions = this.placed([...captioned.map((place) => place.slice(2)), ...lost.reverse().map((one) => one.slice(3))]);
+      for (const [, x, y, dotX, dotY, wide, high] of captions) {
+        if (Math.abs(x - dotX) > wide || Math.abs(y - dotY) > high) board.line(dotX, dotY, clamp(dotX, x - wide + high, x + wide - high), y);
+      }
       for (const [tail, , x, y] of places) board.put(tail, x, y);
       for (const [, symbol, x, y] of places) board.put(symbol, x, y);
       for (const path of diagram.fading) {
@@ -323,8 +337,26 @@
         const [spot, since, duration] = valueAt(track, count) ?? [];
         if (duration) board.place(diagram.lists[spot], clamp(1 - (time - since) / duration, 0, 1));
       }
-      layer(diagram.resting);
-      layer(diagram.servers);
+      [diagram.clients, diagram.resting, diagram.servers].forEach(layer);
+      for (const [symbol, x, y] of captions) board.put(symbol, x, y, "Says: ");
+    }
+
+    /** Return the captions that have room, as `placed` in raftviz/ui/cluster/captions.py does. */
+    placed(wanted) {
+      const { captions, lists, places } = this.diagram;
+      const [most, tried, gap] = captions;
+      const taken = lists[valueAt(this.diagram.taken, this.count)].map(([x, y, w, h]) => [x + w / 2, y + h / 2, w / 2 + gap, h / 2 + gap]);
+      return wanted.slice(0, most).flatMap(([x, y, symbol, number]) => {
+        const [[x1, y1, x2, y2], ...spots] = places[number];
+        const [wide, high] = data.symbols[symbol].slice(2, 4).map((side) => side / 2 - 1);
+        const isFree = ([a, b]) => !taken.some(([x, y, w, h]) => Math.abs(b - y) < high + h && Math.abs(a - x) < wide + w);
+        const [dx, dy] = [x2 - x1, y2 - y1];
+        const part = clamp(((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1), 0, 1);
+        const away = ([a, b]) => Math.hypot(a - x, b - y);
+        const at = [[x1 + dx * part, y1 + dy * part]].find(isFree) ?? spots.sort((a, b) => away(a) - away(b)).slice(0, tried).find(isFree);
+        if (at) taken.push([...at, wide + gap, high + gap]);
+        return at ? [[symbol, ...at, x, y, wide, high]] : [];
+      });
     }
 
     /** Scroll the logs. If `scroll` is null, they show the same columns as the window. */
@@ -427,6 +459,9 @@
           link.hidden = !isOpen(this.chapters[at]);
           link.classList.toggle("current", at === current);
         });
+        // Scroll only the list, not the page.
+        const link = this.links[current];
+        if (link) link.parentNode.scrollTop = link.offsetTop - link.parentNode.clientHeight / 2;
         this.parts.chapters.hidden = !this.chapters.some(isOpen);
         for (const part of [this.noteLine, ...this.bugCards]) part.hidden = !!question();
       }

@@ -21,13 +21,13 @@ from raftviz.explain.story import Story
 from raftviz.files.startup_document import open_session
 from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.sim.units import ms
+from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common.theme import DARK, LIGHT
 from raftviz.ui.logs.layout import entry_words
 from raftviz.ui.logs.model import cells, table_of
 from raftviz.ui.logs.widget import LogsView
-from raftviz.ui.share.diagram_tracks import TEXT_SCALE
-from raftviz.ui.share.page import STAGE
+from raftviz.ui.share.page import STAGE, TEXT_SCALE
 from raftviz.ui.stage.layout import stage_layout
 from tests.browsers.browser import BROWSERS, LAPTOP, PHONE, Browser
 from tests.ui.share.pages import session_of, step_of, whole, write_page
@@ -124,6 +124,10 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
             assert sum(not line.startswith(("S", "Lost")) for line in shown) == len(
                 picture.messages
             )
+            captions = [line for line in shown if line.startswith("Says: ")]
+            same_size = cluster_picture(moment, time_us, PARTS.ring[2:], text_scale=TEXT_SCALE)
+            for line, sign in zip(captions, same_size.captions, strict=True):
+                assert sign.face.words in line
             assert said(browser) == window.why.accessibleDescription()
 
 

@@ -112,7 +112,7 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
         # Two branches can use the same id for different messages. So compare the messages themselves.
         kept = old.get(flight.id)
         if kept is None or kept[0] is not flight:
-            way = _way(plan, moment, flight, tags=tags)
+            way = way_of(plan, moment, flight, tags=tags)
             kept = (flight, way, _course(way), flight.due_us)
         every[flight.id] = kept
         return kept
@@ -127,7 +127,7 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
             losses.append((_lost(plan, way), record.time_us, part))
         elif isinstance(event, Acted) and isinstance(event.act, Deliver):
             for flight in record.flights:
-                way = _way(plan, moment, flight, tags=tags)
+                way = way_of(plan, moment, flight, tags=tags)
                 jumps.append((way, record.time_us, flight.progress))
     return Trajectories(
         plan,
@@ -168,7 +168,8 @@ def _course(way: Way) -> LinearMotion:
     return x, rate * (line.x2 - line.x1), y, rate * (line.y2 - line.y1)
 
 
-def _way(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
+def way_of(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
+    """Return the trajectory of a message. If ``tags`` is False, it has no caption."""
     message, held = flight.message, isinstance(flight, HeldFlight)
     shape = "box" if flight.unknown & DECIDING_FIELDS else shape_of(message)
     words = message_words(moment, flight) if tags and plan.has_labels else None

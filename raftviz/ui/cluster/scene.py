@@ -150,6 +150,14 @@ def _static_parts(
     return still, tuple(state.hosts.values()), laid
 
 
+def with_clients(picture: ClusterPicture, plan: Layout, moment: Moment) -> ClusterPicture:
+    """Return a diagram with the clients of another moment, and with their links."""
+    state = moment.state
+    between = [link for link in picture.links if link.source > 0]
+    clients = tuple(_client(plan, client, moment.naming) for client in state.clients.values())
+    return attrs.evolve(picture, clients=clients, links=(*between, *_client_links(plan, state)))
+
+
 def _client_links(plan: Layout, state: State) -> Iterator[LinkLine]:
     """Yield the links of clients.
 

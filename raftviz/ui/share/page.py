@@ -44,7 +44,8 @@ from raftviz.ui.help.legend_model import LEGEND, Row
 from raftviz.ui.help.legend_panel import paint_chart_sample
 from raftviz.ui.logs.model import LogsTable
 from raftviz.ui.share.chart_tracks import ChartSymbols, timelines
-from raftviz.ui.share.diagram_tracks import DiagramSymbols, DiagramTracks
+from raftviz.ui.share.diagram_symbols import DiagramSymbols
+from raftviz.ui.share.diagram_tracks import DiagramTracks
 from raftviz.ui.share.drawings import THEMES, Drawings, Table
 from raftviz.ui.share.log_tracks import LogTracks
 from raftviz.ui.share.sentence_tracks import SentenceTracks
@@ -55,8 +56,11 @@ from raftviz.ui.widgets.pixmap_cache import NoCache
 MAX_SYMBOLS = 100_000
 """The maximum number of different symbols in a page. Each command needs about eight."""
 
-STAGE, COMPARED_STAGE = (900, 410), (720, 380)
+STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 """The size of the stage of one run, and of each side of a comparison. A page scales it to the screen."""
+
+TEXT_SCALE = 1.2
+"""The text size in the ring of one run. With it, the labels are still readable on a phone."""
 
 _AT_A_TIME = 20
 """The number of events to read before the window can respond again."""
@@ -151,8 +155,9 @@ class PageExport:
         """Return everything that the page shows about one branch."""
         start = stretch.start
         start_us, violations = int(start.time_us), stretch.violations
-        stage = stage_layout(STAGE if len(run.stretches) == 1 else COMPARED_STAGE)
-        diagram = DiagramTracks(self._diagram, start_us, stage.ring[2:])
+        size, text_scale = (STAGE, TEXT_SCALE) if len(run.stretches) == 1 else (COMPARED_STAGE, 1.0)
+        stage = stage_layout(size)
+        diagram = DiagramTracks(self._diagram, start_us, stage.ring[2:], text_scale)
         logs = LogTracks(self._drawings, self._family, stretch.moment(start.count), stage.logs[2:])
         sentences, broken = SentenceTracks(self._texts, stretch), dict[int, str]()
         chapters: list[tuple[Any, ...]] = [

@@ -12,9 +12,11 @@ from raftviz.ui.logs.layout import grid_for
 from raftviz.ui.logs.model import table_at
 from raftviz.ui.logs.scene import logs_pieces
 from raftviz.ui.share import diagram_tracks
-from raftviz.ui.share.diagram_tracks import TEXT_SCALE, DiagramSymbols, DiagramTracks
+from raftviz.ui.share.diagram_symbols import DiagramSymbols
+from raftviz.ui.share.diagram_tracks import DiagramTracks
 from raftviz.ui.share.drawings import Drawings
 from raftviz.ui.share.log_tracks import LogTracks
+from raftviz.ui.share.page import TEXT_SCALE
 from tests.ui.share.pages import session_of, whole
 
 pytestmark = pytest.mark.usefixtures("qapp")
@@ -55,7 +57,7 @@ RUNS = pytest.mark.parametrize(
 
 def ring_tracks(stretch):
     symbols = DiagramSymbols(Drawings(), "")
-    tracks = DiagramTracks(symbols, 0, SIZE)
+    tracks = DiagramTracks(symbols, 0, SIZE, TEXT_SCALE)
     for count, moment in enumerate(stretch.moments()):
         tracks.note(count, moment, {})
     return symbols, tracks.data
@@ -67,11 +69,15 @@ def test_the_ring_equals_that_of_the_window_after_each_event(run):
     symbols, data = ring_tracks(stretch)
     for count, moment in enumerate(stretch.moments()):
         picture = cluster_picture(moment, moment.time_us, SIZE, text_scale=TEXT_SCALE)
-        for layer in ("links", "resting", "servers"):
+        for layer in ("links", "clients", "resting", "servers"):
             shown = data["lists"][value_at(data[layer], count)]
             assert shown == tuple(getattr(symbols, layer)(picture)), (count, layer)
-        flying = [one[2] for one in data["messages"] if one[0] <= count < one[0] + one[1]]
-        assert sorted(flying) == sorted(map(symbols.message, picture.messages.ways))
+        flying = [one for one in data["messages"] if one[0] <= count < one[1]]
+        ways = picture.messages.ways
+        assert sorted(one[2] for one in flying) == sorted(map(symbols.message, ways))
+        assert {one[-1]: one[6] for one in flying if one[6:]} == {
+            way.flight_id: symbols.caption(way.caption.face) for way in ways if way.caption
+        }
 
 
 class Looks(Drawings):
