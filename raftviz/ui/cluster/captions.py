@@ -20,7 +20,7 @@ from raftviz.ui.common.message_symbols import Shape
 MOST_CAPTIONS = 10
 """The maximum number of messages with a caption. More captions would hide the links."""
 
-MOST_TRIED = 16
+MOST_TRIED = 40
 """The number of other places that are tried for a caption, beginning at its message."""
 
 GAP = 2.0
@@ -72,33 +72,31 @@ def _places(
     (ux, uy), reach = link.direction, TIMER_REACH * plan.radius
     # At this distance, the caption touches the link with its edge.
     aside = abs(uy) * half_w + abs(ux) * half_h
-    near = 3.4 * aside + hypot(half_w, half_h) + reach
-    servers = [spot for spot in plan.servers.values() if link.distance(spot.x, spot.y) < near]
     clients = [box.grown(half_w + GAP, half_h + GAP) for box in plan.client_boxes]
 
-    def place(step: int, shift: float) -> Point | None:
-        x, y = link.at(step / _STEPS)
-        x = min(max(x - uy * shift, half_w + 1), plan.width - half_w - 1)
-        y += ux * shift
+    def place(x: float, y: float) -> Point | None:
+        x = min(max(x, half_w + 1), plan.width - half_w - 1)
         if not half_h < y < plan.footer.y - half_h or any(box.contains(x, y) for box in clients):
             return None
-        for spot in servers:
+        for spot in plan.servers.values():
             dx, dy = abs(x - spot.x) - half_w, abs(y - spot.y) - half_h
             if dx < reach and dy < reach and hypot(max(dx, 0.0), max(dy, 0.0)) < reach:
                 return None
         return x, y
 
     lane, spots = None, list[Point]()
-    for shift in (0.0, 0.55, -0.55, 1.1, -1.1, 1.8, -1.8, 2.6, -2.6, 3.4, -3.4):
-        if len(spots) > 3 and abs(shift) > 2:
-            break
-        row = [place(step, shift * aside) for step in range(1, _STEPS)]
+    for shift in (0.0, 0.55, -0.55, 1.1, -1.1, 1.8, -1.8):
+        points = (link.at(step / _STEPS) for step in range(1, _STEPS))
+        row = [place(x - uy * shift * aside, y + ux * shift * aside) for x, y in points]
         runs = [[*filter(None, run)] for is_free, run in groupby(row, bool) if is_free]
         spots += filter(None, row[::2] if shift else row)
         if lane is None and runs:
             longest = max(runs, key=len)
             lane = Line(*longest[0], *longest[-1])
-    return (lane, tuple(spots)) if lane else None
+    # Between close servers, only the middle of the ring has room.
+    inward = Line(*link.at(0.5), plan.ring.x, plan.ring.y)
+    spots += filter(None, (place(*inward.at(part)) for part in (0.4, 0.6, 0.8, 1.0)))
+    return (lane or Line(*spots[0], *spots[0]), tuple(spots)) if spots else None
 
 
 def placed(

@@ -98,7 +98,7 @@ def _nearest(plan: Layout, box: Box) -> int:
 
 def _is_free(space: FreeSpace, box: Box) -> bool:
     plan = space.plan
-    if box.x < 0 or box.y < 0 or box.x + box.w > plan.width or box.y + box.h > plan.footer.y + 2:
+    if box.x < 0 or box.y < 0 or box.x + box.w > plan.width or box.y + box.h > plan.footer.y:
         return False
     reach = plan.radius + arc_room(plan.radius) - 4
     if any(hypot(*box.distances(spot.x, spot.y)) < reach for spot in plan.servers.values()):
