@@ -59,7 +59,10 @@ QTabBar::tab:first { margin-left: 10px; }
 QTabBar::tab:selected { background: $accent_soft; color: $accent; font-weight: 600; }
 QTabBar::tab:hover:!selected { color: $text; }
 QTabBar::tab:focus { border: 2px solid $accent; padding: 3px 5px; }
-QTabBar QToolButton { padding: 0; border-radius: 4px; background: $surface; }
+QToolButton#more-tabs { color: $muted; background: $window; border: 1px solid transparent;
+    border-radius: 6px; padding: 0 2px; }
+QToolButton#more-tabs:hover, QToolButton#more-tabs:focus { color: $text; border-color: $accent; }
+QToolButton#more-tabs::menu-indicator { image: none; width: 0; }
 QFrame#transport { background: $surface; border: none; border-bottom: 1px solid $edge; }
 QFrame[card="true"] { background: $surface; border: 1px solid $edge; border-radius: 10px; }
 QFrame[card="true"][focused="true"] { border: 2px solid $accent; }
@@ -145,6 +148,10 @@ QHeaderView::section:vertical { color: $text; font-weight: 600; padding: 1px 14p
 QFrame[block="plain"] { background: $raised; border: 1px solid $edge; border-radius: 8px; }
 QFrame[block="question"] { background: $accent_soft; border: none; border-radius: 8px; }
 QPushButton[choice="true"] { text-align: left; background: $surface; }
+QPushButton[row="true"] { text-align: left; background: transparent; padding: 2px 6px;
+    border: 1px solid transparent; border-radius: 6px; }
+QPushButton[row="true"]:hover { background: $accent_soft; }
+QPushButton[row="true"]:focus { border: 2px solid $accent; padding: 1px 5px; }
 QPushButton[choice="true"]:disabled { color: $text; }
 QPushButton[waits="true"]:disabled { color: $muted; background: transparent;
     border: 1px dashed $faint; }

@@ -19,6 +19,7 @@ from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.shell.docks import AREA, BESIDE_TIMELINE, placeholder
 from raftviz.ui.shell.menu_bar import MenuBar
 from raftviz.ui.shell.panel_table import PANELS, PanelRow
+from raftviz.ui.shell.tab_overflow import TabOverflow
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.timeline.widget import TimelineView
 from raftviz.ui.widgets.dock import Dock
@@ -68,6 +69,7 @@ class WindowParts(QtWidgets.QMainWindow):
         """Create the docks, which are the movable areas for the panels and the stage."""
         self.setTabPosition(AREA, QtWidgets.QTabWidget.TabPosition.North)
         self.setDocumentMode(True)
+        TabOverflow(self)
         self.setDockNestingEnabled(True)
         reasons, title = FixedHeightContainer(self.why), panel_title("cluster")
         # While the user plans a partition, hide the *Why* band. A bar with buttons for the
