@@ -43,9 +43,7 @@ ENTRIES = {
     ),
     "Lessons": (
         ("lessons", "final-test", "write-raft"),
-        ("add-slide", "class-plans", "poll", "handout"),
-        ("students", "class-report", "progress-table"),
-        ("write-lesson", "record-acts", "own-lessons"),
+        ("students",),
     ),
     "View": (
         ("why", "inspector", "logs", "timeline"),
@@ -66,6 +64,13 @@ Menus are short, so that people find what they need. All other commands are in t
 the list of keyboard shortcuts and in context menus.
 """
 
+FOR_TEACHERS = (
+    ("add-slide", "class-plans", "poll", "handout"),
+    ("class-report", "progress-table"),
+    ("write-lesson", "record-acts", "own-lessons"),
+)
+"""The commands that only teachers need. They are in a submenu of *Lessons*."""
+
 
 class MenuBar(QMenuBar):
     """The menu bar. While it has the focus, letters and arrow keys choose a menu.
@@ -77,11 +82,10 @@ class MenuBar(QMenuBar):
         """Create all menus."""
         menus = {title: self.addMenu(text) for title, text in MENUS.items()}
         for title, menu in menus.items():
-            for group in ENTRIES[title]:
-                menu.addSeparator()
-                menu.addActions([context.actions[command] for command in group])
-            menu.aboutToShow.connect(context.update_actions)
-            menu.setToolTipsVisible(True)
+            _fill_menu(menu, ENTRIES[title], context)
+        menus["Lessons"].addSeparator()
+        self.teachers = menus["Lessons"].addMenu("For teachers")
+        _fill_menu(self.teachers, FOR_TEACHERS, context)
         self.scenarios = self._create_scenario_menu(context)
         menus["File"].insertMenu(context.actions["recent"], self.scenarios)
 
@@ -107,3 +111,11 @@ class MenuBar(QMenuBar):
     def event(self, event: QEvent) -> bool:
         """While the menu bar has the focus, letters and arrow keys do not run the window's shortcuts."""
         return keep_from_shortcuts(event) or super().event(event)
+
+
+def _fill_menu(menu: QMenu, groups: tuple[tuple[str, ...], ...], context: AppContext) -> None:
+    for group in groups:
+        menu.addSeparator()
+        menu.addActions([context.actions[command] for command in group])
+    menu.aboutToShow.connect(context.update_actions)
+    menu.setToolTipsVisible(True)

@@ -18,7 +18,7 @@ from tests.ui.user import Person
 
 MOST_MENUS = 8
 MOST_ENTRIES = 14
-PATH = re.compile(r"(\w+) › ([^›]{,60})")
+PATH = re.compile(r"(\w+) › (?=([^›]{,60}))")
 """The path of a menu entry in a text, such as *File › Open…*."""
 
 
@@ -127,7 +127,9 @@ def test_the_group_of_a_command_is_its_menu(menus: dict[str, list[QAction]]) -> 
         assert found - {"Why"} == {title}
 
 
-def test_texts_name_existing_menu_entries(menus: dict[str, list[QAction]], clone: Path) -> None:
+def test_texts_name_existing_menu_entries(
+    person: Person, menus: dict[str, list[QAction]], clone: Path
+) -> None:
     titles = {command.id: command.title for command in COMMANDS}
     folders = ("assets/guides/*.md", "lessons/**/*.md", "raftviz/**/*.py", "*.md")
     paths = {
@@ -140,5 +142,21 @@ def test_texts_name_existing_menu_entries(menus: dict[str, list[QAction]], clone
         title: tuple(titles.get(a.objectName(), a.text()) for a in menu)
         for title, menu in menus.items()
     }
+    teachers = person.window.menu_bar.teachers
+    known["teachers"] = tuple(
+        titles.get(a.objectName(), a.text()) for a in teachers.actions() if a.text()
+    )
+    known["Lessons"] = tuple(set(known["Lessons"]) - set(known["teachers"]))
     assert paths
     assert [path for path in paths if not path[1].startswith(known.get(path[0], ()))] == []
+
+
+def test_the_commands_for_teachers_are_in_one_submenu(person: Person) -> None:
+    teachers = person.window.menu_bar.teachers
+    lessons = teachers.parent()
+    assert isinstance(lessons, QMenu)
+    inside, outside = (
+        {a.objectName() for a in menu.actions()} - {""} for menu in (teachers, lessons)
+    )
+    assert inside >= {"add-slide", "poll", "handout", "class-report", "write-lesson"}
+    assert outside == {"lessons", "final-test", "write-raft", "students"}
