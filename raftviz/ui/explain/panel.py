@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from html import escape
 
-from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtCore import QCoreApplication, QEvent, QPoint, Qt, Signal
 from PySide6.QtGui import QContextMenuEvent, QMouseEvent
 from PySide6.QtWidgets import QToolButton, QWidget
 
@@ -13,6 +13,7 @@ from raftviz.explain.message_page import flight_of
 from raftviz.explain.navigation import NavigationHistory, breadcrumb_text, subject_at
 from raftviz.explain.page import MAX_LINKS_SHOWN, ExplanationPage
 from raftviz.explain.page_builder import build_page
+from raftviz.explain.repetitions import without_repetitions
 from raftviz.session.selection import (
     Picked,
     PickedEvent,
@@ -83,7 +84,8 @@ class WhyView(IndexedView[CausalityIndex]):
         """The selected value to explain as soon as all events have been read."""
         self.walk = NavigationHistory()
         self.page: ExplanationPage | None = None
-        self.answer = text_label(scale=1.25, bold=True)
+        self.answer = text_label(scale=1.1, bold=True)
+        self.answer.setMinimumWidth(1)
         self.answer.setContentsMargins(12, 8, 12, 4)
         self.role = StepList(_LED, self)
         self.led, self.caused = StepList(_LED, self), StepList("Effects", self)
@@ -104,7 +106,7 @@ class WhyView(IndexedView[CausalityIndex]):
         self._note = text_label(tone="muted")
         self._note.setContentsMargins(16, 4, 16, 4)
         page = QWidget()
-        self._column = column_layout(page, *self._pieces, None, margins=(8, 4, 8, 12), spacing=8)
+        self._column = column_layout(page, *self._pieces, None, margins=(6, 0, 4, 8), spacing=6)
         self.area = PageArea()
         self.area.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.area.setWidget(page)
@@ -188,7 +190,7 @@ class WhyView(IndexedView[CausalityIndex]):
                 self._most = MAX_LINKS_SHOWN
             self._shown = shown
             page = None if subject is None else build_page(causality, moment, subject, violations)
-            self._show_page(page)
+            self._show_page(page and without_repetitions(page))
         elif self._note.text():
             say(self._note, "" if self.page is not None else NOTHING_YET)
         self._show_breadcrumbs(moment)
@@ -214,6 +216,7 @@ class WhyView(IndexedView[CausalityIndex]):
             self.caused.setVisible(not contradicts)
         # Update the layout now. Otherwise, the page would visibly jump.
         self._column.activate()
+        QCoreApplication.sendEvent(self.area, QEvent(QEvent.Type.LayoutRequest))
         if other:
             self._bring_into_view()
         self._update_highlights()

@@ -6,7 +6,7 @@ from typing import Protocol
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent
-from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QWidget
 
 from raftviz.explain.page import ExplanationPage, PageLink, ReasonText
 from raftviz.ui.common.qt_guard import guarded
@@ -75,7 +75,7 @@ class StepRow(QFrame):
         self._pressed = False
         self.setProperty("step", "true")
         self._words, self._about = _plain_text(), _plain_text(tone="muted", scale=0.92)
-        column_layout(self, self._words, self._about, margins=(12, 6, 12, 6), spacing=1)
+        column_layout(self, self._words, self._about, margins=(10, 3, 6, 3), spacing=1)
 
     def show_step(self, step: PageLink) -> None:
         """Show a cause or an effect in this row."""
@@ -160,7 +160,7 @@ class PresentCard(QFrame):
         super().__init__()
         self._panel = panel
         self.setObjectName("present")
-        self._title = _plain_text(scale=1.25, bold=True)
+        self._title = _plain_text(scale=1.1, bold=True)
         self._about = _plain_text(tone="muted")
         self.button = _GoButton("Go to this event", panel)
         self.button.setAutoDefault(True)  # Enter presses this button while it has the focus.
@@ -170,7 +170,7 @@ class PresentCard(QFrame):
         self._sentences: list[LinkLabel] = []
         button = self.button, 0, Qt.AlignmentFlag.AlignLeft
         items = self._title, self._about, 4, self._told, 4, button
-        column_layout(self, *items, margins=(16, 12, 16, 12), spacing=4)
+        column_layout(self, *items, margins=(12, 10, 12, 10), spacing=4)
 
     def show_page(self, page: ExplanationPage, *, here: bool) -> None:
         """Show an explanation.
@@ -219,7 +219,7 @@ def _html(told: ReasonText) -> str:
     words = [escape(section) for section in told.sections]
     if told.rule:
         words = [f'<a href="{escape(told.rule)}">{section}</a>' for section in words]
-    sentence = with_words(told.sentence)
+    sentence = with_words(told.sentence) or "See"
     return f"{sentence}&nbsp; {' · '.join(words)}" if words else sentence
 
 
@@ -230,7 +230,7 @@ class StepList(QWidget):
         super().__init__()
         self._panel = panel
         self.rows: list[StepRow] = []
-        self.caption = text_label(caption, tone="accent", wraps=False)
+        self.caption = text_label(caption, tone="accent")
         self.caption.setContentsMargins(12, 4, 12, 2)
         self._none = text_label(tone="muted")
         self._none.setContentsMargins(12, 4, 12, 4)
@@ -241,7 +241,6 @@ class StepList(QWidget):
         self.more.clicked.connect(panel.show_more)
         foot = row_layout(None, self.more, None, margins=(12, 2, 12, 2))
         column_layout(self, self.caption, self._none, self._body, foot, margins=0, spacing=0)
-        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
 
     def show_steps(self, steps: tuple[PageLink, ...], most: int, nothing: str) -> None:
         """Show at most ``most`` rows, and the number of hidden rows.
