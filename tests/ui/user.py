@@ -124,10 +124,15 @@ class Person:
         QTest.mouseClick(button, Qt.MouseButton.LeftButton)
 
     def click_tab(self, panel: str) -> None:
-        """Click the tab of a panel."""
+        """Click the tab of a panel. If its bar has no room for it, choose it in the menu of the bar."""
         title = self.window.docks[panel].windowTitle()
-        tabs = [(bar, at) for bar in self.window.findChildren(QTabBar) for at in range(bar.count())]
+        bars = [bar for bar in self.window.findChildren(QTabBar) if bar.isVisible()]
+        tabs = [(bar, at) for bar in bars for at in range(bar.count())]
         bar, at = next((bar, at) for bar, at in tabs if bar.tabText(at) == title)
+        if not bar.isTabVisible(at):
+            (menu,) = bar.findChildren(QMenu)
+            menu.aboutToShow.emit()
+            next(action for action in menu.actions() if action.text() == title).trigger()
         QTest.mouseClick(bar, Qt.MouseButton.LeftButton, pos=bar.tabRect(at).center())
 
     def drop(self, *paths: Path) -> bool:
@@ -158,7 +163,7 @@ class Person:
 
     def value_of(self, field: str) -> QLabel | None:
         """Return the label with the value of a field in the inspector."""
-        rows = self.window.inspector._rows
+        rows = self.window.inspector.values.rows
         shown = [value for key, value in rows if key.words == field and not value.isHidden()]
         return shown[0] if shown else None
 

@@ -32,6 +32,15 @@ class InspectorRow:
 
 
 @value
+class FollowerRow:
+    """What a leader knows about the log of one follower."""
+
+    name: str
+    next_index: InspectorRow
+    match_index: InspectorRow
+
+
+@value
 class Inspection:
     """What the inspector shows about the selected item, such as a server.
 
@@ -47,6 +56,8 @@ class Inspection:
     is_cluster: bool = False
     can_join: bool = False
     is_member: bool = False
+    followers: tuple[FollowerRow, ...] = ()
+    """The table of a leader's followers."""
 
 
 def field_row(part: Host | Client, field: PartField, text: str, title: str = "") -> InspectorRow:

@@ -16,6 +16,7 @@ from raftviz.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_fo
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions.leader_tasks import LeaderTasks
 from raftviz.raft.messages import Message
+from raftviz.raft.phrases import entries_text
 from raftviz.raft.plurals import counted
 from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate
 from raftviz.session import selection
@@ -32,6 +33,7 @@ from raftviz.sim.units import NEVER, in_ms
 from raftviz.ui.inspector.cluster_model import inspect_cluster
 from raftviz.ui.inspector.inspection import (
     NO_VALUE,
+    FollowerRow,
     Inspection,
     InspectorRow,
     event_text,
@@ -278,6 +280,7 @@ def inspect_server(moment: Moment, server_id: int) -> Inspection:
         event_text(moment, last),
         can_join=server_id not in wanted_voters_at(moment),
         is_member=server_id in members_at(moment).configuration.members,
+        followers=tuple(_follower_rows(host, moment.naming)),
     )
 
 
@@ -331,8 +334,8 @@ def log_words(host: Host) -> str:
     hidden = ", contents unknown" if "entries" in host.unknown else ""
     if not log.last_index:
         return "empty"
-    entries = "1 entry," if log.last_index == 1 else f"{log.last_index:,} entries, the last one"
-    return f"{entries} from term {log.last_term}{hidden}"
+    entries = "1 entry," if log.last_index == 1 else f"{log.last_index:,} entries, last"
+    return f"{entries} term {log.last_term}{hidden}"
 
 
 def _role_rows(host: Host, naming: Naming) -> Iterator[InspectorRow]:
@@ -343,18 +346,24 @@ def _role_rows(host: Host, naming: Naming) -> Iterator[InspectorRow]:
         title = "votes from" if isinstance(role, Candidate) else "pre-votes from"
         yield _row(host, "granted", naming.names(role.granted), title)
         yield _row(host, "refused", naming.names(role.refused) if role.refused else NO_VALUE)
-    else:
-        for follower in sorted({*role.next_index, *role.match_index} - {host.id}):
-            following = role.next_index.get(follower, UNKNOWN)
-            match = role.match_index.get(follower, UNKNOWN)
-            is_known = isinstance(match, int) and match > 0
-            asked = selection.PickedField(host.id, "match_index", follower) if is_known else None
-            yield InspectorRow(
-                naming.name(follower), f"match_index {match}, next_index {following}", asked
-            )
-        if not role.next_index and not role.match_index and "next_index" in host.unknown:
-            yield InspectorRow("next_index", UNKNOWN)
-            yield InspectorRow("match_index", UNKNOWN)
+    elif not role.next_index and not role.match_index and "next_index" in host.unknown:
+        yield InspectorRow("next_index", UNKNOWN)
+        yield InspectorRow("match_index", UNKNOWN)
+
+
+def _follower_rows(host: Host, naming: Naming) -> Iterator[FollowerRow]:
+    role = host.server.role
+    if not isinstance(role, Leader) or host.status is Status.CRASHED:
+        return
+    for follower in sorted({*role.next_index, *role.match_index} - {host.id}):
+        match = role.match_index.get(follower, UNKNOWN)
+        is_known = isinstance(match, int) and match > 0
+        asked = selection.PickedField(host.id, "match_index", follower) if is_known else None
+        yield FollowerRow(
+            naming.name(follower),
+            InspectorRow("next_index", str(role.next_index.get(follower, UNKNOWN))),
+            InspectorRow("match_index", str(match), asked),
+        )
 
 
 def _task_rows(tasks: LeaderTasks, moment: Moment) -> Iterator[InspectorRow]:
@@ -382,6 +391,6 @@ def _disk_words(host: Host) -> str:
     if disk.log.last_index < server.log.last_index or disk.log is not server.log:
         kept = disk.log.last_common_index(server.log)
         if kept < server.log.last_index:
-            missing.append(f"the entries from entry {kept + 1} on")
-    state = f"all data except {', '.join(missing)}" if missing else "all data"
+            missing.append(entries_text(kept + 1, server.log.last_index))
+    state = f"not yet: {', '.join(missing)}" if missing else "everything"
     return f"{state} (disk full)" if host.disk.full else state

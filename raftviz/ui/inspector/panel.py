@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from textwrap import fill
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
-from PySide6.QtGui import QAction, QKeyEvent, QMouseEvent, QWheelEvent
+from PySide6.QtGui import QAction, QWheelEvent
 from PySide6.QtWidgets import (
     QGridLayout,
     QHBoxLayout,
@@ -19,20 +19,20 @@ from PySide6.QtWidgets import (
 from raftviz.reference.option_texts import READS, SESSIONS, SWITCHES, OptionText
 from raftviz.reference.panel_titles import panel_title
 from raftviz.session.bookmarks import Bookmark
-from raftviz.session.selection import Picked, PickedField
+from raftviz.session.selection import Picked
 from raftviz.sim.actions.types import SetOption
 from raftviz.sim.history import Moment
-from raftviz.ui.common.fonts import mono_font
 from raftviz.ui.common.qt_guard import guarded
-from raftviz.ui.common.stylesheet import set_style_property
 from raftviz.ui.inspector.cluster_model import ClusterState, cluster_state
-from raftviz.ui.inspector.inspection import Inspection, InspectorRow
+from raftviz.ui.inspector.inspection import Inspection
 from raftviz.ui.inspector.model import inspect
+from raftviz.ui.inspector.tables import FollowerTable, ValueTable
 from raftviz.ui.widgets.buttons import CheckBox, action_button
 from raftviz.ui.widgets.combo_box import ComboBox
+from raftviz.ui.widgets.flow_row import FlowRow
 from raftviz.ui.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import PageArea, column_layout, row_layout
+from raftviz.ui.widgets.layouts import PageArea, column_layout
 from raftviz.ui.widgets.number_input import SpinBox
 
 _MEMBER_COMMANDS = ("add-member", "remove-member")
@@ -62,8 +62,8 @@ class Inspector(PageArea):
         self.setAccessibleName(panel_title("inspector"))
         page = QWidget()
         self.setWidget(page)
-        column = self._column = column_layout(page, margins=(20, 16, 20, 16), spacing=4)
-        self._title = text_label(scale=1.7, bold=True)
+        column = self._column = column_layout(page, margins=(14, 10, 8, 12), spacing=4)
+        self._title = text_label(scale=1.4, bold=True)
         self._subtitle = text_label(tone="muted")
         self.why = QPushButton("Why?")
         self.why.setToolTip(
@@ -77,12 +77,13 @@ class Inspector(PageArea):
         column.addLayout(head)
         column.addWidget(self._subtitle)
         column.addSpacing(10)
-        self._grid = QGridLayout()
-        self._grid.setHorizontalSpacing(18)
-        self._grid.setVerticalSpacing(5)
-        self._grid.setColumnStretch(1, 1)
-        column.addLayout(self._grid)
-        column.addSpacing(10)
+        self.values, self.followers = ValueTable(), FollowerTable()
+        self.followers.setContentsMargins(0, 8, 0, 0)
+        for table in (self.values, self.followers):
+            table.field_asked.connect(self.field_asked)
+            table.word_wanted.connect(self.word_wanted)
+            column.addWidget(table)
+        column.addSpacing(6)
         self.member_buttons = [action_button(actions[name]) for name in _MEMBER_COMMANDS]
         for button in self.member_buttons:
             column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
@@ -95,7 +96,6 @@ class Inspector(PageArea):
         self.controls = ClusterControls()
         column.addWidget(self.controls)
         column.addStretch(1)
-        self._rows: list[tuple[GlossaryLabel, _Value]] = []
         self._shown: Inspection | None = None
 
     def show_moment(
@@ -113,7 +113,8 @@ class Inspector(PageArea):
         self._shown = inspection
         self._title.setText(inspection.title)
         self._subtitle.setText(inspection.subtitle)
-        self._show_rows(inspection)
+        self.values.show_rows(inspection.rows)
+        self.followers.show_followers(inspection.followers)
         self._last.say(inspection.last)
         self._last.setVisible(bool(inspection.last))
         self.controls.setVisible(inspection.is_cluster)
@@ -122,74 +123,6 @@ class Inspector(PageArea):
             button.setVisible(is_visible)
         # Update the layout now. Otherwise, Qt would paint the next frame with the old layout.
         self._column.activate()
-
-    def _show_rows(self, inspection: Inspection) -> None:
-        while len(self._rows) < len(inspection.rows):
-            at = len(self._rows)
-            key, value = GlossaryLabel(), _Value()
-            key.word_wanted.connect(self.word_wanted)
-            key.setFont(mono_font(9.5))
-            key.setProperty("tone", "muted")
-            key.setAlignment(Qt.AlignmentFlag.AlignTop)
-            value.setFont(mono_font(9.5, bold=True))
-            value.asked.connect(self.field_asked)
-            self._grid.addWidget(key, at, 0)
-            self._grid.addWidget(value, at, 1)
-            self._rows.append((key, value))
-        for at, (key, value) in enumerate(self._rows):
-            shown = at < len(inspection.rows)
-            key.setVisible(shown)
-            value.setVisible(shown)
-            if shown:
-                row = inspection.rows[at]
-                key.say(row.title)
-                value.show_row(row)
-
-
-class _Value(QLabel):
-    """A value in the inspector. If the user clicks the value, the *Why* panel explains it."""
-
-    asked = Signal(object)
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._field: PickedField | None = None
-        self.setWordWrap(True)
-
-    def show_row(self, row: InspectorRow) -> None:
-        """Show the value of this row of the inspector."""
-        self.setText(row.text)
-        field = row.field
-        if field == self._field:
-            return
-        self._field = field
-        asks = field is not None
-        set_style_property(self, "asks", "true" if asks else "false")
-        self.setFocusPolicy(Qt.FocusPolicy.TabFocus if asks else Qt.FocusPolicy.NoFocus)
-        self.setToolTip("Click or press Enter to see which event set this value." if asks else "")
-        if asks:
-            self.setCursor(Qt.CursorShape.PointingHandCursor)
-            self.setTextInteractionFlags(Qt.TextInteractionFlag.NoTextInteraction)
-        else:
-            self.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
-            self.setCursor(Qt.CursorShape.IBeamCursor)
-
-    @guarded
-    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        """If the user clicks the value, explain which event set it."""
-        inside = self.rect().contains(event.position().toPoint())
-        if self._field is not None and event.button() is Qt.MouseButton.LeftButton and inside:
-            self.asked.emit(self._field)
-        else:
-            super().mouseReleaseEvent(event)
-
-    @guarded
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """If the user presses Enter, explain which event set the value."""
-        if self._field is not None and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-            self.asked.emit(self._field)
-        else:
-            super().keyPressEvent(event)
 
 
 # The options and members of the cluster
@@ -211,21 +144,13 @@ class ClusterControls(QWidget):
         column = column_layout(self, margins=0, spacing=6)
         column.addWidget(text_label("Options", bold=True))
         self.switches = {option.value: self._switch(option) for option in SWITCHES}
-        switches = row_layout(spacing=18)
-        for box in self.switches.values():
-            switches.addWidget(box)
-        switches.addStretch(1)
-        column.addLayout(switches)
+        column.addWidget(FlowRow(*self.switches.values(), spacing=18))
         self.reads = self._choice()
         self.sessions = self._session_limit()
         for title, field in (("Reads", self.reads), (SESSIONS.title, self.sessions)):
-            row = row_layout(spacing=8)
             label = text_label(title, wraps=False)
             label.setBuddy(field)
-            row.addWidget(label)
-            row.addWidget(field)
-            row.addStretch(1)
-            column.addLayout(row)
+            column.addWidget(FlowRow(label, field, spacing=8))
         column.addSpacing(10)
         column.addWidget(text_label("Members", bold=True))
         self._members = QGridLayout()

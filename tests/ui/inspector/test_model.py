@@ -2,11 +2,14 @@
 
 from raftviz.explain.causality_index import CausalityIndex
 from raftviz.explain.field_causes import event_of_field
+from raftviz.raft.phrases import entries_text
 from raftviz.session.selection import PickedClient, PickedServer
-from raftviz.ui.inspector.inspection import InspectorRow
+from raftviz.sim.settings import Settings
+from raftviz.sim.world import World, new_history
 from raftviz.ui.inspector.model import inspect
 from tests.sim.worlds import a_world, do, led_by, wait
-from tests.ui.worlds import now
+from tests.ui.worlds import leader as leader_of
+from tests.ui.worlds import now, step_until
 
 
 def test_every_value_with_an_explanation_was_set_by_an_event() -> None:
@@ -18,7 +21,8 @@ def test_every_value_with_an_explanation_was_set_by_an_event() -> None:
     rows = [
         row
         for picked in (PickedServer(1), PickedServer(2), PickedClient(-1), PickedClient(-2))
-        for row in inspect(now(world), picked).rows
+        for shown in [inspect(now(world), picked)]
+        for row in (*shown.rows, *(follower.match_index for follower in shown.followers))
         if row.field is not None
     ]
     assert len(rows) > 20
@@ -33,7 +37,7 @@ def test_initial_values_have_no_explanation() -> None:
 
 
 def test_a_leaders_row_about_a_follower_explains_its_match_index() -> None:
-    rows: tuple[InspectorRow, ...] = inspect(now(led_by(1, 3)), PickedServer(1)).rows
+    rows = [one.match_index for one in inspect(now(led_by(1, 3)), PickedServer(1)).followers]
     asked = [row.field for row in rows if row.field is not None]
     assert [field.of for field in asked if field.field == "match_index"] == [2, 3]
 
@@ -46,3 +50,23 @@ def test_the_cluster_page_says_when_no_majority_is_running() -> None:
 
     assert leader(1) == "none"
     assert "no majority" in leader(2)
+
+
+def test_only_a_running_leader_has_a_table_of_followers() -> None:
+    world = led_by(1, 3)
+    role = world.hosts[1].server.role
+    table = inspect(now(world), PickedServer(1)).followers
+    assert [(row.name, row.next_index.text, row.match_index.text) for row in table] == [
+        (f"S{one}", str(role.next_index[one]), str(role.match_index[one])) for one in (2, 3)
+    ]
+    assert not inspect(now(world), PickedServer(2)).followers
+    do(world, "crash S1")
+    assert not inspect(now(world), PickedServer(1)).followers
+
+
+def test_the_disk_names_the_entries_that_it_lacks() -> None:
+    world = World.at(new_history(Settings(servers=3)))
+    step_until(world, lambda it: any(host.server.log.last_index for host in it.hosts.values()))
+    rows = inspect(now(world), PickedServer(leader_of(world))).rows
+    (disk,) = (row for row in rows if row.field and row.field.field == "durable")
+    assert disk.text.endswith(entries_text(1, 1))
