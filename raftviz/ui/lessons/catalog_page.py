@@ -1,12 +1,14 @@
 """The list of all lessons, with the student's progress in each lesson."""
 
+from collections.abc import Sequence
 from functools import partial
-from itertools import groupby
+from itertools import count, groupby
 from pathlib import Path
+from typing import TypeVar
 
-from PySide6.QtCore import Qt
-from PySide6.QtGui import QAction, QResizeEvent
-from PySide6.QtWidgets import QLayout, QPushButton, QSizePolicy, QWidget
+from PySide6.QtCore import QCoreApplication, QEvent, QSize, Qt, Signal
+from PySide6.QtGui import QAction, QShowEvent
+from PySide6.QtWidgets import QLayout, QPushButton, QWidget
 
 from raftviz.lessons import weekly_bug
 from raftviz.lessons.catalog import all_lessons, read_file
@@ -16,17 +18,26 @@ from raftviz.lessons.outline import lesson_numbers
 from raftviz.lessons.source import weekly_bug_source
 from raftviz.lessons.student_progress import LessonProgress
 from raftviz.raft.plurals import counted
+from raftviz.ui.common.fonts import word_scale
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.lessons.final_tests import open_final_test
 from raftviz.ui.lessons.students import Students, visible_name
 from raftviz.ui.session.app_context import AppContext
-from raftviz.ui.widgets.buttons import BUTTON_PADDING_PX, push_button
+from raftviz.ui.widgets.buttons import WrappingButton, link_button, push_button
+from raftviz.ui.widgets.dialog import Dialog
+from raftviz.ui.widgets.flow_row import FlowRow
 from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import StretchingPageArea, add_items, column_layout, row_layout
+from raftviz.ui.widgets.layouts import StretchingPageArea, column_layout, row_layout
 from raftviz.ui.widgets.plain_text import literal, with_full_stop
 
-_APART = 5 * " "
+ABOUT = (
+    "Each lesson takes a few minutes. You predict what the servers will do, and then watch them."
+)
+
+Row = TypeVar("Row")
+
+_COLUMN_PX, _MOST_COLUMNS = 400, 3
 _LONGEST = 26
 """The maximum length of the text on the button with the student's name, in characters."""
 
@@ -34,9 +45,12 @@ _LONGEST = 26
 class LessonCatalog(QWidget):
     """Shows a button for each lesson, and an error message for each lesson that cannot be read."""
 
-    def __init__(self, context: AppContext) -> None:
+    chosen = Signal()
+    """Emitted when the user clicks a lesson or a test, before it opens."""
+
+    def __init__(self, context: AppContext, columns: int = 1) -> None:
         super().__init__()
-        self._context = context
+        self._context, self._columns = context, columns
         self._lessons = context.get(LessonController)
         self.buttons: dict[str, QPushButton] = {}
         self.replays: dict[str, QPushButton] = {}
@@ -45,20 +59,19 @@ class LessonCatalog(QWidget):
         self.own = push_button(
             "My lessons…", self._show_own, tip="Write and edit your own lessons."
         )
-        self.problem = text_label(tone="broken")
-        self._area = StretchingPageArea()
-        column_layout(
-            self,
-            text_label("Lessons", scale=1.7, bold=True, wraps=False),
-            text_label(
-                "Each lesson takes a few minutes. You predict what the servers will do, and then watch them.",
-                tone="muted",
-            ),
-            row_layout(None, self.own, self.student, None, margins=0),
-            self.problem,
-            (self._area, 1),
-            margins=0,
+        self.overview = push_button(
+            "All on one page…", self._show_overview, tip="Show all lessons in a large window."
         )
+        self.overview.setProperty("primary", "true")
+        for button in (self.overview, self.student, self.own):
+            button.setProperty("small", "true")
+        self.tools = FlowRow(self.overview, self.student, self.own)
+        self.problem = text_label(tone="broken")
+        self.area = StretchingPageArea()
+        column_layout(self, self.tools, self.problem, (self.area, 1), margins=0)
+
+    def _show_overview(self) -> None:
+        self._context.open_dialog(LessonOverview(self._context))
 
     def _show_own(self) -> None:
         from raftviz.ui.lessons.own_lessons import MyLessonsDialog  # noqa: PLC0415 - rarely needed
@@ -71,12 +84,12 @@ class LessonCatalog(QWidget):
         metrics, words = self.fontMetrics(), f"Student: {visible_name(store.student)}"
         room = metrics.averageCharWidth() * _LONGEST
         self.student.setText(literal(metrics.elidedText(words, Qt.TextElideMode.ElideRight, room)))
-        page = QWidget()
-        column = column_layout(page, margins=(0, 6, 12, 6), spacing=6)
+        parts: list[list[QWidget | QLayout]] = []
 
         def add_part(title: str, *rows: QWidget | QLayout) -> None:
-            column.addSpacing(6)
-            add_items(column, text_label(title, tone="accent"), *rows)
+            heading = text_label(title, tone="accent")
+            heading.setContentsMargins(6, 8, 0, 2)
+            parts.append([heading, *rows])
 
         self.buttons, self.replays = {}, {}
         found = all_lessons(self._context.preferences.lesson_folders)
@@ -91,8 +104,12 @@ class LessonCatalog(QWidget):
         if faults:
             labels = (text_label(with_full_stop(fault), tone="broken") for fault in faults)
             add_part("Lessons with errors", *labels)
-        column.addStretch(1)
-        self._area.show_page(page)
+        page = QWidget()
+        columns = (
+            column_layout(None, *rows, None, spacing=0) for rows in in_columns(parts, self._columns)
+        )
+        row_layout(page, *((column, 1) for column in columns), margins=0, spacing=18)
+        self.area.show_page(page)
         self.problem.setText(store.problem)
         self.problem.setVisible(bool(store.problem))
 
@@ -107,9 +124,9 @@ class LessonCatalog(QWidget):
         if progress.best:
             state = f"✓ best: {counted(progress.best, 'action')}"
         button = _LessonButton(f"{number}. {lesson.title}" if number else lesson.title, state)
-        # The button may be too narrow for the title, so the tooltip also contains the title.
         topics = f"\nTopics: {', '.join(lesson.goals)}" if lesson.goals else ""
         button.setToolTip(f"{lesson.title}{topics}")
+        button.clicked.connect(self.chosen)
         button.clicked.connect(lambda: self._lessons.ask_to_open(lesson.name))
         self.buttons[lesson.name] = button
         if progress != LessonProgress():
@@ -121,7 +138,8 @@ class LessonCatalog(QWidget):
         row = row_layout(None, (button, 1), spacing=6)
         if progress.best:
             replay = partial(self._lessons.progress.replay, lesson)
-            again = push_button("Replay", replay, tip="Play your best solution.")
+            again = link_button("Replay", replay, tip="Play your best solution.")
+            again.clicked.connect(self.chosen)
             again.setAccessibleName(f"Replay your best solution: {lesson.title}")
             self.replays[lesson.name] = again
             row.addWidget(again)
@@ -136,13 +154,17 @@ class LessonCatalog(QWidget):
         self.test.setToolTip(
             "Answer ten questions. Each question is about a cluster that is new to you."
         )
+        self.test.clicked.connect(self.chosen)
         self.test.clicked.connect(lambda: open_final_test(self._context))
-        self.other_test = push_button(
+        self.other_test = link_button(
             "Other test…",
             self._context.actions["final-test"].trigger,
             tip="Start a test with new questions, or with the same questions as your class.",
         )
-        return row_layout(None, (self.test, 1), self.other_test, spacing=6)
+        self.other_test.clicked.connect(self.chosen)
+        return column_layout(
+            None, self.test, (self.other_test, 0, Qt.AlignmentFlag.AlignLeft), spacing=0
+        )
 
 
 def _progress_text(done: int, steps: int, minutes: int) -> str:
@@ -158,21 +180,59 @@ def _folder_fault(folder: str) -> str:
     return "" if is_there else f"the folder {folder} was not found; choose another folder"
 
 
-class _LessonButton(QPushButton):
-    """A button with the title of a lesson and the student's progress. Long titles are shortened."""
+def in_columns(parts: Sequence[list[Row]], most: int) -> list[list[Row]]:
+    """Divide parts into at most ``most`` columns, which are as short as possible. No part is split."""
+    for longest in count(max(map(len, parts))):
+        columns: list[list[Row]] = [[]]
+        for part in parts:
+            if len(columns[-1]) + len(part) > longest:
+                columns.append([])
+            columns[-1] += part
+        if len(columns) <= most:
+            break
+    return columns
 
-    def __init__(self, title: str, state: str) -> None:
-        super().__init__(literal(f"{title}{_APART}{state}"))
-        self._title, self._state = title, f"{_APART}{state}"
-        self.setProperty("choice", "true")
-        self.setAccessibleName(f"{title}, {state}")
-        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+
+class LessonOverview(Dialog):
+    """Shows all lessons on one page, in columns."""
+
+    def __init__(self, context: AppContext) -> None:
+        room = context.window.width() / word_scale()
+        columns = max(1, min(round(room / _COLUMN_PX), _MOST_COLUMNS))
+        super().__init__("All lessons", context.window, width=columns * _COLUMN_PX)
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self.catalog = LessonCatalog(context, columns)
+        self.catalog.tools.hide()
+        self.catalog.chosen.connect(self.accept)
+        self.catalog.refresh()
+        about = text_label(ABOUT, tone="muted")
+        foot = row_layout(None, 6, (about, 1), push_button("Close", self.reject))
+        column_layout(self, (self.catalog, 1), foot, margins=(14, 6, 14, 12))
+
+    def preferred_size(self) -> QSize:
+        """Return the size at which the lessons do not need to scroll."""
+        page = self.catalog.area.widget()
+        assert page is not None
+        return super().preferred_size() + QSize(0, page.sizeHint().height())
 
     @guarded
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """If the title of the lesson is longer than the button, shorten it."""
-        super().resizeEvent(event)
-        metrics = self.fontMetrics()
-        room = event.size().width() - BUTTON_PADDING_PX - metrics.horizontalAdvance(self._state)
-        title = metrics.elidedText(self._title, Qt.TextElideMode.ElideRight, max(40, room))
-        self.setText(literal(title + self._state))
+    def showEvent(self, event: QShowEvent) -> None:
+        """Find the size twice, because the height of a title depends on the width of its column."""
+        super().showEvent(event)
+        QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest.value)
+        super().showEvent(event)
+
+
+class _LessonButton(WrappingButton):
+    """A row with the title of a lesson, and the student's progress at its right end."""
+
+    def __init__(self, title: str, state: str) -> None:
+        super().__init__(title)
+        self.setProperty("row", "true")
+        self.setAutoDefault(False)
+        self.setAccessibleName(f"{title}, {state}")
+        self.state = text_label(state, tone="muted", wraps=False)
+        row_layout(self, None, self.state, margins=(0, 0, 6, 0))
+
+    def _lines(self, room: int) -> list[str]:
+        return super()._lines(room + 6 - self.state.sizeHint().width())

@@ -98,7 +98,7 @@ def test_a_user_solves_a_challenge_improves_the_solution_and_replays_it(
     person.press("Ctrl+Shift+W")
     person.press("Ctrl+Shift+L")
     shown = place(person).map
-    assert "2 actions" in shown.buttons["three-of-five"].text()
+    assert "2 actions" in shown.buttons["three-of-five"].state.text()
     click(shown.replays["three-of-five"])
     qtbot.waitUntil(lambda: person.session.title == "Commit with three servers")
     assert person.session.time_us == 0

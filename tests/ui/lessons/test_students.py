@@ -98,9 +98,9 @@ def test_a_student_is_added_and_chosen_from_the_map(person: Person) -> None:
 def test_each_student_has_a_standing_of_their_own(person: Person) -> None:
     add(person, "Ada")
     complete_steps(progress(person), "why-agree")
-    assert "1 of" in the_map(person).buttons["why-agree"].text()
+    assert "1 of" in the_map(person).buttons["why-agree"].state.text()
     add(person, "Bea")
-    assert "1 of" not in the_map(person).buttons["why-agree"].text()
+    assert "1 of" not in the_map(person).buttons["why-agree"].state.text()
 
 
 def test_the_class_report_quotes_wrong_answers(person: Person) -> None:
