@@ -7,6 +7,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QScrollArea, QVBoxLayout, QWidget
 
 from raftviz.session.session import Session
+from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import Theme
 
 
@@ -61,6 +62,23 @@ class View(QWidget):
 
     def let_go(self) -> None:
         """Stop timers and other background work. The window calls this method when it closes."""
+
+
+class _PanelPage(QWidget):
+    """Holds a panel in a scroll area, which scrolls only if the panel cannot become lower.
+
+    By default, Qt gives a panel with wrapped text its preferred height. A panel that scrolls its own
+    contents would then have two scroll bars.
+    """
+
+    def __init__(self, view: View) -> None:
+        super().__init__()
+        self._view = view
+
+    @guarded(default=0)
+    def heightForWidth(self, width: int) -> int:
+        layout = self._view.layout()
+        return layout.totalMinimumHeightForWidth(width) if layout else 0
 
 
 class LazyPanel(QWidget):
@@ -123,7 +141,7 @@ class LazyPanel(QWidget):
             self.view.let_go()
 
     def _add(self, view: View) -> None:
-        page, scrolled = QWidget(), QScrollArea()
+        page, scrolled = _PanelPage(view), QScrollArea()
         for parent, child in ((page, view), (self, scrolled)):
             layout = QVBoxLayout(parent)
             layout.setContentsMargins(0, 0, 0, 0)

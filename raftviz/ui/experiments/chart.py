@@ -1,5 +1,7 @@
 """A chart that shows how long a cluster has no leader after a crash."""
 
+from math import ceil
+
 import pyqtgraph as pg
 from PySide6.QtCore import QEvent, QPointF, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QMouseEvent, QResizeEvent, QWheelEvent
@@ -49,17 +51,16 @@ class FailoverChart(pg.GraphicsLayoutWidget):
         self._heights.setTicks([[(part, f"{part} %") for part in _PERCENTAGES]])
         self._times = pg.AxisItem("bottom", linkView=self.box)
         self._times.enableAutoSIPrefix(enable=False)
-        self._legend = pg.LegendItem(colCount=3, verSpacing=-6, horSpacing=16)
+        self._legend = pg.LegendItem(verSpacing=-6, horSpacing=8)
         self.ci.setSpacing(0)
-        self.ci.setContentsMargins(0, 4, 20, 0)  # Leave room for the last number of the time axis.
+        self.ci.addItem(self._legend, row=0, col=0, colspan=2)
+        self.ci.setContentsMargins(0, 0, 20, 0)  # Leave room for the last number of the time axis.
         for item, row, column in (
-            (self._legend, 0, 1),
             (self._heights, 1, 0),
             (self.box, 1, 1),
             (self._times, 2, 1),
         ):
             self.ci.addItem(item, row=row, col=column)
-        self.ci.layout.setRowFixedHeight(0, 2.6 * self.fontMetrics().lineSpacing())
 
     def show_results(self, graph: Graph, results: list[Elections]) -> None:
         """Show the results so far. ``graph`` is the graph in the Raft paper that the chart repeats."""
@@ -84,14 +85,19 @@ class FailoverChart(pg.GraphicsLayoutWidget):
         self.box.clear()
         self._legend.clear()
         self._legend.setLabelTextColor(theme.text)
+        metrics = self.fontMetrics()
+        columns = max(1, (self.width() - 30) // (metrics.horizontalAdvance("000–000") + 46))
+        self._legend.setColumnCount(columns)
+        rows = ceil(len(graph.ranges) / columns)
+        self.ci.layout.setRowFixedHeight(0, (rows + 0.9) * metrics.lineSpacing())
         self.setBackground(QColor(theme.surface))
         for axis in (self._heights, self._times):
             axis.setPen(pg.mkPen(theme.link))
             axis.setTextPen(pg.mkPen(theme.muted))
-            axis.setStyle(tickLength=-4, tickTextOffset=4, hideOverlappingLabels=False)
+            axis.setStyle(tickLength=-4, tickTextOffset=4, hideOverlappingLabels=30)
         self._heights.setLabel("Finished elections", color=theme.muted)
-        self._times.setTicks([model.axis_ticks(graph)])
-        self._times.setLabel("Time without a leader after a crash (ms)", color=theme.muted)
+        self._times.setTicks([self._time_labels()])
+        self._times.setLabel("Time without a leader (ms)", color=theme.muted)
         # Do not use the grid of pyqtgraph, because it would hide the last number of the time axis.
         for at, angle in [(x, 90) for x, _ in model.axis_ticks(graph)] + [
             (y, 0) for y in _PERCENTAGES
@@ -118,6 +124,13 @@ class FailoverChart(pg.GraphicsLayoutWidget):
                     symbolPen=pg.mkPen(theme.text, width=1.5),
                 )
             )
+
+    def _time_labels(self) -> list[tuple[float, str]]:
+        """Return the labels of the time axis. In a narrow chart, only every second one has a text."""
+        ticks, metrics = model.axis_ticks(self._graph), self.fontMetrics()
+        needed = max(metrics.horizontalAdvance(f"{text} ") for _, text in ticks) * len(ticks)
+        every = 1 if needed < self.width() - 6 * metrics.height() else 2
+        return [(x, "" if at % every else text) for at, (x, text) in enumerate(ticks)]
 
     def _spot(self, at: QPointF) -> tuple[float, float, tuple[float, float]]:
         """Return a position in the units of the two axes, and the distance at which a click opens an election."""

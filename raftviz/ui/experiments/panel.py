@@ -24,8 +24,9 @@ from raftviz.ui.experiments.chart import FailoverChart
 from raftviz.ui.experiments.model import cell_text
 from raftviz.ui.widgets.background_job import BackgroundJob, JobPanel
 from raftviz.ui.widgets.combo_box import ComboBox
+from raftviz.ui.widgets.flow_row import FlowRow
 from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import column_layout, row_layout
+from raftviz.ui.widgets.layouts import column_layout
 from raftviz.ui.widgets.plain_text import with_full_stop
 
 _STATISTICS = ("median", "mean", "longest")
@@ -41,7 +42,7 @@ _CONTROLS_WIDTH, _CHART_WIDTH = 230, 360
 _LOW_HEIGHT = 420
 """If a wide panel is lower than this number of pixels, the chart is beside the controls."""
 
-_MARGINS = (14, 10, 14, 14)
+_MARGINS = (10, 10, 4, 14)
 
 _CHOICES = (100, failover.TRIALS, 1_000)
 """The numbers of elections that the user can choose. The paper measured 1,000."""
@@ -68,7 +69,10 @@ class ResultTable(QTableWidget):
         )
         self.verticalHeader().hide()
         self.setShowGrid(False)
+        self.setTextElideMode(Qt.TextElideMode.ElideNone)
         self.setWordWrap(False)
+        self.setIconSize(QSize(10, 10))
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setTabKeyNavigation(False)
         self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
@@ -77,6 +81,7 @@ class ResultTable(QTableWidget):
         header.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
         header.setHighlightSections(False)
         header.setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
+        header.setStyleSheet("QHeaderView::section { padding: 1px 3px; }")
         header.setStretchLastSection(True)
         self.cellClicked.connect(self._pick)
 
@@ -91,9 +96,32 @@ class ResultTable(QTableWidget):
                 cell = self._cell(row, column)
                 cell.setText(text)
                 cell.setData(Qt.ItemDataRole.UserRole, one.longest if is_longest else one.median)
-        high = self.fontMetrics().lineSpacing() + 6
-        self.verticalHeader().setDefaultSectionSize(high)
-        self.setFixedHeight(self.horizontalHeader().sizeHint().height() + high * len(results) + 12)
+        self._fit()
+
+    def _fit(self) -> None:
+        """Make the table as high as its rows. In a narrow table, the paper's results get their own line."""
+        cells = [
+            self._cell(row, at) for row in range(self.rowCount()) for at in range(len(_COLUMNS))
+        ]
+        for cell in cells:
+            cell.setText(cell.text().replace("\n(", " ("))
+        header = self.horizontalHeader()
+        widths = (
+            max(self.sizeHintForColumn(at), header.sectionSizeHint(at))
+            for at in range(len(_COLUMNS))
+        )
+        if sum(widths) > self.viewport().width():
+            for cell in cells:
+                cell.setText(cell.text().replace(" (", "\n("))
+        self.resizeColumnsToContents()
+        self.resizeRowsToContents()
+        self.setFixedHeight(header.sizeHint().height() + self.verticalHeader().length() + 6)
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        if event.size().width() != event.oldSize().width():
+            self._fit()
 
     def _cell(self, row: int, column: int) -> QTableWidgetItem:
         cell = self.item(row, column)
@@ -146,15 +174,15 @@ class FailoverView(JobPanel):
 
     def _lay_out(self) -> None:
         self._controls, page = QWidget(), QWidget()
-        row = row_layout(None, self.trials, self.button, None, spacing=8)
+        row = FlowRow(self.trials, self.button, spacing=8)
         caption = text_label(_CHART_CAPTION, tone="muted")
-        controls = self.graphs, row, self.bar, self.told, caption, None
+        controls = self.graphs, row, self.bar, self.told, None
         column_layout(self._controls, *controls, margins=0, spacing=8)
         self._top = column_layout(None, self._controls, (self.chart, 1), spacing=8)
         above, below = (
             text_label(text, tone="muted") for text in (_TABLE_CAPTION, failover.PARAMETERS)
         )
-        parts = (self._top, 1), above, self.table, below
+        parts = (self._top, 1), caption, self.table, above, below
         column_layout(page, *parts, margins=_MARGINS, spacing=8)
         self._show_page(page)
         self._fit()

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from html import escape
 
 from PySide6.QtCore import QSize, Qt
-from PySide6.QtWidgets import QPushButton, QSplitter, QWidget
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from raftviz.lab.exercises import MARKS, correct_results, exercise_of
 from raftviz.lab.starting_code import signature_of
@@ -19,11 +19,13 @@ from raftviz.ui.lab.model import RuleRow, rule_rows, summary
 from raftviz.ui.lab.rule_list import RuleList, color_of
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import link_button, push_button
+from raftviz.ui.widgets.flow_row import FlowRow
 from raftviz.ui.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.widgets.layouts import column_layout, row_layout
 from raftviz.ui.widgets.plain_text import with_full_stop
 from raftviz.ui.widgets.python_code import code_block
 from raftviz.ui.widgets.safe_html import PageBrowser
+from raftviz.ui.widgets.whole_contents import WholeContents
 
 
 def exercise_html(row: RuleRow, failure: str, theme: Theme, note: str = "") -> str:
@@ -126,22 +128,19 @@ class LabView(View):
         buttons = edit_button, self.duel_button, self.watch_button
         title = row_layout(None, (self.title, 1), *buttons, margins=(14, 8, 14, 0), spacing=6)
         column_layout(below, title, (self.page, 1), margins=0, spacing=0)
-        split = QSplitter(Qt.Orientation.Vertical)
-        split.addWidget(self.list)
-        split.addWidget(below)
-        split.setChildrenCollapsible(False)
-        split.setSizes([260, 300])
+        WholeContents(self.list)
+        WholeContents(self.page)
         restart = self.restart_button, 0, Qt.AlignmentFlag.AlignTop
         head = column_layout(
             None,
             row_layout(None, (self.file, 1), self.new_button, open_button, spacing=6),
             row_layout(None, (self.status, 1), restart, spacing=6),
-            row_layout(None, self.continue_button, self.cluster_button, None, spacing=6),
+            FlowRow(self.continue_button, self.cluster_button),
             margins=(14, 10, 14, 8),
             spacing=6,
         )
         self._exercises = QWidget()
-        column_layout(self._exercises, head, (split, 1), margins=0, spacing=0)
+        column_layout(self._exercises, head, self.list, below, None, margins=0, spacing=0)
         column_layout(self, self._exercises, self.duel, margins=0)
         self.setFocusProxy(self.list)
         self.list.chosen.connect(self._choose)
@@ -178,7 +177,7 @@ class LabView(View):
         self.duel.setVisible(lab.duels.cluster.is_shown)
         if lab.duels.cluster.is_shown:
             self.duel.refresh(self._theme)
-        self.file.show_text(lab.path.name if lab.path is not None else "Write Raft")
+        self.file.show_text(lab.path.name if lab.path is not None else "No file")
         self.file.setToolTip(str(lab.path or ""))
         if lab.fault:
             text = f"{with_full_stop(lab.fault)} The cluster still uses your previous rules."
@@ -240,11 +239,6 @@ class LabView(View):
     def _show_cluster(self) -> None:
         lab = self.lab
         (lab.go_back if lab.is_watching else lab.cluster.show)()
-
-    @guarded(default=False)
-    def hasHeightForWidth(self) -> bool:
-        """Return False, so that a low panel makes the list smaller instead of scrolling everything."""
-        return False
 
     @guarded(default=QSize(400, 500))
     def sizeHint(self) -> QSize:

@@ -29,6 +29,7 @@ from raftviz.ui.next_events.model import (
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import action_button, push_button
 from raftviz.ui.widgets.combo_box import ComboBox
+from raftviz.ui.widgets.flow_row import FlowRow
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import column_layout, row_layout
 
@@ -61,7 +62,7 @@ class NextView(View):
         self.list = NextList()
         self.only = ComboBox("Filter by server or client")
         self.only.setToolTip("Show all next events, or only those of one server or client")
-        self._count = text_label(tone="muted", wraps=False)
+        self._count = text_label(tone="muted")
         self._says = text_label(tone="muted")
         self._pause = push_button("Pause", controller.pause)
         self._pause.setObjectName("pause")
@@ -93,7 +94,7 @@ class NextView(View):
             button.setObjectName(id_)
             button.setProperty("small", "true")
         buttons[0].setProperty("primary", "true")
-        foot = row_layout(None, *buttons, None, margins=(10, 6, 10, 8), spacing=8)
+        foot = column_layout(None, FlowRow(*buttons), margins=(10, 6, 10, 8))
         column_layout(self, top, (self._pages, 1), foot, margins=0, spacing=0)
         self.setFocusProxy(self.list)
 

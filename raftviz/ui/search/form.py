@@ -3,7 +3,8 @@
 from PySide6.QtCore import QSignalBlocker, Qt
 from PySide6.QtWidgets import (
     QComboBox,
-    QGridLayout,
+    QLabel,
+    QLayout,
     QRadioButton,
     QWidget,
 )
@@ -14,11 +15,20 @@ from raftviz.search.exhaustive import bounds
 from raftviz.search.run_plan import ANY_PROPERTY, NO_VARIANT, VARIANT_SEPARATOR, SearchGoal
 from raftviz.search.search_process import SearchRequest
 from raftviz.ui.widgets.combo_box import ComboBox
+from raftviz.ui.widgets.flow_row import FlowRow
 from raftviz.ui.widgets.labels import field_label, text_label
-from raftviz.ui.widgets.layouts import column_layout
+from raftviz.ui.widgets.layouts import column_layout, row_layout
 
 _WITHOUT_BOUND = "There is no limit for delayed, lost and duplicated messages."
 _TOO_MANY = f"To save memory, the search will stop after {bounds.MOST_STATES:,} states."
+
+_INDENT_PX = 24
+
+
+def _about(words: str) -> QLabel:
+    label = text_label(words, tone="muted")
+    label.setIndent(_INDENT_PX)
+    return label
 
 
 class FindForm(QWidget):
@@ -27,17 +37,18 @@ class FindForm(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self.mistake = ComboBox()
-        self.mistake.setSizeAdjustPolicy(
-            QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon
-        )
-        self.mistake.setMinimumContentsLength(20)
         self.mistake.currentIndexChanged.connect(self._set_default_bounds)
-        self.falls = ComboBox("", [("Default for this bug", ""), ("Any property", ANY_PROPERTY)])
+        self.falls = ComboBox("", [("Default", ""), ("Any property", ANY_PROPERTY)])
         for at, one in enumerate(PROPERTIES, self.falls.count()):
             self.falls.addItem(one.title, one.name)
             self.falls.setItemData(at, one.statement, Qt.ItemDataRole.ToolTipRole)
-        self.at_random = QRadioButton("Random search: try many short runs")
-        self.of_all = QRadioButton("Exhaustive search: explore all states within these bounds")
+        for box in (self.mistake, self.falls):
+            box.setSizeAdjustPolicy(
+                QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon
+            )
+            box.setMinimumContentsLength(10)
+        self.at_random = QRadioButton("Random search")
+        self.of_all = QRadioButton("Exhaustive search")
         self.at_random.setChecked(True)
         self.of_all.toggled.connect(self._show_estimate)
         self.bounds = {
@@ -47,25 +58,23 @@ class FindForm(QWidget):
             for what, most in bounds.MOST.items()
         }
         for numbers in self.bounds.values():
-            numbers.setMinimumWidth(64)
             numbers.currentIndexChanged.connect(self._bounded)
         self.estimate = text_label(tone="muted")
         bug = field_label("Bug", self.mistake), self.mistake
         violated = field_label("Violated property", self.falls), self.falls
-        ways = self.at_random, self.of_all, self._bounds_laid_out(), self.estimate
-        column_layout(self, *bug, *violated, *ways, margins=0, spacing=8)
+        randomly, of_all = (
+            _about("Try many short runs."),
+            _about("Explore all states within these bounds:"),
+        )
+        ways = self.at_random, randomly, self.of_all, of_all, self._bounds_laid_out(), self.estimate
+        column_layout(self, *bug, *violated, *ways, margins=0, spacing=5)
         self.offer(())
 
-    def _bounds_laid_out(self) -> QGridLayout:
-        grid = QGridLayout()
-        grid.setContentsMargins(24, 0, 0, 0)
-        grid.setHorizontalSpacing(8)
-        for place, (what, numbers) in enumerate(self.bounds.items()):
-            row, column = divmod(place, 2)
-            grid.addWidget(field_label(what.capitalize(), numbers), row, 2 * column)
-            grid.addWidget(numbers, row, 2 * column + 1)
-        grid.setColumnStretch(4, 1)
-        return grid
+    def _bounds_laid_out(self) -> QLayout:
+        fields = [QWidget() for _ in self.bounds]
+        for field, (what, numbers) in zip(fields, self.bounds.items(), strict=True):
+            row_layout(field, field_label(what.capitalize(), numbers), numbers, margins=0)
+        return column_layout(None, FlowRow(*fields, spacing=12), margins=(_INDENT_PX, 0, 0, 0))
 
     def offer(self, on: tuple[str, ...]) -> None:
         """Fill the list from which the user chooses a bug.
@@ -123,7 +132,7 @@ class FindForm(QWidget):
         """In the list of properties, show which property the selected bug usually violates."""
         usually = SearchGoal.of(str(self.mistake.currentData())).property_name
         title = next((one.title for one in PROPERTIES if one.name == usually), "")
-        self.falls.setItemText(0, f"Default for this bug: {title or 'any property'}")
+        self.falls.setItemText(0, f"Default: {title or 'any property'}")
 
     def _show_estimate(self) -> None:
         request = self.quest

@@ -17,8 +17,9 @@ from raftviz.ui.search.form import FindForm
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.background_job import BackgroundJob, JobPanel
 from raftviz.ui.widgets.buttons import OptionButton
+from raftviz.ui.widgets.flow_row import FlowRow
 from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import column_layout, row_layout
+from raftviz.ui.widgets.layouts import column_layout
 from raftviz.ui.widgets.plain_text import with_full_stop
 
 _STEPS = 1_000
@@ -66,7 +67,7 @@ class FindView(JobPanel):
             lambda: open_run(self.finding, context.actions["share"].trigger)
         )
         page = QWidget()
-        row = row_layout(None, self.button, self.open_button, self.share_button, None)
+        row = FlowRow(self.button, self.open_button, self.share_button)
         parts = (text_label(_ABOUT), self.form, row, self.bar, self.told, None)
         column_layout(page, *parts, margins=(14, 10, 14, 14), spacing=10)
         self._show_page(page)

@@ -1,13 +1,13 @@
 """The panel in which the user turns deliberate bugs in the Raft algorithm on and off.
 
-The panel has a list of bugs, and a page that describes the selected bug.
+The panel shows either the list of bugs, or a page that describes the selected bug.
 """
 
 from collections.abc import Callable
 from html import escape
 
-from PySide6.QtCore import QSignalBlocker, QSize, Qt, QUrl
-from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtCore import QSignalBlocker, QSize, Qt, QUrl, Signal
+from PySide6.QtGui import QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QListWidget, QListWidgetItem
 
 from raftviz.checks.properties import LIVENESS
@@ -20,21 +20,23 @@ from raftviz.sim.actions import types as acts
 from raftviz.ui.common.panel import View
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import LIGHT, Theme
+from raftviz.ui.widgets.buttons import link_button
 from raftviz.ui.widgets.code_comparison import comparison_html, fits_side_by_side
 from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import column_layout, movable_parts
+from raftviz.ui.widgets.layouts import column_layout, row_layout
 from raftviz.ui.widgets.safe_html import PageBrowser
 
 _HIDDEN = f"{HIDDEN_BUG} Until then, you cannot enable or disable bugs."
 _NO_BUG = (
     "To enable a bug on all servers, select its check box. The bug has an effect from the displayed "
-    "time on."
+    "time on. Click its name to read about it."
 )
 _BUGS = (
     "{} enabled on all servers. Press Shift+H to disable all bugs, or Shift+F to search for a run in "
     "which a property of Raft is violated."
 )
 
+_CHECK_BOX_PX = 28
 _NAME = Qt.ItemDataRole.UserRole
 _ON, _OFF = Qt.CheckState.Checked, Qt.CheckState.Unchecked
 
@@ -68,6 +70,7 @@ class VariantsView(View):
         self._fill()
         self.list.itemChanged.connect(self._switched)
         self.list.currentItemChanged.connect(self._show_page)
+        self.list.title_clicked.connect(lambda: self._turn_to(page=True))
         self.page.anchorClicked.connect(self._follow)
         self.list.setCurrentItem(next(iter(self.items.values())))
         self._say()
@@ -81,9 +84,23 @@ class VariantsView(View):
             for variant in variants:
                 item = self.items[variant.name] = _row(variant)
                 self.list.addItem(item)
-        split = movable_parts(self.list, self.page, heights=(250, 360))
-        column_layout(self, self.note, (split, 1), margins=0, spacing=0)
-        self.setFocusProxy(self.list)
+        self.turn = link_button("", lambda: self._turn_to(page=self.page.isHidden()))
+        foot = row_layout(None, self.turn, None, margins=(8, 2, 8, 2))
+        column_layout(self, self.note, (self.list, 1), (self.page, 1), foot, margins=0, spacing=0)
+        self._turn_to(page=False)
+
+    def _turn_to(self, *, page: bool) -> None:
+        """Show the page about the selected bug, or the list of bugs."""
+        had_focus = self.list.hasFocus() or self.page.hasFocus()
+        for widget in (self.note, self.list):
+            widget.setHidden(page)
+        self.page.setHidden(not page)
+        self.turn.setText("‹ All bugs" if page else "About the selected bug ›")
+        self.setFocusProxy(self.page if page else self.list)
+        if had_focus:
+            self.setFocus()
+        if page:
+            self._show_page()
 
     # Show the bugs
 
@@ -105,6 +122,7 @@ class VariantsView(View):
         item = self.items.get(str(thing))
         if item is not None:
             self.list.setCurrentItem(item)
+            self._turn_to(page=False)
             self.list.scrollToItem(item)
 
     @property
@@ -140,7 +158,8 @@ class VariantsView(View):
 
     def _has_room_for_both(self) -> bool:
         """Return whether there is room to show the wrong and the correct code side by side."""
-        room = self.page.viewport().width() - 2 * self.page.document().documentMargin()
+        bar = self.page.verticalScrollBar().sizeHint().width()
+        room = self.width() - bar - 2 * self.page.document().documentMargin()
         return fits_side_by_side(*self._codes, room)
 
     # Handle user actions
@@ -176,12 +195,23 @@ class VariantsView(View):
 
     @guarded(default=QSize(400, 500))
     def sizeHint(self) -> QSize:
-        """Return the preferred size. It has room for a few bugs and a part of the description."""
+        """Return the preferred size. It has room for several bugs."""
         return QSize(400, 500)
 
 
 class _List(QListWidget):
     """The list of bugs. If the user presses Enter, the selected bug is turned on or off."""
+
+    title_clicked = Signal()
+    """Emitted when the user clicks a bug, but not its check box."""
+
+    @guarded
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        at, item = event.position().toPoint(), self.currentItem()
+        super().mouseReleaseEvent(event)
+        title = self.visualItemRect(item).adjusted(_CHECK_BOX_PX, 0, 0, 0)
+        if event.button() is Qt.MouseButton.LeftButton and title.contains(at):
+            self.title_clicked.emit()
 
     @guarded
     def keyPressEvent(self, event: QKeyEvent) -> None:

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QPainter, QPaintEvent
-from PySide6.QtWidgets import QComboBox
+from PySide6.QtGui import QPaintEvent
+from PySide6.QtWidgets import QComboBox, QStyle, QStyleOptionComboBox, QStylePainter
 
 from raftviz.ui.common.qt_guard import guarded
 
@@ -26,10 +26,18 @@ class ComboBox(QComboBox):
         self.setCurrentIndex(max(0, self.findData(chosen)))
 
     @guarded
-    def paintEvent(self, event: QPaintEvent) -> None:
-        """Draw the arrow. If the window has a style sheet, Qt does not draw the arrow."""
-        super().paintEvent(event)
-        with QPainter(self) as painter:
+    def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
+        """Draw the arrow, which Qt omits with a style sheet. If the text is too long, end it with “…”."""
+        option = QStyleOptionComboBox()
+        self.initStyleOption(option)
+        box, field = QStyle.ComplexControl.CC_ComboBox, QStyle.SubControl.SC_ComboBoxEditField
+        wide = self.style().subControlRect(box, option, field, self).width()
+        option.currentText = self.fontMetrics().elidedText(
+            self.currentText(), Qt.TextElideMode.ElideRight, wide
+        )
+        with QStylePainter(self) as painter:
+            painter.drawComplexControl(box, option)
+            painter.drawControl(QStyle.ControlElement.CE_ComboBoxLabel, option)
             painter.setPen(self.palette().buttonText().color())
             room = self.rect().adjusted(0, 0, -8, 0)
             painter.drawText(room, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, "▾")

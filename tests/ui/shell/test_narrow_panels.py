@@ -1,0 +1,102 @@
+"""In a narrow side panel, each panel has at most one scroll bar and cuts off nothing."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QDialog, QScrollArea, QScrollBar, QWidget
+
+from raftviz.experiments.failover import GRAPHS, measure
+from raftviz.search.worker_pools import InlinePool
+from raftviz.session.selection import PickedServer
+from raftviz.ui.shell.docks import resize_docks, settle
+from raftviz.ui.shell.panel_table import PANELS
+from tests.ui.user import Person
+
+SIDE_PANELS = [row.id for row in PANELS if row.place is PANELS[0].place]
+
+
+def show_narrow(person: Person, panel: str) -> QWidget:
+    window = person.window
+    window.resize(1280, 720)
+    window.context.show_panel(panel)
+    dock = window.docks[panel]
+    settle()
+    width = max(310, window.fontMetrics().horizontalAdvance("0") * 40)
+    resize_docks(window, [dock], [width], Qt.Orientation.Horizontal)
+    for _ in range(4):
+        QApplication.processEvents()
+    return dock
+
+
+def assert_calm(dock: QWidget) -> None:
+    bars = [bar.orientation() for bar in dock.findChildren(QScrollBar) if bar.isVisible()]
+    assert bars in ([], [Qt.Orientation.Vertical]), dock.objectName()
+    areas = [area for area in dock.findChildren(QScrollArea) if area.isVisible()]
+    assert not any(area.horizontalScrollBar().maximum() for area in areas), dock.objectName()
+
+
+@pytest.mark.parametrize("panel", [panel for panel in SIDE_PANELS if panel != "election-timeouts"])
+def test_a_panel_has_one_scroll_bar_and_is_not_too_wide(person: Person, panel: str) -> None:
+    person.window.controller.select(PickedServer(person.elect()))
+    assert_calm(show_narrow(person, panel))
+
+
+def test_the_results_of_elections_fit(person_with_own_window: Person) -> None:
+    person = person_with_own_window
+    dock = show_narrow(person, "election-timeouts")
+    view = person.window.panels["election-timeouts"].view
+    view.graphs.setCurrentIndex(1)
+    for done in measure(GRAPHS[1].ranges, InlinePool(), trials=2):
+        view._show_progress(list(done or ()))
+    QApplication.processEvents()
+    assert_calm(dock)
+    assert view.table.horizontalHeader().length() <= view.table.viewport().width()
+    assert view.chart.box.sceneBoundingRect().right() <= view.chart.width()
+
+
+def test_why_does_not_scroll_to_a_blank_page(person: Person) -> None:
+    person.window.controller.select(PickedServer(person.elect()))
+    show_narrow(person, "why")
+    view = person.window.panels["why"].view
+    page = view.area.widget()
+    assert page.height() <= max(view.area.viewport().height(), page.heightForWidth(page.width()))
+    assert page.height() - view.caused.geometry().bottom() < view.area.viewport().height() / 2
+
+
+def test_the_values_of_a_leader_are_not_wrapped(person: Person) -> None:
+    person.window.controller.select(PickedServer(person.elect()))
+    show_narrow(person, "inspector")
+    inspector = person.window.inspector
+    rows = (*inspector.values.rows, *inspector.followers.rows)
+    labels = [label for row in rows for label in row if label.isVisible()]
+    assert sum(row[0].isVisible() for row in inspector.followers.rows) == 4
+    for label in labels:
+        assert label.fontMetrics().horizontalAdvance(label.text()) <= label.width(), label.text()
+
+
+def test_all_lessons_fit_on_one_page(person: Person) -> None:
+    show_narrow(person, "lessons")
+    listed = person.window.panels["lessons"].view.map
+    listed.overview.click()
+    (overview,) = (one for one in person.window.findChildren(QDialog) if one.isVisible())
+    overview.resize(1200, 660)  # The screen of the tests can be smaller than a projector.
+    for _ in range(4):
+        QApplication.processEvents()
+    assert overview.catalog.buttons.keys() == listed.buttons.keys()
+    assert not overview.catalog.area.verticalScrollBar().maximum()
+    overview.catalog.buttons["a-leader-falls"].click()
+    assert person.window.lessons.run.lesson.name == "a-leader-falls"
+    assert not any(one.isVisible() for one in person.window.findChildren(QDialog))
+    person.window.lessons.close()
+
+
+def test_a_click_on_the_name_of_a_bug_replaces_the_list_by_its_page(person: Person) -> None:
+    show_narrow(person, "variants")
+    view = person.window.panels["variants"].view
+    name, item = list(view.items.items())[1]
+    at = view.list.visualItemRect(item).center()
+    QTest.mouseClick(view.list.viewport(), Qt.MouseButton.LeftButton, pos=at)
+    assert (view.list.isVisible(), view.page.isVisible()) == (False, True)
+    assert name in view.page.toPlainText()
+    view.turn.click()
+    assert (view.list.isVisible(), view.page.isVisible()) == (True, False)
