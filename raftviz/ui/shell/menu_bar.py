@@ -23,7 +23,7 @@ ENTRIES = {
         ("settings",),
     ),
     "Cluster": (
-        ("request", "load"),
+        ("type-request", "request", "requests", "load"),
         ("crash", "restart", "pause-server", "resume-server", "timeout"),
         ("partition", "heal"),
         ("variants", "find"),

@@ -28,7 +28,7 @@ class ModeHint(QLabel):
         self._window = window
         for area in (window.pages, window.cluster_dock, window.transport.acts):
             area.installEventFilter(self)
-        self.setObjectName("note")
+        self.setObjectName("hint")
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self._timer = QTimer(self, singleShot=True)
         self._timer.timeout.connect(self.hide)
