@@ -223,7 +223,7 @@ class ViewDirective(Block):
     """What the window omits during the whole step: words from ``HIDDEN_PARTS``."""
 
 
-HIDDEN_PARTS = ("conclusions",)
+HIDDEN_PARTS = ("conclusions", "terms")
 
 
 @attrs.frozen

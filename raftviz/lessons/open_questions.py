@@ -18,22 +18,23 @@ def secrecy_of(progress: StepProgress, servers: int) -> Secrecy:
         for at, block in enumerate(progress.step.blocks)
         if isinstance(block, Question) and not progress.is_revealed(at)
     }
+    # A step can also hide what would answer a later question, or what students have not learned yet.
+    hidden = {part for view in progress.step.all(ViewDirective) for part in view.hide}
+    terms = "terms" in hidden
     if not questions:
-        # A step can also hide what would answer a question of a later step.
-        views = progress.step.all(ViewDirective)
-        hides = any("conclusions" in view.hide for view in views)
-        return Secrecy(hides_conclusions=True) if hides else NO_SECRETS
+        return Secrecy("conclusions" in hidden, hides_terms=terms) if hidden else NO_SECRETS
     unmarked = frozenset[int]().union(*(_servers_of(one, servers) for one in questions.values()))
     asked = questions.get(progress.block_index)
     # To find a bug, students experiment and move freely in time.
     if asked is None or asked.about_bug:
-        return Secrecy(hides_conclusions=True, unmarked_servers=unmarked)
+        return Secrecy(hides_conclusions=True, unmarked_servers=unmarked, hides_terms=terms)
     position = progress.position
     return Secrecy(
         hides_conclusions=True,
         known_count=position.count,
         known_us=int(position.time_us),
         unmarked_servers=unmarked,
+        hides_terms=terms,
     )
 
 

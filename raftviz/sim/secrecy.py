@@ -23,6 +23,8 @@ class Secrecy:
     """Events after this number and this time are hidden until the displayed time has reached them."""
     unmarked_servers: frozenset[int] = frozenset()
     """The servers that raftviz must not select or highlight by itself, because each can be the answer."""
+    hides_terms: bool = False
+    """Whether the stage omits terms and the leader's indexes, because a lesson has not introduced them."""
 
     @property
     def hides_later_events(self) -> bool:

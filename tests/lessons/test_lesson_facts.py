@@ -141,7 +141,6 @@ def test_each_missing_condition_for_reads_gives_a_client_a_stale_value(step: str
 @pytest.mark.parametrize(
     ("name", "question"),
     [
-        ("why-agree", "how-many-may-fail"),
         ("replicating-a-command", "how-many-are-enough"),
         ("what-is-committed", "three-of-five"),
     ],
@@ -157,6 +156,16 @@ def test_the_needed_copies_stay_hidden_until_a_lesson_asks_for_them(
     assert run.secrecy.hides_conclusions
     run.solve(run.current.step)
     assert not run.secrecy.hides_conclusions
+
+
+def test_the_first_lesson_shows_neither_terms_nor_needed_copies() -> None:
+    run = LessonRun(read_file(find_lesson("why-agree")))
+    for step in run.lesson.steps:
+        run.solve(step)
+        moment = run.session.moment
+        assert moment.secrecy.hides_conclusions
+        assert moment.secrecy.hides_terms
+        run.next()
 
 
 def test_the_consistency_check_fails_for_a_follower_that_lacks_entries() -> None:

@@ -64,7 +64,7 @@ def caption(p: QPainter, face: CaptionFace, theme: Theme, family: str) -> None:
     x += tag + wide + 0.3 * size
     for entry, is_committed in face.tiles:
         tile = QRectF(x, box.top() + 2.5, TILE * size - 2, box.height() - 5)
-        paint_tile(p, tile, entry, theme, family, committed=is_committed)
+        paint_tile(p, tile, entry, theme, family, committed=is_committed, has_term=bool(face.term))
         x += TILE * size
     if face.has_more:
         words(p, "…", x + 0.45 * size, 0, font_of(family, size), theme.text)

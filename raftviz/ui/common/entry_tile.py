@@ -32,11 +32,12 @@ def paint_tile(
     committed: bool,
     pale: bool = False,
     struck: bool = False,
+    has_term: bool = True,
 ) -> None:
     """Paint an entry with its term and its command. The texts grow with the box.
 
     A ``committed`` entry has a solid border and, unless it is ``pale``, a strong color. Other entries
-    have a dashed border. A ``struck`` entry is crossed out.
+    have a dashed border. A ``struck`` entry is crossed out. Without ``has_term``, only the command is written.
     """
     colors, side = theme.term(entry.term), min(box.width(), box.height())
     fill = blend(theme.surface, colors.solid, _PALE if pale else 1.0) if committed else colors.fill
@@ -51,7 +52,12 @@ def paint_tile(
         painter.drawLine(QLineF(inner.topLeft(), inner.bottomRight()))
     strong = max(colors.on_solid, theme.text, key=lambda color: contrast(color, fill))
     ink = strong if committed else colors.on_fill
-    _write_entry(painter, box.adjusted(2, 1, -2, -1), entry, family, ink)
+    room = box.adjusted(2, 1, -2, -1)
+    if has_term:
+        _write_entry(painter, room, entry, family, ink)
+    else:
+        size = min(0.6 * room.height(), 0.36 * room.width())
+        write_fitted(painter, room, for_display(entry.text[:80]), family, size, ink, bold=True)
 
 
 def _write_entry(painter: QPainter, room: QRectF, entry: Entry, family: str, ink: str) -> None:

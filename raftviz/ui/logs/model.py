@@ -55,6 +55,7 @@ class LogRow:
     naming: Naming = STANDARD_NAMING
     role: str = ""
     """The role or the status, such as ``leader`` or ``crashed``. Empty if it is unknown."""
+    shows_terms: bool = True
 
 
 @value
@@ -110,9 +111,11 @@ def table_at(moment: Moment, selected: int = 0) -> LogsTable:
     )
     replication = replication_at(moment, hosts)
     last = max([table.last_index, *(one.entries[-1].index for one in replication.arrivals)])
-    return attrs.evolve(
-        table, last_index=last, replication=replication, shows_indexes=0 < selected == table.leader
-    )
+    table = attrs.evolve(table, last_index=last, replication=replication)
+    if moment.secrecy.hides_terms:
+        rows = tuple(attrs.evolve(row, shows_terms=False) for row in table.rows)
+        return attrs.evolve(table, rows=rows)
+    return attrs.evolve(table, shows_indexes=0 < selected == table.leader)
 
 
 def table_after(before: LogsTable, moment: Moment, hosts: Mapping[int, Host]) -> LogsTable:
@@ -121,7 +124,8 @@ def table_after(before: LogsTable, moment: Moment, hosts: Mapping[int, Host]) ->
     ``before`` is the table before this event, and ``hosts`` are the hosts after it.
     """
     last, committed = moment.last, moment.committed
-    if last is None or not before.leader or not _keeps_roles(before, last):
+    has_terms = not moment.secrecy.hides_terms
+    if last is None or not (before.leader and has_terms and _keeps_roles(before, last)):
         return table_at(moment)
     replication, leads = replication_at(moment, hosts), hosts[before.leader].server
     view, last_committed = leads.as_leader, committed.last_index

@@ -107,7 +107,15 @@ def _tile(painter: QPainter, look: TileLook, box: QRectF, theme: Theme, family: 
     painter.setOpacity(opacity * (_CRASHED if look.crashed else 1.0))
     entry, committed = look.entry, look.committed
     paint_tile(
-        painter, box, entry, theme, family, committed=committed, pale=look.pale, struck=look.struck
+        painter,
+        box,
+        entry,
+        theme,
+        family,
+        committed=committed,
+        pale=look.pale,
+        struck=look.struck,
+        has_term=look.has_term,
     )
     painter.setOpacity(opacity)
     if not look.durable:

@@ -24,6 +24,7 @@ class TileLook:
     struck: bool = False
     durable: bool = True
     crashed: bool = False
+    has_term: bool = True
 
 
 @value

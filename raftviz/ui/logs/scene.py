@@ -80,10 +80,12 @@ def tile_of(row: LogRow, cell: Cell, *, struck: bool = False) -> TileLook:
     """Return the look of an entry. If the entry was just deleted, it is struck out."""
     if cell.entry is None:
         assert cell.gone is not None  # ``cells`` returns no empty cells
-        return TileLook(_plain(cell.gone), struck=True, crashed=True)
+        return TileLook(_plain(cell.gone), struck=True, crashed=True, has_term=row.shows_terms)
     pale, crashed = cell.committed and not cell.known_committed, row.status is Status.CRASHED
     committed = cell.committed or cell.known_committed
-    return TileLook(_plain(cell.entry), committed, pale, struck, cell.durable, crashed)
+    return TileLook(
+        _plain(cell.entry), committed, pale, struck, cell.durable, crashed, row.shows_terms
+    )
 
 
 def _plain(entry: Entry) -> Entry:
@@ -256,7 +258,7 @@ class LogsScene:
                         yield Piece(TextLook(words, size), box._replace(y=y, h=size))
             if lands_us < NEVER:
                 motion = Motion(lands_us, arrives_us, 0.8 * grid.column, 0.0, appears=True)
-                yield Piece(TileLook(_plain(entry)), box, motion)
+                yield Piece(TileLook(_plain(entry), has_term=row.shows_terms), box, motion)
 
     def _tags(self, tags: dict[int, _Tag | None], y: float, high: float) -> Iterator[Piece]:
         """Yield one tag for each run of entries with the same tag.
