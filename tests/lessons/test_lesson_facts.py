@@ -170,6 +170,10 @@ def test_the_first_lesson_shows_neither_terms_nor_needed_copies() -> None:
 
 def test_the_consistency_check_fails_for_a_follower_that_lacks_entries() -> None:
     run = step_of("replicating-a-command", "all-the-same-in-the-end")
-    assert holds(run, "leader == S2 and next_index(S4) == 4 and S4.last_log_index == 1")
+    assert holds(run, "leader == S2 and S4.last_log_index == 1")
+    (request,) = (
+        one.message for one in run.session.moment.state.flights.values() if one.target == 4
+    )
+    assert [entry.index for entry in request.entries] == [4]
     run.solve(run.current.step)
     assert holds(run, "S4.last_log_index == 4")

@@ -27,6 +27,8 @@ class ViewDirector(QObject):
         self._controller = controller
         self._withheld: tuple[ViewDirective, frozenset[int]] | None = None
         """The latest directive and the servers that must stay unmarked, if it highlights any of them."""
+        self._selected: int | None = None
+        """The server that a directive has selected."""
 
     def follow(self, run: "LessonRun") -> None:
         """Apply the directive that the lesson has just reached, if any."""
@@ -44,7 +46,16 @@ class ViewDirector(QObject):
     def clear(self) -> None:
         """Close the panels that a step has opened, and remove its highlights."""
         self._withheld = None
+        self._select(None)
         self.directed.emit((), [])
+
+    def _select(self, server: int | None) -> None:
+        """Select a server. None ends the selection of a directive, but not one of the student."""
+        if server is not None:
+            self._controller.select(PickedServer(server))
+        elif self._selected is not None and self._controller.selected_server == self._selected:
+            self._controller.select(None)
+        self._selected = server
 
     def _apply(self, watch: "ViewDirective") -> None:
         if watch.speed is not None:
@@ -64,7 +75,6 @@ class ViewDirector(QObject):
         named = [known[word] for word in watch.highlight if word in known]
         selected = [known[word] for word in watch.select if word in known]
         self._withheld = None if unmarked.isdisjoint(named + selected) else (watch, unmarked)
-        if selected and unmarked.isdisjoint(selected):
-            self._controller.select(PickedServer(selected[0]))
+        self._select(next((server for server in selected if server not in unmarked), None))
         servers = [PickedServer(server) for server in named if server not in unmarked]
         self.directed.emit(watch.panels, servers)

@@ -352,8 +352,11 @@ def test_a_link_to_a_step_of_a_split_lesson_opens_this_step(person: Person) -> N
 
 
 def test_a_step_about_next_index_selects_the_leader(person: Person) -> None:
-    Student(person, "repairing-a-follower").go_to("the-arrow-goes-back")
+    student = Student(person, "repairing-a-follower")
+    student.go_to("the-arrow-goes-back")
     assert person.window.controller.selected_server == person.leader().id
+    student.go_to("equal-up-to-there")
+    assert not person.window.controller.selected_server
 
 
 def test_playback_pauses_at_the_consistency_check_between_two_tasks(person: Person) -> None:
