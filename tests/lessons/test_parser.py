@@ -463,3 +463,9 @@ def test_a_step_can_open_a_branch_with_the_name_of_a_branch_in_the_start() -> No
 def test_a_measurement_needs_the_title_of_a_graph() -> None:
     with pytest.raises(ScriptError, match="unknown graph “Fast”; write “More or less randomness”"):
         lesson("\n# Measure\n\nText.\n\n```{measure} Press Start.\nFast\n```\n")
+
+
+@pytest.mark.parametrize("setting", ["select: S1, S2", "select: S9", "hide: everything"])
+def test_a_wrong_selection_or_hidden_part_is_reported(setting: str) -> None:
+    with pytest.raises(ScriptError):
+        lesson(f"# A step\n\nText.\n\n```{{watch}}\n{setting}\n```\n")

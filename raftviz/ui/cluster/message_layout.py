@@ -84,6 +84,7 @@ class Trajectories:
     """For each message that a user delivered early: its path, the time, and its last position."""
     captioned: tuple[int, ...]
     """The places in ``flying`` of the most important messages with a caption, in the order of their rank."""
+    hides_terms: bool
 
     @property
     def routes(self) -> tuple[Route, ...]:
@@ -98,12 +99,12 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
     ``known`` are the trajectories in the previous diagram. Unchanged trajectories are used again.
     """
     flights = moment.branch.flights(moment.count)
-    tags = len(flights) <= MOST_WITH_TAGS
+    tags, hides_terms = len(flights) <= MOST_WITH_TAGS, moment.secrecy.hides_terms
     old: Mapping[int, _Laid] = {}
     if (
         known is not None
         and known.plan is plan
-        and (known.tags, known.naming) == (tags, moment.naming)
+        and (known.tags, known.naming, known.hides_terms) == (tags, moment.naming, hides_terms)
     ):
         old = known.ways
     every: dict[int, _Laid] = {}
@@ -140,6 +141,7 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
         tuple(losses),
         tuple(jumps),
         _captioned([way for _, way, _, _ in laid]),
+        hides_terms,
     )
 
 
@@ -178,6 +180,7 @@ def way_of(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
     since = flight.since_us if flight.since_us >= 0 else flight.sent_us
     span = flight.arrives_us - since
     squeeze = _squeeze(plan, moment, flight)
+    term = 0 if moment.secrecy.hides_terms else look.term
     return Way(
         flight.id,
         flight.source,
@@ -187,18 +190,18 @@ def way_of(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
         since,
         squeeze * (flight.progress if span > 0 else 1.0),
         squeeze * (1.0 - flight.progress) / span if span > 0 and not held else 0.0,
-        _caption(plan, flight, look, words) if words or (held and plan.has_labels) else None,
+        _caption(plan, flight, look, words, term) if words or (held and plan.has_labels) else None,
     )
 
 
 def _caption(
-    plan: Layout, flight: Flight, look: MessageFace, words: MessageWords | None
+    plan: Layout, flight: Flight, look: MessageFace, words: MessageWords | None, term: int
 ) -> Caption | None:
     if look.held or words is None:
         text = words.text if words else "heartbeat" if look.shape in REQUESTS else "response"
         words = MessageWords(f"held: {text}", Importance.REFUSAL, words.entries if words else ())
     committed = getattr(flight.message, "leader_commit", 0)
-    looks = captions.caption_face(words, look.shape, look.term, plan.font, committed)
+    looks = captions.caption_face(words, look.shape, term, plan.font, committed)
     return captions.caption(plan, flight.source, flight.target, looks, words.importance)
 
 

@@ -15,6 +15,7 @@ from raftviz.sim.history import Moment, State
 from raftviz.sim.host import Host, Status
 from raftviz.sim.members import cluster_at, has_lease, role_in_cluster
 from raftviz.sim.partition import partition_sides, side_members
+from raftviz.sim.secrecy import Secrecy
 from raftviz.sim.units import NEVER
 from raftviz.system.text_rules import for_display
 from raftviz.ui.cluster import captions, message_layout
@@ -138,7 +139,7 @@ def _static_parts(
         walls,
         Messages((), [], [], 0.0),
         (),
-        tuple(_server(host, plan, context) for host in state.hosts.values()),
+        tuple(_server(host, plan, context, moment.secrecy) for host in state.hosts.values()),
         tuple(_client(plan, client, moment.naming) for client in state.clients.values()),
         pips,
         labels,
@@ -173,7 +174,7 @@ _face = lru_cache(maxsize=256)(ServerFace)
 """Equal faces are the same object, so that comparing two diagrams is fast."""
 
 
-def _server(host: Host, plan: Layout, context: LabelContext) -> ServerSign:
+def _server(host: Host, plan: Layout, context: LabelContext, secrecy: Secrecy) -> ServerSign:
     members = context.members[host.id]
     crashed = host.status is Status.CRASHED
     on_disk = crashed and "durable" not in host.unknown
@@ -183,7 +184,7 @@ def _server(host: Host, plan: Layout, context: LabelContext) -> ServerSign:
         host.id,
         context.naming.name(host.id),
         term,
-        f"term {number}" if plan.has_labels else number,
+        "" if secrecy.hides_terms else f"term {number}" if plan.has_labels else number,
         "follower" if crashed else role_in_cluster(host, members.configuration),
         host.status,
         plan.radius,

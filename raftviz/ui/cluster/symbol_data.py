@@ -129,7 +129,9 @@ class ServerFace:
     def words(self) -> str:
         """The role or the status, and the term, such as “leader, term 2”."""
         state = self.role if self.status is Status.UP else self.status.value
-        return f"{state}, term {self.term_words.removeprefix('term ')}"
+        return (
+            f"{state}, term {self.term_words.removeprefix('term ')}" if self.term_words else state
+        )
 
 
 @value

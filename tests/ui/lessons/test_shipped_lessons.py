@@ -14,9 +14,11 @@ from raftviz.session.selection import PickedMessage
 from raftviz.session.session import Session
 from raftviz.sim.network import HeldFlight
 from raftviz.sim.settings import Settings
+from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.experiments.panel import FailoverView
 from raftviz.ui.lessons.panel import LessonPanel
 from raftviz.ui.lessons.question_card import PredictCard
+from raftviz.ui.logs.model import table_at
 from raftviz.ui.variants.panel import VariantsView
 from raftviz.ui.widgets.buttons import OptionButton
 from tests.ui.user import Person, SharedWindow
@@ -368,3 +370,17 @@ def test_playback_pauses_at_the_consistency_check_between_two_tasks(person: Pers
     assert not student.run.current.is_done
     student.wait()
     assert student.run.current.is_done
+
+
+def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Person) -> None:
+    Student(person, "why-agree").go_to("three-servers-one-table")
+    person.press("C")
+    while person.state.hosts[2].server.log.last_index < 2:
+        person.press("Right")
+    moment = person.session.moment
+    ring = cluster_picture(moment, moment.time_us, (500.0, 400.0))
+    table = table_at(moment, selected=1)
+    assert {server.face.term_words for server in ring.servers} == {""}
+    assert {caption.face.term for caption in ring.captions} == {0}
+    assert not any(row.shows_terms for row in table.rows)
+    assert not table.shows_indexes
