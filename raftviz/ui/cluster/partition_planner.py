@@ -211,9 +211,14 @@ class PartitionPlanner(QObject):
         """
         return 0 if self._bar.isHidden() else self._bar.height()
 
+    def move_bar_to(self, parent: QWidget) -> None:
+        """Show the bar at the bottom of a wider widget that contains the diagram."""
+        self._bar.setParent(parent)
+        self._bar.hide()
+
     def place_bar(self) -> None:
-        """Place the bar at the bottom of the diagram."""
-        room = self._canvas.rect()
+        """Place the bar at the bottom of the diagram, or of the widget to which it was moved."""
+        room = (self._bar.parentWidget() or self._canvas).rect()
         height = self._bar.fit(room.width())
         self._bar.setGeometry(0, room.height() - height, room.width(), height)
 

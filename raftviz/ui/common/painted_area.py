@@ -16,6 +16,9 @@ class PaintedArea(QAbstractScrollArea):
     SIZE, LEAST_SIZE = (600, 140), (240, 120)
     """The preferred width and height, and the smallest useful width and height."""
 
+    PAINTS_BACKGROUND = False
+    """Whether ``_paint`` covers the whole area, so that the background need not be painted first."""
+
     context_wanted = Signal(object, QPoint)
     """Emitted when the user opens a context menu.
 
@@ -83,7 +86,8 @@ class PaintedArea(QAbstractScrollArea):
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
         area = QRectF(self.viewport().rect())
         with QPainter(self.viewport()) as painter:
-            painter.fillRect(area, QColor(self._theme.surface))
+            if not self.PAINTS_BACKGROUND:
+                painter.fillRect(area, QColor(self._theme.surface))
             self._paint(painter, area)
             if self.hasFocus():
                 painter.setPen(pen(self._theme.accent, 2.0))

@@ -35,6 +35,7 @@ class LogsView(PaintedArea):
     """
 
     SIZE = (390, 410)
+    PAINTS_BACKGROUND = True
 
     picked = Signal(object)
     """Emitted when the user selects an entry or a server, with a mouse click or the arrow keys."""

@@ -25,6 +25,8 @@ class Stage(QWidget):
         self.canvas, self.logs = ClusterCanvas(), LogsView()
         for part in (self.canvas, self.logs):
             part.setParent(self)
+        self.canvas.planner.move_bar_to(self)
+        self.canvas.planner.changed.connect(self._place_parts)
         self.canvas.pointed.connect(self.logs.set_pointed)
         self.logs.pointed.connect(self.canvas.set_pointed)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
@@ -78,5 +80,8 @@ class Stage(QWidget):
 
     def _place_parts(self) -> None:
         areas = stage_layout((self.width(), self.height()), self._text_scale)
-        for part, box in ((self.canvas, areas.ring), (self.logs, areas.logs)):
+        # The ring itself leaves room for the bar with which the user plans a partition.
+        self.canvas.planner.place_bar()
+        logs = areas.logs._replace(h=areas.logs.h - self.canvas.planner.bar_height)
+        for part, box in ((self.canvas, areas.ring), (self.logs, logs)):
             part.setGeometry(QRectF(box.x, box.y, box.w, box.h).toRect())

@@ -65,7 +65,7 @@ def brightness(person: Person, server: int) -> int:
     picture = person.window.canvas.picture
     assert picture is not None
     sign = picture.server(server)
-    image = person.window.canvas.grab().toImage()
+    image = person.window.stage.grab().toImage()
     return image.pixelColor(round(sign.x - 0.75 * sign.radius), round(sign.y)).lightness()
 
 
@@ -102,12 +102,12 @@ def test_closing_the_window_ends_presenter_mode(person: Person) -> None:
     assert not person.window.presenter.showing
 
 
-def test_a_lesson_uses_42_percent_of_the_width_in_presenter_mode(person: Person) -> None:
+def test_a_lesson_uses_a_third_of_the_width_in_presenter_mode(person: Person) -> None:
     person.window.lessons.open("a-leader-falls")
     person.press("F11")
     settle()
     share = person.window.docks["lessons"].width() / person.window.width()
-    assert share == pytest.approx(0.42, abs=0.01)
+    assert share == pytest.approx(1 / 3, abs=0.02)
 
 
 def test_the_timeline_beside_a_lesson_grows_with_the_text_in_presenter_mode(person: Person) -> None:

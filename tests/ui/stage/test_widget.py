@@ -9,6 +9,7 @@ from raftviz.session.selection import PickedServer
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
+from raftviz.ui.cluster.partition_planner import PartitionBar
 from tests.ui.user import Person
 
 
@@ -71,6 +72,19 @@ def test_in_a_comparison_the_visible_logs_ask_for_an_entry(person: Person) -> No
         person.press(key)
     panes = person.window.compare.view.panes.values()
     assert [pane.logs.going.field.isVisible() for pane in panes].count(True) == 1
+
+
+def test_the_bar_for_a_partition_is_below_the_ring_and_the_logs(person: Person) -> None:
+    stage = person.window.stage
+    person.window.command_actions["partition"].trigger()
+    QApplication.processEvents()
+    bar = stage.findChild(PartitionBar)
+    assert bar.isVisible()
+    assert bar.width() == stage.width()
+    assert stage.logs.height() == bar.y()
+    person.press("Esc")
+    QApplication.processEvents()
+    assert stage.logs.height() == stage.height()
 
 
 def test_a_tab_that_covers_the_timeline_gets_more_height(person: Person) -> None:
