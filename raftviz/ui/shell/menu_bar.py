@@ -46,7 +46,7 @@ ENTRIES = {
         ("students",),
     ),
     "View": (
-        ("why", "inspector", "logs", "timeline"),
+        ("story", "why", "inspector", "logs", "timeline"),
         ("machines", "clients", "plots", "rules", "election-timeouts"),
         ("theme", "larger", "smaller"),
         ("present",),

@@ -108,12 +108,12 @@ def test_panels_fit_a_text_size_that_changed_during_a_comparison(person: Person)
     window.resize(1280, 720)
     person.press("N")
     QApplication.processEvents()
-    before = window.docks["inspector"].width()
+    before = window.docks["story"].width()
     person.press("=")
     window.looks.choose_text_scale(1.5)
     person.press("=")
     QApplication.processEvents()
-    assert window.docks["inspector"].width() == round(1.5 * before)
+    assert window.docks["story"].width() == round(1.5 * before)
 
 
 def test_the_layout_can_change_while_a_lesson_in_the_list_has_the_focus(

@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from raftviz.session.edits import add_bookmark
 from raftviz.session.session import Session
+from raftviz.sim.actions.types import Crash
 from raftviz.sim.units import ms
 from tests.ui.user import QUIET_US, Person, quiet_session
 
@@ -51,15 +52,25 @@ def updates(monkeypatch: pytest.MonkeyPatch, owner: object, method: str) -> list
 
 @pytest.mark.parametrize(
     ("part", "method"),
-    [("logs", "show_moment"), ("why", "show_moment"), ("transport", "show_session")],
+    [("logs", "show_moment"), ("transport", "show_session")],
 )
-def test_the_logs_the_reason_and_the_event_number_are_updated_by_events_only(
+def test_the_logs_and_the_event_number_are_updated_by_events_only(
     person: Person, monkeypatch: pytest.MonkeyPatch, part: str, method: str
 ) -> None:
     calls = updates(monkeypatch, getattr(person.window, part), method)
     play_frame(person, ms(10))
     assert not calls
     play_frame(person, QUIET_US)
+    assert len(calls) == 1
+
+
+def test_the_sentence_is_updated_by_a_crash_but_not_by_heartbeats(
+    person: Person, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    calls = updates(monkeypatch, person.window.why, "show_moment")
+    play_frame(person, QUIET_US)
+    assert not calls
+    person.window.controller.dispatch(Crash(1))
     assert len(calls) == 1
 
 

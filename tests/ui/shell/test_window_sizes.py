@@ -205,28 +205,28 @@ def test_the_stage_has_half_of_the_window(person: Person, size: tuple[int, int])
 
 def test_a_width_that_the_user_chose_returns_with_the_size_of_the_window(person: Person) -> None:
     window = person.window
-    resize_docks(window, [window.docks["inspector"]], [500], Qt.Orientation.Horizontal)
+    resize_docks(window, [window.docks["story"]], [500], Qt.Orientation.Horizontal)
     before = shown_sizes(window)
     window.resize(1280, 720)
-    assert shown_sizes(window)["inspector"].width() < 500
+    assert shown_sizes(window)["story"].width() < 500
     window.resize(1600, 1000)
     assert shown_sizes(window) == before
-    assert before["inspector"].width() == 500
+    assert before["story"].width() == 500
 
 
 def test_closed_panels_beside_the_cluster_keep_their_width(person: Person) -> None:
     window = person.window
-    before = window.docks["inspector"].width()
+    before = window.docks["story"].width()
     for dock in window.docks.values():
         dock.hide()
     settle()
     window.resize(1500, 950)  # There is no panel whose width could be measured.
     settle()
-    window.context.show_panel("inspector")
+    window.context.show_panel("story")
     for width in (700, 1600):  # The cluster has its minimum width, and then room again.
         window.resize(width, 950)
         settle()
-    assert window.docks["inspector"].width() == before
+    assert window.docks["story"].width() == before
 
 
 def test_panels_regain_their_width_after_larger_text_and_a_narrow_window(
@@ -288,11 +288,11 @@ def test_panels_have_their_saved_widths_if_the_desktop_enlarges_the_window_after
     with qtbot.waitExposed(window):
         window.show()
     assert window.layouts._saved is not None
-    resize_docks(window, [window.docks["inspector"]], [300], Qt.Orientation.Horizontal)
+    resize_docks(window, [window.docks["story"]], [300], Qt.Orientation.Horizontal)
     QApplication.processEvents()
     window.layouts._saved[window.layouts.name] = save_state(window)
-    resize_docks(window, [window.docks["inspector"]], [420], Qt.Orientation.Horizontal)
+    resize_docks(window, [window.docks["story"]], [420], Qt.Orientation.Horizontal)
     window.resize(1310, 1000)
     QApplication.processEvents()
-    assert window.docks["inspector"].width() == pytest.approx(300, abs=10)
+    assert window.docks["story"].width() == pytest.approx(300, abs=10)
     window.close()
