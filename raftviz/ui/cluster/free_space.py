@@ -17,6 +17,9 @@ GAP = 5.0
 _TURNS, _STEPS = 24, 16
 """The number of places that are tried around a server, and across the diagram."""
 
+ATTEMPTS = tuple(product((False, True), (1.0, 0.85, 0.72)))
+"""The ways to place a label, the best one first: whether links may pass behind it, and its text size."""
+
 Size = tuple[float, float]
 
 
@@ -34,13 +37,15 @@ class FreeSpace:
 
 
 @lru_cache(maxsize=512)
-def beside_server(space: FreeSpace, server: int, size: Size) -> Box | None:
+def beside_server(space: FreeSpace, server: int, size: Size, *, on_links: bool) -> Box | None:
     """Return a free place beside a server, outside the ring if possible, or None."""
-    return _first_free(space, [*_around(space.plan, server, size)], (server,))
+    return _first_free(space, [*_around(space.plan, server, size)], (server,), on_links=on_links)
 
 
 @lru_cache(maxsize=128)
-def near_servers(space: FreeSpace, servers: tuple[int, ...], size: Size) -> Box | None:
+def near_servers(
+    space: FreeSpace, servers: tuple[int, ...], size: Size, *, on_links: bool
+) -> Box | None:
     """Return a free place that is nearer to one of these servers than to all others, or None."""
     plan = space.plan
     x = sum(plan.servers[server].x for server in servers) / len(servers)
@@ -51,7 +56,7 @@ def near_servers(space: FreeSpace, servers: tuple[int, ...], size: Size) -> Box 
         for i, j in product(range(_STEPS + 1), repeat=2)
     ]
     boxes.sort(key=lambda box: hypot(box.x + box.w / 2 - x, box.y + box.h / 2 - y))
-    return _first_free(space, boxes, servers)
+    return _first_free(space, boxes, servers, on_links=on_links)
 
 
 def _around(plan: Layout, server: int, size: Size) -> Iterator[Box]:
@@ -69,19 +74,18 @@ def _around(plan: Layout, server: int, size: Size) -> Iterator[Box]:
         yield box._replace(x=left, y=round(box.y))
 
 
-def _first_free(space: FreeSpace, boxes: list[Box], owners: tuple[int, ...]) -> Box | None:
-    """Return the first free box. Prefer boxes that no link crosses and that no client will need."""
+def _first_free(
+    space: FreeSpace, boxes: list[Box], owners: tuple[int, ...], *, on_links: bool
+) -> Box | None:
+    """Return the first free box. Prefer boxes that no client will need."""
     plan = space.plan
     pairs = combinations(plan.servers.values(), 2)
     links = [Line(p.x, p.y, q.x, q.y) for p, q in pairs]
     free = [box for box in boxes if _is_free(space, box) and _nearest(plan, box) in owners]
     clear = plan.lane + 0.5 * plan.message
-    for lines, areas in (
-        ((*links, *space.walls), plan.corners),
-        ((*links, *space.walls), ()),
-        (space.walls, ()),
-        ((), ()),
-    ):
+    walls = space.walls
+    avoided = (walls, ()) if on_links else ((*links, *walls),)
+    for lines, areas in product(avoided, (plan.corners, ())):
         for box in free:
             if not _is_crossed(box.grown(clear, clear), lines) and not any(map(box.touches, areas)):
                 return box

@@ -209,7 +209,7 @@ def _lost(plan: Layout, way: Way) -> Way:
     """Return the trajectory of a lost message, whose caption says that it is lost."""
     if way.caption is None:
         return way
-    words = MessageWords(f"lost: {way.caption.face.words}", Importance.LOSS)
+    words = MessageWords(f"× lost: {way.caption.face.words}", Importance.LOSS)
     looks = captions.caption_face(words, LOST, 0, plan.font)
     caption = captions.caption(plan, way.source, way.target, looks, words.importance)
     return attrs.evolve(way, caption=caption)

@@ -91,7 +91,8 @@ def accessible_things(
         flight = state.flights.get(sign.id)
         if flight is not None:
             _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
-            words = "\n".join([_message_name(flight, moment.naming), *rest])
+            said = [f"“{sign.way.caption.face.words}”"] if sign.way.caption else []
+            words = "\n".join([_message_name(flight, moment.naming), *said, *rest])
             yield thing(sign.picked, words, sign.box, _on_message(flight))
 
 

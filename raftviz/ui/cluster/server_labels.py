@@ -14,16 +14,13 @@ from raftviz.session.selection import PickedServer
 from raftviz.sim.history import State
 from raftviz.sim.host import Host, Status
 from raftviz.sim.members import Members, has_lease, role_in_cluster
-from raftviz.ui.cluster.free_space import FreeSpace, beside_server
+from raftviz.ui.cluster.free_space import ATTEMPTS, FreeSpace, beside_server
 from raftviz.ui.cluster.layout_types import Layout, line_height
 from raftviz.ui.cluster.symbol_data import Label, Pip, Tone
 from raftviz.ui.common.geometry import Box, text_width
 
 _SMALL = 2.4
 """A server has no room for its role if its radius is below this multiple of the size of the labels."""
-
-_SIZES = (1.0, 0.85, 0.7)
-"""The text sizes to try for a label. 1 is the usual size."""
 
 
 class Words(NamedTuple):
@@ -63,10 +60,13 @@ def server_labels(
         lines = _lines(host, context, plan)
         has_pips = _shows_votes(host) and host.id not in context.broken
         asked = votes_for(host.server, context.cluster) if has_pips else ()
-        for font in (plan.font * part for part in _SIZES) if lines else ():
+        for on_links, part in ATTEMPTS if lines else ():
+            font = part * plan.font
             step, pitch = line_height(font), font * (1.3 if len(asked) <= 5 else 1.05)
             wide = max(len(asked) * pitch, *(text_width(w.text, font, bold=w.bold) for w in lines))
-            box = beside_server(space, host.id, (wide, (len(lines) + has_pips) * step))
+            box = beside_server(
+                space, host.id, (wide, (len(lines) + has_pips) * step), on_links=on_links
+            )
             if box is None:
                 continue
             space = space.without(box)

@@ -44,7 +44,7 @@ def server(face: symbol_data.ServerFace) -> Shape:
 
 
 def timer(face: symbol_data.ServerFace) -> tuple[float, Shape, Shape]:
-    """Return the radius of a server's timer, its complete ring, and the knob at the end of its arc."""
+    """Return the radius of a server's timer, its complete ring, and the round end of its arc."""
     radius, thick = face.radius + max(2.5, 0.115 * face.radius), max(1.4, 0.062 * face.radius)
     term = face.term if face.role == "leader" else None
 
@@ -55,7 +55,7 @@ def timer(face: symbol_data.ServerFace) -> tuple[float, Shape, Shape]:
         colored(p, pen(color(theme), thick)).drawEllipse(CENTER, radius, radius)
 
     def knob(p: QPainter, theme: Theme, _: str) -> None:
-        colored(p, None, color(theme)).drawEllipse(CENTER, 1.45 * thick, 1.45 * thick)
+        colored(p, None, color(theme)).drawEllipse(CENTER, 0.6 * thick, 0.6 * thick)
 
     outer, small = 2 * radius + thick + 2, 2.9 * thick + 2
     ring_shape = Shape(("timer", term, radius), outer, outer, ring)

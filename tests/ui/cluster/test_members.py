@@ -56,7 +56,7 @@ def choose_in_inspector(person: Person) -> None:
 def test_a_server_outside_the_cluster_is_marked_as_not_a_member(person: Person) -> None:
     shown = picture(person)
     assert [server.face.role for server in shown.servers][3:] == ["not a member"] * 2
-    assert [label.text for label in shown.labels].count("not a member") == 2
+    assert [server.face.role_words for server in shown.servers].count("not a member") == 2
 
 
 def test_a_button_of_the_inspector_adds_a_server(person: Person) -> None:
