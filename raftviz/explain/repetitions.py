@@ -35,6 +35,11 @@ def _plain(sentence: str) -> str:
     return sentence.removesuffix(".").lower()
 
 
+def _extends(detail: str, words: str) -> bool:
+    """Return whether a detail repeats the words of a link, and then says more."""
+    return any(detail.startswith(f"{words}{joint}") for joint in (", ", " and "))
+
+
 class _SaidSentences:
     """The sentences and links that a page already has."""
 
@@ -75,6 +80,8 @@ class _SaidSentences:
         """Yield the links with their new texts. If the words are not new, a detail replaces them."""
         for link in links:
             words, details = self.new_part(link.words), self.details(link.about)
+            if words and details and _extends(details[-1], words):
+                words = details.pop()
             is_new = link.target is not None and link.target not in self._links
             self._links.add(link.target)
             if words or is_new:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 
 from raftviz.explain.causality_index import CausalityIndex
-from raftviz.explain.page import ExplanationPage, ReasonText
+from raftviz.explain.page import ExplanationPage, PageLink, ReasonText
 from raftviz.explain.page_builder import build_page
 from raftviz.explain.repetitions import without_repetitions
 from raftviz.files.scenario_files import read_scenario
@@ -67,3 +67,10 @@ def test_the_clauses_of_a_title_are_not_repeated_in_the_reasons() -> None:
         "Its term was 1.",
         "S3 voted.",
     ]
+
+
+def test_a_detail_that_begins_with_the_words_of_its_link_replaces_them() -> None:
+    link = PageLink("S4 waited", "Event 1 · S4 waited, because S2 led", PickedEvent(0))
+    page = ExplanationPage(PickedEvent(1), "S4 timed out", "", (), (link,), ())
+    (cause,) = without_repetitions(page).causes
+    assert (cause.words, cause.about) == ("S4 waited, because S2 led", "Event 1")
