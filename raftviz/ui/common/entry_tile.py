@@ -41,6 +41,8 @@ def paint_tile(
     """
     colors, side = theme.term(entry.term), min(box.width(), box.height())
     fill = blend(theme.surface, colors.solid, _PALE if pale else 1.0) if committed else colors.fill
+    if pale and theme.dark:  # Orange or yellow mixed with a dark ground would be brown or olive.
+        fill = colors.fill
     width = max(1.3, side / 28) * min(theme.stroke, 1.3)
     outline = pen(colors.line, width, *(() if committed else (2.5, 1.8)))
     inner = box.adjusted(width / 2, width / 2, -width / 2, -width / 2)
