@@ -25,6 +25,7 @@ from raftviz.ui.logs.pieces import (
 
 ON_ITS_WAY, WILL_BE_DELETED, COMMITTED = "on its way", "will be deleted", "committed"
 COMPARED = "compared"
+NOTHING_COMMITTED = "nothing", COMMITTED
 
 SELECTION_GAP = 4.0
 """The distance between a selected entry and the box of its frame, in pixels."""
@@ -329,6 +330,11 @@ class LogsScene:
         grid, table, (first, last) = self.grid, self.table, self.columns
         index, unit, moved = table.last_committed, grid.unit, table.replication
         if not index:
+            # A tally means that a leader is known, and that no open question forbids this label.
+            if len(moved.tallies) == 1 and grid.footer >= 2 * grid.line:
+                for line, word in enumerate(NOTHING_COMMITTED):
+                    box = Box(2, self.bottom + line * grid.line, grid.left - 6, grid.line)
+                    yield Piece(TextLook(word, 12 * unit, "good", 1), box)
             return
         x, motion = grid.x(min(max(index + 1, first), last + 1)), None
         text = f"{COMMITTED} up to {index}"

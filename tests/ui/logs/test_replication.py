@@ -56,6 +56,14 @@ def troubled():
     return world
 
 
+def test_the_logs_say_if_nothing_is_committed():
+    world = a_world(3)
+    do(world, "timeout S1")
+    while not world.hosts[1].server.log.last_index:
+        world.step()
+    assert set(scene.NOTHING_COMMITTED) <= set(texts(now(world)))
+
+
 def test_each_follower_has_a_slot_while_the_entry_travels():
     shown = pieces(now(sending()))
     assert sum(isinstance(p.look, AreaLook) and p.look.dotted for p in shown) == 4
