@@ -101,18 +101,22 @@ class Committed:
     def __init__(self, history: CommitHistory, count: int) -> None:
         self.history = history
         self._count = count
-        ends = ((commits, bisect_left(commits, count, key=_event)) for commits in history.logs)
-        self.logs = [(commits, known) for commits, known in ends if known]
+        self.logs: list[tuple[_Commits, int]] = []
         """The items of ``history.logs``, each with the number of commits in the first ``count`` events."""
-
-    @property
-    def last_index(self) -> int:
+        self.last_index = 0
         """The index of the last committed entry, or 0."""
-        return max((commits[known - 1].index for commits, known in self.logs), default=0)
+        # The logs call this class several times after each event, and loops are faster than generators.
+        for commits in history.logs:
+            if known := bisect_left(commits, count, key=_event):
+                self.logs.append((commits, known))
+                self.last_index = max(self.last_index, commits[known - 1].index)
 
     def last_index_in(self, log: Log) -> int:
         """Return the index of the last entry of ``log`` that is committed, or 0."""
-        return max((_last_same(*known, log) for known in self.logs), default=0)
+        last = 0
+        for commits, known in self.logs:
+            last = max(last, _last_same(commits, known, log))
+        return last
 
     def event_of(self, index: int, term: int) -> int | None:
         """Return the event in which this entry was committed, or None if the entry is not committed.

@@ -1,6 +1,7 @@
 """The settings of a simulated cluster: size, seed, latencies, timeouts and initial state."""
 
 from collections.abc import Mapping
+from functools import lru_cache
 
 import attrs
 
@@ -13,6 +14,11 @@ from raftviz.sim.units import ms
 
 MAX_SERVERS = 51
 """The maximum number of servers in a cluster. Most clusters have five or seven."""
+
+
+@lru_cache(maxsize=MAX_SERVERS)
+def _first_servers(count: int) -> Configuration:
+    return Configuration(tuple(range(1, count + 1)))
 
 
 @value
@@ -77,7 +83,7 @@ class Settings:
         heartbeat_us = max(1, self.heartbeat_us)
         slowest_beat = heartbeat_us * (1 + drift)
         return Cluster(
-            Configuration(tuple(range(1, (self.members or self.servers) + 1))),
+            _first_servers(self.members or self.servers),
             self.options,
             timeout_beats=max(1, self.quorum_timeout_us // heartbeat_us),
             lease_beats=int(shortest * (1 - drift) / slowest_beat),

@@ -12,6 +12,7 @@ from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import majority
 from raftviz.raft.rules import RULES, Rules, first_conflict
 from raftviz.raft.server import Leader
+from raftviz.sim.commit_history import Committed
 from raftviz.sim.events import Delivered, Wrote
 from raftviz.sim.history import Moment, Record
 from raftviz.sim.host import Host
@@ -154,10 +155,11 @@ class Replication:
 def replication_at(moment: Moment, hosts: Mapping[int, Host]) -> Replication:
     """Return what happens to the logs. Omit all that would answer a question or reveal a hidden bug."""
     flights = moment.branch.flights(moment.count)
-    hides_bug = moment.hides_bug
+    variants, committed = moment.variants, moment.committed
+    hides_bug = bool(variants) and moment.hides_bug
     concludes = not (hides_bug or moment.secrecy.hides_conclusions)
     predicts = concludes and not moment.secrecy.hides_later_events and not moment.history.own_rules
-    rules = rules_at(moment) if predicts else None
+    rules = (rules_at(moment) if variants else RULES) if predicts else None
     arrivals, answered = [], []
     for flight in flights.values() if len(flights) <= _MOST_FLIGHTS else ():
         message = flight.message
@@ -175,14 +177,17 @@ def replication_at(moment: Moment, hosts: Mapping[int, Host]) -> Replication:
             checks[check.follower] = check
             responses.add(response)
     leaders = [h for h in hosts.values() if h.is_up and type(h.server.role) is Leader]
-    is_told = not any(host.unknown & {"role", "status", "commit_index"} for host in hosts.values())
+    lacks_leader = not leaders and not any(
+        host.unknown & {"role", "status", "commit_index"} or type(host.server.role) is Leader
+        for host in hosts.values()
+    )
     return Replication(
         tuple(arrivals),
         tuple(checks.values()),
-        tuple(_tallies(moment, leaders)) if concludes else (),
-        *_last_commit(moment),
+        tuple(_tallies(moment, committed, leaders)) if concludes else (),
+        *_last_commit(moment, committed),
         frozenset(responses),
-        concludes and is_told and not any(type(h.server.role) is Leader for h in hosts.values()),
+        concludes and lacks_leader,
     )
 
 
@@ -251,12 +256,14 @@ def check_of(record: Record) -> ConsistencyCheck | None:
     return ConsistencyCheck(event.flight.source, host.id, index, request.prev_log_term, found)
 
 
-def _tallies(moment: Moment, leaders: list[Host]) -> Iterator[Tally]:
+def _tallies(moment: Moment, committed: Committed, leaders: list[Host]) -> Iterator[Tally]:
     for host in sorted(leaders, key=lambda host: -host.server.current_term):
         server, log = host.server, host.server.log
         if host.unknown & {"log", "match_index", "commit_index", "current_term"}:
             continue
-        first = max(server.commit_index, moment.committed.last_index_in(log), log.snapshot_index)
+        if server.commit_index >= log.last_index:
+            continue
+        first = max(server.commit_index, committed.last_index_in(log), log.snapshot_index)
         if first >= log.last_index:
             continue
         members = moment.history.settings.cluster.configuration_of(server)
@@ -273,10 +280,9 @@ def _tallies(moment: Moment, leaders: list[Host]) -> Iterator[Tally]:
         yield Tally(host.id, server.current_term, log, first + 1, groups, has_bug)
 
 
-def _last_commit(moment: Moment) -> tuple[int, int]:
+def _last_commit(moment: Moment, committed: Committed) -> tuple[int, int]:
     """Return the last committed index before the latest commit, and the time of this commit."""
-    logs = moment.committed.logs
-    event = max((commits[known - 1].event for commits, known in logs), default=-1)
+    event = max([commits[known - 1].event for commits, known in committed.logs], default=-1)
     if event < 0:
         return 0, NEVER
     return moment.branch.committed(event).last_index, moment.branch[event].time_us

@@ -15,7 +15,7 @@ from raftviz.sim.history import Moment
 from raftviz.ui.share.drawings import Table, Track
 
 MOST_DECISIONS = 5_000
-"""In a page with more events, routine events of background traffic have a sentence, but no steps.
+"""In a page with more events, the events of background traffic have a sentence, but no steps.
 
 To find the steps, raftviz repeats the server's decision. This takes longer than the simulation.
 """
@@ -44,7 +44,7 @@ class SentenceTracks:
             if one.weight and milestones.is_stop(stretch.branch, one.number)
         ]
         self._counts = {one.number + 1 for one in between}
-        self._detailed = {*self._told, *(one.number + 1 for one in between if one.weight)}
+        self._detailed = {one.number + 1 for one in between if one.weight}
         self._has_all_steps = len(stretch) <= MOST_DECISIONS
         self._events: list[tuple[int, ...]] = []
         self._heartbeats: dict[object, _Texts] = {}
@@ -92,7 +92,7 @@ class SentenceTracks:
     def _is_heartbeat(self, moment: Moment) -> bool:
         """Return whether the last event is a heartbeat without steps, so that its reason decides its texts."""
         because = moment.branch[moment.count - 1].because
-        is_routine = not self._has_all_steps and moment.count not in self._detailed
+        is_routine = not self._has_all_steps and moment.count not in self._counts
         return is_routine and len(because) == 1 and because[0].reason.id in _HEARTBEAT_IDS
 
     def _about(self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool) -> _Texts:
