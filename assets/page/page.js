@@ -383,7 +383,7 @@
           if (duration) this.motions.push([since, duration]);
           if (appears && !rest) continue;
           board.context.globalAlpha = appears ? Math.min(1, 5 * part) : 1;
-          board.put(symbol, x + moved + (rest && dx * rest), y + (rest && dy * rest));
+          board.put(symbol, x + moved + (rest && dx * rest), y + (rest && dy * rest), "Logs: ");
           board.context.globalAlpha = 1;
         }
       };

@@ -3,6 +3,7 @@
 The processor is slowed six times, as on a phone. The time of a frame includes script, layout and paint.
 """
 
+import os
 import subprocess
 import sys
 import tempfile
@@ -30,14 +31,18 @@ requestAnimationFrame = (run) => request((time) => { began = performance.now(); 
 """Measures each frame. A message that a frame sends arrives after the browser has laid out and painted the frame."""
 
 
+def processor_s(*arguments: str | Path) -> float:
+    """Run raftviz, and return the seconds of processor time that it needed."""
+    before = sum(os.times()[2:4])
+    subprocess.run([sys.executable, "-m", "raftviz", *arguments], check=True, capture_output=True)
+    return sum(os.times()[2:4]) - before
+
+
 def export(folder: Path, scenario: str, *options: str) -> tuple[Path, float]:
-    """Return a page, and the seconds that the whole command needed."""
+    """Return a page, and the processor time of the export as a multiple of that of ``raftviz run``."""
     source, page = folder / "run.raft", folder / "run.html"
     source.write_text(scenario)
-    began = time.perf_counter()
-    command = [sys.executable, "-m", "raftviz", "export", source, page, *options]
-    subprocess.run(command, check=True, capture_output=True)
-    return page, time.perf_counter() - began
+    return page, processor_s("export", source, page, *options) / processor_s("run", source)
 
 
 def played(page: Path, from_us: int) -> str:
@@ -54,7 +59,9 @@ def played(page: Path, from_us: int) -> str:
         browser.wait_until(lambda: browser.run("return window.first"))
         start_ms = browser.run("return window.first")
         browser.go_to(from_us)
-        messages = sum(line[0] != "S" for line in browser.texts(".unseen li"))
+        messages = sum(
+            not line.startswith(("S", "Lost", "Logs")) for line in browser.texts(".unseen li")
+        )
         browser.click("#play")
         browser.run(_COUNT_FRAMES)
         time.sleep(10)
@@ -71,10 +78,10 @@ def main() -> None:
         folder = Path(name)
         for seconds in (60, 10):
             for options in (("--from", "1"), ()):
-                page, took = export(folder, FIVE.format(seconds), *options)
+                page, ratio = export(folder, FIVE.format(seconds), *options)
                 kind = "as a part" if options else "as a whole"
                 click.echo(
-                    f"{seconds} s {kind}: {page.stat().st_size / 1000:,.0f} kB in {took:.1f} s"
+                    f"{seconds} s {kind}: {page.stat().st_size / 1000:,.0f} kB, {ratio:.1f} times `run`"
                 )
         click.echo(f"5 servers: {played(page, 4_700_000)}")
         click.echo(f"9 servers: {played(export(folder, NINE)[0], 2_000_000)}")

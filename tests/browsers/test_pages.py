@@ -121,7 +121,7 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
                 for cell in cells(row, first, 100)
             ]
             assert [line for line in shown if re.match(r"S\d[:,]", line)] == servers + entries
-            assert sum(not line.startswith(("S", "Lost")) for line in shown) == len(
+            assert sum(not line.startswith(("S", "Lost", "Logs")) for line in shown) == len(
                 picture.messages
             )
             captions = [line for line in shown if line.startswith("Says: ")]

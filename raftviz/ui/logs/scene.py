@@ -6,11 +6,12 @@ from itertools import groupby
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Command, Entry
 from raftviz.session.selection import Picked, PickedEntry
+from raftviz.sim.history import Moment
 from raftviz.sim.host import Status
 from raftviz.sim.units import NEVER, ms
 from raftviz.ui.common.geometry import Box, text_width
 from raftviz.ui.logs.layout import ONE_LINE_BELOW, LogGrid
-from raftviz.ui.logs.model import Cell, LogRow, LogsTable, cells, commit_words
+from raftviz.ui.logs.model import Cell, LogRow, LogsTable, cells, commit_words, no_entries_words
 from raftviz.ui.logs.pieces import (
     AreaLook,
     CopiesLook,
@@ -75,6 +76,14 @@ def logs_pieces(
         box = Box(grid.x(framed), 2, grid.column, scene.bottom - 2)
         pieces.append(Piece(AreaLook("accent", 1.6 * grid.unit), box))
     return [*pieces, *scene.header(), *scene.counts(), *scene.sentence()]
+
+
+def empty_note(table: LogsTable, grid: LogGrid, moment: Moment) -> list[Piece]:
+    """If all logs are known to be empty, return the text that says so."""
+    if table.last_index or not table.has_all_logs:
+        return []
+    room = Box(grid.left + 12, grid.top + 8, grid.width - grid.left - 24, 5 * grid.line)
+    return [Piece(TextLook(no_entries_words(moment), 13 * grid.unit, wraps=True), room)]
 
 
 def tile_of(row: LogRow, cell: Cell, *, struck: bool = False) -> TileLook:

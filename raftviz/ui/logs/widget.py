@@ -19,11 +19,10 @@ from raftviz.ui.logs.goto_entry import GoToEntry
 from raftviz.ui.logs.model import (
     LogsTable,
     commit_words,
-    no_entries_words,
 )
-from raftviz.ui.logs.pieces import Piece, TextLook
+from raftviz.ui.logs.pieces import Piece
 from raftviz.ui.logs.renderer import LogsRenderer
-from raftviz.ui.logs.scene import logs_pieces
+from raftviz.ui.logs.scene import empty_note, logs_pieces
 from raftviz.ui.logs.table_reader import TableReader
 from raftviz.ui.widgets.buttons import tool_button
 
@@ -198,12 +197,6 @@ class LogsView(PaintedArea):
         self.going.setStyleSheet(sheet)
         self._place_button()
 
-    @property
-    def _no_entries(self) -> str:
-        """The text that the panel shows if all logs are empty."""
-        told = self.table is not None and self.table.has_all_logs
-        return no_entries_words(self._moment) if told and self._moment is not None else ""
-
     # Scrolling
 
     @property
@@ -297,9 +290,8 @@ class LogsView(PaintedArea):
             pointed=pointed,
             highlighted=frozenset[Picked]().union(*self._highlights.values()),
         )
-        if not table.last_index:
-            room = Box(grid.left + 12, grid.top + 8, grid.width - grid.left - 24, 5 * grid.line)
-            pieces.append(Piece(TextLook(self._no_entries, 13 * grid.unit, wraps=True), room))
+        if self._moment is not None:
+            pieces += empty_note(table, grid, self._moment)
         return pieces
 
     @guarded

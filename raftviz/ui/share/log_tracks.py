@@ -25,7 +25,7 @@ from raftviz.ui.logs.model import (
 )
 from raftviz.ui.logs.painter import paint_look
 from raftviz.ui.logs.pieces import Look, Piece, SnapshotLook, TextLook
-from raftviz.ui.logs.scene import LogsScene, tile_of
+from raftviz.ui.logs.scene import LogsScene, empty_note, tile_of
 from raftviz.ui.share.drawings import Drawings, Table, Track
 
 EARLIER_ENTRIES = 200
@@ -55,6 +55,7 @@ class LogTracks:
         self._tiles: dict[Hashable, int] = {}
         self._messages: dict[int, tuple[Hashable, ...]] = {}
         self._doomed = [NEVER] * len(rows)
+        self._empty = Track()
         self._views, self._header, self._line, self._counts, self._words = (
             Track() for _ in range(5)
         )
@@ -80,7 +81,7 @@ class LogTracks:
             "snapshot": self._symbol(SnapshotLook("snapshot", 12), cell),
             "folds": [*self._folds, self._header],
             "marks": [self._line, *self._marks, self._counts],
-            "fixed": [*self._names, self._words],
+            "fixed": [*self._names, self._words, self._empty],
         }
 
     def note(self, count: int, moment: Moment) -> None:
@@ -110,6 +111,8 @@ class LogTracks:
                 self._note_row(count, scene, at, (shape, messages))
                 start = self._first if not count else _first_change(row, old)
                 self._note_cells(count, at, old, min(start, first) if is_resized else start)
+        if not (count and before.last_index and table.last_index):
+            self._empty.note(count, self._list(empty_note(table, grid, moment)))
         now, was = table.replication, before.replication
         is_moved |= table.last_committed != before.last_committed or now.commit_us != was.commit_us
         if is_moved:

@@ -54,7 +54,7 @@ from raftviz.ui.timeline.scene import TimelinePicture
 from raftviz.ui.widgets.pixmap_cache import NoCache
 
 MAX_SYMBOLS = 100_000
-"""The maximum number of different symbols in a page. Each command needs about eight."""
+"""The maximum number of different symbols in a page. Each command needs about fifteen."""
 
 STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 """The size of the stage of one run, and of each side of a comparison. A page scales it to the screen."""

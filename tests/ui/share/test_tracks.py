@@ -4,17 +4,18 @@ from bisect import bisect_right
 
 import pytest
 
+from raftviz.explain.decision_steps import decision_line
 from raftviz.files.startup_document import open_session
 from raftviz.sim.units import ms
 from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.logs.layout import grid_for
 from raftviz.ui.logs.model import table_at
-from raftviz.ui.logs.scene import logs_pieces
-from raftviz.ui.share import diagram_tracks
+from raftviz.ui.logs.scene import empty_note, logs_pieces
+from raftviz.ui.share import diagram_tracks, sentence_tracks
 from raftviz.ui.share.diagram_symbols import DiagramSymbols
 from raftviz.ui.share.diagram_tracks import DiagramTracks
-from raftviz.ui.share.drawings import Drawings
+from raftviz.ui.share.drawings import Drawings, Table
 from raftviz.ui.share.log_tracks import LogTracks
 from raftviz.ui.share.page import TEXT_SCALE
 from tests.ui.share.pages import session_of, whole
@@ -114,13 +115,14 @@ def test_the_logs_equal_those_of_the_window_after_each_event(run):
             if symbol
         }
         table = table_at(moment)
+        grid = grid_for(table, *LOGS, 1.0)
         assert shown == {
             (
                 one.look,
                 one.box._replace(x=round(one.box.x, 1), y=round(one.box.y, 1)),
                 *([one.motion.start_us] if one.motion else []),
             )
-            for one in logs_pieces(table, grid_for(table, *LOGS, 1.0))
+            for one in (*logs_pieces(table, grid), *empty_note(table, grid, moment))
         }, count
 
 
@@ -146,6 +148,25 @@ def test_a_symbol_is_painted_again_if_a_number_has_two_meanings():
             text, Box(0, 0, 9, 9), lambda p, _, text=text: p.drawText(0, 0, f"t2 {text}")
         )
     assert "t2 x=3" in str(drawings.data["parts"])
+
+
+def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatch):
+    def texts() -> list[list[str]]:
+        table = Table("")
+        tracks = sentence_tracks.SentenceTracks(table, stretch)
+        for count, moment in enumerate(stretch.moments()):
+            tracks.note(count, moment, (), lacks_leader=True)
+        rows = table.rows
+        return [[rows[number] for number in column] for column in tracks.data["events"][2:]]
+
+    stretch = stretch_of(STEADY)
+    *sentences, steps = texts()
+    monkeypatch.setattr(sentence_tracks, "MOST_DECISIONS", 10)
+    *long_sentences, long_steps = texts()
+    assert long_sentences == sentences
+    assert steps == [decision_line(moment) for moment in stretch.moments()]
+    assert any(long_steps[:20])
+    assert all(one in ("", other) for one, other in zip(long_steps, steps, strict=True))
 
 
 def test_most_events_do_not_arrange_the_ring_again(monkeypatch):
