@@ -384,3 +384,11 @@ def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Per
     assert {caption.face.term for caption in ring.captions} == {0}
     assert not any(row.shows_terms for row in table.rows)
     assert not table.shows_indexes
+
+
+def test_playback_pauses_at_an_answer_although_a_task_follows(person: Person) -> None:
+    student = Student(person, "reads-with-read-index")
+    student.go_to("a-stale-read")
+    student.answer(0)
+    assert not person.session.playback.playing
+    assert not student.run.current.is_done
