@@ -218,7 +218,7 @@ class StepProgress:
     @property
     def current_tasks(self) -> dict[int, Task]:
         """The tasks that the student can finish now, by the indexes of their blocks."""
-        found = {}
+        found: dict[int, Task] = {}
         for at, block in enumerate(self.step.blocks[self.block_index :], self.block_index):
             if isinstance(block, Question) or (
                 isinstance(block, LessonAction) and block.when is None
