@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from functools import partial
-from itertools import count, groupby
+from itertools import groupby
 from pathlib import Path
 from typing import TypeVar
 
@@ -182,15 +182,16 @@ def _folder_fault(folder: str) -> str:
 
 def in_columns(parts: Sequence[list[Row]], most: int) -> list[list[Row]]:
     """Divide parts into at most ``most`` columns, which are as short as possible. No part is split."""
-    for longest in count(max(map(len, parts))):
+    longest = max(map(len, parts))
+    while True:
         columns: list[list[Row]] = [[]]
         for part in parts:
             if len(columns[-1]) + len(part) > longest:
                 columns.append([])
             columns[-1] += part
         if len(columns) <= most:
-            break
-    return columns
+            return columns
+        longest += 1
 
 
 class LessonOverview(Dialog):

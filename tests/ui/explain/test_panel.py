@@ -186,12 +186,12 @@ class TestHistory:
         assert subject(person) == PickedEvent(number)
 
     def test_a_cause_of_an_effect_leads_back(self, person: Person) -> None:
-        step_to_a_commit(person)
+        commit = PickedEvent(step_to_a_commit(person))
         person.press("Q")
         start = title(person)
         person.press("Alt+Down")
         assert title(person) != start
-        click(rows(person)[0])
+        click(next(row for row in rows(person) if row.step.target == commit))
         assert title(person) == start
         assert view(person).walk.place == 3
 
