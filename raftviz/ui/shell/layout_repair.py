@@ -5,7 +5,7 @@ the logs, and a second layout for low windows.
 """
 
 from PySide6.QtCore import QByteArray, Qt
-from PySide6.QtWidgets import QDockWidget, QMainWindow
+from PySide6.QtWidgets import QMainWindow
 
 from raftviz.reference.panel_titles import PANEL_TITLES
 from raftviz.ui.common.layout_names import LESSON
@@ -13,7 +13,6 @@ from raftviz.ui.common.preferences import Preferences
 from raftviz.ui.shell import docks
 from raftviz.ui.shell.panel_table import PANELS, Place
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.widgets.dock import dock_name
 
 MOVED_PANELS = (
     "The panels have new positions, because this version of raftviz arranges them differently. "
@@ -49,8 +48,8 @@ def open_former_layout(window: WindowParts, preferences: Preferences, layout: st
 def _open_version_0(window: WindowParts, state: QByteArray) -> None:
     """Open the same panels, at their default positions."""
     model = QMainWindow()
-    former = [(id_, title) for id_, titles in PANEL_TITLES.items() for title in titles]
-    models = [(id_, QDockWidget(model, objectName=dock_name(t.lower()))) for id_, t in former]
+    former = ((id_, title.lower()) for id_, titles in PANEL_TITLES.items() for title in titles)
+    models = [(id_, docks.placeholder(model, name)) for id_, name in former]
     for _, dock in models:
         dock.hide()
     model.restoreState(state, 0)

@@ -131,7 +131,7 @@ class PanelSizes:
         """Return the height in pixels that the stage and the panels below it share."""
         window = self._window
         bars = (window.menuWidget(), window.statusBar())
-        taken = sum(bar.height() for bar in bars if not bar.isHidden())
+        taken = sum(bar.height() for bar in bars if bar is not None and not bar.isHidden())
         return window.contentsRect().height() - taken - SEPARATOR - GAP
 
     def _docks(self, place: Place) -> list[Dock]:

@@ -50,14 +50,18 @@ def updates(monkeypatch: pytest.MonkeyPatch, owner: object, method: str) -> list
     return calls
 
 
-@pytest.mark.parametrize(
-    ("part", "method"),
-    [("logs", "show_moment"), ("transport", "show_session")],
-)
-def test_the_logs_and_the_event_number_are_updated_by_events_only(
-    person: Person, monkeypatch: pytest.MonkeyPatch, part: str, method: str
+def test_the_logs_are_not_arranged_again_between_two_events(
+    person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    calls = updates(monkeypatch, getattr(person.window, part), method)
+    calls = updates(monkeypatch, person.window.logs, "_fit")
+    play_frame(person, ms(10))
+    assert not calls
+
+
+def test_the_event_number_is_updated_by_events_only(
+    person: Person, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    calls = updates(monkeypatch, person.window.transport, "show_session")
     play_frame(person, ms(10))
     assert not calls
     play_frame(person, QUIET_US)
@@ -156,7 +160,7 @@ def test_a_comparison_moves_both_cursors_between_two_events_and_leaves_the_logs(
     view = person.window.compare.view
     assert view is not None
     panes = view.panes.values()
-    calls = [updates(monkeypatch, pane.logs, "show_moment") for pane in panes]
+    calls = [updates(monkeypatch, pane.logs, "_fit") for pane in panes]
     before = [pane.timeline.grab().toImage() for pane in panes]
     play_frame(person, ms(20))
 
