@@ -304,11 +304,7 @@ def test_next_waits_for_the_whole_measurement_of_the_right_graph(
 def test_two_leaders_are_created_by_drawing_a_partition(person: Person) -> None:
     student = Student(person, "partitions")
     student.go_to("create-two-leaders-yourself")
-    student.press("X")
-    if person.leader().id > 2:  # The leader must be in the smaller group.
-        person.click_server(person.leader().id)
-        person.click_server(1)
-    student.press("X")
+    student.press("X", "X")  # The suggested partition has the leader in the smaller group.
     student.wait()
     assert len(leaders(person)) == 2
 
