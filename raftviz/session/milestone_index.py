@@ -18,6 +18,9 @@ from raftviz.sim.history import Branch, History, Moment, Record
 QUIET_HEARTBEATS = 4
 """After a milestone, background traffic is not told for this number of heartbeat intervals."""
 
+READ_AT_ONCE = 4_000
+"""The number of events that the window reads at once. This takes about 40 ms."""
+
 MOST_STOPS = 40
 """If a presentation would stop more often in a row, it skips the lighter milestones."""
 
@@ -110,9 +113,14 @@ class Milestones:
             index.extend(max(0, count - index.read))
         return index
 
-    def read(self, branch: Branch, most: int) -> bool:
-        """Read up to ``most`` more events in advance. Return whether the whole branch is read."""
-        return self._indexes.of(branch).extend(most)
+    def is_near(self, branch: Branch, count: int) -> bool:
+        """Return whether a question about ``count`` events needs to read only a few more of them."""
+        lines = branch.with_ancestors(count)
+        return sum(max(0, end - self._indexes.of(one).read) for one, end in lines) <= READ_AT_ONCE
+
+    def read_on(self, branch: Branch) -> None:
+        """Read the next part of a long branch."""
+        self._indexes.of(branch).extend(READ_AT_ONCE)
 
     def between(self, branch: Branch, first: int, last: int) -> list[Milestone]:
         """Return the milestones from the event ``first`` to ``last - 1``, in order.

@@ -7,7 +7,7 @@ not depend on each other.
 import time
 from collections.abc import Callable
 
-from PySide6.QtCore import QSignalBlocker, Signal
+from PySide6.QtCore import QSignalBlocker, QTimer, Signal
 from PySide6.QtGui import QUndoStack
 
 from raftviz.raft.addresses import Naming
@@ -73,6 +73,9 @@ class SessionController(SessionPlayer):
         self._shown_state = self._state
         session.on_edit = self._push
         self._held_event = HeldEvent()
+        self._reader = QTimer(self, interval=0)
+        """Runs while the milestones up to the displayed time are read, after a long jump."""
+        self._reader.timeout.connect(self._read_milestones)
         self._held_event.follow(session, 0.0)  # a saved session does not begin at its start
         for signal in (
             self.session_changed,
@@ -127,11 +130,30 @@ class SessionController(SessionPlayer):
 
         This is a milestone, such as a commit or a crash, unless the user has stepped onto another event.
         """
+        if self._reader.isActive():
+            return self.session.moment
         return self._held_event.moment(self.session)
 
     def _follow_events(self) -> None:
-        if self._held_event.follow(self.session, self.clock()):
+        session, was_reading = self.session, self._reader.isActive()
+        if not session.milestones.is_near(session.branch, session.count):
+            self._reader.start()
             self.explained_moment_changed.emit()
+            return
+        self._reader.stop()
+        if self._held_event.follow(session, self.clock()) or was_reading:
+            self.explained_moment_changed.emit()
+
+    def _read_milestones(self) -> None:
+        session = self.session
+        session.milestones.read_on(session.branch)
+        if session.milestones.is_near(session.branch, session.count):
+            self.refresh()
+
+    def rest(self) -> None:
+        """Pause the playback, and stop all work in the background."""
+        super().rest()
+        self._reader.stop()
 
     # Control playback and move in time
 

@@ -1,6 +1,6 @@
 """The panel *Story*: what has happened so far, term by term. Each line leads to its moment."""
 
-from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QRect, QSize, Qt, QTimer
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QRect, QSize, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter
 from PySide6.QtWidgets import (
     QListWidget,
@@ -25,8 +25,7 @@ from raftviz.ui.widgets.layouts import column_layout
 
 EMPTY = "Nothing has happened yet. Press Space to play. Elections, commands and failures then appear here."
 
-_READ_AT_ONCE = 1_000
-"""The number of events that are read between two events of the window. This takes about 10 ms."""
+READING = "Reading the events…"
 
 _Index = QModelIndex | QPersistentModelIndex
 _WRAPPED = Qt.TextFlag.TextWordWrap
@@ -158,9 +157,6 @@ class StoryView(View):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        self._reader = QTimer(self, interval=0)
-        """Reads a long run in advance while nothing is played, so that a jump to its end does not wait."""
-        self._reader.timeout.connect(self._read_ahead)
         self._story: Story | None = None
         self._end = 0
         """The number of events that the lines cover."""
@@ -190,22 +186,13 @@ class StoryView(View):
             self._visited = None
         if moment.count != self._visited:
             self._end, self._visited = moment.count, None
-        lines = story.lines(moment_after(moment, min(self._end, moment.known_count)))
+        end = moment_after(moment, min(self._end, moment.known_count))
+        is_read = session.milestones.is_near(end.branch, end.count)
+        lines = story.lines(end) if is_read else []
+        self.empty.setText(EMPTY if is_read else READING)
         self.empty.setVisible(not lines)
         self.list.setVisible(bool(lines))
         self.list.show_lines(lines, moment.count)
-        if len(session.branch) - moment.count > _READ_AT_ONCE and not session.playback.playing:
-            self._reader.start()
-
-    @guarded
-    def _read_ahead(self) -> None:
-        session = self._context.session.session
-        if session.playback.playing or session.milestones.read(session.branch, _READ_AT_ONCE):
-            self._reader.stop()
-
-    def let_go(self) -> None:
-        """Stop reading events."""
-        self._reader.stop()
 
     def _show_options(self) -> None:
         """Show the options of the cluster, which the inspector has while nothing is selected."""

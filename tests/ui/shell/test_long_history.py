@@ -68,6 +68,7 @@ def person(qtbot: QtBot, session: Session, monkeypatch: pytest.MonkeyPatch) -> I
         monkeypatch.setattr(view, "SLICE", AT_ONCE)
     monkeypatch.setattr("raftviz.ui.timeline.widget.SLICE", AT_ONCE)
     monkeypatch.setattr("raftviz.session.event_search._AT_ONCE", AT_ONCE)
+    monkeypatch.setattr("raftviz.session.milestone_index.READ_AT_ONCE", AT_ONCE)
     # The clock of the tests does not advance. So end each slice of a task after one step.
     monkeypatch.setattr("raftviz.ui.widgets.chunked_task.DIALOG_DELAY_S", 0)
     monkeypatch.setattr("raftviz.ui.widgets.chunked_task.SLICE_S", 0)
@@ -83,6 +84,8 @@ def test_the_window_opens_a_long_history_in_small_parts(
     counter.run(lambda: person.window.controller.open(other))
     counter.run(person.window.controller.end)
     assert AT_ONCE <= counter.most <= MOST_IN_A_TURN
+    assert person.window.controller.explained_moment == other.told_moment != other.moment
+    assert person.window.panels["story"].view.list.lines
 
 
 def test_each_panel_reads_a_long_history_in_small_parts(
