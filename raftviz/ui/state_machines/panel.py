@@ -331,6 +331,10 @@ class MachinesView(IndexedPage[EventIndex]):
         self.model.show_table(table, sessions=self.switch.isChecked())
         if self.model.columnCount() != columns:
             self._size_columns()
+        # The values come first, so that a narrow panel shows them without scrolling.
+        across = self.table.horizontalHeader()
+        for column in range(len(_FIXED)):
+            across.moveSection(across.visualIndex(column), across.count() - 1)
 
     def _size_columns(self) -> None:
         letters = self.fontMetrics().averageCharWidth()

@@ -388,3 +388,11 @@ def test_playback_pauses_at_an_answer_although_a_task_follows(person: Person) ->
     student.answer(0)
     assert not person.session.playback.playing
     assert not student.run.current.is_done
+
+
+def test_the_balance_is_the_first_column_of_the_state_machines(person: Person) -> None:
+    Student(person, "clients").go_to("a-lost-response")
+    person.wait(0.1)
+    table = person.window.panels["state-machines"].view.table
+    first = table.horizontalHeader().logicalIndex(0)
+    assert table.model().headerData(first, Qt.Orientation.Horizontal) == "count"
