@@ -238,7 +238,7 @@ def _key(milestone: Milestone, record: Record) -> Hashable:
     if kind is Topic.LOG_BEHIND and isinstance(record.event, Delivered):
         return kind, record.event.flight.source
     if kind in (Topic.CAMPAIGN, Topic.CATCH_UP) and isinstance(record.after, Host):
-        return kind, record.part, type(record.after.server.role)
+        return kind, record.part, type(record.after.server.role).__name__
     if kind is Topic.OTHER:
         return kind, record.part, headline(record, record.because[0].naming).sentence
     return (kind, milestone.request) if kind in (Topic.RETRY, Topic.TIE) else milestone.number

@@ -103,7 +103,7 @@ class Milestones:
     def __init__(self, history: History, checker: Checker) -> None:
         self.history = history
         self.checker = checker
-        self._indexes = Indexes(partial(_Index, history))
+        self._indexes: Indexes[_Index] = Indexes(partial(_Index, history))
 
     def _index(self, branch: Branch, count: int) -> _Index:
         index = self._indexes.of(branch)
