@@ -5,7 +5,7 @@ between them. The clients stand in the corners, outside the ring. Nothing moves 
 """
 
 from functools import lru_cache
-from itertools import accumulate, pairwise, product
+from itertools import accumulate, pairwise, product, starmap
 from math import ceil, cos, hypot, pi, sin, sqrt
 from typing import NamedTuple
 
@@ -78,17 +78,20 @@ def _without_clients(
     b = min((room.w - 12) / (max(xs) - min(xs) + rim), (room.h - 12) / (max(ys) - min(ys) + rim))
     largest = min(b, 0.16 * room.h / shape.radius)
     client = min(3.7 * font, 0.11 * width), min(1.45 * font, 0.06 * height)
-    # If a server is in a corner, first move the ring up, and then make it smaller.
-    for size, part in product(range(30), (0.5, 0.0)):
-        b = largest * 0.98**size
+
+    def attempt(shrunk: int, part: float) -> tuple[Ring, list[Position], float, tuple[Box, ...]]:
+        b = largest * 0.98**shrunk
         radius = max(5.0, shape.radius * b)
         spare = room.h - b * (max(ys) - min(ys)) - 2 * (radius + arc_room(radius))
         top = room.y + part * spare + radius + arc_room(radius)
         ring = Ring(width / 2, top - b * min(ys), wide * b, b)
         spots = [s._replace(x=ring.x + b * s.x, y=ring.y + b * s.y) for s in shape.servers]
-        corners = _corners(room, ring, radius, *client)
-        if all(_is_outside(box, ring, spots, radius) for box in corners):
-            break
+        return ring, spots, radius, _corners(room, ring, radius, *client)
+
+    # If a server is in a corner, first move the ring up, and then make it smaller.
+    attempts = starmap(attempt, product(range(30), (0.5, 0.0)))
+    fitting = (one for one in attempts if all(_is_outside(box, *one[:3]) for box in one[3]))
+    ring, spots, radius, corners = next(fitting, None) or attempt(30, 0.5)
     has_labels = len(servers) <= _MOST_WITH_LABELS and radius >= _TINY_RADIUS
     message = max(2.6, min(0.85 * font, 0.34 * radius))
     by_id = dict(zip(servers, spots, strict=True))

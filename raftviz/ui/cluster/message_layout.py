@@ -175,6 +175,8 @@ def way_of(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
     message, held = flight.message, isinstance(flight, HeldFlight)
     shape = "box" if flight.unknown & DECIDING_FIELDS else shape_of(message)
     words = message_words(moment, flight) if tags and plan.has_labels else None
+    if words and min(flight.source, flight.target) < 0:
+        words = _with_server(plan, flight, words, moment.naming)
     look = face(shape, getattr(message, "term", 0), plan.message, held=held, says=words is not None)
     line = _lane(plan, flight.source, flight.target)
     since = flight.since_us if flight.since_us >= 0 else flight.sent_us
@@ -192,6 +194,17 @@ def way_of(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
         squeeze * (1.0 - flight.progress) / span if span > 0 and not held else 0.0,
         _caption(plan, flight, look, words, term) if words or (held and plan.has_labels) else None,
     )
+
+
+def _with_server(plan: Layout, flight: Flight, words: MessageWords, naming: Naming) -> MessageWords:
+    """Name the server of a client's message if the message passes behind another server."""
+    line, server = _lane(plan, flight.source, flight.target), max(flight.source, flight.target)
+    others = (spot for other, spot in plan.servers.items() if other != server)
+    if all(line.distance(spot.x, spot.y) > plan.radius for spot in others):
+        return words
+    name = naming.name(server)[:8]
+    text = f"{name}: {words.text}" if server == flight.source else f"{words.text} to {name}"
+    return attrs.evolve(words, text=text)
 
 
 def _caption(

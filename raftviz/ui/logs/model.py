@@ -207,8 +207,12 @@ def commit_words(table: LogsTable) -> list[str]:
     replication = table.replication
     if replication.lacks_leader and any(r.log.last_index > r.last_committed for r in table.rows):
         return ["No leader: the dashed entries cannot be committed now."]
+    naming = table.rows[0].naming
     return [
-        tally.words(tally.next_to_commit, table.rows[0].naming) for tally in replication.tallies
+        tally.words(tally.next_to_commit, naming)
+        if tally.leader == table.newest_leader or tally.next_to_commit > table.last_committed
+        else f"{naming.name(tally.leader)} is an old leader. Its own entry {tally.next_to_commit} is not committed."
+        for tally in replication.tallies
     ]
 
 

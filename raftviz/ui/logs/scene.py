@@ -339,11 +339,15 @@ class LogsScene:
         grid, table, (first, last) = self.grid, self.table, self.columns
         index, unit, moved = table.last_committed, grid.unit, table.replication
         if not index:
-            # A tally means that a leader is known, and that no open question forbids this label.
-            if len(moved.tallies) == 1 and grid.footer >= 2 * grid.line:
-                for line, word in enumerate(NOTHING_COMMITTED):
-                    box = Box(2, self.bottom + line * grid.line, grid.left - 6, grid.line)
-                    yield Piece(TextLook(word, 12 * unit, "good", 1), box)
+            # Both values are empty if commits are unknown, or if an open question hides them.
+            is_known = len(moved.tallies) == 1 or (moved.lacks_leader and table.last_index)
+            if is_known and grid.footer >= 2 * grid.line:
+                words = NOTHING_COMMITTED if moved.tallies else (" ".join(NOTHING_COMMITTED),)
+                for at, word in enumerate(words):
+                    box = Box(
+                        2, self.bottom + at * grid.line, text_width(word, 12 * unit), grid.line
+                    )
+                    yield Piece(TextLook(word, 12 * unit, "good", -1), box)
             return
         x, motion = grid.x(min(max(index + 1, first), last + 1)), None
         text = f"{COMMITTED} up to {index}"
@@ -354,7 +358,10 @@ class LogsScene:
             line = Box(
                 x - 1.25 * unit, grid.top - 4, 2.5 * unit, self.bottom + grid.line - grid.top + 4
             )
-            yield Piece(AreaLook("good"), line, motion)
+            if motion:
+                # Only a thin copy moves, so that a paused frame shows the true place of the line.
+                yield Piece(AreaLook("good"), line.grown(-0.75 * unit, 0), motion)
+            yield Piece(AreaLook("good"), line)
         wide = min(text_width(text, 13 * unit, bold=True), x - 7)
         if index < first - 1:
             text = f"up to {index}"
@@ -364,7 +371,7 @@ class LogsScene:
             )
             text = COMMITTED
         look = TextLook(text, 13 * unit, "good", 1, bold=True)
-        yield Piece(look, Box(x - 5 - wide, self.bottom, wide, grid.line), motion)
+        yield Piece(look, Box(x - 5 - wide, self.bottom, wide, grid.line))
 
     def counts(self) -> Iterator[Piece]:
         """Yield below each uncommitted entry of a leader how many copies it knows of and needs."""
@@ -373,7 +380,8 @@ class LogsScene:
         is_low = grid.footer < 2 * grid.line
         for place, tally in enumerate(tallies[:1] if is_low else tallies):
             y = self.bottom + (0 if is_low else 1 + place) * grid.line
-            start = max(first, tally.first, table.last_committed + 1 if is_low else 0)
+            # Left of the commit line, the count of an old leader would seem to be about committed entries.
+            start = max(first, tally.first, table.last_committed + 1)
             indexes = range(start, min(last, tally.log.last_index) + 1)
             if len(tallies) > 1 and indexes and not is_low and table.last_committed >= first - 1:
                 name = f"{table.rows[0].naming.name(tally.leader)}:"

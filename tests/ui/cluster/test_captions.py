@@ -89,6 +89,11 @@ def test_an_arrow_leads_to_the_receiver_of_each_captioned_message():
     assert sorted(nearest) == [2, 3, 4, 5]
 
 
+def test_a_request_that_passes_behind_a_server_names_its_receiver():
+    shown = shown_after("cluster 5 seed=1\nrequest a=1 to S1\nrequest y=2 to S4\nrun 3ms")
+    assert [one.face.words for one in shown.captions] == ["request a=1", "request y=2 to S4"]
+
+
 def test_a_click_on_a_caption_selects_its_message():
     shown = shown_after("cluster 5 seed=1\ntimeout S1\nrun 6ms")
     for one in shown.captions:
