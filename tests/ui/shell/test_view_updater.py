@@ -9,6 +9,7 @@ from raftviz.session.edits import add_bookmark
 from raftviz.session.session import Session
 from raftviz.sim.actions.types import Crash
 from raftviz.sim.units import ms
+from raftviz.ui.shell.docks import settle
 from tests.ui.user import QUIET_US, Person, quiet_session
 
 PANELS_WITH_TIME = {"branches", "clients", "plots"}
@@ -160,6 +161,8 @@ def test_a_comparison_moves_both_cursors_between_two_events_and_leaves_the_logs(
     view = person.window.compare.view
     assert view is not None
     panes = view.panes.values()
+    person.window.controller.play()
+    settle()  # The page gets its size.
     calls = [updates(monkeypatch, pane.logs, "_fit") for pane in panes]
     before = [pane.timeline.grab().toImage() for pane in panes]
     play_frame(person, ms(20))
