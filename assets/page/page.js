@@ -301,7 +301,7 @@
       const isMoving = parts.some((part) => part > 0 && part < 1);
       if ((isBlank || isMoving || isDue(0)) && this.changes("logs", count, this.scroll, parts)) this.showLogs();
       if ((isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
-      if (isDue(2) && this.changes("texts", count, this.scroll, this.told, stage(), playing)) this.showTexts();
+      if (isDue(2) && this.changes("texts", count, this.scroll, this.told, stage(), playing || time)) this.showTexts();
     }
 
     showDiagram() {

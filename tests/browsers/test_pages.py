@@ -192,11 +192,15 @@ def test_the_stage_looks_like_that_of_the_window(browser, eventful, theme):
             browser.go_to(time_us)
             session.seek(time_us)
             assert different_pixels(*diagrams(browser, session, theme)) < 20, time_us
-            assert different_pixels(*logs(browser, session, theme)) < 20, time_us
+            # The logs have far more letters, and each program places them in its own way.
+            assert different_pixels(*logs(browser, session, theme)) < 150, time_us
         # The comparison notices if the messages are at other places.
         browser.go_to(ms(8))
         session.seek(ms(10))
         assert different_pixels(*diagrams(browser, session, theme)) > 100
+        browser.go_to(ms(113))
+        session.seek(ms(116))
+        assert different_pixels(*logs(browser, session, theme)) > 500
     finally:
         if theme.dark:
             browser.close()

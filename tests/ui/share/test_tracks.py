@@ -36,6 +36,13 @@ at 1000ms restart S4
 resume S2
 at 1200ms
 """
+SNAPSHOTS = """cluster 3 seed=9 snapshot_every=4 loss=10% duplication=10%
+requests every 30ms
+timeout S1
+at 100ms crash S3
+at 600ms restart S3
+at 800ms
+"""
 STEADY = "cluster 5 seed=4\nrequests every 100ms\ntimeout S1\nat 2s"
 
 
@@ -52,7 +59,7 @@ def value_at(track, count: int):
 
 
 RUNS = pytest.mark.parametrize(
-    "run", [BUSY, "figure-7", "returning-server", "lost-entry"], ids=lambda run: run[:9]
+    "run", [BUSY, SNAPSHOTS, "figure-7", "returning-server", "lost-entry"], ids=lambda run: run[:9]
 )
 
 
