@@ -126,7 +126,7 @@ COPY_ARRIVED = Reason(
 RETRY = Reason(
     "request_retried",
     "§8",
-    "{me} received no response in time, so it sent the request “{request}” again, this time to {other}. "
+    "{me} received no response in time, so it sent the request “{request}” again, to {other}. "
     "{effect_of_repetition}.",
     rule="ask-again",
 )

@@ -78,6 +78,11 @@ class LogsTable:
     """Whether ``leader`` is selected, so that its next_index and match_index are shown."""
 
     @property
+    def diverged(self) -> list[bool]:
+        """For each row, whether it has an uncommitted entry at an index that is committed elsewhere."""
+        return [r.last_committed < min(r.log.last_index, self.last_committed) for r in self.rows]
+
+    @property
     def has_all_logs(self) -> bool:
         """Whether the logs of all servers are known. In a recording, some logs can be missing."""
         return not any("log" in row.unknown for row in self.rows)

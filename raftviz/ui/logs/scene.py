@@ -361,7 +361,7 @@ class LogsScene:
             if motion:
                 # Only a thin copy moves, so that a paused frame shows the true place of the line.
                 yield Piece(AreaLook("good"), line.grown(-0.75 * unit, 0), motion)
-            yield Piece(AreaLook("good"), line)
+            yield from (Piece(AreaLook("good"), part) for part in self._line_parts(line))
         wide = min(text_width(text, 13 * unit, bold=True), x - 7)
         if index < first - 1:
             text = f"up to {index}"
@@ -372,6 +372,16 @@ class LogsScene:
             text = COMMITTED
         look = TextLook(text, 13 * unit, "good", 1, bold=True)
         yield Piece(look, Box(x - 5 - wide, self.bottom, wide, grid.line))
+
+    def _line_parts(self, line: Box) -> Iterator[Box]:
+        """Yield the parts of the commit line. It skips rows in which it would commit a wrong entry."""
+        grid, diverged, top = self.grid, self.table.diverged, line.y
+        for at in grid.rows(len(diverged)):
+            if diverged[at]:
+                if grid.y(at) - 4 > top:
+                    yield line._replace(y=top, h=grid.y(at) - 4 - top)
+                top = grid.y(at + 1) - 4
+        yield line._replace(y=top, h=line.y + line.h - top)
 
     def counts(self) -> Iterator[Piece]:
         """Yield below each uncommitted entry of a leader how many copies it knows of and needs."""
@@ -437,7 +447,7 @@ def _tag(row: LogRow, cell: Cell, doomed: int) -> _Tag | None:
         (cell.gone is not None, ("replaced", "text")),
         (cell.index >= doomed, (WILL_BE_DELETED, "text")),
         (not cell.durable, ("not on disk", "muted")),
-        (cell.conflicts and not cell.committed, ("≠ leader's log", "muted")),
+        (cell.conflicts and not cell.committed, (f"≠ {'new ' * row.leads}leader's log", "muted")),
         (cell.known_committed and not cell.applied, ("not applied", "muted")),
         (is_untold and row.status is Status.UP, ("not told yet", "muted")),
     )

@@ -115,7 +115,7 @@ class LogTracks:
             self._empty.note(count, self._list(empty_note(table, grid, moment)))
         now, was = table.replication, before.replication
         is_moved |= table.last_committed != before.last_committed or now.commit_us != was.commit_us
-        if is_moved or not table.last_committed:
+        if is_moved or not table.last_committed or table.diverged != before.diverged:
             self._line.note(count, self._list(scene.commit_line()))
         if is_moved or now.lacks_leader or was.lacks_leader or now.tallies != was.tallies:
             self._note_counts(count, scene, shape)

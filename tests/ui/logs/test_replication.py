@@ -97,6 +97,18 @@ def test_the_commit_line_moves_after_a_commit():
     assert line.at(world.time_us) == line.at(None) == (line.box, 1)
 
 
+def test_the_commit_line_skips_a_log_with_another_entry():
+    world = sending()
+    wait(world, "S1.commit_index == 2")
+    table = table_at(now(world), 0)
+    stale = attrs.evolve(table.rows[1], log=Log.of_terms(1, 2), last_committed=1)
+    table = attrs.evolve(table, rows=(table.rows[0], stale, *table.rows[2:]))
+    grid = grid_for(table, *ROOM, 1.0)
+    line = [p.box for p in scene.LogsScene(table, grid).commit_line() if not p.motion]
+    crossed = [any(box.contains(grid.x(3), grid.y(at) + 9) for box in line) for at in range(3)]
+    assert crossed == [True, False, True]
+
+
 def test_each_result_of_the_consistency_check_marks_both_entries():
     labels = {replication.MATCH, replication.OTHER_TERM, replication.MISSING}
     seen = [set(texts(moment)) for moment in moments(repair())]
