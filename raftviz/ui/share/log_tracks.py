@@ -273,7 +273,7 @@ def _situation(row: LogRow, folded: int) -> tuple[Hashable, ...] | None:
         row.last_applied,
         row.last_committed,
     )
-    return *_counted_from(folded, ends), row.status
+    return *_counted_from(folded, ends), row.status, row.leads
 
 
 def _same_until(log: Log, other: Log | None) -> int:
