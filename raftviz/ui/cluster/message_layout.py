@@ -125,7 +125,7 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
         if isinstance(event, Lost) and event.why != "untold":
             way = laid_out(event.flight)[1]
             part = way.progress + way.rate * (record.time_us - way.since_us)
-            losses.append((_lost(plan, way), record.time_us, part))
+            losses.append((_lost(plan, way, event.why), record.time_us, part))
         elif isinstance(event, Acted) and isinstance(event.act, Deliver):
             for flight in record.flights:
                 way = way_of(plan, moment, flight, tags=tags)
@@ -218,10 +218,13 @@ def _caption(
     return captions.caption(plan, flight.source, flight.target, looks, words.importance)
 
 
-def _lost(plan: Layout, way: Way) -> Way:
-    """Return the trajectory of a lost message, whose caption says that it is lost."""
-    if way.caption is None:
-        return way
+def _lost(plan: Layout, way: Way, why: str) -> Way:
+    """Return the trajectory of a lost message, whose caption says that it is lost.
+
+    On a cut link, the cross is enough. Captions would hide the line of the partition.
+    """
+    if way.caption is None or why == "cut":
+        return attrs.evolve(way, caption=None)
     words = MessageWords(f"× lost: {way.caption.face.words}", Importance.LOSS)
     looks = captions.caption_face(words, LOST, 0, plan.font)
     caption = captions.caption(plan, way.source, way.target, looks, words.importance)

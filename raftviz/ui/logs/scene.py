@@ -359,8 +359,8 @@ class LogsScene:
                 x - 1.25 * unit, grid.top - 4, 2.5 * unit, self.bottom + grid.line - grid.top + 4
             )
             if motion:
-                # Only a thin copy moves, so that a paused frame shows the true place of the line.
-                yield Piece(AreaLook("good"), line.grown(-0.75 * unit, 0), motion)
+                # Only the top of the line slides, so that a paused frame shows the line's true place.
+                yield Piece(AreaLook("good"), line._replace(h=4.0).grown(2 * unit, 0), motion)
             yield from (Piece(AreaLook("good"), part) for part in self._line_parts(line))
         wide = min(text_width(text, 13 * unit, bold=True), x - 7)
         if index < first - 1:
