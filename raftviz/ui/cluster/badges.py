@@ -17,8 +17,9 @@ from raftviz.ui.common.geometry import Box, text_width
 MARK = 1.5
 """The width of the symbol before each text of the legend for voters, as a multiple of the text size."""
 
-HEARTBEAT_KEY = "● heartbeat   ○ its response   × lost"
-"""The text that explains the only messages without a caption."""
+_DOTS = "● heartbeat   ○ its response   × lost"
+_KEYS = f"■ message with a label   {_DOTS}", _DOTS
+"""The texts that explain the symbols of messages. The second one is for narrow diagrams."""
 
 
 def mark(plan: Layout, on: tuple[str, ...], *, is_named: bool = True) -> RulesMark | None:
@@ -41,12 +42,14 @@ def mark(plan: Layout, on: tuple[str, ...], *, is_named: bool = True) -> RulesMa
 def heartbeat_key(plan: Layout, state: State, badge: RulesMark | None) -> tuple[Label, ...]:
     """Return the label that explains heartbeats, while a server is a leader and the footer has room."""
     font, footer = 0.88 * plan.font, plan.footer
-    wide = text_width(HEARTBEAT_KEY, font) + font
-    box = footer._replace(x=footer.x + footer.w - wide, w=wide)
-    has_leader = any(h.is_up and isinstance(h.server.role, Leader) for h in state.hosts.values())
-    if not has_leader or box.x < 0 or (badge is not None and badge.box.touches(box)):
+    if not any(h.is_up and isinstance(h.server.role, Leader) for h in state.hosts.values()):
         return ()
-    return (Label(HEARTBEAT_KEY, box, font, align=1, tone="muted"),)
+    for text in _KEYS:
+        wide = text_width(text, font) + font
+        box = footer._replace(x=footer.x + footer.w - wide - font, w=wide)
+        if box.x >= 0 and (badge is None or not badge.box.touches(box)):
+            return (Label(text, box, font, align=1, tone="muted"),)
+    return ()
 
 
 def voter_sets(server: int, members: Configuration) -> VoterSets:
