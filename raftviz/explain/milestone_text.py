@@ -88,14 +88,14 @@ class MilestoneText:
             case Topic.STEP_DOWN if self._because(why.STEP_DOWN) and self._sender:
                 term = self._server.current_term
                 return f"{self._me} is no longer the leader: it learned of the higher term {term} from {self._sender}."
+            case Topic.COMMIT if milestone.is_own or self._because(why.LEADER_COMMITS):
+                return self._commit()
             case _ if not milestone.is_own:
                 return self._copies() if milestone.kind is Topic.MAJORITY else ""
             case Topic.APPEND:
                 return f"{self._me} appended {self._entries} to its log as entry {milestone.entries[-1].index}."
             case Topic.FIRST_COPY | Topic.COPY | Topic.MAJORITY:
                 return self._copies()
-            case Topic.COMMIT:
-                return self._commit()
             case Topic.RESPONSE:
                 return self._response()
         return self._redirection()
@@ -201,11 +201,17 @@ class MilestoneText:
         holders = because.values.get("holders") if because else None
         if not (self._concludes and isinstance(holders, frozenset) and len(holders) > 1):
             return self.line
-        stored = f"a majority ({self._naming.names(holders)}) stores it"
-        if self._milestone.entries[-1].term < self._server.current_term:
-            stored += " and a later entry from the current term"
-        safe = " It is safe: no server can win an election without it." if self._is_correct else ""
-        return f"{self._me} committed {self._entries}, because {stored}.{safe}"
+        entries, stores = (
+            self._milestone.entries,
+            f"a majority ({self._naming.names(holders)}) stores",
+        )
+        if entries[-1].term < self._server.current_term:
+            reason = f"{stores} a later entry from the current term"
+        else:
+            last = "the last one" if len(entries) > 1 else "it"
+            reason = f"{last} is from the current term and {stores} it"
+        safe = " This is safe." if self._is_correct else ""
+        return f"{self._me} committed {self._entries}, because {reason}.{safe}"
 
     def _response(self) -> str:
         record, request = self._record, self._milestone.request

@@ -24,7 +24,11 @@ class Secrecy:
     unmarked_servers: frozenset[int] = frozenset()
     """The servers that raftviz must not select or highlight by itself, because each can be the answer."""
     hides_terms: bool = False
-    """Whether the stage omits terms and the leader's indexes, because a lesson has not introduced them."""
+    """Whether the stage omits terms and other details that a lesson has not introduced yet."""
+
+    def property_name(self, title: str) -> str:
+        """Return what to call the property of Raft with this title, at the start of a sentence."""
+        return "A guarantee" if self.hides_terms else title
 
     @property
     def hides_later_events(self) -> bool:

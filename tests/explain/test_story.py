@@ -6,6 +6,7 @@ import pytest
 from raftviz.explain.milestone_text import duration_words
 from raftviz.explain.outcomes import moment_headline
 from raftviz.explain.story import EARLIER, MOST_LINES, Story
+from raftviz.raft.reasons import LEADER_COMMITS
 from raftviz.raft.variants import VARIANTS
 from raftviz.scenario.action_grammar import act_to_text
 from raftviz.session.milestone_index import moment_after
@@ -103,6 +104,18 @@ def test_the_sentence_names_the_overwritten_command():
 def test_an_open_question_hides_the_conclusion_of_a_sentence(kind):
     moment = last_moment(shipped("split-vote"), kind)
     assert len(sentence(attrs.evolve(moment, secrecy=OPEN_QUESTION))) < len(sentence(moment))
+
+
+@pytest.mark.parametrize("command", ["", "request x=1 to S1\n"])
+def test_the_reason_for_a_commit_includes_the_term_of_the_entry(command):
+    session = played(f"{ELECTED}{command}run 100ms")
+    commits = [
+        moment_after(session.moment, number + 1)
+        for number in range(session.count)
+        if any(one.reason is LEADER_COMMITS for one in session.branch[number].because)
+    ]
+    assert commits
+    assert all("current term" in sentence(moment) for moment in commits)
 
 
 def test_a_commit_is_called_safe_only_if_no_bug_is_enabled():

@@ -67,6 +67,10 @@ def test_a_lost_command_is_committed_after_the_client_sends_it_again() -> None:
         ("changing-members", "two-commands-at-one-index", "term_at(S1, 3) != term_at(S3, 3)"),
         ("changing-members-and-leaders", "two-leaders-two-changes", "leader == S1 and term == 3"),
         ("changing-members-and-leaders", "remove-the-former-leader", 'S3.role == "follower"'),
+        ("why-agree", "one-list-one-order", 'has(S1, "x=7") and value(S1, "x") == "1"'),
+        ("why-agree", "how-many-may-fail", 'leader == S2 and value(S2, "x") == "7"'),
+        ("why-agree", "what-you-have-seen", 'S2.last_log_index == 4 and has(S2, "z=3")'),
+        ("what-is-committed", "a-leader-without-new-commands", "leader == S3"),
         ("why-agree", "three-servers-one-table", "leaders == 1 and not plays(count_next_index)"),
     ],
 )

@@ -119,7 +119,7 @@ def table_at(moment: Moment, selected: int = 0) -> LogsTable:
     table = attrs.evolve(table, last_index=last, replication=replication)
     if moment.secrecy.hides_terms:
         rows = tuple(attrs.evolve(row, shows_terms=False) for row in table.rows)
-        return attrs.evolve(table, rows=rows)
+        return attrs.evolve(table, rows=rows, replication=attrs.evolve(replication, checks=()))
     return attrs.evolve(table, shows_indexes=0 < selected == table.leader)
 
 

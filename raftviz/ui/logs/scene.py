@@ -451,4 +451,6 @@ def _tag(row: LogRow, cell: Cell, doomed: int) -> _Tag | None:
         (cell.known_committed and not cell.applied, ("not applied", "muted")),
         (is_untold and row.status is Status.UP, ("not told yet", "muted")),
     )
-    return next((tag for applies, tag in states if applies), None)
+    tag = next((tag for applies, tag in states if applies), None)
+    # The muted tags are details that students who do not know terms yet cannot understand either.
+    return tag if tag and (row.shows_terms or tag[1] != "muted") else None

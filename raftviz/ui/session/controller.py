@@ -452,4 +452,5 @@ class SessionController(SessionPlayer):
         violations = beside.all_violations if beside else self.session.violations
         if violations:
             last = sorted(violations, key=lambda violation: violation.time_us)[-1]
-            self.show_status(f"{last.property.title} was violated: {last.explanation}")
+            name = self.session.spoilers.secrecy.property_name(last.property.title)
+            self.show_status(f"{name} was violated: {last.explanation}")

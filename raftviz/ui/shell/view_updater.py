@@ -22,6 +22,7 @@ class ViewUpdater(QObject):
         self._mode_hint = mode_hint
         self._controller = controller = window.context.session
         self._compare = window.context.get(CompareController)
+        self._hides_terms = False
         self._violations: list[Violation] = []
         controller.session_changed.connect(self.show_session)
         controller.state_changed.connect(self._show_state)
@@ -70,11 +71,15 @@ class ViewUpdater(QObject):
         """Update the stage and the timeline."""
         window, moment, violations = self._window, session.moment, session.violations
         # Update the violations only if they have changed, because the list can be long.
-        if violations != self._violations:
-            self._violations = violations
-            window.stage.set_violations(violations)
+        secrecy = moment.secrecy
+        if (violations, secrecy.hides_terms) != (self._violations, self._hides_terms):
+            self._violations, self._hides_terms = violations, secrecy.hides_terms
+            window.stage.set_violations(violations, named=not secrecy.hides_terms)
             window.timeline.set_violations(
-                [(v.time_us, sorted(v.servers), v.property.title) for v in violations]
+                [
+                    (v.time_us, sorted(v.servers), secrecy.property_name(v.property.title))
+                    for v in violations
+                ]
             )
         window.timeline.set_bookmarks(session.known_bookmarks)
         window.stage.show_moment(moment)

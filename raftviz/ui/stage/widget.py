@@ -41,9 +41,11 @@ class Stage(QWidget):
         self.canvas.show_picture(moment, moment.time_us)
         self.logs.show_moment(moment)
 
-    def set_violations(self, violations: Iterable[Violation]) -> None:
-        """Mark the servers that violate a property of Raft."""
-        self.canvas.set_broken({s: v.property.title for v in violations for s in v.servers})
+    def set_violations(self, violations: Iterable[Violation], *, named: bool = True) -> None:
+        """Mark the servers that violate a property of Raft, with its name if ``named`` is true."""
+        self.canvas.set_broken(
+            {s: v.property.title if named else "Error" for v in violations for s in v.servers}
+        )
 
     def set_selected(self, selected: Picked | None) -> None:
         """Mark an object as selected, in the ring and in the logs."""

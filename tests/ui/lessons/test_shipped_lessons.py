@@ -162,11 +162,11 @@ def test_why_agree_is_played_to_its_end(person: Person) -> None:
     student.go_on()
     assert student.answer(1) == 0
     student.go_on()
-    student.press("C", "C", "C")
+    student.press("H")
     assert not student.place.buttons.on.isEnabled()
     student.wait()
     student.go_on()
-    student.press("1", "K", "2", "K")
+    student.press("1", "K", "3", "K")
     assert student.answer(1) == 1
     student.go_on()
     assert student.run.is_finished
@@ -380,6 +380,7 @@ def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Per
     assert {caption.face.term for caption in ring.captions} == {0}
     assert not any(row.shows_terms for row in table.rows)
     assert not table.shows_indexes
+    assert not table.replication.checks
 
 
 def test_playback_pauses_at_an_answer_although_a_task_follows(person: Person) -> None:
