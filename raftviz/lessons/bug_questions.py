@@ -273,12 +273,14 @@ def entries_match(log: Log, prev_log_index: int, prev_log_term: int) -> bool:  #
 
 
 @_described(
-    "If the disk cannot be read, start in term 1000 with an empty log.",
-    "The server would still lack its entries. So it could vote for a candidate that lacks committed entries.",
+    "If the disk cannot be read or the log is empty, stay crashed.",
+    "A server that crashes before it has stored an entry could never restart, although its disk is intact.",
 )
 def recovered(found: Persistent | None) -> Persistent | None:
-    """Start in a high term to avoid a second vote, although the log is lost."""
-    return found or Persistent(current_term=1000)
+    """Take an empty log for a sign of a damaged disk."""
+    if found and len(found.log):
+        return found
+    return None
 
 
 _FEWEST_RULES = 3

@@ -179,7 +179,7 @@ LOST = {
     "crashed": Reason(
         "receiver_crashed",
         "§5.5",
-        "This message was lost, because {me} had crashed. After {me} restarts, the leader sends {me} the "
+        "This message was lost, because {me} had crashed. If {me} can restart, the leader sends {me} the "
         "missing log entries.",
     ),
     "untold": Reason(

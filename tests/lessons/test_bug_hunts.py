@@ -25,7 +25,7 @@ from raftviz.raft.reasons import (
     Reason,
 )
 from raftviz.raft.rules import RULES
-from raftviz.raft.server import Server
+from raftviz.raft.server import Persistent, Server
 from raftviz.scenario.errors import ScriptError
 
 HEAD = """---
@@ -298,7 +298,7 @@ ARGUMENTS = {
     "accepts_leader": (1, 1),
     "entry_term": (1, Command("x=1")),
     "entries_match": (Log.of_terms(1), 2, 1),
-    "recovered": (None,),
+    "recovered": (Persistent(),),
 }
 """Arguments for which a wrong repair returns a wrong result, by rule."""
 

@@ -125,21 +125,22 @@ def test_an_entry_of_an_earlier_term_can_be_lost_although_a_majority_stored_it()
 
 
 @pytest.mark.parametrize(
-    "step",
+    ("step", "written", "read"),
     [
-        "are-the-heartbeats-necessary",
-        "a-new-leader",
-        "a-slow-state-machine",
-        "an-election-during-a-lease",
-        "can-a-lease-fail",
+        ("are-the-heartbeats-necessary", "2", "1"),
+        ("a-new-leader", "3", "2"),
+        ("a-slow-state-machine", "2", "2"),
+        ("read-from-a-follower", "2", "2"),
+        ("an-election-during-a-lease", "2", "1"),
+        ("can-a-lease-fail", "2", "1"),
     ],
 )
-def test_each_missing_condition_for_reads_gives_a_client_a_stale_value(step: str) -> None:
+def test_a_read_is_stale_only_if_a_condition_is_missing(step: str, written: str, read: str) -> None:
     run = step_of("reads", step)
     for _ in run.solving(run.current.step):
         pass
-    assert holds(run, 'committed("x=2")')
-    assert received_result(run.session.branch[run.session.count - 1]) == "1"
+    assert holds(run, f'committed("x={written}")')
+    assert received_result(run.session.branch[run.session.count - 1]) == read
 
 
 @pytest.mark.parametrize(

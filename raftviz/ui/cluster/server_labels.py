@@ -1,4 +1,4 @@
-"""The labels beside servers: their votes, their disk after a crash, and violated properties."""
+"""The labels beside servers: their votes, their disks, and violated properties."""
 
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
@@ -21,6 +21,8 @@ from raftviz.ui.common.geometry import Box, text_width
 
 _SMALL = 2.4
 """A server has no room for its role if its radius is below this multiple of the size of the labels."""
+
+DAMAGED_DISK = "disk: damaged"
 
 
 class Words(NamedTuple):
@@ -89,11 +91,11 @@ def _labels(server: int, lines: list[Words], box: Box, font: float) -> Iterator[
 
 def _lines(host: Host, context: LabelContext, plan: Layout) -> list[Words]:
     """Return the lines of a server's label. A follower without details has none."""
-    role, detail = role_words(host, context)
+    role, *details = role_words(host, context)
     lines = [Words(role, bold=True)] if is_small(plan) and role != "follower" else []
     if broken := context.broken.get(host.id):
         return lines + [Words(line, bold=True, tone="broken") for line in _two_lines(broken)]
-    return [*lines, Words(detail, tone="muted")] if detail else lines
+    return lines + [Words(detail, tone="muted") for detail in details if detail]
 
 
 def _two_lines(words: str) -> list[str]:
@@ -103,22 +105,23 @@ def _two_lines(words: str) -> list[str]:
     return [line for line in min(halves, key=lambda pair: max(map(len, pair))) if line]
 
 
-def role_words(host: Host, context: LabelContext) -> tuple[str, str]:
-    """Return the role or the status of a server, and a detail such as its votes."""
+def role_words(host: Host, context: LabelContext) -> tuple[str, ...]:
+    """Return the role or the status of a server, and then details such as its votes."""
     unknown = host.unknown
     if "status" in unknown:
         return "state unknown", ""
     members = context.members[host.id].configuration
     role = "role unknown" if "role" in unknown else role_in_cluster(host, members)
+    damage = DAMAGED_DISK if host.disk.bad_bits else ""
     if host.status is Status.CRASHED:
         entries = counted(host.disk.durable.log.last_index, "entry")
-        return "crashed", f"disk: {'unknown' if 'durable' in unknown else entries}"
+        return "crashed", damage or f"disk: {'unknown' if 'durable' in unknown else entries}"
     if host.status is Status.PAUSED:
         waiting = len(host.backlog)
-        return "paused", counted(waiting, "message") if waiting else role
+        return "paused", damage, counted(waiting, "message") if waiting else role
     if has_lease(host, context.cluster.options):
-        return role, "has a lease"
-    return role, _vote_words(host, context.cluster)
+        return role, damage, "has a lease"
+    return role, damage, _vote_words(host, context.cluster)
 
 
 def _vote_words(host: Host, cluster: Cluster) -> str:

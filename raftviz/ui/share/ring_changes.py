@@ -60,6 +60,7 @@ class RingChanges:
             and type(was.role) is type(now.role)
             and was.current_term == now.current_term
             and was.log.configurations == now.log.configurations
+            and before.disk.bad_bits == after.disk.bad_bits
             and before.unknown == after.unknown
         )
 

@@ -20,6 +20,7 @@ from raftviz.ui.cluster.links import groups_split_by
 from raftviz.ui.cluster.message_layout import FALL_US, MOST_WITH_TAGS
 from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.cluster.screen_reader_text import summary
+from raftviz.ui.cluster.server_labels import DAMAGED_DISK
 from raftviz.ui.cluster.symbol_data import ClusterPicture, Messages, ServerSign
 from raftviz.ui.common.geometry import Box, Line, text_width
 from tests.sim.worlds import SEPARATE_MAJORITIES, a_world, do, played
@@ -192,6 +193,20 @@ def test_a_crashed_server_shows_the_number_of_entries_on_its_disk() -> None:
     count = seen.hosts[down].disk.durable.log.last_index
     words = " ".join(label.text for label in picture(seen).labels if label.of == PickedServer(down))
     assert f"disk: {count} entries" in words
+
+
+@pytest.mark.parametrize("then", [(), ("pause S2",), ("timeout S2",), ("crash S2", "restart S2")])
+def test_a_server_with_a_damaged_disk_has_a_label(then: tuple[str, ...]) -> None:
+    seen = a_world()
+    do(seen, "damage S2", *then)
+    marked = [label.of for label in picture(seen).labels if label.text == DAMAGED_DISK]
+    assert marked == [PickedServer(2)]
+
+
+def test_a_server_that_has_replaced_its_damaged_data_has_no_label() -> None:
+    seen = a_world()
+    do(seen, "variant-on corrupt_state_ignored", "damage S2", "crash S2", "restart S2")
+    assert DAMAGED_DISK not in [label.text for label in picture(seen).labels]
 
 
 def test_a_crashed_server_has_no_timer() -> None:

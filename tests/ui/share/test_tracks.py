@@ -30,6 +30,7 @@ timeout S1
 at 300ms partition S1 S2 | S3 S4 S5
 request lost=1 to S1 from C2
 at 700ms heal
+at 750ms damage S5
 at 800ms crash S4
 at 850ms pause S2
 at 1000ms restart S4
@@ -41,6 +42,7 @@ requests every 30ms
 timeout S1
 at 100ms crash S3
 at 600ms restart S3
+at 700ms damage S2
 at 800ms
 """
 STEADY = "cluster 5 seed=4\nrequests every 100ms\ntimeout S1\nat 2s"
