@@ -17,7 +17,8 @@ from raftviz.sim.host import Host, Status
 from raftviz.sim.members import members_of, role_in_cluster
 from raftviz.ui.logs.replication import Replication, check_of, replication_at, rules_at
 
-FIRST_LEADER_APPENDS = "No entries yet. The first leader will append an entry."
+NO_ENTRIES = "No entries yet."
+FIRST_LEADER_APPENDS = f"{NO_ENTRIES} The first leader will append an entry."
 
 
 @value
@@ -246,11 +247,11 @@ def table_of(
 
 def no_entries_words(moment: Moment) -> str:
     """Return the text that the logs panel shows if all logs are empty."""
-    if moment.history.is_recording:
-        return "No entries yet."
+    if moment.history.is_recording or moment.secrecy.hides_conclusions:
+        return NO_ENTRIES
     if rules_at(moment).begins_with_no_op(moment.history.settings.options.no_op):
         return FIRST_LEADER_APPENDS
-    return "No entries yet. The leader will append an entry for each command from a client."
+    return f"{NO_ENTRIES} The leader will append an entry for each command from a client."
 
 
 def _leader(hosts: Mapping[int, Host], selected: int) -> int:

@@ -11,12 +11,14 @@ from raftviz.sim.actions.apply import perform
 from raftviz.sim.commit_history import CommitHistory, Committed
 from raftviz.sim.history import Moment, hosts_at
 from raftviz.sim.host import Disk, Host
+from raftviz.sim.secrecy import OPEN_QUESTION
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
 from raftviz.sim.world import World, new_history
 from raftviz.ui.logs.layout import LogGrid, cell_words, mark_words, row_words
 from raftviz.ui.logs.model import (
     FIRST_LEADER_APPENDS,
+    NO_ENTRIES,
     Cell,
     LogRow,
     LogsTable,
@@ -358,6 +360,13 @@ def test_an_empty_log_announces_the_no_op_entry_of_the_first_leader(
     wait(world, "leader == S1 and messages == 0")
     assert logs_table(now(world)).last_index == entries
     assert announced is (entries > 0)
+
+
+@pytest.mark.parametrize("no_op", [True, False])
+def test_an_empty_log_announces_nothing_while_a_question_is_open(no_op: bool) -> None:
+    moment = now(a_world(options=Options(no_op=no_op)))
+    assert no_entries_words(moment) != NO_ENTRIES
+    assert no_entries_words(attrs.evolve(moment, secrecy=OPEN_QUESTION)) == NO_ENTRIES
 
 
 def test_scrolling_to_the_bottom_shows_whole_rows_and_the_last_server() -> None:
