@@ -11,7 +11,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.immutable import frequent_value
 from raftviz.raft.log import Entry
-from raftviz.raft.messages import ClientRequest, ClientResponse, NotLeader
+from raftviz.raft.messages import AppendEntriesRequest, ClientRequest, ClientResponse, NotLeader
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
 from raftviz.session.own_commands import own_request, request_of
@@ -211,12 +211,23 @@ def _of_reasons(branch: Branch, number: int, record: Record) -> Milestone | None
         if reason.notable and reason.id not in _ROUTINE:
             return Milestone(number, Topic.OTHER, Weight.STEP)
         if reason.id in _BY_REASON:
-            found = Milestone(number, _BY_REASON[reason.id], Weight.DETAIL)
+            request = _carried_request(branch, number, record)
+            found = Milestone(number, _BY_REASON[reason.id], Weight.DETAIL, request)
         elif reason is extensions.ANSWER_READS:
             for flight in record.flights:
                 if (request := own_request(branch, number, flight.target)) is not None:
                     return Milestone(number, Topic.DETOUR, Weight.STEP, request)
     return found
+
+
+def _carried_request(branch: Branch, number: int, record: Record) -> int | None:
+    """Return the request of the last own command among the entries that an event delivers."""
+    event = record.event
+    if type(event) is not Delivered or type(event.flight.message) is not AppendEntriesRequest:
+        return None
+    entries = reversed(event.flight.message.entries)
+    requests = (request_of(branch, number, entry.command) for entry in entries)
+    return next((one for one in requests if one is not None), None)
 
 
 def _of_server(
@@ -286,7 +297,9 @@ def _of_new_entries(
     if commit is not None:
         age_us = branch[number].time_us - branch.time_at(commit + 1)
         if commit < 0 or age_us > history.settings.heartbeat_us:
-            return Milestone(number, Topic.CATCH_UP, Weight.STEP, None, entries)
+            is_pending = committed.last_index_in(new.log) < entries[-1].index
+            request = _carried_request(branch, number, branch[number]) if is_pending else None
+            return Milestone(number, Topic.CATCH_UP, Weight.STEP, request, entries)
         entries = entries[max(0, committed.last_index_in(new.log) - old.log.last_index) :]
         if not entries:
             return None

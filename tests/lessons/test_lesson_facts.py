@@ -10,6 +10,7 @@ from raftviz.lessons.runner import LessonRun
 from raftviz.raft.log import Entry
 from raftviz.scenario.condition_parser import parse_condition
 from raftviz.scenario.parser import parse_scenario
+from raftviz.session.milestones import Topic
 from raftviz.session.state_cursor import StateCursor
 
 
@@ -146,7 +147,7 @@ def test_a_read_is_stale_only_if_a_condition_is_missing(step: str, written: str,
 @pytest.mark.parametrize(
     ("name", "question"),
     [
-        ("replicating-a-command", "how-many-are-enough"),
+        ("replicating-a-command", "committed"),
         ("what-is-committed", "three-of-five"),
     ],
 )
@@ -171,6 +172,15 @@ def test_the_first_lesson_shows_neither_terms_nor_needed_copies() -> None:
         assert moment.secrecy.hides_conclusions
         assert moment.secrecy.hides_terms
         run.next()
+
+
+def test_the_sentence_tells_that_a_follower_rejects_the_own_command_and_then_catches_up() -> None:
+    run = step_of("replicating-a-command", "all-the-same-in-the-end")
+    run.solve(run.current.step)
+    session = run.session
+    told = session.milestones.told_between(session.branch, 0, session.count)
+    last = [(session.branch[one.number].part, one.kind) for one in told[-2:]]
+    assert last == [(4, Topic.REPAIR), (4, Topic.CATCH_UP)]
 
 
 def test_the_consistency_check_fails_for_a_follower_that_lacks_entries() -> None:
