@@ -164,3 +164,11 @@ def test_a_server_with_an_unknown_log_has_no_steps(tmp_path):
     host = moment.last.before
     before = PartlyKnownHost(host.server, host.disk, unknown=frozenset({"log"}))
     assert decision_at(foreign(history, tmp_path, moment.count, before=before)) is None
+
+
+def test_the_line_of_a_won_election_has_no_failed_condition():
+    world = World.at(new_history(Settings(servers=3, disk_us=(0, 0))))
+    world.run_until(ms(600))
+    decision = decision_at(first(world.history, why.WIN_ELECTION))
+    assert ("replicated_index", False) in conditions(decision)
+    assert all(step.phrase.holds is not False for step in decision.main_steps)
