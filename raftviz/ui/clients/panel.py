@@ -31,6 +31,8 @@ HINT = (
 
 _WHEEL_STEP = 120.0
 _REACH_PX = 4.0
+_FIRST_SPAN_US = 660_000
+"""A narrow chart shows this much time, so that a history of a few operations is visible at once."""
 
 
 class ClientsChart(TimeChart):
@@ -42,7 +44,7 @@ class ClientsChart(TimeChart):
     """Emitted with the selected ``Operation``, or with None if no operation is selected."""
 
     def __init__(self) -> None:
-        super().__init__()
+        super().__init__(first_span_us=_FIRST_SPAN_US)
         self._operations: Operations | None = None
         self._moment: Moment | None = None
         self.naming = STANDARD_NAMING

@@ -180,11 +180,14 @@ _SHORTEST_FIT_US = 450_000
 class VisibleTimeRange:
     """The time range that a chart shows. It follows the time cursor.
 
-    ``head_us`` is the time of the last simulated event.
+    ``head_us`` is the time of the last simulated event. Until the user zooms, a narrow chart shows
+    at least ``first_span_us``.
     """
 
-    def __init__(self, width: float, first_us_per_px: float = FIRST_US_PER_PX) -> None:
-        self._first_us_per_px = first_us_per_px
+    def __init__(
+        self, width: float, first_us_per_px: float = FIRST_US_PER_PX, first_span_us: float = 0.0
+    ) -> None:
+        self._first_us_per_px, self._first_span_us = first_us_per_px, first_span_us
         self.scale = self._home(width)
         self.head_us = self._now_us = 0
         self.begins_us = 0
@@ -216,7 +219,9 @@ class VisibleTimeRange:
 
     def zoom(self, factor: float, x: float) -> None:
         """Zoom in by ``factor``. The time at ``x`` does not move."""
-        longest = max(1.5 * self.head_us, self._first_us_per_px * self.scale.width)
+        longest = max(
+            1.5 * self.head_us, self._first_us_per_px * self.scale.width, self._first_span_us
+        )
         self.look(self.scale.zoomed(factor, x, longest).panned(0, self.head_us))
 
     def pan(self, pixels: float) -> None:
@@ -262,5 +267,5 @@ class VisibleTimeRange:
         self._follows = 0 <= scale.x(self._now_us) <= scale.width
 
     def _home(self, width: float) -> TimeScale:
-        scale = TimeScale(0.0, self._first_us_per_px, width)
+        scale = TimeScale(0.0, max(self._first_us_per_px, self._first_span_us / width), width)
         return TimeScale(scale.home_us, scale.us_per_px, width)

@@ -29,11 +29,13 @@ class TimeChart(PaintedArea):
     seek_wanted = Signal("qlonglong")  # type: ignore[arg-type]  # a time in µs needs 64 bits
     """Emitted when the user chooses a time, with this time in µs."""
 
-    def __init__(self, first_us_per_px: float = FIRST_US_PER_PX) -> None:
+    def __init__(
+        self, first_us_per_px: float = FIRST_US_PER_PX, first_span_us: float = 0.0
+    ) -> None:
         super().__init__()
-        self._first_us_per_px = first_us_per_px
+        self._first_zoom = first_us_per_px, first_span_us
         self._style = Style.of(self._theme, self.font())
-        self._window = VisibleTimeRange(1000.0, first_us_per_px)
+        self._window = VisibleTimeRange(1000.0, *self._first_zoom)
         self._pressed: QPointF | None = None
         """The position where the left button was pressed, or None."""
         self._scrubbed = QPointF()
@@ -64,7 +66,7 @@ class TimeChart(PaintedArea):
         self._window_changed()
 
     def _reset_window(self) -> None:
-        self._window = VisibleTimeRange(self._window.scale.width, self._first_us_per_px)
+        self._window = VisibleTimeRange(self._window.scale.width, *self._first_zoom)
 
     def _time_at(self, at: QPointF) -> int:
         """Return the simulated time at a position."""

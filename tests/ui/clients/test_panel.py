@@ -11,7 +11,7 @@ from raftviz.search.random.campaign import CampaignRun, run_seed
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.ui.clients.model import Operation
-from raftviz.ui.clients.panel import ClientsView
+from raftviz.ui.clients.panel import ClientsChart, ClientsView
 from raftviz.ui.common.layout_names import LESSON
 from raftviz.ui.common.theme import DARK
 from tests.ui.user import Person, SharedWindow
@@ -224,3 +224,11 @@ def test_another_session_resets_the_panel(person: Person) -> None:
 
     assert view(person)._empty.isVisible()
     assert view(person).chart.accessibleName()
+
+
+def test_a_narrow_chart_shows_as_much_time_as_a_wider_one(person: Person) -> None:
+    chart, spans = ClientsChart(), []
+    for width in (300, 500):
+        chart._window.resize(width)
+        spans.append(chart._window.scale.end_us - chart._window.scale.start_us)
+    assert spans[0] == pytest.approx(spans[1])
