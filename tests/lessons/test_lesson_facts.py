@@ -5,11 +5,14 @@ from collections.abc import Iterator
 import pytest
 
 from raftviz.checks.client_operations import received_result
+from raftviz.explain.outcomes import moment_headline
+from raftviz.explain.termless_text import without_terms
 from raftviz.lessons.catalog import LessonFile, all_lessons, find_lesson, read_file
 from raftviz.lessons.runner import LessonRun
 from raftviz.raft.log import Entry
 from raftviz.scenario.condition_parser import parse_condition
 from raftviz.scenario.parser import parse_scenario
+from raftviz.session.milestone_index import moment_after
 from raftviz.session.milestones import Topic
 from raftviz.session.state_cursor import StateCursor
 
@@ -71,7 +74,11 @@ def test_a_lost_command_is_committed_after_the_client_sends_it_again() -> None:
         ("why-agree", "one-list-one-order", 'has(S1, "x=7") and value(S1, "x") == "1"'),
         ("why-agree", "how-many-may-fail", 'leader == S2 and value(S2, "x") == "7"'),
         ("why-agree", "what-you-have-seen", 'S2.last_log_index == 4 and has(S2, "z=3")'),
-        ("what-is-committed", "a-leader-without-new-commands", "leader == S3"),
+        (
+            "what-is-committed",
+            "a-leader-without-new-commands",
+            "any_leader and S1.commit_index == 0",
+        ),
         ("why-agree", "three-servers-one-table", "leaders == 1 and not plays(count_next_index)"),
     ],
 )
@@ -181,6 +188,19 @@ def test_the_sentence_tells_that_a_follower_rejects_the_own_command_and_then_cat
     told = session.milestones.told_between(session.branch, 0, session.count)
     last = [(session.branch[one.number].part, one.kind) for one in told[-2:]]
     assert last == [(4, Topic.REPAIR), (4, Topic.CATCH_UP)]
+
+
+def test_no_headline_of_the_first_lesson_names_a_term_or_a_property() -> None:
+    run = LessonRun(read_file(find_lesson("why-agree")))
+    for step in run.lesson.steps:
+        run.solve(step)
+        violations = run.session.violations
+        words = ["term", *(one.property.title for one in violations)]
+        for count in range(1, run.session.count + 1):
+            moment = moment_after(run.session.moment, count)
+            sentence = without_terms(moment_headline(moment, violations), moment).sentence
+            assert not any(word in sentence for word in words), sentence
+        run.next()
 
 
 def test_the_consistency_check_fails_for_a_follower_that_lacks_entries() -> None:

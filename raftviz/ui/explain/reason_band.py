@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
 
 from raftviz.checks.properties import Violation
 from raftviz.explain.outcomes import moment_headline, silence
+from raftviz.explain.termless_text import without_terms
 from raftviz.raft.reasons import Explanation
 from raftviz.sim.history import Moment
 from raftviz.ui.common.fonts import changed_font
@@ -178,7 +179,7 @@ class ReasonBand(QFrame):
 
     def show_moment(self, moment: Moment, violations: list[Violation]) -> None:
         """Explain the last event before this moment."""
-        told = moment_headline(moment, violations)
+        told = without_terms(moment_headline(moment, violations), moment)
         self._mark(is_violation=told.is_violation)
         self._name_section(told.section)
         self._decision = _decision_at(moment)

@@ -6,8 +6,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 from pytestqt.qtbot import QtBot
 
 from raftviz.explain.decision_steps import Decision, decision_at
-from raftviz.explain.outcomes import headline
-from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.explain.outcomes import moment_headline
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND
 from raftviz.session.session import Session
 from raftviz.sim.history import Moment
@@ -25,16 +24,17 @@ def texts(band: ReasonBand) -> list[str]:
 
 def test_a_band_that_becomes_wider_shows_the_whole_sentence_at_once(qtbot: QtBot) -> None:
     seen = world(until_ms=1_500, requests_us=60_000)
-    sentences = [
-        headline(seen.branch[at], STANDARD_NAMING).sentence for at in range(len(seen.branch))
+    moments = [
+        Moment(seen.history, seen.branch, at + 1, seen.branch[at].time_us)
+        for at in range(len(seen.branch))
     ]
+    sentences = [moment_headline(moment, []).sentence for moment in moments]
     longest = max(range(len(sentences)), key=lambda number: len(sentences[number]))
     band = ReasonBand()
     qtbot.addWidget(band)
     band.resize(240, 80)
     band.show()
-    time_us = seen.branch[longest].time_us
-    band.show_moment(Moment(seen.history, seen.branch, longest + 1, time_us), [])
+    band.show_moment(moments[longest], [])
     assert sentences[longest] not in texts(band)
     band.resize(1_400, 80)
     assert sentences[longest] in texts(band)
