@@ -19,7 +19,7 @@ from raftviz.raft.reasons import Explanation
 from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
 from raftviz.recordings.reasons import ALL_REASONS
-from raftviz.session.milestones import Topic, milestone_at
+from raftviz.session.milestones import Milestone, Topic, milestone_at
 from raftviz.sim.events import Lost
 from raftviz.sim.history import Moment, Record
 from raftviz.sim.host import Host
@@ -44,6 +44,8 @@ _RANK = {reason: rank for rank, reason in enumerate(ALL_REASONS)}
 
 _SECTIONS = {Topic.TIE: "§5.2", Topic.OVERWRITE: "§5.3", Topic.COMMIT: "§5.3"}
 """The sections of the paper for milestones whose event can have a reason from another section."""
+
+_ENTRY = re.compile(r"(?<!up to )\bentry (\d+)")
 
 
 @value
@@ -94,9 +96,8 @@ def headline(record: Record, naming: Naming) -> Headline:
     """
     if not record.because:
         return Headline(event_sentence(record, naming), "")
-    told = _without_minor(record.because)
-    because = min(told, key=lambda because: _RANK.get(because.reason, len(_RANK)))
-    section = because.reason.section.partition(", ")[0]
+    because = _main_reason(record)
+    section = _section(because)
     if isinstance(record.event, Lost):
         return Headline(event_sentence(record, naming), section)
     return Headline(f"{_with_content(because.summary, record)}.", section)
@@ -109,22 +110,36 @@ def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline
             sentence = f"{violation.property.title} is violated: {violation.explanation}"
             return Headline(sentence, "", is_violation=True)
     if moment.last is not None:
-        told = headline(moment.last, moment.naming)
         milestone = milestone_at(moment.history, moment.branch, moment.count - 1)
-        sentence = MilestoneText(milestone, moment).sentence if milestone else ""
-        section = _SECTIONS.get(milestone.kind, told.section) if milestone else ""
-        return Headline(sentence, section) if sentence else told
+        return milestone_headline(moment, milestone)
     recording = moment.history.recording
     if recording is not None and not recording.complete:
         return Headline("The history begins here. Earlier events are unknown.", "")
     return Headline("Every server waits for a heartbeat from a leader.", "§5.2")
 
 
+def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
+    """Return the sentence about the last event before a moment. ``milestone`` is that of this event."""
+    record = moment.branch[moment.count - 1]
+    if milestone and (sentence := MilestoneText(milestone, moment).sentence):
+        section = _section(_main_reason(record)) if record.because else ""
+        return Headline(sentence, _SECTIONS.get(milestone.kind, section))
+    return headline(record, moment.naming)
+
+
+def _main_reason(record: Record) -> Explanation:
+    if len(record.because) == 1:
+        return record.because[0]
+    return min(_without_minor(record.because), key=lambda one: _RANK.get(one.reason, len(_RANK)))
+
+
+def _section(because: Explanation) -> str:
+    return because.reason.section.partition(", ")[0]
+
+
 def _with_content(sentence: str, record: Record) -> str:
     """Add the content of the first entry in the sentence: “S1 committed entry 4 (x=1)”."""
-    return re.sub(
-        r"(?<!up to )\bentry (\d+)", partial(_entry_with_content, record), sentence, count=1
-    )
+    return _ENTRY.sub(partial(_entry_with_content, record), sentence, count=1)
 
 
 def _entry_with_content(record: Record, found: re.Match[str]) -> str:

@@ -39,6 +39,9 @@ MAX_RUNS = 256 << 20
 
 _RUNS = re.compile(r"""<script\b[^<>]{0,200}\bid=["']?raftviz-runs\b[^<>]{0,200}>([^<]*)<""")
 
+_COMPRESSION = 4
+"""The level of zlib. The default level takes three times as long, and saves only a tenth of the size."""
+
 _AT_A_TIME = 200
 """The number of events to write before the window can respond again."""
 
@@ -50,8 +53,8 @@ numbers of the branches that the page shows.
 
 def packed(data: object) -> str:
     """Return data as compressed JSON in Base64. So no text in the data can end its HTML element."""
-    text = json.dumps(data, separators=(",", ":"))
-    return base64.b64encode(zlib.compress(text.encode())).decode()
+    text = json.dumps(data, separators=(",", ":"), check_circular=False)
+    return base64.b64encode(zlib.compress(text.encode(), _COMPRESSION)).decode()
 
 
 def unpacked(text: str) -> Any:

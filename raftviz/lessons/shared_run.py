@@ -17,7 +17,7 @@ from raftviz.session.stretch import Stretch
 from raftviz.session.undo import Cursor
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.history import Moment
-from raftviz.sim.secrecy import OPEN_QUESTION
+from raftviz.sim.secrecy import NO_SECRETS, OPEN_QUESTION
 from raftviz.sim.units import US_PER_S, ms_text
 
 MAX_SHARED_EVENTS = 100_000
@@ -65,13 +65,18 @@ class SharedRun:
     is_whole: bool = False
     shows_notes: bool = True
     """Whether the page shows the bookmarks and the notes of the branches."""
+    hides_terms: bool = False
+    """Whether the page omits terms, because its lesson has not introduced them."""
 
     def moments(self, stretch: Stretch) -> Iterator[Moment]:
         """Yield the moments of a stretch. Those that readers can see before an answer keep it secret."""
         questions = [one for one in self.passages if isinstance(one, Prediction)]
-        for moment in stretch.moments():
-            is_open = any(one.is_open_at(moment) for one in questions)
-            yield attrs.evolve(moment, secrecy=OPEN_QUESTION) if is_open else moment
+        usual, secret = (
+            attrs.evolve(one, hides_terms=self.hides_terms) for one in (NO_SECRETS, OPEN_QUESTION)
+        )
+        for moment in stretch.moments(usual):
+            is_open = questions and any(one.is_open_at(moment) for one in questions)
+            yield attrs.evolve(moment, secrecy=secret) if is_open else moment
 
 
 def sides_of(session: Session) -> tuple[HistoryCursor, ...]:
@@ -135,7 +140,8 @@ def shared_step(lesson: model.Lesson, number: int) -> SharedRun:
         passages += [passage] if passage else []
     stretch = Stretch(session, on_branch(start), end)
     title = f"{lesson.title}: {step.title}"
-    return SharedRun(title, (stretch,), tuple(passages), lesson.pictures, shows_notes=False)
+    shared = SharedRun(title, (stretch,), tuple(passages), lesson.pictures, shows_notes=False)
+    return attrs.evolve(shared, hides_terms=run.secrecy.hides_terms)
 
 
 def _text_of(block: model.Block) -> str:

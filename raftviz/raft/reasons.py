@@ -43,6 +43,9 @@ class Reason:
     fact: str = ""
     rule: str = ""
 
+    def __hash__(self) -> int:
+        return hash(self.id)
+
 
 EXCEPTION = {"exception": 1}
 """Add this to the values of an ``Explanation`` to show ``Reason.exception``."""
@@ -113,24 +116,27 @@ def explain(
     return (Explanation(reason, told | EXCEPTION if exception else told),)
 
 
-class _FieldTexts(dict[str, object]):
+class _FieldTexts:
     """The texts that replace the fields of a sentence, such as ``{me}``.
 
-    To save time, phrases are created only if the sentence contains them.
+    To save time, a text is created only if the sentence contains its field.
     """
 
-    def __init__(self, values: Mapping[str, object], naming: Naming) -> None:
-        super().__init__({key: _value_text(key, value, naming) for key, value in values.items()})
-        self._values = Values(values, naming)
+    __slots__ = ("_naming", "_values")
 
-    def __missing__(self, key: str) -> str:
-        return PHRASES[key](self._values)
+    def __init__(self, values: Mapping[str, object], naming: Naming) -> None:
+        self._values, self._naming = values, naming
+
+    def __getitem__(self, key: str) -> object:
+        if key in self._values:
+            return _value_text(key, self._values[key], self._naming)
+        return PHRASES[key](Values(self._values, self._naming))
 
 
 def _value_text(key: str, value: object, naming: Naming) -> object:
     if key in ("me", "other", "leader", "voted_for") and isinstance(value, int):
         return naming.name(value)
-    if isinstance(value, frozenset | tuple):
+    if isinstance(value, (frozenset, tuple)):
         return naming.names(value)
     if key == "members" and isinstance(value, str):
         return members_words(value)

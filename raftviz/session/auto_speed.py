@@ -123,10 +123,10 @@ class EventLookahead:
     @property
     def is_own_step(self) -> bool:
         """Whether the event that was read last is a step of the user's own command."""
-        branch = self._branch
-        if self.count > len(branch) and self._ahead is not None:
-            branch = self._ahead.branch
-        milestone = milestone_at(self._cursor.history, branch, self.count - 1)
+        if self.count > len(self._branch) and self._ahead is not None:
+            milestone = milestone_at(self._cursor.history, self._ahead.branch, self.count - 1)
+        else:
+            milestone = self._cursor.milestones.at(self._branch, self.count - 1)
         return milestone is not None and milestone.is_own
 
     def _simulate_ahead(self) -> World:
@@ -207,7 +207,8 @@ class SpeedLimits:
             events = self._events = EventLookahead(self._cursor, count)
             self._limits, self._elections, self._pre_votes = [], {}, {}
         self._time_us = time_us
-        self._limits = [limit for limit in self._limits if limit.end_us > time_us - self.ahead_us]
+        since_us = time_us - self.ahead_us
+        self._limits = [limit for limit in self._limits if limit.end_us > since_us]
         until_us = time_us + self.ahead_us
         left = _EVENTS_A_FRAME
         while left:
@@ -217,8 +218,19 @@ class SpeedLimits:
                 break
             self._known_us = record.time_us
             notable = is_notable(record) or self._cursor.is_violation(events.count - 1)
-            self._limits += self._limits_of(record, notable=notable or events.is_own_step)
+            for limit in self._limits_of(record, notable=notable or events.is_own_step):
+                self._add(limit)
             left -= record.time_us > time_us
+
+    def _add(self, limit: SpeedLimit) -> None:
+        """Add a limit. If it continues the previous one, join them, so that the list stays short."""
+        last = self._limits[-1] if self._limits else None
+        if not (
+            last and last.speed == limit.speed and last.start_us <= limit.start_us <= last.end_us
+        ):
+            self._limits.append(limit)
+        elif limit.end_us > last.end_us:
+            self._limits[-1] = SpeedLimit(last.start_us, limit.end_us, limit.speed)
 
     def _limits_of(self, record: Record, *, notable: bool) -> Iterable[SpeedLimit]:
         now = record.time_us
@@ -288,7 +300,7 @@ def speed_changes(stretches: "Sequence[Stretch]") -> Iterator[tuple[float, float
     limits = [SpeedLimits(stretch.cursor) for stretch in stretches]
     time_us, speed = stretches[0].start.time_us, 0.0
     while time_us <= stretches[0].end.time_us:
-        new = speed_at(time_us, (one for side in limits for one in side.around(time_us))) / US_PER_S
+        new = min([speed_at(time_us, side.around(time_us)) for side in limits]) / US_PER_S
         if abs(new - speed) > 0.03 * new:
             speed = new
             yield time_us, speed

@@ -122,6 +122,14 @@ class Milestones:
         """Read the next part of a long branch."""
         self._indexes.of(branch).extend(READ_AT_ONCE)
 
+    def at(self, branch: Branch, number: int) -> Milestone | None:
+        """Return ``milestone_at`` for an event. This is faster if the event has already been read."""
+        index = self._indexes.of(branch)
+        if not index.knows(number + 1):
+            return milestone_at(self.history, branch, number)
+        at = bisect_left(index.all, number, key=_number)
+        return index.all[at] if at < len(index.all) and index.all[at].number == number else None
+
     def between(self, branch: Branch, first: int, last: int) -> list[Milestone]:
         """Return the milestones from the event ``first`` to ``last - 1``, in order.
 

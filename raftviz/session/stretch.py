@@ -7,6 +7,7 @@ from raftviz.raft.immutable import value
 from raftviz.session.history_cursor import HistoryCursor
 from raftviz.session.undo import Cursor
 from raftviz.sim.history import Branch, History, Moment
+from raftviz.sim.secrecy import NO_SECRETS, Secrecy
 
 
 @value(eq=False)
@@ -42,11 +43,11 @@ class Stretch:
         """The violations of properties up to the end, including those before the start."""
         return self.cursor.checker.violations_at(self.branch, self.end.count)
 
-    def moment(self, count: int) -> Moment:
+    def moment(self, count: int, secrecy: Secrecy = NO_SECRETS) -> Moment:
         """Return the state after the first ``count`` events of the branch."""
         time_us = max(int(self.start.time_us), self.branch.time_at(count))
-        return Moment(self.history, self.branch, count, time_us)
+        return Moment(self.history, self.branch, count, time_us, secrecy)
 
-    def moments(self) -> Iterator[Moment]:
+    def moments(self, secrecy: Secrecy = NO_SECRETS) -> Iterator[Moment]:
         """Yield the state at the start, and the state after each event."""
-        return map(self.moment, range(self.start.count, self.end.count + 1))
+        return (self.moment(at, secrecy) for at in range(self.start.count, self.end.count + 1))

@@ -76,6 +76,11 @@ class Settings:
     """The data on the disks at the start, by server id. Servers without data have an empty disk."""
 
     @property
+    def configuration(self) -> Configuration:
+        """The members at the start."""
+        return _first_servers(self.members or self.servers)
+
+    @property
     def cluster(self) -> Cluster:
         """The cluster with its initial members and options, and without deliberate bugs."""
         shortest, drift = self.election_timeout_us[0], self.options.clock_drift
@@ -83,7 +88,7 @@ class Settings:
         heartbeat_us = max(1, self.heartbeat_us)
         slowest_beat = heartbeat_us * (1 + drift)
         return Cluster(
-            _first_servers(self.members or self.servers),
+            self.configuration,
             self.options,
             timeout_beats=max(1, self.quorum_timeout_us // heartbeat_us),
             lease_beats=int(shortest * (1 - drift) / slowest_beat),

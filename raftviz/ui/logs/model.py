@@ -5,7 +5,7 @@ from collections.abc import Mapping
 import attrs
 
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
-from raftviz.raft.immutable import NOTHING, value
+from raftviz.raft.immutable import NOTHING, frequent_value, value
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.quorum import Configuration
@@ -89,7 +89,7 @@ class LogsTable:
         return not any("log" in row.unknown for row in self.rows)
 
 
-@value
+@frequent_value
 class Cell:
     """The log entry of a server at one index.
 
@@ -158,17 +158,16 @@ def table_after(before: LogsTable, moment: Moment, hosts: Mapping[int, Host]) ->
 def _keeps_roles(table: LogsTable, record: Record) -> bool:
     """Return whether an event has kept the roles, and whether all servers of a table are plain voters."""
     before, after = record.before, record.after
-    return (
+    for row in table.rows:
+        if row.gone is not None or row.role == "not a member" or row.log.configurations:
+            return False
+    return record.part < 0 or (
         type(before) is Host
         and type(after) is Host
         and before.status is after.status
         and type(before.server.role) is type(after.server.role)
         and before.server.current_term == after.server.current_term
         and not after.server.log.configurations
-        and not any(
-            row.gone is not None or row.role == "not a member" or row.log.configurations
-            for row in table.rows
-        )
     )
 
 
@@ -269,21 +268,21 @@ def _row(
     naming: Naming,
     members: Configuration | None,
 ) -> LogRow:
-    server = host.server
-    view = leads.role if leads is not None and isinstance(leads.role, Leader) else None
+    server, log = host.server, _held(host)
+    view = leads.role if leads is not None and type(leads.role) is Leader else None
     gone, gone_after = _gone(host, last)
     return LogRow(
-        host.id,
+        server.id,
         host.status,
         server.current_term,
-        isinstance(server.role, Leader) and host.status is not Status.CRASHED,
-        _held(host),
+        type(server.role) is Leader and host.status is not Status.CRASHED,
+        log,
         _durable(host),
         server.commit_index,
         server.last_applied if "last_applied" not in host.unknown else server.commit_index,
-        committed.last_index_in(_held(host)),
-        view.next_index.get(host.id) if view else None,
-        view.match_index.get(host.id) if view else None,
+        committed.last_index_in(log),
+        view.next_index.get(server.id) if view else None,
+        view.match_index.get(server.id) if view else None,
         gone,
         gone_after,
         host.unknown,

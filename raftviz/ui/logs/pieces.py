@@ -6,7 +6,7 @@ only once, in the window and in a shared page. Sizes of texts and lines are in p
 
 from typing import Literal
 
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.log import Entry
 from raftviz.ui.common.geometry import Box
 
@@ -80,7 +80,7 @@ class SignLook:
 Look = TileLook | TextLook | AreaLook | SnapshotLook | CopiesLook | SignLook
 
 
-@value
+@frequent_value
 class Motion:
     """Between two simulated times, a piece moves to its place from ``dx`` and ``dy`` pixels away.
 
@@ -98,7 +98,7 @@ class Motion:
         return time_us is not None and self.start_us < time_us < self.end_us
 
 
-@value
+@frequent_value
 class Piece:
     """A look at a place."""
 

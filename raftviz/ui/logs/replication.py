@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 import attrs
 
 from raftviz.raft.addresses import Naming
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.plurals import counted
@@ -46,7 +46,7 @@ class Arrival:
     conflict: int = 0
 
 
-@value
+@frequent_value
 class ConsistencyCheck:
     """A follower has compared its entry at ``index`` with the leader's entry from ``term`` (§5.3).
 
@@ -103,10 +103,10 @@ class Tally:
     @property
     def next_to_commit(self) -> int:
         """The last entry from an earlier term if one is uncommitted, or else the first uncommitted entry."""
-        log = self.log
-        if log.last_term != self.term:
-            return log.last_index
-        return max(self.first, log.first_index_of_term_at(log.last_index) - 1)
+        index = self.log.last_index
+        while index > self.first and not self.is_old(index):
+            index -= 1
+        return index
 
     def labels(self, index: int) -> tuple[str, ...]:
         """Return the lines below an entry."""
@@ -181,10 +181,11 @@ def replication_at(moment: Moment, hosts: Mapping[int, Host]) -> Replication:
         host.unknown & {"role", "status", "commit_index"} or type(host.server.role) is Leader
         for host in hosts.values()
     )
+    has_bug = bool(variants or moment.history.own_rules)
     return Replication(
         tuple(arrivals),
         tuple(checks.values()),
-        tuple(_tallies(moment, committed, leaders)) if concludes else (),
+        tuple(_tallies(moment, committed, leaders, has_bug=has_bug)) if concludes else (),
         *_last_commit(moment, committed),
         frozenset(responses),
         concludes and lacks_leader,
@@ -256,7 +257,9 @@ def check_of(record: Record) -> ConsistencyCheck | None:
     return ConsistencyCheck(event.flight.source, host.id, index, request.prev_log_term, found)
 
 
-def _tallies(moment: Moment, committed: Committed, leaders: list[Host]) -> Iterator[Tally]:
+def _tallies(
+    moment: Moment, committed: Committed, leaders: list[Host], *, has_bug: bool
+) -> Iterator[Tally]:
     for host in sorted(leaders, key=lambda host: -host.server.current_term):
         server, log = host.server, host.server.log
         if host.unknown & {"log", "match_index", "commit_index", "current_term"}:
@@ -266,7 +269,7 @@ def _tallies(moment: Moment, committed: Committed, leaders: list[Host]) -> Itera
         first = max(server.commit_index, committed.last_index_in(log), log.snapshot_index)
         if first >= log.last_index:
             continue
-        members = moment.history.settings.cluster.configuration_of(server)
+        members = log.configuration or moment.history.settings.configuration
         match = server.as_leader.match_index
         if moment.history.is_recording:
             # Other programs need not have a match_index for the leader itself.
@@ -276,7 +279,6 @@ def _tallies(moment: Moment, committed: Committed, leaders: list[Host]) -> Itera
             for voters in (members.outgoing, members.voters)
             if voters
         )
-        has_bug = bool(moment.variants or moment.history.own_rules)
         yield Tally(host.id, server.current_term, log, first + 1, groups, has_bug)
 
 

@@ -49,7 +49,7 @@ class ChartSymbols:
 
 
 def timelines(
-    symbols: ChartSymbols, stretch: Stretch, bookmarks: Sequence[Bookmark]
+    symbols: ChartSymbols, stretch: Stretch, bookmarks: Sequence[Bookmark], *, hides_terms: bool
 ) -> Generator[None, None, list[dict[str, object]]]:
     """Return the timeline of a stretch in several widths."""
     index = TimelineIndex(stretch.history, stretch.branch)
@@ -57,7 +57,10 @@ def timelines(
     while not index.knows(stretch.end.count):
         index.extend(min(SLICE, stretch.end.count - index.read))
         yield
-    return [_timeline(symbols, stretch, index, bookmarks, width) for width in _WIDTHS]
+    return [
+        _timeline(symbols, stretch, index, bookmarks, width, hides_terms=hides_terms)
+        for width in _WIDTHS
+    ]
 
 
 def _timeline(
@@ -66,6 +69,8 @@ def _timeline(
     index: TimelineIndex,
     bookmarks: Sequence[Bookmark],
     width: int,
+    *,
+    hides_terms: bool,
 ) -> dict[str, object]:
     style, start_us, end_us = symbols.style, stretch.start.time_us, int(stretch.end.time_us)
     left, wide = style.gutter, width - style.gutter - 10
@@ -87,6 +92,7 @@ def _timeline(
         if one.event >= stretch.start.count
     ]
     pills, words = placed_labels(index, picture, style, violations)
+    pills = [pill for pill in pills if pill.plain or not hides_terms]
 
     def paint(painter: QPainter, style: Style) -> None:
         painter.translate(left, 0)

@@ -55,6 +55,7 @@ class LogTracks:
         self._tiles: dict[Hashable, int] = {}
         self._messages: dict[int, tuple[Hashable, ...]] = {}
         self._doomed = [NEVER] * len(rows)
+        self._diverged: list[bool] = []
         self._empty = Track()
         self._views, self._header, self._line, self._counts, self._words = (
             Track() for _ in range(5)
@@ -115,7 +116,8 @@ class LogTracks:
             self._empty.note(count, self._list(empty_note(table, grid, moment)))
         now, was = table.replication, before.replication
         is_moved |= table.last_committed != before.last_committed or now.commit_us != was.commit_us
-        if is_moved or not table.last_committed or table.diverged != before.diverged:
+        was_diverged, self._diverged = self._diverged, table.diverged
+        if is_moved or not table.last_committed or self._diverged != was_diverged:
             self._line.note(count, self._list(scene.commit_line()))
         if is_moved or now.lacks_leader or was.lacks_leader or now.tallies != was.tallies:
             self._note_counts(count, scene, shape)
@@ -139,8 +141,10 @@ class LogTracks:
         name = "name", at, row.role, row.status, row.leads, row.term, folded > 0
         self._names[at].note(count, self._once(name, lambda: scene.names(at)))
         self._snapshots[at].note(count, row.log.snapshot_index)
-        situation = _situation(row, folded)
-        if situation is None:
+        if around[1] is None and _is_folded_away(row, folded):
+            behind = "behind", at, row.log.last_index, around[0]
+            folds, marks = self._once(behind, lambda: scene.folds(at)), self._list(())
+        elif (situation := _situation(row, folded)) is None:
             folds, marks = self._list(scene.folds(at)), self._list(scene.marks(at))
         else:
             ends = "folds", at, situation[0], around[0]
@@ -217,7 +221,8 @@ def _has_same_columns(table: LogsTable, before: LogsTable) -> bool:
         return False
     for one in (table, before):
         if any(not check.matches for check in one.replication.checks) or any(
-            arrival.conflict or arrival.entries[0].index < one.last_index - 1
+            arrival.conflict
+            or (arrival.arrives_us < NEVER and arrival.entries[0].index < one.last_index - 1)
             for arrival in one.replication.arrivals
         ):
             return False
@@ -243,6 +248,8 @@ def _messages(table: LogsTable, first: int) -> dict[int, tuple[Hashable, ...]]:
         mark = column, check.matches, log.term_at(check.index) == check.term
         found[check.leader] = *found.get(check.leader, ()), mark
     for one in table.replication.arrivals:
+        if one.entries[-1].index < first and not one.conflict:
+            continue
         arrival = id(one.entries), one.leader, one.lands_us, one.arrives_us, one.conflict, first
         found[one.follower] = *found.get(one.follower, ()), arrival
     return found
@@ -250,6 +257,11 @@ def _messages(table: LogsTable, first: int) -> dict[int, tuple[Hashable, ...]]:
 
 def _counted_from(folded: int, indexes: Iterable[int]) -> tuple[int, ...]:
     return tuple([index - folded if index > folded else 0 for index in indexes])
+
+
+def _is_folded_away(row: LogRow, folded: int) -> bool:
+    """Return whether a log ends before the first column, as that of a server that crashed long ago."""
+    return row.log.last_index < folded and row.gone is None and not row.unknown
 
 
 def _situation(row: LogRow, folded: int) -> tuple[Hashable, ...] | None:

@@ -17,6 +17,9 @@ from raftviz.ui.share.drawings import Table
 _FALL_STEPS = 4
 """A lost message falls along a curve. The page replaces the curve by this number of lines."""
 
+_Fall = dict[int, list[tuple[float, ...]]]
+"""For each symbol that fades, its times since the beginning, each with a position and an opacity."""
+
 
 class MessageTracks:
     """Collects the messages in flight. Call ``note`` for each moment, in order."""
@@ -32,6 +35,7 @@ class MessageTracks:
         self._messages: list[list[int]] = []
         self._flying: dict[int, tuple[Way, list[int]]] = {}
         self._fading: dict[Hashable, list[list[float]]] = {}
+        self._falls: dict[Hashable, _Fall] = {}
         self._losses: list[tuple[float, ...]] = []
 
     @property
@@ -123,19 +127,31 @@ class MessageTracks:
             way, begin_us, part = one
             if (way.flight_id, begin_us) in self._fading:
                 continue
-            is_lost, paths = one in laid.losses, dict[int, list[float]]()
+            is_lost = one in laid.losses
             if is_lost and way.caption:
                 period = begin_us - self._start_us, FALL_US
                 cross = (round(at, 2) for at in way.line.at(min(1.0, part)))
                 self._losses.append((self._count, *period, *cross, *self._caption(way)[:2]))
             self._kinds.add("lost" if is_lost else "jump")
-            alone = attrs.evolve(laid, losses=(one,) * is_lost, jumps=(one,) * (not is_lost))
-            for step in range(_FALL_STEPS + 1):
-                time_us = begin_us + (FALL_US - 1) * step // _FALL_STEPS
-                for symbol, place in self._fading_at(alone, time_us).items():
-                    path = paths.setdefault(symbol, [self._count, symbol])
-                    path += (time_us - self._start_us, *(round(value, 2) for value in place))
-            self._fading[way.flight_id, begin_us] = [*paths.values()]
+            # Messages to a crashed server are all lost at the same place.
+            key = (way.face, way.line, part, laid.plan) if is_lost else (way.flight_id, begin_us)
+            if key not in self._falls:
+                alone = attrs.evolve(laid, losses=(one,) * is_lost, jumps=(one,) * (not is_lost))
+                self._falls[key] = self._fall(alone, begin_us)
+            paths = self._fading[way.flight_id, begin_us] = []
+            for symbol, steps in self._falls[key].items():
+                path: list[float] = [self._count, symbol]
+                for after_us, *place in steps:
+                    path += begin_us + after_us - self._start_us, *place
+                paths.append(path)
+
+    def _fall(self, laid: Trajectories, begin_us: int) -> _Fall:
+        fall: _Fall = {}
+        for step in range(_FALL_STEPS + 1):
+            after_us = (FALL_US - 1) * step // _FALL_STEPS
+            for symbol, place in self._fading_at(laid, begin_us + after_us).items():
+                fall.setdefault(symbol, []).append((after_us, *(round(at, 2) for at in place)))
+        return fall
 
     def _fading_at(self, laid: Trajectories, time_us: int) -> dict[int, tuple[float, ...]]:
         """Return the position and the opacity of each symbol that fades."""

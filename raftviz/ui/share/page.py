@@ -8,6 +8,7 @@ import base64
 import hashlib
 from collections.abc import Generator, Iterator, Mapping, Sequence
 from html import escape
+from itertools import islice
 from pathlib import Path
 from string import Template
 from typing import Any
@@ -62,8 +63,11 @@ STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 TEXT_SCALE = 1.2
 """The text size in the ring of one run. With it, the labels are still readable on a phone."""
 
-_AT_A_TIME = 20
-"""The number of events to read before the window can respond again."""
+_AT_A_TIME = 100
+"""The number of events that the ring, the logs or the sentences read before the window can respond again.
+
+Each of them reads many events in a row, so that its code and its data stay in the processor's cache.
+"""
 
 _IN_EACH_LEGEND = (
     "cell:",
@@ -158,7 +162,7 @@ class PageExport:
         size, text_scale = (STAGE, TEXT_SCALE) if len(run.stretches) == 1 else (COMPARED_STAGE, 1.0)
         stage = stage_layout(size)
         diagram = DiagramTracks(self._diagram, start_us, stage.ring[2:], text_scale)
-        logs = LogTracks(self._drawings, self._family, stretch.moment(start.count), stage.logs[2:])
+        logs = LogTracks(self._drawings, self._family, next(run.moments(stretch)), stage.logs[2:])
         sentences, broken = SentenceTracks(self._texts, stretch), dict[int, str]()
         chapters: list[tuple[Any, ...]] = [
             (*_place(stretch, one), one.name, one.note, "bookmark") for one in marks
@@ -166,16 +170,25 @@ class PageExport:
         by_count: dict[int, list[Violation]] = {}
         for one in violations:
             by_count.setdefault(max(start.count, one.event + 1), []).append(one)
-        for count, moment in enumerate(run.moments(stretch)):
-            violated = by_count.get(moment.count, ())
-            broken |= {server: one.property.title for one in violated for server in one.servers}
-            diagram.note(count, moment, broken)
-            logs.note(count, moment)
-            sentences.note(count, moment, violated, lacks_leader=diagram.lacks_leader)
-            if count % _AT_A_TIME == 0:
-                self._check_size()
-                self.progress = min(0.9, self.progress + _AT_A_TIME * self._share)
-                yield
+        moments = enumerate(run.moments(stretch))
+        while batch := [*islice(moments, _AT_A_TIME)]:
+            leaderless = set()
+            for count, moment in batch:
+                for one in by_count.get(moment.count, ()):
+                    broken |= dict.fromkeys(one.servers, one.property.title)
+                diagram.note(count, moment, broken)
+                if diagram.lacks_leader:
+                    leaderless.add(count)
+            yield
+            for count, moment in batch:
+                logs.note(count, moment)
+            yield
+            for count, moment in batch:
+                violated = by_count.get(moment.count, ())
+                sentences.note(count, moment, violated, lacks_leader=count in leaderless)
+            self._check_size()
+            self.progress = min(0.9, self.progress + len(batch) * self._share)
+            yield
         self._kinds |= diagram.kinds
         for line in sentences.story():
             place = _place(stretch, stretch.moment(line.number + 1))
@@ -191,7 +204,9 @@ class PageExport:
             **sentences.data,
             "diagram": diagram.data,
             "logs": logs.data,
-            "timelines": (yield from timelines(self._charts, stretch, marks)),
+            "timelines": (
+                yield from timelines(self._charts, stretch, marks, hides_terms=run.hides_terms)
+            ),
             "chapters": sorted(chapters, key=lambda chapter: chapter[:2]),
             "violations": cards,
             "bugs": [*_bugs(stretch.moment(stretch.end.count))],

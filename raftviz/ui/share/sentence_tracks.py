@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from raftviz.checks.properties import Violation
 from raftviz.explain.decision_steps import decision_line
-from raftviz.explain.outcomes import headline, moment_headline, silence
+from raftviz.explain.outcomes import milestone_headline, moment_headline, silence
 from raftviz.explain.story import EARLIER, Story, StoryLine
 from raftviz.raft.reasons import HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 from raftviz.session.milestone_index import moment_after
@@ -43,7 +43,7 @@ class SentenceTracks:
             for one in between
             if one.weight and milestones.is_stop(stretch.branch, one.number)
         ]
-        self._counts = {one.number + 1 for one in between}
+        self._by_count = {one.number + 1: one for one in between}
         self._detailed = {one.number + 1 for one in between if one.weight}
         self._has_all_steps = len(stretch) <= MOST_DECISIONS
         self._events: list[tuple[int, ...]] = []
@@ -92,15 +92,15 @@ class SentenceTracks:
     def _is_heartbeat(self, moment: Moment) -> bool:
         """Return whether the last event is a heartbeat without steps, so that its reason decides its texts."""
         because = moment.branch[moment.count - 1].because
-        is_routine = not self._has_all_steps and moment.count not in self._counts
+        is_routine = not self._has_all_steps and moment.count not in self._by_count
         return is_routine and len(because) == 1 and because[0].reason.id in _HEARTBEAT_IDS
 
     def _about(self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool) -> _Texts:
         last, number = moment.last, self._texts.number
-        if last is None or has_steps or violated or moment.count in self._counts:
+        if last is None or has_steps or violated:
             told = moment_headline(moment, violated)
         else:
-            told = headline(last, moment.naming)
+            told = milestone_headline(moment, self._by_count.get(moment.count))
         level = notability(last) if last else Notability.ROUTINE
         return (
             Notability.VIOLATION if told.is_violation else level,
