@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import attrs
+import msgspec
 
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.session_file import SessionLoader
@@ -53,8 +54,13 @@ numbers of the branches that the page shows.
 
 def packed(data: object) -> str:
     """Return data as compressed JSON in Base64. So no text in the data can end its HTML element."""
-    text = json.dumps(data, separators=(",", ":"), check_circular=False)
-    return base64.b64encode(zlib.compress(text.encode(), _COMPRESSION)).decode()
+    try:
+        text = msgspec.json.encode(data, enc_hook=float)  # the hook converts NumPy's numbers
+    except (
+        UnicodeEncodeError
+    ):  # A file name that is not UTF-8 needs escapes, which only json writes.
+        text = json.dumps(data, separators=(",", ":")).encode()
+    return base64.b64encode(zlib.compress(text, _COMPRESSION)).decode()
 
 
 def unpacked(text: str) -> Any:

@@ -17,7 +17,7 @@ from raftviz.session.stretch import Stretch
 from raftviz.session.undo import Cursor
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.history import Moment
-from raftviz.sim.secrecy import NO_SECRETS, OPEN_QUESTION
+from raftviz.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy
 from raftviz.sim.units import US_PER_S, ms_text
 
 MAX_SHARED_EVENTS = 100_000
@@ -65,16 +65,14 @@ class SharedRun:
     is_whole: bool = False
     shows_notes: bool = True
     """Whether the page shows the bookmarks and the notes of the branches."""
-    hides_terms: bool = False
-    """Whether the page omits terms, because its lesson has not introduced them."""
+    secrecy: Secrecy = NO_SECRETS
+    """What the page omits even after all answers, such as terms that its lesson has not introduced."""
 
     def moments(self, stretch: Stretch) -> Iterator[Moment]:
         """Yield the moments of a stretch. Those that readers can see before an answer keep it secret."""
         questions = [one for one in self.passages if isinstance(one, Prediction)]
-        usual, secret = (
-            attrs.evolve(one, hides_terms=self.hides_terms) for one in (NO_SECRETS, OPEN_QUESTION)
-        )
-        for moment in stretch.moments(usual):
+        secret = attrs.evolve(OPEN_QUESTION, hides_terms=self.secrecy.hides_terms)
+        for moment in stretch.moments(self.secrecy):
             is_open = questions and any(one.is_open_at(moment) for one in questions)
             yield attrs.evolve(moment, secrecy=secret) if is_open else moment
 
@@ -141,7 +139,7 @@ def shared_step(lesson: model.Lesson, number: int) -> SharedRun:
     stretch = Stretch(session, on_branch(start), end)
     title = f"{lesson.title}: {step.title}"
     shared = SharedRun(title, (stretch,), tuple(passages), lesson.pictures, shows_notes=False)
-    return attrs.evolve(shared, hides_terms=run.secrecy.hides_terms)
+    return attrs.evolve(shared, secrecy=run.secrecy)
 
 
 def _text_of(block: model.Block) -> str:

@@ -161,7 +161,9 @@ def _keeps_roles(table: LogsTable, record: Record) -> bool:
     for row in table.rows:
         if row.gone is not None or row.role == "not a member" or row.log.configurations:
             return False
-    return record.part < 0 or (
+    if record.part < 0 or before is after:
+        return True
+    return (
         type(before) is Host
         and type(after) is Host
         and before.status is after.status

@@ -6,7 +6,7 @@ only once, in the window and in a shared page. Sizes of texts and lines are in p
 
 from typing import Literal
 
-from raftviz.raft.immutable import frequent_value, value
+from raftviz.raft.immutable import frequent_value
 from raftviz.raft.log import Entry
 from raftviz.ui.common.geometry import Box
 
@@ -14,7 +14,7 @@ Ink = Literal["text", "muted", "good", "accent", "raised", "accent_soft"]
 """The name of a color of the theme."""
 
 
-@value
+@frequent_value
 class TileLook:
     """A log entry. The index of ``entry`` is 0. The other fields are described in ``paint_tile``."""
 
@@ -27,7 +27,7 @@ class TileLook:
     has_term: bool = True
 
 
-@value
+@frequent_value
 class TextLook:
     """A text. ``align`` is -1 for left, 0 for centered, and 1 for right.
 
@@ -43,7 +43,7 @@ class TextLook:
     framed: bool = False
 
 
-@value
+@frequent_value
 class AreaLook:
     """A rectangle with round corners. It is filled, unless ``line`` is the width of its outline."""
 
@@ -52,7 +52,7 @@ class AreaLook:
     dotted: bool = False
 
 
-@value
+@frequent_value
 class SnapshotLook:
     """A hatched area with a text, for entries that a snapshot has replaced or that are unknown."""
 
@@ -60,7 +60,7 @@ class SnapshotLook:
     size: float
 
 
-@value
+@frequent_value
 class CopiesLook:
     """A dot for each copy that an entry needs. ``known`` dots are filled with the color of the term."""
 
@@ -69,7 +69,7 @@ class CopiesLook:
     term: int
 
 
-@value
+@frequent_value
 class SignLook:
     """A small sign, or the frame around a selected entry. A crown has the color of its ``term``."""
 

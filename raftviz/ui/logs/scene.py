@@ -182,7 +182,7 @@ class LogsScene:
             word = "unknown" if "entries" in row.unknown else "snapshot"
             text = f"{word} up to entry {log.snapshot_index}"
             yield Piece(SnapshotLook(text if text_width(text, size) < area.w else word, size), area)
-        if 0 < log.last_index < first - 1 and not self._arriving(row) and row.gone is None:
+        if 0 < log.last_index < first - 1 and not self.arriving(row) and row.gone is None:
             yield Piece(TextLook(f" ends at entry {log.last_index}", size, align=-1), whole)
 
     def halos(self, at: int, highlighted: Collection[Picked]) -> Iterator[Piece]:
@@ -205,6 +205,20 @@ class LogsScene:
 
     def marks(self, at: int) -> Iterator[Piece]:
         """Yield what happens in a row: entries on their way, checks, and the leader's indexes."""
+        yield from self.still_marks(at)
+        yield from self.landing(at)
+
+    def landing(self, at: int) -> Iterator[Piece]:
+        """Yield the tiles that land in a row."""
+        grid, row = self.grid, self.table.rows[at]
+        for index, (entry, lands_us, arrives_us) in self.arriving(row).items():
+            if lands_us < NEVER:
+                motion = Motion(lands_us, arrives_us, 0.8 * grid.column, 0.0, appears=True)
+                look = TileLook(_plain(entry), has_term=row.shows_terms)
+                yield Piece(look, grid.cell(index, grid.y(at)), motion)
+
+    def still_marks(self, at: int) -> Iterator[Piece]:
+        """Yield the marks of a row that do not move."""
         grid, row, y = self.grid, self.table.rows[at], self.grid.y(at)
         first, last = self.columns
         doomed = self._first_doomed(row)
@@ -240,7 +254,7 @@ class LogsScene:
             default=NEVER,
         )
 
-    def _arriving(self, row: LogRow) -> dict[int, tuple[Entry, int, int]]:
+    def arriving(self, row: LogRow) -> dict[int, tuple[Entry, int, int]]:
         """Return the visible entries that are on their way, with the times of landing."""
         (first, last), found = self.columns, dict[int, tuple[Entry, int, int]]()
         mine = [one for one in self.table.replication.arrivals if one.follower == row.server]
@@ -253,10 +267,10 @@ class LogsScene:
         return found
 
     def _slots(self, at: int, tags: dict[int, _Tag | None]) -> Iterator[Piece]:
-        """Yield a slot for each entry that is on its way, and the tile that lands in this slot."""
+        """Yield a slot for each entry that is on its way."""
         grid, row = self.grid, self.table.rows[at]
         size = min(11 * grid.unit, grid.entry_height / 2)
-        for index, (entry, lands_us, arrives_us) in self._arriving(row).items():
+        for index in self.arriving(row):
             box = grid.cell(index, grid.y(at))
             if index not in tags:
                 yield Piece(AreaLook("muted", 1.2, dotted=True), box.grown(-0.5, -0.5))
@@ -266,9 +280,6 @@ class LogsScene:
                     for line, words in enumerate(ON_ITS_WAY.rsplit(" ", 1)):
                         y = box.y + box.h / 2 + (line - 1) * size
                         yield Piece(TextLook(words, size), box._replace(y=y, h=size))
-            if lands_us < NEVER:
-                motion = Motion(lands_us, arrives_us, 0.8 * grid.column, 0.0, appears=True)
-                yield Piece(TileLook(_plain(entry), has_term=row.shows_terms), box, motion)
 
     def _tags(self, tags: dict[int, _Tag | None], y: float, high: float) -> Iterator[Piece]:
         """Yield one tag for each run of entries with the same tag.

@@ -4,7 +4,9 @@ The pieces come from ``LogsScene``. A long run repeats the same few situations a
 each part of the scene is arranged only once for each situation, which is counted from the first column.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
+from typing import NamedTuple
 
 from PySide6.QtCore import QRectF
 
@@ -32,6 +34,13 @@ EARLIER_ENTRIES = 200
 """The maximum number of log entries from the time before its start that a page shows in each log."""
 
 
+class _Messages(NamedTuple):
+    """What messages mean for a row: its marks, counted from the first column, and the entries on their way."""
+
+    marks: list[Hashable]
+    arrivals: list[Hashable]
+
+
 class LogTracks:
     """Collects what the logs show. Call ``note`` for each moment, in order.
 
@@ -53,7 +62,7 @@ class LogTracks:
         self._arranged: dict[Hashable, int] = {}
         """The number of a list of pieces, by the part of the scene and its situation."""
         self._tiles: dict[Hashable, int] = {}
-        self._messages: dict[int, tuple[Hashable, ...]] = {}
+        self._messages: dict[int, _Messages] = {}
         self._doomed = [NEVER] * len(rows)
         self._diverged: list[bool] = []
         self._empty = Track()
@@ -63,6 +72,10 @@ class LogTracks:
         self._names, self._folds, self._marks, self._snapshots = (
             [Track() for _ in rows] for _ in range(4)
         )
+        self._landing = [Track() for _ in rows]
+        self._landed: list[object] = [None] * len(rows)
+        """For each row, what its last list of landing tiles was arranged from."""
+        self._compared: dict[int, tuple[Log, Log | None, int]] = {}
         self._cells: list[dict[int, Track]] = [{} for _ in rows]
 
     @property
@@ -81,7 +94,7 @@ class LogTracks:
             "snapshots": self._snapshots,
             "snapshot": self._symbol(SnapshotLook("snapshot", 12), cell),
             "folds": [*self._folds, self._header],
-            "marks": [self._line, *self._marks, self._counts],
+            "marks": [self._line, *self._marks, *self._landing, self._counts],
             "fixed": [*self._names, self._words, self._empty],
         }
 
@@ -109,7 +122,7 @@ class LogTracks:
         for at, (row, old) in enumerate(zip(table.rows, before.rows, strict=True)):
             messages = self._messages.get(row.server)
             if is_moved or row is not old or messages != old_messages.get(row.server):
-                self._note_row(count, scene, at, (shape, messages))
+                self._note_row(count, scene, at, shape, messages)
                 start = self._first if not count else _first_change(row, old)
                 self._note_cells(count, at, old, min(start, first) if is_resized else start)
         if not (count and before.last_index and table.last_index):
@@ -135,23 +148,40 @@ class LogTracks:
         self._words.note(count, self._list(scene.sentence()))
 
     def _note_row(
-        self, count: int, scene: LogsScene, at: int, around: tuple[Hashable, Hashable]
+        self, count: int, scene: LogsScene, at: int, shape: Hashable, messages: _Messages | None
     ) -> None:
         row, folded = scene.table.rows[at], scene.grid.folded
         name = "name", at, row.role, row.status, row.leads, row.term, folded > 0
         self._names[at].note(count, self._once(name, lambda: scene.names(at)))
         self._snapshots[at].note(count, row.log.snapshot_index)
-        if around[1] is None and _is_folded_away(row, folded):
-            behind = "behind", at, row.log.last_index, around[0]
+        arriving = scene.arriving(row) if messages and messages.arrivals else {}
+        landing = arriving and (arriving, folded, shape)
+        if landing != self._landed[at]:
+            self._landed[at] = landing
+            self._landing[at].note(count, self._list(scene.landing(at)))
+        if messages is None and _is_folded_away(row, folded):
+            behind = "behind", at, row.log.last_index, shape
             folds, marks = self._once(behind, lambda: scene.folds(at)), self._list(())
-        elif (situation := _situation(row, folded)) is None:
-            folds, marks = self._list(scene.folds(at)), self._list(scene.marks(at))
+        elif (situation := self._situation(at, row, folded)) is None:
+            folds, marks = self._list(scene.folds(at)), self._list(scene.still_marks(at))
         else:
-            ends = "folds", at, situation[0], around[0]
+            ends = "folds", at, situation[0], shape
             folds = self._once(ends, lambda: scene.folds(at))
-            marks = self._once((at, situation, around), lambda: scene.marks(at))
+            slots = _counted_from(folded, arriving) if arriving else ()
+            marks = self._once(
+                (at, situation, shape, slots, *(messages.marks if messages else ())),
+                lambda: scene.still_marks(at),
+            )
         self._folds[at].note(count, folds)
         self._marks[at].note(count, marks)
+
+    def _situation(self, at: int, row: LogRow, folded: int) -> tuple[Hashable, ...] | None:
+        """Return ``_situation``. Compare the row's log with the leader's only if one of them has changed."""
+        log, leader_log, same = self._compared.get(at, (None, None, 0))
+        if log is not row.log or leader_log is not row.leader_log:
+            same = _same_until(row.log, row.leader_log)
+            self._compared[at] = row.log, row.leader_log, same
+        return _situation(row, folded, same)
 
     def _note_cells(self, count: int, at: int, old: LogRow, start: int) -> None:
         row, tracks = self._table.rows[at], self._cells[at]
@@ -238,20 +268,20 @@ def _is_prefix(row: LogRow) -> bool:
     return row.leader_log is not None and _same_until(row.log, row.leader_log) == row.log.last_index
 
 
-def _messages(table: LogsTable, first: int) -> dict[int, tuple[Hashable, ...]]:
-    """Return the checks of each server, counted from the first column, and the entries on their way to it."""
-    found: dict[int, tuple[Hashable, ...]] = {}
+def _messages(table: LogsTable, first: int) -> dict[int, _Messages]:
+    """Return what messages mean for each row that they concern."""
+    found: dict[int, _Messages] = defaultdict(lambda: _Messages([], []))
     for check in table.replication.checks:
         column = check.index - first
-        found[check.follower] = *found.get(check.follower, ()), (column, check.label)
+        found[check.follower].marks.append((column, check.label))
         log = next(row.log for row in table.rows if row.server == check.leader)
-        mark = column, check.matches, log.term_at(check.index) == check.term
-        found[check.leader] = *found.get(check.leader, ()), mark
+        is_compared = log.term_at(check.index) == check.term
+        found[check.leader].marks.append((column, check.matches, is_compared))
     for one in table.replication.arrivals:
-        if one.entries[-1].index < first and not one.conflict:
-            continue
-        arrival = id(one.entries), one.leader, one.lands_us, one.arrives_us, one.conflict, first
-        found[one.follower] = *found.get(one.follower, ()), arrival
+        if one.conflict:
+            found[one.follower].marks.append(one.conflict - first)
+        if one.entries[-1].index >= first:
+            found[one.follower].arrivals.append((id(one.entries), one.lands_us, one.arrives_us))
     return found
 
 
@@ -264,7 +294,7 @@ def _is_folded_away(row: LogRow, folded: int) -> bool:
     return row.log.last_index < folded and row.gone is None and not row.unknown
 
 
-def _situation(row: LogRow, folded: int) -> tuple[Hashable, ...] | None:
+def _situation(row: LogRow, folded: int, same_as_leader: int) -> tuple[Hashable, ...] | None:
     """Return where the states of a log's entries change, counted from the first column.
 
     Return None for a log with rare features, whose pieces also depend on other things.
@@ -280,7 +310,7 @@ def _situation(row: LogRow, folded: int) -> tuple[Hashable, ...] | None:
     ends = (
         log.last_index,
         _same_until(log, row.durable),
-        _same_until(log, row.leader_log),
+        same_as_leader,
         row.commit_index,
         row.last_applied,
         row.last_committed,

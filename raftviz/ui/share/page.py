@@ -205,7 +205,9 @@ class PageExport:
             "diagram": diagram.data,
             "logs": logs.data,
             "timelines": (
-                yield from timelines(self._charts, stretch, marks, hides_terms=run.hides_terms)
+                yield from timelines(
+                    self._charts, stretch, marks, hides_terms=run.secrecy.hides_terms
+                )
             ),
             "chapters": sorted(chapters, key=lambda chapter: chapter[:2]),
             "violations": cards,

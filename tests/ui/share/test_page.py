@@ -23,6 +23,7 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.resources import asset_path
 from raftviz.scenario.variant_codes import code_of
 from raftviz.sim.actions.types import Crash
+from raftviz.sim.secrecy import NO_SECRETS
 from raftviz.sim.units import ms
 from raftviz.ui.cluster import glyphs
 from raftviz.ui.share import dialog as animation_dialog
@@ -313,3 +314,17 @@ class TestWindow:
         QGuiApplication.clipboard().clear()
         assert len(durations_ms(path)) > 1
         assert copied == path.read_bytes()
+
+
+def test_a_page_of_the_first_lesson_omits_terms_as_the_window_does(tmp_path):
+    def terms(run) -> set[str]:
+        parts = block_of(write_page(tmp_path / "page.html", run), "data")["parts"]
+        return {str(part[1]) for part in parts if re.fullmatch(r"term \d|t\d", str(part[1]))}
+
+    run = step_of("why-agree", 2)
+    assert all(moment.secrecy.hides_terms for moment in run.moments(run.stretches[0]))
+    assert terms(run) < terms(attrs.evolve(run, secrecy=NO_SECRETS))
+
+
+def test_a_text_that_is_not_unicode_can_be_packed():
+    assert page_file.unpacked(page_file.packed(["caf\udce9"])) == ["caf\udce9"]
