@@ -92,7 +92,7 @@ def _timeline(
         if one.event >= stretch.start.count
     ]
     pills, words = placed_labels(index, picture, style, violations)
-    pills = [pill for pill in pills if pill.plain or not hides_terms]
+    pills = tuple(pill for pill in pills if pill.plain or not hides_terms)
 
     def paint(painter: QPainter, style: Style) -> None:
         painter.translate(left, 0)
