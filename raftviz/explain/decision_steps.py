@@ -24,6 +24,9 @@ _MOST_REPEATED = 4
 
 _HEARTBEAT_IDS = {why.SEND_HEARTBEAT.id, why.HEAR_HEARTBEAT.id, why.NOTHING_NEW.id}
 
+_AFTER_STEP_DOWN = {why.IGNORE_LATE_ANSWER, why.IGNORE_LATE_VOTE, extensions.IGNORE_LATE_PRE_VOTE}
+"""A server ignores a response after its higher term has made it a follower. Then this is not the result."""
+
 _RESULTS = {
     reason.id: words
     for words, *reasons in (
@@ -177,6 +180,8 @@ def _without_repeats(steps: Iterable[DecisionStep]) -> Iterator[DecisionStep]:
 
 def _result(because: tuple[Explanation, ...], naming: Naming) -> str:
     told = [one for one in because if one.reason.id in _RESULTS]
+    if len(told) > 1 and told[0].reason is why.STEP_DOWN and told[-1].reason in _AFTER_STEP_DOWN:
+        told.pop()
     told = [one for one in told[:-1] if one.reason not in _ON_THE_WAY] + told[-1:]
     words = (
         Explanation(one.reason, one.values, naming).format(_RESULTS[one.reason.id]) for one in told
