@@ -172,3 +172,11 @@ def test_the_line_of_a_won_election_has_no_failed_condition():
     decision = decision_at(first(world.history, why.WIN_ELECTION))
     assert ("replicated_index", False) in conditions(decision)
     assert all(step.phrase.holds is not False for step in decision.main_steps)
+
+
+def test_a_response_with_a_higher_term_ends_with_the_step_down() -> None:
+    start = {1: Persistent(1), 2: Persistent(5), 3: Persistent(5)}
+    world = World.at(new_history(Settings(servers=3, start=start)))
+    perform(world, acts.Timeout(1))
+    world.run_until(ms(60))
+    assert "follower" in decision_line(first(world.history, why.STEP_DOWN)).partition("→")[2]
