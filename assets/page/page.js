@@ -85,6 +85,15 @@
     context.restore();
   }
 
+  /** Return the left, top, right and bottom edge of a symbol at a position, with a small margin. */
+  function edgesOf(symbol, x, y) {
+    const box = data.symbols[symbol];
+    return [x + box[0] - 3, y + box[1] - 3, x + box[0] + box[2] + 3, y + box[1] + box[3] + 3];
+  }
+
+  const overlap = (a, b) => a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3];
+  const around = (areas) => [0, 1, 2, 3].map((side) => (side < 2 ? Math.min : Math.max)(...areas.map((area) => area[side])));
+
   /** A canvas on which symbols are placed. Each symbol is painted once into a small image. */
   class Board {
     constructor(label) {
@@ -123,9 +132,23 @@
       return this.sprites.set(symbol, { image: context.canvas, left, top }).get(symbol);
     }
 
+    /** Call `paint`, but change only the area between the edges [left, top, right, bottom]. */
+    repaint(area, paint) {
+      const { context, named } = this;
+      const [left, top, right, bottom] = area.map((edge) => Math.round(edge * this.scale));
+      context.save();
+      context.beginPath();
+      context.rect(left, top, right - left, bottom - top);
+      context.clip();
+      this.area = area;
+      paint();
+      context.restore();
+      Object.assign(this, { area: null, named });
+    }
+
     /** Place a symbol. If `width` is not 0, stretch the symbol to this width. */
     put(symbol, x = 0, y = 0, prefix = "", width = 0) {
-      if (!symbol) return;
+      if (!symbol || (this.area && !overlap(this.area, edgesOf(symbol, x, y)))) return;
       const { image, left, top } = this.sprites.get(symbol) ?? this.sprite(symbol);
       this.context.drawImage(image, Math.round(x * this.scale) + left, Math.round(y * this.scale) + top, width * this.scale || image.width, image.height);
       if (data.symbols[symbol][4]) this.named.push([symbol, x, y, prefix]);
@@ -299,7 +322,12 @@
       const isBlank = !this.shown.logs;
       const parts = this.motions.map(([since, duration]) => clamp((time - since) / duration, 0, 1));
       const isMoving = parts.some((part) => part > 0 && part < 1);
-      if ((isBlank || isMoving || isDue(0)) && this.changes("logs", count, this.scroll, parts)) this.showLogs();
+      if ((isBlank || isMoving || isDue(0)) && this.changes("logs", count, this.scroll, parts)) {
+        // Between two events, only the pieces that move need to be painted again.
+        const isSame = !this.changes("entries", count, this.scroll) && playing && this.scroll === null;
+        if (isSame && this.motions.length) this.boards.logs.repaint(around(this.motions.flatMap((motion) => motion[2])), () => this.showLogs());
+        else this.showLogs();
+      }
       if ((isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
       if (isDue(2) && this.changes("texts", count, this.scroll, this.told, stage(), playing || time)) this.showTexts();
     }
@@ -380,7 +408,7 @@
         for (const [symbol, x, y, since, duration, dx, dy, appears] of tracks.flatMap((track) => logs.lists[valueAt(track, count)])) {
           const part = duration && !stillness.matches ? (time - since) / duration : 1;
           const rest = part > 0 && part < 1 ? (1 - part) ** 2 : 0;
-          if (duration) this.motions.push([since, duration]);
+          if (duration) this.motions.push([since, duration, [edgesOf(symbol, x, y), edgesOf(symbol, x + dx, y + dy)]]);
           if (appears && !rest) continue;
           board.context.globalAlpha = appears ? Math.min(1, 5 * part) : 1;
           board.put(symbol, x + moved + (rest && dx * rest), y + (rest && dy * rest), "Logs: ");
