@@ -15,7 +15,7 @@ from raftviz.raft.server import Leader
 from raftviz.sim.commit_history import Committed
 from raftviz.sim.events import Delivered, Wrote
 from raftviz.sim.history import Moment, Record
-from raftviz.sim.host import Host
+from raftviz.sim.host import Host, Status
 from raftviz.sim.network import Flight
 from raftviz.sim.units import NEVER
 
@@ -167,7 +167,7 @@ def replication_at(moment: Moment, hosts: Mapping[int, Host]) -> Replication:
             answered.append((flight.cause, flight.id))
         elif type(message) is AppendEntriesRequest and message.entries and not flight.unknown:
             host = hosts.get(flight.target)
-            if host is not None and "log" not in host.unknown:
+            if host is not None and "log" not in host.unknown and _can_arrive(flight, host):
                 arrivals.append(_arrival(flight, message, host, rules))
     answered += [(write.cause, -1) for host in hosts.values() for write in host.disk.writes]
     answered.append((moment.count - 1, -1))
@@ -190,6 +190,11 @@ def replication_at(moment: Moment, hosts: Mapping[int, Host]) -> Replication:
         frozenset(responses),
         concludes and lacks_leader,
     )
+
+
+def _can_arrive(flight: Flight, receiver: Host) -> bool:
+    """Return False if the stage shows that a message will be lost: at a cut, or at a crashed server."""
+    return flight.lost_why != "cut" and receiver.status is not Status.CRASHED
 
 
 def rules_at(moment: Moment) -> Rules:

@@ -64,6 +64,15 @@ def test_the_logs_say_if_nothing_is_committed():
     assert set(scene.NOTHING_COMMITTED) <= set(texts(now(world)))
 
 
+@pytest.mark.parametrize("fault", ["crash S3", "partition S3"])
+def test_no_entry_is_on_its_way_to_a_server_that_cannot_get_it(fault):
+    world = led_by()
+    do(world, fault, "request x=1 to S1")
+    while not table_at(now(world)).replication.arrivals:
+        world.step()
+    assert len(table_at(now(world)).replication.arrivals) == len(world.hosts) - 2
+
+
 def test_each_follower_has_a_slot_while_the_entry_travels():
     shown = pieces(now(sending()))
     assert sum(isinstance(p.look, AreaLook) and p.look.dotted for p in shown) == 4
