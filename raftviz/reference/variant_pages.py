@@ -357,12 +357,12 @@ _LESSONS: dict[str, tuple[str, ...]] = {
         "removed_too_early",
         "learner_votes_at_once",
     ),
-    "reads": (
+    "reads-with-read-index": (
         "read_unconfirmed",
         "read_before_own_commit",
         "read_before_apply",
-        "lease_never_ends",
     ),
+    "reads-with-leases": ("lease_never_ends",),
     "changing-members-and-leaders": ("change_without_own_entry",),
 }
 """The lessons about bugs, by id, each with its bugs."""

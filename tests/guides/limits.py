@@ -83,7 +83,7 @@ LIMITS = {
             "",
         ),
         "maximum number of log entries from the time before the start": (
-            "ui.share.chart_tracks.EARLIER_ENTRIES",
+            "ui.share.log_tracks.EARLIER_ENTRIES",
             "",
         ),
         "maximum size of the session or recording in a page": ("files.page_file.MAX_RUNS", "MiB"),

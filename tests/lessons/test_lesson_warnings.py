@@ -40,10 +40,9 @@ def test_a_long_text_is_reported_at_its_step() -> None:
     assert lines(GOOD + "\n# Long\n\n" + "word " * 61) == [len((HEAD + GOOD).splitlines()) + 2]
 
 
-@pytest.mark.parametrize(("servers", "warnings"), [("S1, S5", 0), ("S1, S6", 1), ("S7", 0)])
-def test_highlighted_servers_must_be_visible_together(servers: str, warnings: int) -> None:
-    view = f"\n```{{watch}}\npanels: logs\nhighlight: {servers}\n```\n"
-    assert len(lines(GOOD + view, SEVEN)) == warnings
+def test_highlighted_servers_need_no_warning_because_all_logs_fit() -> None:
+    view = "\n```{watch}\npanels: logs\nhighlight: S1, S7\n```\n"
+    assert lines(GOOD + view, SEVEN) == []
 
 
 def test_the_size_of_a_challenge_is_not_checked() -> None:
