@@ -78,8 +78,12 @@ LIMITS = {
     },
     "Limits of shared pages": {
         "maximum number of events in each branch": ("lessons.shared_run.MAX_SHARED_EVENTS", ""),
-        "maximum number of different symbols; each command needs about eight": (
+        "maximum number of different symbols; each command needs about fifteen": (
             "ui.share.page.MAX_SYMBOLS",
+            "",
+        ),
+        "maximum number of events for which background traffic also shows the steps of its decisions": (
+            "ui.share.sentence_tracks.MOST_DECISIONS",
             "",
         ),
         "maximum number of log entries from the time before the start": (
