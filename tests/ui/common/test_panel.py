@@ -74,12 +74,14 @@ def test_panels_can_be_painted_in_every_theme(person: Person) -> None:
             assert not person.window.panels[panel].grab().isNull(), panel
 
 
-def test_every_panel_but_the_cluster_has_a_dock(person: Person) -> None:
-    assert set(person.window.docks) == set(PANEL_TITLES) - {"cluster"}
+def test_every_panel_but_the_cluster_and_its_logs_has_a_dock(person: Person) -> None:
+    assert set(person.window.docks) == set(PANEL_TITLES) - {"cluster", "logs"}
 
 
 def test_panels_are_not_created_before_they_are_shown(person: Person) -> None:
-    assert all(later.view is None for later in person.window.panels.values())
+    created = {name for name, later in person.window.panels.items() if later.view is not None}
+    assert created == {"story"}
+    assert person.window.panels["story"].isVisible()
 
 
 def test_a_panel_behind_another_tab_is_not_updated(qtbot: QtBot) -> None:

@@ -136,7 +136,7 @@ class TestLinks:
         [told] = [
             label
             for label in view.findChildren(QLabel)
-            if 'href="word:heartbeat"' in label.text() and label.isVisible()
+            if 'href="word:candidate"' in label.text() and label.isVisible()
         ]
-        told.linkActivated.emit("word:heartbeat")
+        told.linkActivated.emit("word:candidate")
         assert self.is_looked_up(person)

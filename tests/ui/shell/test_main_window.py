@@ -18,6 +18,7 @@ from raftviz.ui.cluster.dialogs import ActPrompt
 from raftviz.ui.files.new_cluster_dialog import NewCluster
 from raftviz.ui.session.command_type import DESKTOP_KEYS
 from raftviz.ui.shell.command_table import COMMANDS
+from raftviz.ui.widgets.glossary_label import GlossaryLabel
 from tests.ui.user import Person
 
 
@@ -91,7 +92,9 @@ class TestKeyboard:
     def test_each_step_shows_a_reason_with_a_section_of_the_paper(self, person: Person) -> None:
         for _ in range(60):
             person.press("Right")
-            words = [label.text() for label in person.window.why.findChildren(QLabel)]
+            labels = person.window.why.findChildren(QLabel)
+            words = [label.text() for label in labels if label.isVisible()]
+            assert person.window.why.findChild(GlossaryLabel).text() in words
             assert all(words), words
             assert any("§" in word for word in words)
 

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QModelIndex, QObject, QPoint, Qt
 from PySide6.QtGui import QImage
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import (
     QAbstractButton,
     QAbstractItemView,
@@ -29,6 +30,8 @@ from raftviz.sim.actions.types import Request
 from raftviz.sim.history import BranchLabel
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
+from raftviz.ui.cluster.request_field import RequestField
+from raftviz.ui.cluster.requests import RequestController
 from raftviz.ui.common.preferences import Preferences
 from raftviz.ui.session.controller import SessionController
 from raftviz.ui.shell.command_table import COMMANDS
@@ -88,6 +91,7 @@ def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
         window.activateWindow()
     user = Person(window, clock)
     _fill(session, window.controller)
+    window.context.show_panel("inspector")
     user.press("Ctrl+Shift+S")
     choose_file(user, folder / f"{IMAGE}.raft")
     yield user
@@ -176,7 +180,7 @@ def assert_plain(*expected: str) -> None:
 
 
 ALWAYS = ("tooltip in MainWindow", "tooltip in MenuBar", "tooltip in BranchSwitcher")
-INSPECTOR = ("label in Inspector",) * 2
+INSPECTOR = ("label in Inspector", "label in ValueTable")
 
 OF_PANELS = {
     "inspector": INSPECTOR,
@@ -203,6 +207,24 @@ def test_no_panel_interprets_text_as_html(person: Person) -> None:
     for name in person.window.docks:
         person.window.context.show_panel(name)
         assert_plain(*ALWAYS, "label in ReasonBand", *OF_PANELS.get(name, ()))
+
+
+def test_the_story_does_not_interpret_text_as_html(person: Person) -> None:
+    person.session.step_to(lambda record: record.time_us >= ms(600))
+    person.window.controller.dispatch(Request(TEXT))
+    person.window.context.show_panel("story")
+    story = person.window.panels["story"].view.list
+    assert story.isVisible()
+    assert any(MARK in line.text for line in story.lines)
+    assert_plain(*ALWAYS)
+
+
+def test_the_request_field_does_not_interpret_text_as_html(person: Person) -> None:
+    person.window.context.get(RequestController).toggle_field()
+    field = person.window.findChild(RequestField)
+    field.line.setText(IMAGE)
+    QTest.keyClick(field.line, Qt.Key.Key_Return)
+    assert_plain(*ALWAYS, "label in RequestField")
 
 
 def test_no_menu_and_no_dialog_interprets_text_as_html(person: Person) -> None:
