@@ -23,6 +23,8 @@ _TILE = 32
 """Up to five servers have tiles of at least this width and height, if the room allows it."""
 _NARROW, _NARROWEST = _TILE + 4, 25
 """The narrowest columns with commands, and with terms only."""
+_LOWEST_MARKS = 10
+"""The strip below a row shrinks to this height, if the tiles then have their full height."""
 _LINE, _FOOTER_LINES = 15, 5
 """The height of a line of text below the rows, and the number of these lines."""
 
@@ -86,6 +88,8 @@ class LogGrid:
         most = max(1, floor(across / (narrowest or _NARROW)))
         column = floor(across / min(max(usual, columns), most))
         marks = round(min(0.27 * pitch, 16 * unit))
+        if pitch - _TILE >= _LOWEST_MARKS:
+            marks = min(marks, pitch - _TILE)
         return cls(left, top, column, pitch, marks, width, height, unit=unit, footer=footer)
 
     @property
