@@ -76,6 +76,10 @@ class StepButtons(QWidget):
         if run.is_finished:
             self._on_text = f"Next lesson: {next_lesson}" if next_lesson else ALL_LESSONS
         self._arrange()
+        # Take the new height at once. Otherwise, “Next” jumps until Qt has updated the panel.
+        self._grid.activate()
+        if (panel := self.parentWidget()) and (layout := panel.layout()):
+            layout.activate()
 
     @guarded(default=QSize())
     def minimumSizeHint(self) -> QSize:
