@@ -843,11 +843,14 @@ def test_the_page_changes_with_the_step_even_if_python_reuses_an_id(
     assert "Two" in words(person.window.panels["lessons"].view).splitlines()
 
 
-def test_a_lesson_that_opens_before_the_window_shows_the_panel_of_its_step(qtbot: QtBot) -> None:
+def test_a_lesson_that_opens_before_the_window_shows_the_panel_of_its_step(
+    qtbot: QtBot, file: Path
+) -> None:
+    file.write_text(HEAD + "\n# S\n\nText.\n\n```{watch}\npanels: state-machines\n```\n")
     window = MainWindow(SessionController(Session.of_settings(Settings())))
     qtbot.addWidget(window)
     window.resize(1280, 720)
-    window.lessons.open("why-agree")
+    assert window.lessons.open(str(file))
     with qtbot.waitExposed(window):
         window.show()
     assert not window.docks["state-machines"].visibleRegion().isEmpty()
