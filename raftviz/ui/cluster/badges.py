@@ -9,7 +9,7 @@ from raftviz.raft.server import Leader
 from raftviz.sim.history import State
 from raftviz.sim.partition import PartitionSide
 from raftviz.sim.secrecy import Secrecy
-from raftviz.ui.cluster.free_space import ATTEMPTS, FreeSpace, near_servers
+from raftviz.ui.cluster.free_space import ATTEMPTS, SMALLEST_TEXT, FreeSpace, near_servers
 from raftviz.ui.cluster.layout_types import Layout, line_height
 from raftviz.ui.cluster.symbol_data import Label, RulesMark, Tone, VoterSets, VotersKey
 from raftviz.ui.common.geometry import Box, text_width
@@ -80,7 +80,7 @@ def voters_key(space: FreeSpace, sides: Iterable[Configuration]) -> VotersKey | 
     if len(changes) == 1:
         old, new = (f": {majority(len(voters))} of {len(voters)} votes" for voters in changes.pop())
     for on_links, part in ATTEMPTS:
-        font = part * space.plan.font
+        font = max(SMALLEST_TEXT, part * space.plan.font)
         for words in ((f"old members{old}", f"new members{new}"), (f"old{old}", f"new{new}")):
             wide = max(text_width(text, font) for text in words) + MARK * font
             box = near_servers(
@@ -107,7 +107,7 @@ def partition_labels(
         if not secrecy.hides_conclusions:
             lines.append(("can commit", "good") if side.can_commit else ("cannot commit", "broken"))
         for on_links, part in ATTEMPTS:
-            font = part * plan.font
+            font = max(SMALLEST_TEXT, part * plan.font)
             step = line_height(font)
             wide = max(text_width(words, font, bold=True) for words, _ in lines)
             box = near_servers(space, side.servers, (wide, len(lines) * step), on_links=on_links)

@@ -14,11 +14,14 @@ from raftviz.ui.common.geometry import Box, Line
 GAP = 5.0
 """The minimum distance in pixels between two labels. Without it, they would look like one text."""
 
-_TURNS, _STEPS = 24, 16
+_TURNS, _STEPS = 24, 22
 """The number of places that are tried around a server, and across the diagram."""
 
-ATTEMPTS = tuple(product((False, True), (1.0, 0.85, 0.72)))
+ATTEMPTS = (*((False, part) for part in (1.0, 0.85, 0.72, 0.62)), (True, 0.72), (True, 0.62))
 """The ways to place a label, the best one first: whether links may pass behind it, and its text size."""
+
+SMALLEST_TEXT = 8.0
+"""The minimum text size of a label in pixels."""
 
 Size = tuple[float, float]
 
@@ -84,7 +87,7 @@ def _first_free(
     free = [box for box in boxes if _is_free(space, box) and _nearest(plan, box) in owners]
     clear = plan.lane + 0.5 * plan.message
     walls = space.walls
-    avoided = (walls, ()) if on_links else ((*links, *walls),)
+    avoided = (tuple(links), walls, ()) if on_links else ((*links, *walls),)
     for lines, areas in product(avoided, (plan.corners, ())):
         for box in free:
             if not _is_crossed(box.grown(clear, clear), lines) and not any(map(box.touches, areas)):

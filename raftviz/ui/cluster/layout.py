@@ -68,7 +68,9 @@ def _without_clients(
     """Return the layout with the largest ring that leaves the corners free."""
     side = min(width / 1.15, height)
     growth = 0.6 + 0.4 * text_scale
-    font = max(10.0, growth * side / 36, min(_FONT * text_scale, growth * side / 21))
+    # In a small ring, captions with a larger text would find no room at all.
+    most = (0.9 + 0.1 * text_scale) * max(10.0, side / 26)
+    font = min(most, max(_FONT * text_scale, growth * side / 36))
     footer = Box(_MARGIN, height - 1.9 * font, width - 2 * _MARGIN, 1.8 * font)
     room = Box(_MARGIN, _MARGIN, width - 2 * _MARGIN, footer.y - _MARGIN)
     wide = round(min(WIDEST, max(1.0, 1 + 1.15 * (room.w / room.h - 1))), 2)

@@ -14,13 +14,13 @@ from raftviz.session.selection import PickedServer
 from raftviz.sim.history import State
 from raftviz.sim.host import Host, Status
 from raftviz.sim.members import Members, has_lease, role_in_cluster
-from raftviz.ui.cluster.free_space import ATTEMPTS, FreeSpace, beside_server
+from raftviz.ui.cluster.free_space import ATTEMPTS, SMALLEST_TEXT, FreeSpace, beside_server
 from raftviz.ui.cluster.layout_types import Layout, line_height
 from raftviz.ui.cluster.symbol_data import Label, Pip, Tone
 from raftviz.ui.common.geometry import Box, text_width
 
-_SMALL = 2.4
-"""A server has no room for its role if its radius is below this multiple of the size of the labels."""
+_SMALL = 31.0
+"""A server has no room for its role if its radius is below this number of pixels."""
 
 DAMAGED_DISK = "disk: damaged"
 
@@ -50,7 +50,7 @@ class LabelContext:
 
 def is_small(plan: Layout) -> bool:
     """Return whether the role of a server stands beside it, because it does not fit inside."""
-    return plan.radius < _SMALL * plan.font
+    return plan.radius < _SMALL
 
 
 def server_labels(
@@ -63,7 +63,7 @@ def server_labels(
         has_pips = _shows_votes(host) and host.id not in context.broken
         asked = votes_for(host.server, context.cluster) if has_pips else ()
         for on_links, part in ATTEMPTS if lines else ():
-            font = part * plan.font
+            font = max(SMALLEST_TEXT, part * plan.font)
             step, pitch = line_height(font), font * (1.3 if len(asked) <= 5 else 1.05)
             wide = max(len(asked) * pitch, *(text_width(w.text, font, bold=w.bold) for w in lines))
             box = beside_server(
