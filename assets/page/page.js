@@ -349,6 +349,7 @@
       for (const [, x, y, dotX, dotY, wide, high] of captions) {
         if (Math.abs(x - dotX) > wide || Math.abs(y - dotY) > high) board.line(dotX, dotY, clamp(dotX, x - wide + high, x + wide - high), y);
       }
+      this.uncover(places, captions);
       for (const [tail, , x, y] of places) board.put(tail, x, y);
       for (const [, symbol, x, y] of places) board.put(symbol, x, y);
       for (const path of diagram.fading) {
@@ -385,6 +386,20 @@
         if (at) taken.push([...at, wide + gap, high + gap]);
         return at ? [[symbol, ...at, x, y, wide, high]] : [];
       });
+    }
+
+    /** Move the messages that captions would hide, as `uncovered` in raftviz/ui/cluster/captions.py does. */
+    uncover(places, captions) {
+      const [most, room, steps] = this.diagram.dots;
+      const isFree = ([a, b]) => !captions.some(([, x, y, , , wide, high]) => Math.abs(a - x) < wide + room && Math.abs(b - y) < high + room);
+      for (const [i, place] of places.length <= most ? places.entries() : []) {
+        const [, , x, y, caption] = place;
+        if (isFree([x, y]) || captions.some((one) => one[0] === caption && one[3] === x && one[4] === y)) continue;
+        const [, , x1, y1, x2, y2] = this.diagram.routes[this.flying[i][3]];
+        const points = Array.from({ length: steps + 1 }, (_, step) => [x1 + ((x2 - x1) * step) / steps, y1 + ((y2 - y1) * step) / steps]);
+        const away = ([a, b]) => Math.hypot(a - x, b - y);
+        place.splice(2, 2, ...(points.sort((a, b) => away(a) - away(b)).find(isFree) ?? [x, y]));
+      }
     }
 
     /** Scroll the logs. If `scroll` is null, they show the same columns as the window. */

@@ -1,8 +1,8 @@
 """Places the captions of messages, which say in words what each message is.
 
 A caption rides on its message, but stops before it would cover a server. If it would cover another
-caption, it moves aside. If there is no room, the less important message stays a dot. The script of shared
-pages repeats ``placed``.
+caption, it moves aside. If there is no room, the less important message stays a dot, and a dot waits
+beside a caption that would hide it. The script of shared pages repeats ``placed`` and ``uncovered``.
 """
 
 from collections.abc import Iterable, Sequence
@@ -10,10 +10,12 @@ from functools import lru_cache
 from itertools import groupby
 from math import ceil, hypot
 
+import attrs
+
 from raftviz.explain.message_words import MessageWords
 from raftviz.raft.addresses import Address
 from raftviz.ui.cluster.layout_types import Layout
-from raftviz.ui.cluster.symbol_data import TIMER_REACH, Caption, CaptionFace, CaptionSign
+from raftviz.ui.cluster.symbol_data import TIMER_REACH, Caption, CaptionFace, CaptionSign, Messages
 from raftviz.ui.common.geometry import Box, Line, text_width
 from raftviz.ui.common.message_symbols import Shape
 
@@ -22,6 +24,12 @@ MOST_CAPTIONS = 10
 
 MOST_TRIED = 40
 """The number of other places that are tried for a caption, beginning at its message."""
+
+MOST_UNCOVERED = 40
+"""Among more messages than these, a single dot that a caption hides does not matter."""
+
+DOT_ROOM, DOT_STEPS = 5.0, 24
+"""The distance in pixels between a dot and a caption, and the number of places that are tried for it."""
 
 GAP = 2.0
 """The minimum distance in pixels between two captions."""
@@ -85,18 +93,34 @@ def _places(
         return x, y
 
     lane, spots = None, list[Point]()
-    for shift in (0.0, 0.55, -0.55, 1.1, -1.1, 1.8, -1.8):
+    # Inside of the ring, a caption of an outer link would seem to belong to another link.
+    out = _outer_side(plan, link)
+    for shift in (
+        0.0,
+        *(side * far for far in (0.55, 1.1, 1.8) for side in (out or 1, -out or -1)),
+    ):
+        if shift * out < -1 and len(spots) > 1:
+            continue
         points = (link.at(step / _STEPS) for step in range(1, _STEPS))
         row = [place(x - uy * shift * aside, y + ux * shift * aside) for x, y in points]
         runs = [[*filter(None, run)] for is_free, run in groupby(row, bool) if is_free]
         spots += filter(None, row[::2] if shift else row)
         if lane is None and runs:
             longest = max(runs, key=len)
+            # At the ends, the caption would hide the head of the arrow.
+            longest = longest[1:-1] or longest
             lane = Line(*longest[0], *longest[-1])
     # Between close servers, only the middle of the ring has room.
     inward = Line(*link.at(0.5), plan.ring.x, plan.ring.y)
     spots += filter(None, (place(*inward.at(part)) for part in (0.4, 0.6, 0.8, 1.0)))
     return (lane or Line(*spots[0], *spots[0]), tuple(spots)) if spots else None
+
+
+def _outer_side(plan: Layout, link: Line) -> int:
+    """Return 1 or -1 for the side of a link that has no servers, or 0 if both sides are alike."""
+    ux, uy = link.direction
+    sides = [(spot.y - link.y1) * ux - (spot.x - link.x1) * uy for spot in plan.servers.values()]
+    return (min(sides) < -1) - (max(sides) > 1)
 
 
 def placed(
@@ -118,6 +142,21 @@ def placed(
             taken.append((*at, wide + GAP, high + GAP))
             signs.append(CaptionSign(flight_id, one.face, *at, x, y))
     return tuple(signs)
+
+
+def uncovered(messages: Messages, signs: Sequence[CaptionSign]) -> Messages:
+    """Move each message without a caption along its link, to the nearest place that no caption hides."""
+    if not len(signs) < len(messages) <= MOST_UNCOVERED:
+        return messages
+    taken = [(one.x, one.y, one.face.half_w, one.face.half_h) for one in signs]
+    captioned, xs, ys = {one.flight_id for one in signs}, [*messages.xs], [*messages.ys]
+    for at, (way, x, y) in enumerate(zip(messages.ways, xs, ys, strict=True)):
+        if way.flight_id in captioned or _first_free([(x, y)], DOT_ROOM, DOT_ROOM, taken):
+            continue
+        points = (way.line.at(step / DOT_STEPS) for step in range(DOT_STEPS + 1))
+        nearest = [(a, b) for _, a, b in sorted([(hypot(a - x, b - y), a, b) for a, b in points])]
+        xs[at], ys[at] = _first_free(nearest, DOT_ROOM, DOT_ROOM, taken) or (x, y)
+    return attrs.evolve(messages, xs=xs, ys=ys)
 
 
 def _first_free(

@@ -203,7 +203,7 @@ def _with_server(plan: Layout, flight: Flight, words: MessageWords, naming: Nami
     if all(line.distance(spot.x, spot.y) > plan.radius for spot in others):
         return words
     name = naming.name(server)[:8]
-    text = f"{name}: {words.text}" if server == flight.source else f"{words.text} to {name}"
+    text = f"{name}: {words.text}" if server == flight.source else f"to {name}: {words.text}"
     return attrs.evolve(words, text=text)
 
 

@@ -74,11 +74,12 @@ def cluster_picture(
     lost = message_layout.lost_signs(ways, time_us, reduced_motion=reduced_motion)
     chosen = selected.flight_id if isinstance(selected, PickedMessage) else None
     wanted = message_layout.wanted_captions(ways, messages, lost, chosen)
+    signs = captions.placed(wanted, still.keep_free) if wanted else ()
     return attrs.evolve(
         still,
-        messages=messages,
+        messages=captions.uncovered(messages, signs) if signs else messages,
         lost=lost,
-        captions=captions.placed(wanted, still.keep_free) if wanted else (),
+        captions=signs,
         servers=tuple([ServerSign(sign.face, sign.x, sign.y, timer) for sign, timer in placed]),
         jumps=message_layout.jump_signs(ways, time_us),
         selected=selected,

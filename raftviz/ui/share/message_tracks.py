@@ -50,6 +50,7 @@ class MessageTracks:
             "losses": self._losses,
             "places": self._places.rows,
             "captions": (captions.MOST_CAPTIONS, captions.MOST_TRIED, captions.GAP),
+            "dots": (captions.MOST_UNCOVERED, captions.DOT_ROOM, captions.DOT_STEPS),
         }
 
     def note(self, count: int, moment: Moment, plan: Layout) -> None:

@@ -1,6 +1,6 @@
 """The captions of messages: what they say, and that they cover nothing."""
 
-from itertools import combinations
+from itertools import combinations, product
 from math import hypot
 
 import attrs
@@ -91,7 +91,7 @@ def test_an_arrow_leads_to_the_receiver_of_each_captioned_message():
 
 def test_a_request_that_passes_behind_a_server_names_its_receiver():
     shown = shown_after("cluster 5 seed=1\nrequest a=1 to S1\nrequest y=2 to S4\nrun 3ms")
-    assert [one.face.words for one in shown.captions] == ["request a=1", "request y=2 to S4"]
+    assert [one.face.words for one in shown.captions] == ["request a=1", "to S4: request y=2"]
 
 
 @pytest.mark.parametrize(("fault", "count"), [("crash S2", 1), ("partition S2", 0)])
@@ -139,3 +139,15 @@ def test_captions_cover_no_server_no_label_and_no_other_caption(servers, reduced
             assert all(hypot(*box.distances(s.x, s.y)) > s.radius for s in shown.servers)
             assert not any(map(box.touches, shown.keep_free + [c.box for c in shown.clients]))
     assert count > 50
+
+
+def test_a_caption_hides_no_heartbeat():
+    seen, beside = world(5, requests_us=ms(40), seed=3), 0
+    for step in range(400):
+        seen.run_until(ms(300 + step))
+        shown = cluster_picture(now(seen), seen.time_us, STAGE)
+        quiet = [one for one in shown.messages if one.way.caption is None]
+        for dot, sign in product(quiet, shown.captions):
+            assert not sign.box.contains(dot.x, dot.y)
+            beside += sign.box.grown(10, 10).contains(dot.x, dot.y)
+    assert beside
