@@ -6,7 +6,7 @@ from raftviz.raft.messages import ClientRequest, ClientResponse
 from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import majority_text
 from raftviz.raft.reasons import Explanation, Reason
-from raftviz.raft.server import Leader, PreCandidate, Server
+from raftviz.raft.server import Follower, Leader, PreCandidate, Server
 from raftviz.raft.state_machine import command_words
 from raftviz.session.milestones import Milestone, Topic
 from raftviz.session.split_vote import split_votes
@@ -190,7 +190,9 @@ class MilestoneText:
         holders, stored = self._milestone.holders, f"{self._me} stored {self._entries}"
         names = self._naming.names(holders)
         if self._milestone.kind is Topic.MAJORITY and self._concludes:
-            return f"{stored}. Now a majority has it: {names}."
+            is_follower = isinstance(self._server.role, Follower)
+            later = " It counts once the leader hears of it." * is_follower
+            return f"{stored}. Now a majority has it: {names}.{later}"
         members = self._moment.history.settings.cluster.configuration_of(self._server)
         is_first = self._milestone.kind is Topic.FIRST_COPY and self._concludes
         needed = f" A commit needs {majority_text(members)}." if is_first else ""
@@ -247,7 +249,7 @@ class MilestoneText:
         is_harmless = self._concludes and committed.event_of(first, entries[0].term) is None
         if not is_harmless or self._moment.history.is_recording:
             return f"The leader {self._sender} overwrote {lost} in the log of {self._me}."
-        were = "This entry was" if first == last else "These entries were"
+        were = "The old entry was" if first == last else "The old entries were"
         return f"The leader {self._sender} overwrote {lost} in the log of {self._me}. {were} never committed."
 
 

@@ -23,8 +23,9 @@ from raftviz.ui.logs.pieces import (
     TextLook,
     TileLook,
 )
+from raftviz.ui.logs.row_notes import Tag, index_pieces, tag_of, tag_pieces
 
-ON_ITS_WAY, WILL_BE_DELETED, COMMITTED = "on its way", "will be deleted", "committed"
+ON_ITS_WAY, COMMITTED = "on its way", "committed"
 COMPARED = "compared"
 NOTHING_COMMITTED = "nothing", COMMITTED
 
@@ -36,8 +37,6 @@ _HALO = 2.5
 
 _SLIDE_US = ms(3)
 """The simulated time in which the commit line moves to its next place."""
-
-_Tag = tuple[str, Ink]
 
 
 def logs_pieces(
@@ -59,7 +58,7 @@ def logs_pieces(
     scene, pieces = LogsScene(table, grid), list[Piece]()
     rows, (first, last) = grid.rows(len(table.rows)), scene.columns
     for at in rows:
-        server, band = table.rows[at].server, Box(2, grid.y(at) - 2, grid.width - 4, grid.pitch)
+        server, band = table.rows[at].server, _band(grid, at)
         if server in (selected, pointed):
             pieces.append(Piece(AreaLook("accent_soft" if server == pointed else "raised"), band))
         if server == selected and not entry:
@@ -76,6 +75,10 @@ def logs_pieces(
         box = Box(grid.x(framed), 2, grid.column, scene.bottom - 2)
         pieces.append(Piece(AreaLook("accent", 1.6 * grid.unit), box))
     return [*pieces, *scene.header(), *scene.counts(), *scene.sentence()]
+
+
+def _band(grid: LogGrid, at: int) -> Box:
+    return Box(2, grid.y(at) - 2, grid.width - 4, grid.pitch)
 
 
 def empty_note(table: LogsTable, grid: LogGrid, moment: Moment) -> list[Piece]:
@@ -222,7 +225,7 @@ class LogsScene:
         grid, row, y = self.grid, self.table.rows[at], self.grid.y(at)
         first, last = self.columns
         doomed = self._first_doomed(row)
-        tags = {c.index: _tag(row, c, doomed) for c in cells(row, first, last)}
+        tags = {c.index: tag_of(row, c, doomed) for c in cells(row, first, last)}
         yield from self._slots(at, tags)
         for check in self.table.replication.checks:
             if not first <= check.index <= last:
@@ -239,12 +242,14 @@ class LogsScene:
         top = min(grid.entry_height - 1, grid.pitch - high - 2)
         if self.table.shows_indexes and row.server != self.table.leader:
             line = min(13 * grid.unit, max(9, grid.marks / 2))
-            yield from self._indexes(row, y + grid.pitch - line - 1, line)
-            top = min(top, grid.pitch - line - high)
+            # Without a frame, the indexes could seem to belong to the next row.
+            yield Piece(AreaLook("muted", 0.4), _band(grid, at))
+            yield from index_pieces(grid, self.columns, row, y + grid.pitch - line - 3, line)
+            top = min(top, grid.pitch - line - high - 2)
             if top < grid.entry_height - 6:
                 # Tags would cover the commands, so keep only those that tell what happens now.
                 tags = {index: tag for index, tag in tags.items() if tag and tag[1] != "muted"}
-        yield from self._tags(tags, y + top, high)
+        yield from tag_pieces(grid, tags, y + top, high)
 
     def _first_doomed(self, row: LogRow) -> int:
         """Return the first index of the entries that a request in flight will delete, or ``NEVER``."""
@@ -266,7 +271,7 @@ class LogsScene:
                     found[entry.index] = entry, one.lands_us, one.arrives_us
         return found
 
-    def _slots(self, at: int, tags: dict[int, _Tag | None]) -> Iterator[Piece]:
+    def _slots(self, at: int, tags: dict[int, Tag | None]) -> Iterator[Piece]:
         """Yield a slot for each entry that is on its way."""
         grid, row = self.grid, self.table.rows[at]
         size = min(11 * grid.unit, grid.entry_height / 2)
@@ -280,70 +285,6 @@ class LogsScene:
                     for line, words in enumerate(ON_ITS_WAY.rsplit(" ", 1)):
                         y = box.y + box.h / 2 + (line - 1) * size
                         yield Piece(TextLook(words, size), box._replace(y=y, h=size))
-
-    def _tags(self, tags: dict[int, _Tag | None], y: float, high: float) -> Iterator[Piece]:
-        """Yield one tag for each run of entries with the same tag.
-
-        The important tags are placed first. A tag without room at its entries is left to the tooltip.
-        """
-        grid, size, taken = self.grid, max(9, high - 3), list[Box]()
-        runs = [(tag, [*run]) for tag, run in groupby(sorted(tags), tags.get) if tag is not None]
-        for (text, ink), run in sorted(runs, key=lambda one: one[0][1] == "muted"):
-            left, right = grid.x(run[0]), grid.x(run[-1] + 1)
-            wide = text_width(text, size, bold=ink != "muted") + 4
-            if len(runs) == 1:
-                wide = max(wide, right - left - 8)
-            middle = max(grid.left - 2, min((left + right - wide) / 2, grid.width - 2 - wide))
-            beside = (x for box in taken for x in (box.x + box.w + 2, box.x - wide - 2))
-            for x in (middle, *beside):
-                box = Box(x, y, wide, high)
-                is_near = x < right - grid.column / 3 and x + wide > left + grid.column / 3
-                fits = grid.left - 2 <= x <= grid.width - 2 - wide
-                if is_near and fits and not any(map(box.touches, taken)):
-                    taken.append(box)
-                    yield Piece(TextLook(text, size, ink, bold=ink != "muted", framed=True), box)
-                    break
-
-    def _indexes(self, row: LogRow, y: float, high: float) -> Iterator[Piece]:
-        """Yield the leader's match_index and next_index for a follower, each with its name and value."""
-        grid, (first, last) = self.grid, self.columns
-        size, side = max(9, min(11 * grid.unit, high)), 0.65 * high
-
-        def place(index: int) -> float:
-            if index < first:
-                return grid.left - side
-            return min(grid.x(min(index, last + 1)) + grid.column / 2, grid.width - side)
-
-        def label(name: str, index: int | None, ink: Ink) -> Piece:
-            text = f"{name} {index}"
-            wide = 0.0 if index is None else text_width(text, size)
-            return Piece(TextLook(text, size, ink), Box(0, y, wide, high))
-
-        dot = place(row.match_index or 0)
-        arrow = max(place(row.next_index or 0), dot + 1.2 * side)
-        match = label("match_index", row.match_index, "text")
-        following = label("next_index", row.next_index, "accent")
-        # Each name stands beside its sign. Without room on the right, next_index is before its sign.
-        match_x, next_x = dot - side / 2 - match.box.w, arrow + side / 2
-        has_signs = True
-        if match_x < 2:
-            match_x = dot + side / 2 if arrow - dot - side > match.box.w else 2
-            next_x = max(next_x, match_x + match.box.w)
-        if next_x + following.box.w > grid.width:
-            next_x = arrow - side / 2 - following.box.w
-            if next_x < max(dot + side / 2, match_x + match.box.w):
-                # The signs would stand beside the wrong names, so write only the values.
-                next_x = grid.width - 6 - following.box.w
-                match_x, has_signs = next_x - match.box.w, False
-        signs = SignLook("match_index"), SignLook("next_index")
-        for sign, x, text, left in zip(
-            signs, (dot, arrow), (match, following), (match_x, next_x), strict=True
-        ):
-            if not text.box.w:  # A recording does not contain this index.
-                continue
-            yield Piece(text.look, text.box.moved(left, 0))
-            if has_signs and not match_x < x < match_x + match.box.w:
-                yield Piece(sign, Box.around(x, y + high / 2, side / 2, side / 2))
 
     def commit_line(self) -> Iterator[Piece]:
         """Yield the line after the last committed entry, and its label."""
@@ -369,7 +310,7 @@ class LogsScene:
             line = Box(
                 x - 1.25 * unit, grid.top - 4, 2.5 * unit, self.bottom + grid.line - grid.top + 4
             )
-            if motion:
+            if motion and not any(table.diverged[:1]):
                 # Only the top of the line slides, so that a paused frame shows the line's true place.
                 yield Piece(AreaLook("good"), line._replace(h=4.0).grown(2 * unit, 0), motion)
             yield from (Piece(AreaLook("good"), part) for part in self._line_parts(line))
@@ -389,7 +330,7 @@ class LogsScene:
         grid, diverged, top = self.grid, self.table.diverged, line.y
         for at in grid.rows(len(diverged)):
             if diverged[at]:
-                if grid.y(at) - 4 > top:
+                if at and grid.y(at) - 4 > top:
                     yield line._replace(y=top, h=grid.y(at) - 4 - top)
                 top = grid.y(at + 1) - 4
         yield line._replace(y=top, h=line.y + line.h - top)
@@ -448,20 +389,3 @@ class LogsScene:
             left = grid.left if grid.farthest(self.table.last_index) else 7 * grid.unit
             box = Box(left, y, grid.width - left - 4, high)
             yield Piece(TextLook("\n".join(words[:2]), 13 * grid.unit, "text", wraps=True), box)
-
-
-def _tag(row: LogRow, cell: Cell, doomed: int) -> _Tag | None:
-    """Return the words for the most important state of an entry. A usual entry has none."""
-    is_untold = cell.committed and not cell.known_committed and "commit_index" not in row.unknown
-    states: tuple[tuple[bool, _Tag], ...] = (
-        (cell.entry is None, ("deleted", "text")),
-        (cell.gone is not None, ("replaced", "text")),
-        (cell.index >= doomed, (WILL_BE_DELETED, "text")),
-        (not cell.durable, ("not on disk", "muted")),
-        (cell.conflicts and not cell.committed, (f"≠ {'new ' * row.leads}leader's log", "muted")),
-        (cell.known_committed and not cell.applied, ("not applied", "muted")),
-        (is_untold and row.status is Status.UP, ("not told yet", "muted")),
-    )
-    tag = next((tag for applies, tag in states if applies), None)
-    # The muted tags are details that students who do not know terms yet cannot understand either.
-    return tag if tag and (row.shows_terms or tag[1] != "muted") else None
