@@ -15,8 +15,9 @@ from PySide6.QtGui import QPainter, QPaintEvent, QPixmap
 from PySide6.QtWidgets import QWidget
 
 from raftviz.ui.cluster.layout_types import arc_room
+from raftviz.ui.cluster.message_data import MessageSign
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.sprites import draw_fragments
-from raftviz.ui.cluster.symbol_data import ClusterPicture, MessageSign
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.stage.widget import Stage

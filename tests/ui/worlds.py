@@ -11,8 +11,8 @@ from raftviz.sim.network import Flight
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
 from raftviz.sim.world import World, new_history
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.scene import cluster_picture
-from raftviz.ui.cluster.symbol_data import ClusterPicture
 from raftviz.ui.timeline.index import TimelineIndex
 
 SIZE = (1000.0, 700.0)

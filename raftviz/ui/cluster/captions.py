@@ -15,7 +15,8 @@ import attrs
 from raftviz.explain.message_words import MessageWords
 from raftviz.raft.addresses import Address
 from raftviz.ui.cluster.layout_types import Layout
-from raftviz.ui.cluster.symbol_data import TIMER_REACH, Caption, CaptionFace, CaptionSign, Messages
+from raftviz.ui.cluster.message_data import Caption, CaptionFace, CaptionSign, Messages
+from raftviz.ui.cluster.symbol_data import TIMER_REACH
 from raftviz.ui.common.geometry import Box, Line, text_width
 from raftviz.ui.common.message_symbols import Shape
 

@@ -14,7 +14,8 @@ from raftviz.sim.actions.types import Partition
 from raftviz.sim.network import Link, LinkQuality, Network
 from raftviz.sim.partition import separate_groups
 from raftviz.ui.cluster.layout_types import Layout
-from raftviz.ui.cluster.symbol_data import ClusterPicture, CutMark, LinkLine
+from raftviz.ui.cluster.picture import ClusterPicture
+from raftviz.ui.cluster.symbol_data import CutMark, LinkLine
 from raftviz.ui.common.geometry import Line
 
 Groups = tuple[frozenset[int], ...]

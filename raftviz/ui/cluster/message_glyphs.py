@@ -8,7 +8,7 @@ from PySide6.QtGui import QPainter
 
 from raftviz.ui.cluster.captions import PADDING, TAG, TILE, tag_width
 from raftviz.ui.cluster.glyphs import CENTER, font_of, pen, words
-from raftviz.ui.cluster.symbol_data import DOT, LOST, CaptionFace, MessageFace, Route
+from raftviz.ui.cluster.message_data import DOT, LOST, CaptionFace, MessageFace, Route
 from raftviz.ui.common.chart_style import colored
 from raftviz.ui.common.entry_tile import paint_tile
 from raftviz.ui.common.geometry import text_width

@@ -17,7 +17,7 @@ from raftviz.sim.units import NEVER, ms
 from raftviz.ui.cluster import captions
 from raftviz.ui.cluster.layout_types import Layout
 from raftviz.ui.cluster.links import partition_crossing, rim_to_rim
-from raftviz.ui.cluster.symbol_data import (
+from raftviz.ui.cluster.message_data import (
     DOT,
     HELD_BARS,
     LOST,

@@ -12,9 +12,10 @@ from PySide6.QtGui import QColor, QPainter, QPixmap, QPolygonF
 
 from raftviz.session.selection import PickedLink
 from raftviz.ui.cluster import glyphs as signs
-from raftviz.ui.cluster import shapes, symbol_data
+from raftviz.ui.cluster import message_data, shapes, symbol_data
+from raftviz.ui.cluster.message_data import marker_opacity
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.sprites import Arcs, Atlas, MessageLayer, draw_fragments, fragment
-from raftviz.ui.cluster.symbol_data import marker_opacity
 from raftviz.ui.common.chart_style import colored
 from raftviz.ui.common.theme import Theme
 
@@ -44,7 +45,7 @@ class Painter:
         self._resting: list[float] = []
         self._resting_of: tuple[object, ...] = ()
 
-    def paint(self, p: QPainter, picture: symbol_data.ClusterPicture) -> None:
+    def paint(self, p: QPainter, picture: ClusterPicture) -> None:
         """Paint the complete diagram."""
         p.setRenderHint(QPainter.RenderHint.Antialiasing)
         self.ground.paint(p, picture)
@@ -52,7 +53,7 @@ class Painter:
         colored(p, None, self.theme.accent_soft)
         for picked in picture.highlighted:
             sign = picture.sign(picked)
-            if isinstance(sign, symbol_data.CaptionSign | symbol_data.ClientSign):
+            if isinstance(sign, message_data.CaptionSign | symbol_data.ClientSign):
                 p.drawRoundedRect(QRectF(*sign.box.grown(7, 7)), 10, 10)
             elif sign is not None and not isinstance(sign, symbol_data.Pip):
                 p.drawEllipse(QPointF(sign.x, sign.y), sign.reach + 10, sign.reach + 10)
@@ -70,7 +71,7 @@ class Painter:
         captions = array("d", self._captions(picture))
         draw_fragments(p, captions, self.atlas.pixmap)
 
-    def _captions(self, picture: symbol_data.ClusterPicture) -> list[float]:
+    def _captions(self, picture: ClusterPicture) -> list[float]:
         """Return the sprites of the captions, in whole device pixels, so that their texts are sharp."""
         ratio, values = self.ratio, list[float]()
         for sign in picture.captions:
@@ -78,7 +79,7 @@ class Painter:
             values += fragment(x, y, self.atlas.sprite(shapes.caption(sign.face)), ratio)
         return values
 
-    def _others(self, picture: symbol_data.ClusterPicture) -> list[float]:
+    def _others(self, picture: ClusterPicture) -> list[float]:
         """Return the sprites of all symbols except messages in flight and servers."""
         others: list[float] = []
         for lost in picture.lost:
@@ -87,7 +88,7 @@ class Painter:
             if server.timer is not None:
                 others += self.arcs.lay_out(server, server.timer)
         for sign in picture.selected_signs:
-            if isinstance(sign, symbol_data.CaptionSign):
+            if isinstance(sign, message_data.CaptionSign):
                 ring = self.atlas.sprite(shapes.caption_selection(sign.face))
             else:
                 ring = self.atlas.sprite(shapes.selection(sign.reach))
@@ -99,7 +100,7 @@ class Painter:
             self._resting, self._resting_of = self._rest(picture), of
         return others + self._resting
 
-    def _rest(self, picture: symbol_data.ClusterPicture) -> list[float]:
+    def _rest(self, picture: ClusterPicture) -> list[float]:
         """Return the sprites of clients, votes, labels and badges.
 
         Their positions are in whole device pixels, so that their texts are sharp.
@@ -110,7 +111,7 @@ class Painter:
             rest += fragment(x_px / ratio, y_px / ratio, self.atlas.sprite(shape), ratio)
         return rest
 
-    def _lost(self, lost: symbol_data.LostSign) -> tuple[float, ...]:
+    def _lost(self, lost: message_data.LostSign) -> tuple[float, ...]:
         """Return the sprites of a lost message and of the cross where it was lost."""
         face, atlas = lost.way.face, self.atlas
         falls = atlas.sprite(shapes.message(face))
@@ -166,7 +167,7 @@ class BackgroundLayer:
         self._below_of: tuple[object, ...] = ()
         self._above_of: tuple[object, ...] = ()
 
-    def paint(self, p: QPainter, picture: symbol_data.ClusterPicture) -> None:
+    def paint(self, p: QPainter, picture: ClusterPicture) -> None:
         """Paint the background. Update the pixmaps first if the diagram has changed."""
         chosen = picture.selected if isinstance(picture.selected, PickedLink) else None
         of = (picture.links, picture.walls, picture.width, picture.height, chosen, picture.routes)
@@ -177,7 +178,7 @@ class BackgroundLayer:
             p.fillRect(margin, self._surface)
         p.drawPixmap(self._box.topLeft(), self._above)
 
-    def _renew(self, picture: symbol_data.ClusterPicture, chosen: PickedLink | None) -> None:
+    def _renew(self, picture: ClusterPicture, chosen: PickedLink | None) -> None:
         between = tuple([link for link in picture.links if link.source > 0])
         of = (between, picture.walls, picture.width, picture.height)
         box = _box_of(picture)
@@ -216,7 +217,7 @@ class BackgroundLayer:
         return p
 
 
-def _box_of(picture: symbol_data.ClusterPicture) -> QRect:
+def _box_of(picture: ClusterPicture) -> QRect:
     """Return the rectangle around the partition lines and all links."""
     ends = [QPointF(picture.width / 2, picture.height / 2)]
     lines = (*picture.walls, *(link.line for link in picture.links))

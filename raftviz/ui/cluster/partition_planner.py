@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QBoxLayout, QFrame, QWidget
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.history import Moment
 from raftviz.ui.cluster.links import Direction, PlannedPartition, groups_split_by
-from raftviz.ui.cluster.symbol_data import ClusterPicture
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.common.geometry import Line
 from raftviz.ui.widgets.buttons import OptionButton
 from raftviz.ui.widgets.labels import text_label

@@ -24,15 +24,10 @@ from raftviz.ui.cluster.free_space import FreeSpace
 from raftviz.ui.cluster.layout import layout
 from raftviz.ui.cluster.layout_types import Layout
 from raftviz.ui.cluster.links import PlannedPartition, links, partition_lines, rim_to_rim
+from raftviz.ui.cluster.message_data import Messages
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.server_labels import LabelContext, is_small, role_words, server_labels
-from raftviz.ui.cluster.symbol_data import (
-    ClientSign,
-    ClusterPicture,
-    LinkLine,
-    Messages,
-    ServerFace,
-    ServerSign,
-)
+from raftviz.ui.cluster.symbol_data import ClientSign, LinkLine, ServerFace, ServerSign
 
 _TIMER_STEPS = 12
 """If *Reduced motion* is on, the arc of a timer shrinks in this number of steps."""

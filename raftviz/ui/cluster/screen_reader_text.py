@@ -15,7 +15,7 @@ from raftviz.sim.history import Moment, State
 from raftviz.sim.host import Status
 from raftviz.sim.network import Flight, HeldFlight
 from raftviz.sim.partition import side_members_at
-from raftviz.ui.cluster.symbol_data import ClusterPicture
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.common.accessibility import Thing
 from raftviz.ui.common.geometry import Box
 

@@ -12,8 +12,9 @@ from typing import NamedTuple, TypeVar
 from PySide6.QtCore import QLineF, QPointF, QRectF
 from PySide6.QtGui import QBrush, QColor, QFont, QFontMetricsF, QLinearGradient, QPainter
 
-from raftviz.ui.cluster import glyphs, message_glyphs, symbol_data
+from raftviz.ui.cluster import glyphs, message_data, message_glyphs, symbol_data
 from raftviz.ui.cluster.glyphs import CENTER, pen
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.common.chart_style import colored, paint_selection
 from raftviz.ui.common.geometry import Box, Line
 from raftviz.ui.common.theme import Theme, blend
@@ -63,14 +64,14 @@ def timer(face: symbol_data.ServerFace) -> tuple[float, Shape, Shape]:
 
 
 @lru_cache(maxsize=1024)
-def message(face: symbol_data.MessageFace) -> Shape:
+def message(face: message_data.MessageFace) -> Shape:
     """Return the dot of a message."""
     size = 2 * face.half_w + 3, 2 * face.half_h + 5
     return Shape(face, *size, lambda p, theme, _: message_glyphs.message(p, face, theme))
 
 
 @lru_cache(maxsize=256)
-def caption(face: symbol_data.CaptionFace) -> Shape:
+def caption(face: message_data.CaptionFace) -> Shape:
     """Return the caption of a message."""
     size = 2 * face.half_w + 2, 2 * face.half_h + 2
     return Shape(face, *size, lambda p, *look: message_glyphs.caption(p, face, *look))
@@ -79,7 +80,7 @@ def caption(face: symbol_data.CaptionFace) -> Shape:
 paint_route = message_glyphs.route
 
 
-def tail(way: symbol_data.Way, length: float) -> Shape:
+def tail(way: message_data.Way, length: float) -> Shape:
     """Return the fading line behind a message.
 
     Each direction has its own shape, because rotating an image takes 30 times as long as copying it.
@@ -120,7 +121,7 @@ def selection(radius: float) -> Shape:
     )
 
 
-def caption_selection(face: symbol_data.CaptionFace) -> Shape:
+def caption_selection(face: message_data.CaptionFace) -> Shape:
     """Return the frame around a selected caption."""
     box = QRectF(-face.half_w, -face.half_h, 2 * face.half_w, 2 * face.half_h)
     return Shape(
@@ -131,7 +132,7 @@ def caption_selection(face: symbol_data.CaptionFace) -> Shape:
     )
 
 
-def resting(picture: symbol_data.ClusterPicture, family: str) -> Iterator[Placed]:
+def resting(picture: ClusterPicture, family: str) -> Iterator[Placed]:
     """Yield the clients, votes, labels and badges. They stay the same between two events."""
     for client in picture.clients:
         yield _placed(client.box.grown(2, 2), client, client, glyphs.client)
@@ -177,7 +178,7 @@ def _label(label: symbol_data.Label, family: str) -> Placed:
 # Parts that are painted at their positions in the diagram
 
 
-def paint_links(p: QPainter, picture: symbol_data.ClusterPicture, theme: Theme) -> None:
+def paint_links(p: QPainter, picture: ClusterPicture, theme: Theme) -> None:
     """Paint the links between the servers, their cuts, and the partition lines."""
     between, radius = [link for link in picture.links if link.source > 0], picture.servers[0].radius
     walls = [QLineF(*wall) for wall in picture.walls]
@@ -203,7 +204,7 @@ def paint_client_links(p: QPainter, lines: Iterable[Line], theme: Theme) -> None
     p.drawLines([QLineF(*line) for line in lines])
 
 
-def paint_ties(p: QPainter, captions: Iterable[symbol_data.CaptionSign], theme: Theme) -> None:
+def paint_ties(p: QPainter, captions: Iterable[message_data.CaptionSign], theme: Theme) -> None:
     """Paint a thin line from each message to its caption, unless the caption covers the message."""
     apart = [
         QLineF(*one.tie)
@@ -215,7 +216,7 @@ def paint_ties(p: QPainter, captions: Iterable[symbol_data.CaptionSign], theme: 
         p.drawLines(apart)
 
 
-def paint_jump(p: QPainter, jump: symbol_data.JumpSign, theme: Theme) -> None:
+def paint_jump(p: QPainter, jump: message_data.JumpSign, theme: Theme) -> None:
     """Paint a dashed arrow for a message that the user delivered early.
 
     The arrow covers the part of the link that the message skipped.

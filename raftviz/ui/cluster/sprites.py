@@ -17,8 +17,9 @@ from PySide6.QtGui import QPainter, QPixmap
 
 from raftviz.raft.immutable import value
 from raftviz.ui.cluster import shapes
+from raftviz.ui.cluster.message_data import Messages, Way
 from raftviz.ui.cluster.shapes import Shape
-from raftviz.ui.cluster.symbol_data import Messages, ServerSign, Way
+from raftviz.ui.cluster.symbol_data import ServerSign
 from raftviz.ui.common.theme import Theme
 
 _Fragment = QPainter.PixmapFragment

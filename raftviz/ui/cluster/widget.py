@@ -22,9 +22,10 @@ from raftviz.sim.history import Branch, Moment
 from raftviz.ui.cluster import glyphs as signs
 from raftviz.ui.cluster.painter import Painter
 from raftviz.ui.cluster.partition_planner import PartitionPlanner
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.cluster.screen_reader_text import accessible_things, summary
-from raftviz.ui.cluster.symbol_data import ClusterPicture, ServerSign
+from raftviz.ui.cluster.symbol_data import ServerSign
 from raftviz.ui.common.accessibility import Thing, say_selected
 from raftviz.ui.common.chart_style import colored
 from raftviz.ui.common.geometry import Line

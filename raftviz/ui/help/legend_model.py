@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from raftviz.raft.immutable import value
 from raftviz.sim.host import Status
-from raftviz.ui.cluster.symbol_data import ClusterPicture
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.help.legend_samples import SAMPLES, Sample
 
 _TEXT = """\

@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QStyle, QStyleOptionViewItem
 from raftviz.reference.panel_titles import panel_title
 from raftviz.session.session import Session
 from raftviz.ui.cluster.painter import Painter
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.scene import cluster_picture
-from raftviz.ui.cluster.symbol_data import ClusterPicture
 from raftviz.ui.common.chart_style import Style
 from raftviz.ui.common.fonts import changed_font
 from raftviz.ui.common.panel import View

@@ -20,22 +20,17 @@ from raftviz.sim.settings import Settings
 from raftviz.sim.world import new_history
 from raftviz.ui.cluster import message_layout as flying
 from raftviz.ui.cluster.captions import caption_face
+from raftviz.ui.cluster.message_data import CaptionSign, JumpSign, LostSign, Messages, Route, Way
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.symbol_data import (
-    CaptionSign,
     ClientSign,
-    ClusterPicture,
     CutMark,
-    JumpSign,
     Label,
     LinkLine,
-    LostSign,
-    Messages,
     Pip,
-    Route,
     RulesMark,
     ServerFace,
     ServerSign,
-    Way,
 )
 from raftviz.ui.common.event_codes import Fate, Kind, RoleCode, StatusCode
 from raftviz.ui.common.geometry import Box, Line

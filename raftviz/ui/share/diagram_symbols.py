@@ -5,9 +5,10 @@ from itertools import islice
 
 from PySide6.QtGui import QPainter
 
-from raftviz.ui.cluster import shapes, symbol_data
+from raftviz.ui.cluster import message_data, shapes, symbol_data
+from raftviz.ui.cluster.message_data import Way
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.shapes import Shape
-from raftviz.ui.cluster.symbol_data import ClusterPicture, Way
 from raftviz.ui.common.geometry import Box, Line
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.help.legend_model import TITLES
@@ -85,7 +86,7 @@ class DiagramSymbols:
             shape, TITLES[f"shape:{face.shape}"] + term
         )
 
-    def caption(self, face: symbol_data.CaptionFace) -> int:
+    def caption(self, face: message_data.CaptionFace) -> int:
         """Return the number of the symbol for the caption of a message."""
         # A tile does not show the index of its entry, so entries at different indexes can share a drawing.
         tiles = [(one.text, one.term, one.configuration, is_done) for one, is_done in face.tiles]
@@ -95,7 +96,7 @@ class DiagramSymbols:
             " ".join([face.words, *(one[0] for one in tiles)]),
         )
 
-    def route(self, route: symbol_data.Route) -> int:
+    def route(self, route: message_data.Route) -> int:
         """Return the number of the symbol for the arrow from a sender to a receiver."""
         box = route.line.box.grown(route.size, route.size)
         return self._drawings.symbol(
@@ -115,7 +116,7 @@ class DiagramSymbols:
             shape.key, Box.around(x, y, shape.wide / 2, shape.high / 2), paint
         )
 
-    def jump(self, jump: symbol_data.JumpSign) -> int:
+    def jump(self, jump: message_data.JumpSign) -> int:
         """Return the number of the symbol for the arrow of a message that was delivered early."""
         box = jump.way.line.box.grown(2 * jump.way.face.size, 2 * jump.way.face.size)
         return self._drawings.symbol(jump, box, lambda p, theme: shapes.paint_jump(p, jump, theme))

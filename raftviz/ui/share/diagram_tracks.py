@@ -9,8 +9,8 @@ from operator import attrgetter
 from raftviz.sim.history import Moment
 from raftviz.sim.host import Host
 from raftviz.sim.units import NEVER
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.scene import cluster_picture, trajectories, with_clients
-from raftviz.ui.cluster.symbol_data import ClusterPicture
 from raftviz.ui.help.legend_model import kinds_in
 from raftviz.ui.share.diagram_symbols import DiagramSymbols
 from raftviz.ui.share.drawings import Table, Track

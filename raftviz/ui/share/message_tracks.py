@@ -9,8 +9,8 @@ from raftviz.sim.history import Moment
 from raftviz.sim.units import NEVER
 from raftviz.ui.cluster import captions, message_layout, shapes
 from raftviz.ui.cluster.layout_types import Layout
+from raftviz.ui.cluster.message_data import Route, Way, marker_opacity
 from raftviz.ui.cluster.message_layout import FALL_US, MOST_WITH_TAGS, TAIL, Trajectories
-from raftviz.ui.cluster.symbol_data import Route, Way, marker_opacity
 from raftviz.ui.share.diagram_symbols import DiagramSymbols
 from raftviz.ui.share.drawings import Table
 

@@ -38,7 +38,7 @@ from raftviz.session.stretch import Stretch
 from raftviz.session.undo import Cursor
 from raftviz.sim.history import Moment
 from raftviz.system.atomic_write import write_atomically
-from raftviz.ui.cluster.symbol_data import ClusterPicture
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.help import legend_samples
 from raftviz.ui.help.legend_model import LEGEND, Row

@@ -11,9 +11,9 @@ from raftviz.session.selection import PickedMessage
 from raftviz.sim.network import Flight
 from raftviz.sim.units import ms
 from raftviz.sim.world import World
+from raftviz.ui.cluster.message_data import MessageSign
 from raftviz.ui.cluster.message_layout import FALL_US
 from raftviz.ui.cluster.scene import cluster_picture
-from raftviz.ui.cluster.symbol_data import MessageSign
 from raftviz.ui.common.time_axis import Lanes, TimeScale
 from raftviz.ui.inspector.model import inspect
 from raftviz.ui.timeline.hit_test import leg_words, mark_words

@@ -13,8 +13,8 @@ from raftviz.sim.host import Host
 from raftviz.sim.members import Members, members_at
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.screen_reader_text import summary
-from raftviz.ui.cluster.symbol_data import ClusterPicture
 from tests.ui.user import Person, SharedWindow
 
 

@@ -17,11 +17,13 @@ from raftviz.sim.units import ms
 from raftviz.sim.world import World
 from raftviz.ui.cluster import layout as ring
 from raftviz.ui.cluster.links import groups_split_by
+from raftviz.ui.cluster.message_data import Messages
 from raftviz.ui.cluster.message_layout import FALL_US, MOST_WITH_TAGS
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.cluster.screen_reader_text import summary
 from raftviz.ui.cluster.server_labels import DAMAGED_DISK
-from raftviz.ui.cluster.symbol_data import ClusterPicture, Messages, ServerSign
+from raftviz.ui.cluster.symbol_data import ServerSign
 from raftviz.ui.common.geometry import Box, Line, text_width
 from tests.sim.worlds import SEPARATE_MAJORITIES, a_world, do, played
 from tests.ui.worlds import (

@@ -7,14 +7,9 @@ import attrs
 from raftviz.explain.vote_states import VoteState
 from raftviz.sim.host import Status
 from raftviz.sim.members import ClusterRole
-from raftviz.ui.cluster.symbol_data import (
-    ClientSign,
-    ClusterPicture,
-    MessageFace,
-    ServerFace,
-    ServerSign,
-    Tone,
-)
+from raftviz.ui.cluster.message_data import MessageFace
+from raftviz.ui.cluster.picture import ClusterPicture
+from raftviz.ui.cluster.symbol_data import ClientSign, ServerFace, ServerSign, Tone
 from raftviz.ui.common.event_codes import Fate, Kind, RoleCode, StatusCode
 from raftviz.ui.common.message_symbols import SHAPES
 from raftviz.ui.help.legend_model import LEGEND, Row, rows_for

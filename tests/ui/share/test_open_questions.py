@@ -6,7 +6,7 @@ import attrs
 import pytest
 
 from raftviz.lessons.shared_run import predicted, suggested_questions
-from raftviz.ui.cluster.symbol_data import ClusterPicture
+from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.share.diagram_tracks import DiagramSymbols
 from tests.ui.share.pages import session_of, whole, write_page
 
