@@ -21,17 +21,24 @@ else:
     import msgspec
     from msgspec.structs import replace
 
+    from raftviz.raft.plain_class import LazyFields, plain_class
+
     def value(cls=None, /, *, eq=True):
         """Define an immutable class. With ``eq=False``, each instance is only equal to itself."""
         if cls is None:
             return partial(value, eq=eq)
-        # Do not support weak references. This saves 8 bytes for each instance.
-        made = attrs.define(cls, eq=False, repr=False, weakref_slot=False)
-        fields = attrs.fields(made)
+        if made := plain_class(cls):
+            shown = made.__plain_fields__
+            compared = dict.fromkeys(shown)
+        else:
+            # Do not support weak references. This saves 8 bytes for each instance.
+            made = attrs.define(cls, eq=False, repr=False, weakref_slot=False)
+            shown = [field.name for field in attrs.fields(made) if field.repr]
+            compared = {field.name: field.eq_key for field in attrs.fields(made) if field.eq}
         if "__repr__" not in vars(cls):
-            made.__repr__ = _showing([field.name for field in fields if field.repr])
+            made.__repr__ = _showing(shown)
         if eq:
-            read = _reading([field for field in fields if field.eq])
+            read = _reading(compared)
             if "__eq__" not in vars(cls):
                 made.__eq__ = _comparing(read)
             if vars(cls).get("__hash__") is None:
@@ -52,9 +59,9 @@ else:
             body = {name: _for_msgspec(it) for name, it in vars(cls).items()}
             del body["__dict__"], body["__weakref__"]
             cls = type(msgspec.Struct)(cls.__name__, (msgspec.Struct,), body, frozen=True, gc=False)
-        fields = {field.name: _for_attrs(field) for field in msgspec.structs.fields(cls)}
-        described = attrs.make_class(cls.__name__, fields, init=False, eq=False, repr=False)
-        cls.__attrs_attrs__ = attrs.fields(described)
+        cls.__attrs_attrs__ = LazyFields(
+            cls, lambda: {field.name: _for_attrs(field) for field in msgspec.structs.fields(cls)}
+        )
         return cls
 
     def _for_msgspec(it):
@@ -67,12 +74,13 @@ else:
             default=attrs.NOTHING if field.required else field.default, type=field.type
         )
 
-    def _reading(fields):
-        if not fields:
+    def _reading(keys):
+        """``keys`` has the name of each compared field, with the function that converts it, or None."""
+        if not keys:
             return lambda _: ()
-        if not any(field.eq_key for field in fields):
-            return attrgetter(*(field.name for field in fields))
-        readers = [(attrgetter(field.name), field.eq_key or _same) for field in fields]
+        if not any(keys.values()):
+            return attrgetter(*keys)
+        readers = [(attrgetter(name), key or _same) for name, key in keys.items()]
         return lambda self: tuple([key(read(self)) for read, key in readers])
 
     def _same(it):
