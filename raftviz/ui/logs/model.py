@@ -15,7 +15,7 @@ from raftviz.sim.events import Acted, Delivered, Lost
 from raftviz.sim.history import Moment, Record, hosts_at
 from raftviz.sim.host import Host, Status
 from raftviz.sim.members import members_of, role_in_cluster
-from raftviz.ui.logs.replication import Replication, check_of, replication_at, rules_at
+from raftviz.ui.logs.replication import Replication, ReplicationReader, check_of, rules_at
 
 NO_ENTRIES = "No entries yet."
 FIRST_LEADER_APPENDS = f"{NO_ENTRIES} The first leader will append an entry."
@@ -115,7 +115,7 @@ def table_at(moment: Moment, selected: int = 0) -> LogsTable:
     table = table_of(
         hosts, moment.last, moment.committed, selected, moment.naming, members.configuration
     )
-    replication = replication_at(moment, hosts)
+    replication = ReplicationReader(moment, hosts).replication(moment)
     last = max([table.last_index, *(one.entries[-1].index for one in replication.arrivals)])
     table = attrs.evolve(table, last_index=last, replication=replication)
     if moment.secrecy.hides_terms:
@@ -124,43 +124,73 @@ def table_at(moment: Moment, selected: int = 0) -> LogsTable:
     return attrs.evolve(table, shows_indexes=0 < selected == table.leader)
 
 
-def table_after(before: LogsTable, moment: Moment, hosts: Mapping[int, Host]) -> LogsTable:
-    """Return ``table_at(moment)``, but keep the rows of ``before`` that the last event has not changed.
+class TableSequence:
+    """Follows the moments of a run, in order. ``table`` always equals ``table_at`` of the last moment.
 
-    ``before`` is the table before this event, and ``hosts`` are the hosts after it.
+    The table keeps the rows that an event has not changed.
     """
-    last, committed = moment.last, moment.committed
-    has_terms = not moment.secrecy.hides_terms
-    if last is None or not (before.leader and has_terms and _keeps_roles(before, last)):
-        return table_at(moment)
-    replication, leads = replication_at(moment, hosts), hosts[before.leader].server
-    view, last_committed = leads.as_leader, committed.last_index
-    was = before.last_committed, before.replication.commit_us
-    has_same_commits = was == (last_committed, replication.commit_us)
-    rows, ends = [], [one.entries[-1].index for one in replication.arrivals]
-    for old in before.rows:
-        row, server = old, old.server
-        log = None if server == before.leader else leads.log
-        if not (
-            has_same_commits
-            and server != last.part
-            and old.leader_log is log
-            and old.next_index == view.next_index.get(server)
-            and old.match_index == view.match_index.get(server)
-        ):
-            row = _row(hosts[server], leads, last, committed, log, old.naming, None)
-        rows.append(row)
-        ends.append(_last_column(row))
-    leader = before.leader
-    return LogsTable(tuple(rows), leader, last_committed, max(ends), leader, replication)
 
+    def __init__(self, start: Moment) -> None:
+        self.table, self._secrecy = table_at(start), start.secrecy
+        self._hosts = hosts_at(start)
+        self._reader: ReplicationReader | None = None
 
-def _keeps_roles(table: LogsTable, record: Record) -> bool:
-    """Return whether an event has kept the roles, and whether all servers of a table are plain voters."""
-    before, after = record.before, record.after
-    for row in table.rows:
-        if row.gone is not None or row.role == "not a member" or row.log.configurations:
+    def follow(self, moment: Moment) -> bool:
+        """Read the next moment. Return False if the table is certainly the same."""
+        last, before, reader = moment.branch[moment.count - 1], self.table, self._reader
+        if isinstance(last.after, Host):
+            self._hosts[last.part] = last.after
+        is_same_secrecy, self._secrecy = moment.secrecy is self._secrecy, moment.secrecy
+        is_routine = is_same_secrecy and _keeps_roles(last)
+        if reader and not (is_routine and reader.follow(moment, last)):
+            reader = self._reader = None
+        if is_same_secrecy and is_unchanged_by(before, last):
             return False
+        table = self.table = self._table_after(moment, last, reader) if reader else table_at(moment)
+        if not (is_routine and table.leader) or moment.secrecy.hides_terms or _has_gone(table):
+            self._reader = None
+        elif not reader:
+            self._reader = ReplicationReader(moment, self._hosts)
+        return True
+
+    def _table_after(self, moment: Moment, last: Record, reader: ReplicationReader) -> LogsTable:
+        before, hosts, leader = self.table, self._hosts, self.table.leader
+        replication, committed = reader.replication(moment), reader.committed
+        leads, rows = hosts[leader].server, [*before.rows]
+        view, was = leads.as_leader, (before.last_committed, before.replication.commit_us)
+        has_commit = was != (committed.last_index, replication.commit_us)
+        for at, old in enumerate(rows):
+            server = old.server
+            log = None if server == leader else leads.log
+            if (
+                has_commit
+                or server == last.part
+                or (
+                    last.part == leader
+                    and (
+                        old.leader_log is not log
+                        or old.next_index != view.next_index.get(server)
+                        or old.match_index != view.match_index.get(server)
+                    )
+                )
+            ):
+                rows[at] = _row(hosts[server], leads, last, committed, log, old.naming, old.role)
+        end = max(map(_last_column, rows))
+        for one in replication.arrivals:
+            end = max(end, one.entries[-1].index)
+        return LogsTable(tuple(rows), leader, committed.last_index, end, leader, replication)
+
+
+def _has_gone(table: LogsTable) -> bool:
+    for row in table.rows:  # noqa: SIM110 - a generator takes three times as long
+        if row.gone is not None:
+            return True
+    return False
+
+
+def _keeps_roles(record: Record) -> bool:
+    """Return whether an event has kept the network, the members, and each server's role and term."""
+    before, after = record.before, record.after
     if record.part < 0 or before is after:
         return True
     return (
@@ -169,16 +199,16 @@ def _keeps_roles(table: LogsTable, record: Record) -> bool:
         and before.status is after.status
         and type(before.server.role) is type(after.server.role)
         and before.server.current_term == after.server.current_term
-        and not after.server.log.configurations
+        and before.server.log.configurations == after.server.log.configurations
     )
 
 
 def _last_column(row: LogRow) -> int:
-    return max(
-        row.log.last_index,
-        (row.next_index or 1) - 1,
-        row.gone.last_index if row.gone is not None else 0,
-    )
+    # This runs for each row after each event. With ``max``, it would take twice as long.
+    last, following = row.log.last_index, row.next_index
+    if following and following > last:
+        last = following - 1
+    return last if row.gone is None else max(last, row.gone.last_index)
 
 
 def is_unchanged_by(table: LogsTable, record: Record) -> bool:
@@ -195,7 +225,7 @@ def is_unchanged_by(table: LogsTable, record: Record) -> bool:
     for flight in flights:
         if type(flight.message) is AppendEntriesRequest and flight.message.entries:
             return False
-    if any(row.gone is not None for row in table.rows):
+    if _has_gone(table):
         return False
     if isinstance(before, Host) and isinstance(after, Host):
         return before is after or _shown_state(before) == _shown_state(after)
@@ -238,7 +268,15 @@ def table_of(
     newest = _leader(hosts, 0)
     log = hosts[newest].server.log if newest else None
     rows = tuple(
-        _row(host, leads, last, committed, None if host.id == newest else log, naming, members)
+        _row(
+            host,
+            leads,
+            last,
+            committed,
+            None if host.id == newest else log,
+            naming,
+            _role(host, members),
+        )
         for host in hosts.values()
     )
     return LogsTable(
@@ -268,7 +306,7 @@ def _row(
     committed: Committed,
     leader_log: Log | None,
     naming: Naming,
-    members: Configuration | None,
+    role: str,
 ) -> LogRow:
     server, log = host.server, _held(host)
     view = leads.role if leads is not None and type(leads.role) is Leader else None
@@ -290,7 +328,7 @@ def _row(
         host.unknown,
         leader_log,
         naming,
-        _role(host, members),
+        role,
     )
 
 

@@ -1,6 +1,7 @@
 """Finds how replication is going at one moment: entries in flight, consistency checks, and copies."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from operator import itemgetter
 
 import attrs
 
@@ -24,6 +25,8 @@ OLD_TERM = "old term"
 
 _MOST_FLIGHTS = 1_000
 """If more messages are in flight, the logs do not follow single messages, to save time."""
+
+_ORDER = itemgetter(0, 1)
 
 _LANDING = 0.3
 """Entries land in the follower's row during this last part of their flight."""
@@ -133,7 +136,7 @@ class Tally:
         return f"{name} knows of {known}, and {needs} {old_needed} and {new_needed}."
 
 
-@value
+@frequent_value
 class Replication:
     """What happens to the logs at one moment.
 
@@ -152,44 +155,118 @@ class Replication:
     lacks_leader: bool = False
 
 
-def replication_at(moment: Moment, hosts: Mapping[int, Host]) -> Replication:
-    """Return what happens to the logs. Omit all that would answer a question or reveal a hidden bug."""
-    flights = moment.branch.flights(moment.count)
-    variants, committed = moment.variants, moment.committed
-    hides_bug = bool(variants) and moment.hides_bug
-    concludes = not (hides_bug or moment.secrecy.hides_conclusions)
-    predicts = concludes and not moment.secrecy.hides_later_events and not moment.history.own_rules
-    rules = (rules_at(moment) if variants else RULES) if predicts else None
-    arrivals, answered = [], []
-    for flight in flights.values() if len(flights) <= _MOST_FLIGHTS else ():
+class ReplicationReader:
+    """Finds what happens to the logs. Omits all that would answer a question or reveal a hidden bug.
+
+    ``hosts`` are the hosts at the moment. The caller updates them before each call of ``follow``.
+    """
+
+    def __init__(self, moment: Moment, hosts: Mapping[int, Host]) -> None:
+        flights, variants = moment.branch.flights(moment.count), moment.variants
+        secrecy, own_rules = moment.secrecy, moment.history.own_rules
+        self._hosts, self._has_bug = hosts, bool(variants or own_rules)
+        self._hides_bug = bool(variants) and moment.hides_bug
+        self._concludes = not (self._hides_bug or secrecy.hides_conclusions)
+        predicts = self._concludes and not secrecy.hides_later_events and not own_rules
+        self._rules = (rules_at(moment) if variants else RULES) if predicts else None
+        self._leaders = [h.id for h in hosts.values() if h.is_up and type(h.server.role) is Leader]
+        self._leaders.sort(key=lambda leader: -hosts[leader].server.current_term)
+        self._lacks_leader = self._concludes and not any(
+            host.unknown & {"role", "status", "commit_index"} or type(host.server.role) is Leader
+            for host in hosts.values()
+        )
+        self._flights = {**flights}
+        self._arrivals: dict[int, Arrival] = {}
+        self._checks: dict[int, tuple[int, int, ConsistencyCheck]] = {}
+        """By the id of a response in flight: its cause, this id, and the check that it answers."""
+        self._writes: dict[int, list[tuple[int, int, ConsistencyCheck]]] = {}
+        """By server: the same for the checks that wait for its disk, with -1 instead of an id."""
+        self._is_crowded = len(flights) > _MOST_FLIGHTS
+        for flight in () if self._is_crowded else flights.values():
+            self._note_flight(moment, flight)
+        for host in hosts.values():
+            self._note_writes(moment, host)
+        self.committed = moment.committed
+        self._commit = _last_commit(moment, self.committed)
+        self._tallies = self._count_copies(moment)
+
+    def replication(self, moment: Moment) -> Replication:
+        """Return what happens at the moment that was read last."""
+        found = [*self._checks.values()]
+        for waiting in self._writes.values():
+            found += waiting
+        if check := _check_in(moment, moment.count - 1):
+            found.append((moment.count - 1, -1, check))
+        found.sort(key=_ORDER)
+        checks, responses = {}, set()
+        for _, response, check in () if self._hides_bug else found:
+            if self._hosts[check.follower].is_up:
+                checks[check.follower] = check
+                responses.add(response)
+        return Replication(
+            tuple(self._arrivals.values()),
+            tuple(checks.values()),
+            self._tallies,
+            *self._commit,
+            frozenset(responses),
+            self._lacks_leader,
+        )
+
+    def follow(self, moment: Moment, record: Record) -> bool:
+        """Read the next event, which must keep the network and the role, term and status of each server.
+
+        Return False if this is not possible. Then a new reader is needed.
+        """
+        flights, before, after = self._flights, record.before, record.after
+        for flight in record.flights:
+            if flight.id in flights:
+                return False
+            flights[flight.id] = flight
+            self._note_flight(moment, flight)
+        if (ended := record.ended) is not None:
+            flights.pop(ended, None)
+            self._arrivals.pop(ended, None)
+            self._checks.pop(ended, None)
+        if before is not after and type(before) is Host and type(after) is Host:
+            self._follow_host(moment, before, after)
+        return not self._is_crowded and len(flights) <= _MOST_FLIGHTS
+
+    def _follow_host(self, moment: Moment, before: Host, after: Host) -> None:
+        was, now = before.server, after.server
+        if before.disk is not after.disk:
+            self._note_writes(moment, after)
+        if was.log is not now.log:
+            for flight_id, arrival in self._arrivals.items():
+                if arrival.follower == now.id:
+                    self._note_flight(moment, self._flights[flight_id])
+        is_counting = now.id in self._leaders
+        if was.commit_index != now.commit_index or was.log is not now.log:
+            known, self.committed = self.committed, moment.committed
+            if [one[1] for one in known.logs] != [one[1] for one in self.committed.logs]:
+                self._commit, is_counting = _last_commit(moment, self.committed), True
+        if is_counting:
+            self._tallies = self._count_copies(moment)
+
+    def _note_flight(self, moment: Moment, flight: Flight) -> None:
         message = flight.message
         if type(message) is AppendEntriesResponse:
-            answered.append((flight.cause, flight.id))
+            if check := _check_in(moment, flight.cause):
+                self._checks[flight.id] = flight.cause, flight.id, check
         elif type(message) is AppendEntriesRequest and message.entries and not flight.unknown:
-            host = hosts.get(flight.target)
+            host = self._hosts.get(flight.target)
             if host is not None and "log" not in host.unknown and _can_arrive(flight, host):
-                arrivals.append(_arrival(flight, message, host, rules))
-    answered += [(write.cause, -1) for host in hosts.values() for write in host.disk.writes]
-    answered.append((moment.count - 1, -1))
-    checks, responses = {}, set()
-    for cause, response in () if hides_bug else sorted(answered):
-        if (check := _check_in(moment, cause)) and hosts[check.follower].is_up:
-            checks[check.follower] = check
-            responses.add(response)
-    leaders = [h for h in hosts.values() if h.is_up and type(h.server.role) is Leader]
-    lacks_leader = not leaders and not any(
-        host.unknown & {"role", "status", "commit_index"} or type(host.server.role) is Leader
-        for host in hosts.values()
-    )
-    has_bug = bool(variants or moment.history.own_rules)
-    return Replication(
-        tuple(arrivals),
-        tuple(checks.values()),
-        tuple(_tallies(moment, committed, leaders, has_bug=has_bug)) if concludes else (),
-        *_last_commit(moment, committed),
-        frozenset(responses),
-        concludes and lacks_leader,
-    )
+                self._arrivals[flight.id] = _arrival(flight, message, host, self._rules)
+
+    def _note_writes(self, moment: Moment, host: Host) -> None:
+        self._writes[host.id] = [
+            (write.cause, -1, check)
+            for write in host.disk.writes
+            if (check := _check_in(moment, write.cause))
+        ]
+
+    def _count_copies(self, moment: Moment) -> tuple[Tally, ...]:
+        leaders = map(self._hosts.__getitem__, self._leaders if self._concludes else ())
+        return tuple(_tallies(moment, self.committed, leaders, has_bug=self._has_bug))
 
 
 def _can_arrive(flight: Flight, receiver: Host) -> bool:
@@ -263,9 +340,9 @@ def check_of(record: Record) -> ConsistencyCheck | None:
 
 
 def _tallies(
-    moment: Moment, committed: Committed, leaders: list[Host], *, has_bug: bool
+    moment: Moment, committed: Committed, leaders: Iterable[Host], *, has_bug: bool
 ) -> Iterator[Tally]:
-    for host in sorted(leaders, key=lambda host: -host.server.current_term):
+    for host in leaders:
         server, log = host.server, host.server.log
         if host.unknown & {"log", "match_index", "commit_index", "current_term"}:
             continue

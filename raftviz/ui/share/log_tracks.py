@@ -6,13 +6,14 @@ each part of the scene is arranged only once for each situation, which is counte
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
+from operator import attrgetter, is_
 from typing import NamedTuple
 
+import attrs
 from PySide6.QtCore import QRectF
 
 from raftviz.raft.log import Log
-from raftviz.sim.history import Moment, hosts_at
-from raftviz.sim.host import Host
+from raftviz.sim.history import Moment
 from raftviz.sim.units import NEVER
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.logs.layout import LogGrid, entry_words, grid_for
@@ -20,10 +21,8 @@ from raftviz.ui.logs.model import (
     Cell,
     LogRow,
     LogsTable,
+    TableSequence,
     cells,
-    is_unchanged_by,
-    table_after,
-    table_at,
 )
 from raftviz.ui.logs.painter import paint_look
 from raftviz.ui.logs.pieces import Look, Piece, SnapshotLook, TextLook
@@ -32,6 +31,10 @@ from raftviz.ui.share.drawings import Drawings, Table, Track
 
 EARLIER_ENTRIES = 200
 """The maximum number of log entries from the time before its start that a page shows in each log."""
+
+
+_SHOWN = attrgetter(*attrs.fields_dict(LogRow).keys() - {"next_index", "match_index"})
+"""The values of a row that a page can show."""
 
 
 class _Messages(NamedTuple):
@@ -51,8 +54,8 @@ class LogTracks:
         self, drawings: Drawings, family: str, start: Moment, size: tuple[float, float]
     ) -> None:
         self._drawings, self._family, self._start_us = drawings, family, int(start.time_us)
-        self._moment, self._table = start, table_at(start)
-        self._hosts = hosts_at(start)
+        self._tables = TableSequence(start)
+        self._table = self._tables.table
         rows, (width, height) = self._table.rows, size
         while (grid := LogGrid.of(len(rows), width, height, 1.0)).row_count < len(rows):
             height += grid.pitch
@@ -100,13 +103,10 @@ class LogTracks:
 
     def note(self, count: int, moment: Moment) -> None:
         """Add the logs after the first ``count`` events of the page."""
-        before, old_grid, last = self._table, self._grid, moment.last
-        is_same_secrecy, self._moment = moment.secrecy is self._moment.secrecy, moment
-        if last and isinstance(last.after, Host):
-            self._hosts[last.part] = last.after
-        if count and last and is_same_secrecy and is_unchanged_by(before, last):
+        if count and not self._tables.follow(moment):
             return
-        table = self._table = table_after(before, moment, self._hosts)
+        before, old_grid = self._table, self._grid
+        table = self._table = self._tables.table
         if not (count and _has_same_columns(table, before)):
             self._grid = grid_for(table, old_grid.width, old_grid.height, 1.0)
         grid, scene = self._grid, LogsScene(table, self._grid)
@@ -121,7 +121,8 @@ class LogTracks:
         old_messages, self._messages = self._messages, _messages(table, first)
         for at, (row, old) in enumerate(zip(table.rows, before.rows, strict=True)):
             messages = self._messages.get(row.server)
-            if is_moved or row is not old or messages != old_messages.get(row.server):
+            is_changed = row is not old and not all(map(is_, _SHOWN(row), _SHOWN(old)))
+            if is_moved or is_changed or messages != old_messages.get(row.server):
                 self._note_row(count, scene, at, shape, messages)
                 start = self._first if not count else _first_change(row, old)
                 self._note_cells(count, at, old, min(start, first) if is_resized else start)

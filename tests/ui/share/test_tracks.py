@@ -10,7 +10,7 @@ from raftviz.sim.units import ms
 from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.logs.layout import grid_for
-from raftviz.ui.logs.model import table_at
+from raftviz.ui.logs.model import TableSequence, table_at
 from raftviz.ui.logs.scene import empty_note, logs_pieces
 from raftviz.ui.share import diagram_tracks, sentence_tracks
 from raftviz.ui.share.diagram_symbols import DiagramSymbols
@@ -45,6 +45,24 @@ at 600ms restart S3
 at 700ms damage S2
 at 800ms
 """
+MEMBERS = """cluster 5 seed=2 members=3 reads=lease
+requests every 60ms
+timeout S1
+at 200ms members S1 S2 S4 S5
+request get x from C2
+at 500ms partition S1 S2 | S3 S4 S5
+at 900ms heal
+at 1100ms
+"""
+MINORITY = """cluster 5 seed=6 loss=5% pre_vote={}
+requests every 150ms
+timeout S1
+at 100ms partition S1 S2 S3 | S4 S5
+at 500ms pause S5
+at 800ms resume S5
+at 1000ms heal
+at 1300ms
+"""
 STEADY = "cluster 5 seed=4\nrequests every 100ms\ntimeout S1\nat 2s"
 
 
@@ -60,9 +78,24 @@ def value_at(track, count: int):
     return track[2 * at - 1] if at else 0
 
 
-RUNS = pytest.mark.parametrize(
-    "run", [BUSY, SNAPSHOTS, "figure-7", "returning-server", "lost-entry"], ids=lambda run: run[:9]
-)
+SCRIPTS = {
+    "busy": BUSY,
+    "snapshots": SNAPSHOTS,
+    "members": MEMBERS,
+    "minority": MINORITY.format("off"),
+    "pre-votes": MINORITY.format("on"),
+}
+FILES = ["figure-7", "returning-server", "lost-entry"]
+RUNS = pytest.mark.parametrize("run", [*SCRIPTS.values(), *FILES], ids=[*SCRIPTS, *FILES])
+
+
+@RUNS
+def test_a_sequence_of_tables_equals_the_table_of_each_moment(run):
+    start, *moments = stretch_of(run).moments()
+    tables = TableSequence(start)
+    for moment in moments:
+        tables.follow(moment)
+        assert tables.table == table_at(moment), moment.count
 
 
 def ring_tracks(stretch):
