@@ -381,8 +381,8 @@
         const isFree = ([a, b]) => !taken.some(([x, y, w, h]) => Math.abs(b - y) < high + h && Math.abs(a - x) < wide + w);
         const [dx, dy] = [x2 - x1, y2 - y1];
         const part = clamp(((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1), 0, 1);
-        const away = ([a, b]) => Math.hypot(a - x, b - y);
-        const at = [[x1 + dx * part, y1 + dy * part]].find(isFree) ?? spots.sort((a, b) => away(a) - away(b)).slice(0, tried).find(isFree);
+        const away = ([a, b, more]) => Math.hypot(a - x, b - y) + more;
+        const at = [[x1 + dx * part, y1 + dy * part]].find(isFree) ?? spots.sort((a, b) => away(a) - away(b)).slice(0, tried).find(isFree)?.slice(0, 2);
         if (at) taken.push([...at, wide + gap, high + gap]);
         return at ? [[symbol, ...at, x, y, wide, high]] : [];
       });

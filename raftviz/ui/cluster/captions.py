@@ -43,7 +43,12 @@ _MOST_TILES = 2
 _STEPS = 12
 """The number of places that are tried along a link."""
 
+_DETOUR = 80.0
+
 Point = tuple[float, float]
+
+Spot = tuple[float, float, float]
+"""A free place, and by how many pixels it counts as farther from the message than it is."""
 
 
 def caption_face(
@@ -69,14 +74,18 @@ def caption(
     """Return a caption with the places where it covers no server or client, or None if there are none."""
     ends = min(source, target), max(source, target)
     places = _places(plan, *ends, 4 * ceil(face.half_w / 4), ceil(face.half_h))
-    return Caption(face, rank, *places) if places else None
+    if places is None:
+        return None
+    # Of two equally important captions, the one on an outer link comes first, because it has less room.
+    lane, spots, is_outer = places
+    return Caption(face, 2 * rank - is_outer, lane, spots)
 
 
 @lru_cache(maxsize=2048)
 def _places(
     plan: Layout, source: Address, target: Address, half_w: float, half_h: float
-) -> tuple[Line, tuple[Point, ...]] | None:
-    """Return the longest free stretch on or beside a link, and all free places near the link."""
+) -> tuple[Line, tuple[Spot, ...], bool] | None:
+    """Return the longest free stretch on or beside a link, the free places near it, and whether it is an outer link."""
     link = Line(*plan.spot(source)[:2], *plan.spot(target)[:2])
     (ux, uy), reach = link.direction, TIMER_REACH * plan.radius
     # At this distance, the caption touches the link with its edge.
@@ -93,19 +102,18 @@ def _places(
                 return None
         return x, y
 
-    lane, spots = None, list[Point]()
-    # Inside of the ring, a caption of an outer link would seem to belong to another link.
+    lane, spots = None, list[Spot]()
     out = _outer_side(plan, link)
     for shift in (
         0.0,
         *(side * far for far in (0.55, 1.1, 1.8) for side in (out or 1, -out or -1)),
     ):
-        if shift * out < -1 and len(spots) > 1:
-            continue
         points = (link.at(step / _STEPS) for step in range(1, _STEPS))
         row = [place(x - uy * shift * aside, y + ux * shift * aside) for x, y in points]
         runs = [[*filter(None, run)] for is_free, run in groupby(row, bool) if is_free]
-        spots += filter(None, row[::2] if shift else row)
+        # Inside of the ring, a caption of an outer link would seem to belong to another link.
+        detour = _DETOUR if shift * out < -1 else 0.0
+        spots += [(*at, detour) for at in (row[::2] if shift else row) if at]
         if lane is None and runs:
             longest = max(runs, key=len)
             # At the ends, the caption would hide the head of the arrow.
@@ -113,8 +121,8 @@ def _places(
             lane = Line(*longest[0], *longest[-1])
     # Between close servers, only the middle of the ring has room.
     inward = Line(*link.at(0.5), plan.ring.x, plan.ring.y)
-    spots += filter(None, (place(*inward.at(part)) for part in (0.4, 0.6, 0.8, 1.0)))
-    return (lane or Line(*spots[0], *spots[0]), tuple(spots)) if spots else None
+    spots += [(*at, _DETOUR) for part in (0.4, 0.6, 0.8, 1.0) if (at := place(*inward.at(part)))]
+    return (lane or Line(*spots[0][:2], *spots[0][:2]), tuple(spots), out != 0) if spots else None
 
 
 def _outer_side(plan: Layout, link: Line) -> int:
@@ -137,8 +145,8 @@ def placed(
         wide, high = one.face.half_w, one.face.half_h
         at = _first_free((one.lane.nearest(x, y),), wide, high, taken)
         if at is None:
-            others = sorted([(hypot(a - x, b - y), a, b) for a, b in one.spots])[:MOST_TRIED]
-            at = _first_free([(a, b) for _, a, b in others], wide, high, taken)
+            others = sorted([(hypot(a - x, b - y) + more, a, b) for a, b, more in one.spots])
+            at = _first_free([(a, b) for _, a, b in others[:MOST_TRIED]], wide, high, taken)
         if at is not None:
             taken.append((*at, wide + GAP, high + GAP))
             signs.append(CaptionSign(flight_id, one.face, *at, x, y))

@@ -66,7 +66,7 @@ class Caption:
     face: CaptionFace
     rank: int
     lane: Line
-    spots: tuple[tuple[float, float], ...]
+    spots: tuple[tuple[float, float, float], ...]
 
 
 @frequent_value

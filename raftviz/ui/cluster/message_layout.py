@@ -38,7 +38,7 @@ MOST_WITH_TAGS = 1_000
 These symbols have no caption and no fading line behind them.
 """
 
-FALL_US = ms(40)
+FALL_US = ms(20)
 """The simulated time in µs for which a lost message stays visible."""
 
 _MOST_RECORDS = 3_000
@@ -178,10 +178,9 @@ def way_of(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
     if words and min(flight.source, flight.target) < 0:
         words = _with_server(plan, flight, words, moment.naming)
     look = face(shape, getattr(message, "term", 0), plan.message, held=held, says=words is not None)
-    line = _lane(plan, flight.source, flight.target)
+    line, squeeze = _path(plan, moment, flight)
     since = flight.since_us if flight.since_us >= 0 else flight.sent_us
     span = flight.arrives_us - since
-    squeeze = _squeeze(plan, moment, flight)
     term = 0 if moment.secrecy.hides_terms else look.term
     return Way(
         flight.id,
@@ -240,28 +239,29 @@ def _lane(plan: Layout, source: Address, target: Address) -> Line:
     return Line(*line.at(clear), *line.at(1 - clear))
 
 
-def _squeeze(plan: Layout, moment: Moment, flight: Flight) -> float:
-    """Return a factor for the path of a message, so that the message stops where the link is cut.
+def _path(plan: Layout, moment: Moment, flight: Flight) -> tuple[Line, float]:
+    """Return the path of a message, which ends where its link is cut, and a factor for its progress.
 
-    If the link was cut after the message was sent, return 1. Otherwise the message would suddenly
-    change its position.
+    If the link was cut after the message was sent, the path stays whole. Otherwise the message would
+    suddenly change its position.
     """
+    line = _lane(plan, flight.source, flight.target)
     if isinstance(flight, HeldFlight):
         # The user holds this message, so its ``lost_us`` is None. Use the message as it was before
         # the user held it.
         flight = flight.caught
     if flight.lost_us is None or flight.lost_why != "cut":
-        return 1.0
+        return line, 1.0
     network = moment.history.network_at(moment.branch, flight.cause)
     end = flight.position(flight.lost_us)
     if end <= 0 or not network.is_cut(flight.source, flight.target):
-        return 1.0
+        return line, 1.0
     crossing = partition_crossing(plan, network, flight.source, flight.target)
-    return (0.5 if crossing is None else crossing) / end
+    return Line(line.x1, line.y1, *line.at(0.5 if crossing is None else crossing)), 1 / end
 
 
 def _latest(branch: Branch, count: int) -> Iterable[Record]:
-    """Return the events of the last 40 ms of simulated time, newest first.
+    """Return the events of the last ``FALL_US`` of simulated time, newest first.
 
     ``count`` is the number of events up to the current time.
     """
@@ -329,9 +329,9 @@ def _fallen(plan: Layout, way: Way, part: float, age: float, *, reduced_motion: 
     if reduced_motion:
         return LostSign(way, x, y, x, y, 1.0)
     # Let the lost message fall towards the center of the ring, because the labels are outside the
-    # ring.
+    # ring. It stays at its cross, or it would look like a message in flight.
     ux, uy = way.line.direction
     side = (plan.ring.x - x) * -uy + (plan.ring.y - y) * ux
     turn = side if abs(side) > 0.12 * plan.ring.b else ux
-    depth = (2.6 if turn > 0 else -2.6) * plan.message * age * age
+    depth = (0.6 if turn > 0 else -0.6) * plan.message * age * age
     return LostSign(way, x - uy * depth, y + ux * depth, x, y, 1.0 - age * age)

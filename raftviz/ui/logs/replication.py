@@ -28,7 +28,7 @@ _MOST_FLIGHTS = 1_000
 
 _ORDER = itemgetter(0, 1)
 
-_LANDING = 0.3
+_LANDING = 0.15
 """Entries land in the follower's row during this last part of their flight."""
 
 
@@ -36,7 +36,7 @@ _LANDING = 0.3
 class Arrival:
     """Entries that are on their way from a leader to a follower.
 
-    If the follower's present log lets it accept them, they land from ``lands_us`` to ``arrives_us``.
+    If the follower's present log lets it append them, they land from ``lands_us`` to ``arrives_us``.
     Otherwise, ``lands_us`` is ``NEVER``. The follower will delete its entries from ``conflict`` on,
     unless this index is 0.
     """
@@ -298,7 +298,8 @@ def _arrival(
         return Arrival(flight.source, flight.target, request.entries)
     deletes = rules.merge_entries is RULES.merge_entries
     conflict = (first_conflict(server.log, request.entries) or 0) if deletes else 0
-    lands = flight.lost_us is None and flight.arrives_us < NEVER
+    # A landing tile would hide the entry that it is about to replace.
+    lands = flight.lost_us is None and flight.arrives_us < NEVER and not conflict
     lands_us = flight.time_of(1 - _LANDING) if lands else NEVER
     return Arrival(
         flight.source, flight.target, request.entries, lands_us, flight.arrives_us, conflict

@@ -216,7 +216,7 @@ class LogsScene:
         grid, row = self.grid, self.table.rows[at]
         for index, (entry, lands_us, arrives_us) in self.arriving(row).items():
             if lands_us < NEVER:
-                motion = Motion(lands_us, arrives_us, 0.8 * grid.column, 0.0, appears=True)
+                motion = Motion(lands_us, arrives_us, 0.25 * grid.column, 0.0, appears=True)
                 look = TileLook(_plain(entry), has_term=row.shows_terms)
                 yield Piece(look, grid.cell(index, grid.y(at)), motion)
 

@@ -126,7 +126,7 @@ def test_the_message_of_a_client_keeps_its_caption_in_a_crowd():
 @pytest.mark.parametrize("servers", [3, 5, 9])
 def test_captions_cover_no_server_no_label_and_no_other_caption(servers, reduced_motion):
     seen, count = world(servers, loss=0.1, requests_us=ms(40), seed=servers), 0
-    for step in range(150):
+    for step in range(180):
         seen.run_until(ms(140 + 5 * step))
         if step == 70:
             perform(seen, acts.Partition(((1,), tuple(range(2, servers + 1)))))
@@ -151,3 +151,9 @@ def test_a_caption_hides_no_heartbeat():
             assert not sign.box.contains(dot.x, dot.y)
             beside += sign.box.grown(10, 10).contains(dot.x, dot.y)
     assert beside
+
+
+def test_the_arrow_of_a_message_ends_at_the_partition_that_will_lose_it():
+    shown = shown_after("cluster 5 seed=1\npartition S1 S2 | S3 S4 S5\ntimeout S1\nrun 4ms")
+    ends = [(route.line.x2, route.line.y2) for route in shown.routes]
+    assert sum(min(wall.distance(*end) for wall in shown.walls) < 10 for end in ends) == 3

@@ -49,7 +49,7 @@ def _in_flight(seen: World) -> tuple[int, int, int]:
 
 
 def test_a_message_is_in_the_middle_of_its_link_after_half_its_latency() -> None:
-    seen = quiet_world()
+    seen = step_until(world(until_ms=1_000), lambda it: len(it.flights) >= 4)
     number, sent, arrives = _in_flight(seen)
     half = picture(seen, (sent + arrives) / 2).message(number)
     assert half is not None
