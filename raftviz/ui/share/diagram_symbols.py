@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from itertools import islice
 
+import attrs
 from PySide6.QtGui import QPainter
 
 from raftviz.ui.cluster import message_data, shapes, symbol_data
@@ -10,12 +11,17 @@ from raftviz.ui.cluster.message_data import Way
 from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.shapes import Shape
 from raftviz.ui.common.geometry import Box, Line
-from raftviz.ui.common.theme import Theme
+from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.help.legend_model import TITLES
 from raftviz.ui.share.drawings import Drawings
 
 Spot = tuple[float, ...]
 """The number of a symbol and its position. For a timer, its knob, its radius and its fraction follow."""
+
+
+def _same_color(term: int) -> int:
+    """Return the first term with the color of this term. Symbols of these terms can share a drawing."""
+    return (term - 1) % len(LIGHT.terms) + 1 if term > 0 else term
 
 
 class DiagramSymbols:
@@ -68,9 +74,12 @@ class DiagramSymbols:
 
     def servers(self, picture: ClusterPicture) -> Iterator[Spot]:
         """Yield the servers without their timers."""
-        for sign in picture.servers:
-            face = sign.face
-            yield self._spot(shapes.server(face), sign.x, sign.y, f"{face.name}: {face.words}")
+        return (self.server(sign.face, sign.x, sign.y) for sign in picture.servers)
+
+    def server(self, face: symbol_data.ServerFace, x: float, y: float) -> Spot:
+        """Return a server without its timer."""
+        key = attrs.evolve(face, id=0, term=_same_color(face.term))
+        return self._spot(shapes.server(face)._replace(key=key), x, y, f"{face.name}: {face.words}")
 
     def timer(self, sign: symbol_data.ServerSign) -> Spot:
         """Return the timer of a server, without its fraction."""
@@ -90,7 +99,8 @@ class DiagramSymbols:
         """Return the number of the symbol for the caption of a message."""
         # A tile does not show the index of its entry, so entries at different indexes can share a drawing.
         tiles = [(one.text, one.term, one.configuration, is_done) for one, is_done in face.tiles]
-        key = "caption", face.shape, face.words, face.term, face.font, face.half_w, *tiles
+        term = _same_color(face.term), str(face.term or "")
+        key = "caption", face.shape, face.words, *term, face.font, face.half_w, *tiles
         return self._drawings.known(key) or self.number(
             shapes.caption(face)._replace(key=key),
             " ".join([face.words, *(one[0] for one in tiles)]),
@@ -98,6 +108,7 @@ class DiagramSymbols:
 
     def route(self, route: message_data.Route) -> int:
         """Return the number of the symbol for the arrow from a sender to a receiver."""
+        route = route._replace(term=_same_color(route.term))
         box = route.line.box.grown(route.size, route.size)
         return self._drawings.symbol(
             route, box, lambda p, theme: shapes.paint_route(p, route, theme)
@@ -105,6 +116,7 @@ class DiagramSymbols:
 
     def tail(self, way: Way, length: float) -> int:
         """Return the number of the symbol for the line behind a message. The message is at its point (0, 0)."""
+        way = attrs.evolve(way, face=attrs.evolve(way.face, term=_same_color(way.face.term)))
         shape, (ux, uy) = shapes.tail(way, length), way.line.direction
         x, y = -ux * length / 2, -uy * length / 2
 

@@ -3,16 +3,21 @@
 The positions come from ``cluster_picture``.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Hashable
 from operator import attrgetter
+
+import attrs
 
 from raftviz.sim.history import Moment
 from raftviz.sim.host import Host
 from raftviz.sim.units import NEVER
+from raftviz.ui.cluster.layout import layout
 from raftviz.ui.cluster.picture import ClusterPicture
-from raftviz.ui.cluster.scene import cluster_picture, trajectories, with_clients
+from raftviz.ui.cluster.scene import cluster_picture, with_clients
+from raftviz.ui.cluster.symbol_data import ServerSign
 from raftviz.ui.help.legend_model import kinds_in
-from raftviz.ui.share.diagram_symbols import DiagramSymbols
+from raftviz.ui.share.diagram_symbols import DiagramSymbols, Spot
 from raftviz.ui.share.drawings import Table, Track
 from raftviz.ui.share.message_tracks import MessageTracks
 from raftviz.ui.share.ring_changes import RingChanges
@@ -42,9 +47,13 @@ class DiagramTracks:
         self._servers = Track()
         self._faces: dict[Hashable, int] = {}
         """The list of the servers' symbols, by the ``writers`` of ``RingChanges``."""
+        self._writers: frozenset[int] = frozenset()
+        self._signs: dict[int, ServerSign] = {}
+        self._spots: dict[int, dict[bool, Spot]] = {}
+        """The symbol of each server, by whether the server is writing to its disk."""
         self._rings: dict[int, int] = {}
         """The list with the symbols of each server's timer."""
-        self._timers: dict[int, Track] = {}
+        self._timers: dict[int, Track] = defaultdict(Track)
         self._taken = Track()
         self._messages = MessageTracks(symbols, start_us, self.kinds)
 
@@ -69,25 +78,30 @@ class DiagramTracks:
     def note(self, count: int, moment: Moment, broken: dict[int, str]) -> None:
         """Add the diagram after the first ``count`` events of the page."""
         changes, last = self._changes, moment.last
-        is_new = changes.follow(moment, broken)
-        if is_new:
-            self._faces.clear()
-            self._plan = trajectories(moment, self._size, self._text_scale).plan
-        if changes.writers not in self._faces:
-            picture = cluster_picture(
-                moment, moment.time_us, self._size, broken=broken, text_scale=self._text_scale
-            )
-            self._note_layers(count, picture)
-            self._note_servers(picture)
+        if changes.follow(moment, last, broken):
+            self._arrange(count, moment, broken)
         elif self._picture and last and last.part < 0:
             self._note_layers(count, with_clients(self._picture, self._plan, moment))
-        self._servers.note(count, self._faces[changes.writers])
-        if is_new:
-            for host in moment.state.hosts.values():
-                self._note_timer(count, host)
-        elif last and isinstance(last.after, Host):
+        elif last and isinstance(last.after, Host) and last.after is not last.before:
             self._note_timer(count, last.after)
-        self._messages.note(count, moment, self._plan)
+        if changes.writers is not self._writers:
+            self._note_servers(count)
+        self._messages.note(count, moment, last, self._plan)
+
+    def _arrange(self, count: int, moment: Moment, broken: dict[int, str]) -> None:
+        state, size, scale = moment.state, self._size, self._text_scale
+        self._plan = layout(size, tuple(state.hosts), tuple(state.clients), scale)
+        picture = cluster_picture(moment, moment.time_us, size, broken=broken, text_scale=scale)
+        self._note_layers(count, picture)
+        self.kinds.update(kinds_in(picture))
+        self._faces.clear()
+        for sign in picture.servers:
+            shown = self._signs.get(sign.id)
+            if shown is None or (shown.face, shown.x, shown.y) != (sign.face, sign.x, sign.y):
+                self._signs[sign.id], self._spots[sign.id] = sign, {}
+                self._rings[sign.id] = self._lists.number(self._symbols.timer(sign))
+            self._note_timer(count, state.hosts[sign.id])
+        self._note_servers(count)
 
     def _note_layers(self, count: int, picture: ClusterPicture) -> None:
         known, number = len(self._lists), self._lists.number
@@ -103,16 +117,22 @@ class DiagramTracks:
             self.kinds.update(kinds_in(picture))
         self._picture = picture
 
-    def _note_servers(self, picture: ClusterPicture) -> None:
-        known, number = len(self._lists), self._lists.number
-        self._faces[self._changes.writers] = number(tuple(self._symbols.servers(picture)))
-        self._rings = {sign.id: number(self._symbols.timer(sign)) for sign in picture.servers}
-        if len(self._lists) > known:
-            self.kinds.update(kinds_in(picture))
+    def _note_servers(self, count: int) -> None:
+        writers = self._writers = self._changes.writers
+        if writers not in self._faces:
+            for server, spots in self._spots.items():
+                if (writes := server in writers) not in spots:
+                    sign = self._signs[server]
+                    face = attrs.evolve(sign.face, unwritten=writes)
+                    spots[writes] = self._symbols.server(face, sign.x, sign.y)
+            shown = [spots[server in writers] for server, spots in self._spots.items()]
+            self._faces[writers] = self._lists.number(tuple(shown))
+            self.kinds.update(["unwritten"] if writers else ())
+        self._servers.note(count, self._faces[writers])
 
     def _note_timer(self, count: int, host: Host) -> None:
         timer = None
         if host.is_up and host.timer_us < NEVER:
             since_us = host.timer_from_us
             timer = self._rings[host.id], since_us - self._start_us, host.timer_us - since_us
-        self._timers.setdefault(host.id, Track()).note(count, timer)
+        self._timers[host.id].note(count, timer)

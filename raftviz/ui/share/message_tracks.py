@@ -5,7 +5,7 @@ from collections.abc import Hashable
 import attrs
 
 from raftviz.sim.events import Acted, Lost
-from raftviz.sim.history import Moment
+from raftviz.sim.history import Moment, Record
 from raftviz.sim.units import NEVER
 from raftviz.ui.cluster import captions, message_layout, shapes
 from raftviz.ui.cluster.layout_types import Layout
@@ -53,9 +53,9 @@ class MessageTracks:
             "dots": (captions.MOST_UNCOVERED, captions.DOT_ROOM, captions.DOT_STEPS),
         }
 
-    def note(self, count: int, moment: Moment, plan: Layout) -> None:
-        """Add the messages after the first ``count`` events of the page."""
-        last, laid, self._count = moment.last, self._laid, count
+    def note(self, count: int, moment: Moment, last: Record | None, plan: Layout) -> None:
+        """Add the messages after the first ``count`` events of the page. The last of them is ``last``."""
+        laid, self._count = self._laid, count
         if (
             last is None
             or laid is None
