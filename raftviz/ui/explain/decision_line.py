@@ -3,12 +3,13 @@
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from PySide6.QtGui import QFont, QFontMetrics
-from PySide6.QtWidgets import QLayout, QSizePolicy, QWidget
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPaintEvent
+from PySide6.QtWidgets import QLabel, QLayout, QSizePolicy, QWidget
 
 from raftviz.ui.common.fonts import changed_font
+from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.stylesheet import set_style_property
-from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import row_layout
 from raftviz.ui.widgets.plain_text import set_plain
 
@@ -22,14 +23,41 @@ _Texts = tuple[str, str, str, str]
 """The first steps, the step that matters most, the later steps, and the result."""
 
 
+class _Part(QLabel):
+    """A part of the line, with the height and the baseline of its own font.
+
+    Signs such as ✓ can come from another font with much higher lines. A usual label would grow with
+    them, and its text would stand lower than the text of its neighbors.
+    """
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setTextFormat(Qt.TextFormat.PlainText)
+
+    def sizeHint(self) -> QSize:
+        """Return the width of the text and the height of the font."""
+        metrics = self.fontMetrics()
+        return QSize(metrics.horizontalAdvance(self.text()) + 1, metrics.height())
+
+    def minimumSizeHint(self) -> QSize:
+        """Return the size of the whole text."""
+        return self.sizeHint()
+
+    @guarded
+    def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
+        """Paint the text in the middle of the label's height."""
+        metrics = self.fontMetrics()
+        baseline = (self.height() - metrics.height()) // 2 + metrics.ascent()
+        with QPainter(self) as painter:
+            painter.drawText(0, baseline, self.text())
+
+
 class DecisionLine(QWidget):
     """Shows steps in one line. The step that failed is bold, and a step that a bug has changed is red."""
 
     def __init__(self) -> None:
         super().__init__()
-        self._labels = [text_label(wraps=False) for _ in range(4)]
-        for label in self._labels:
-            label.setIndent(0)
+        self._labels = [_Part() for _ in range(4)]
         row = row_layout(self, *self._labels, None, margins=0, spacing=0)
         row.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
