@@ -29,7 +29,7 @@ class Rows:
     @property
     def lanes(self) -> Lanes:
         """The area between the top of the chart and the time axis."""
-        top = 14 * self.style.unit
+        top = 10 * self.style.unit
         return Lanes(1, top, max(self.height - top - self.style.axis, 1.0), 1.0)
 
     @property
@@ -39,8 +39,9 @@ class Rows:
 
     @property
     def pitch(self) -> float:
-        """The distance between two rows in pixels."""
-        return 28 * self.style.unit
+        """The distance between two rows in pixels. In a low chart, the rows are closer together."""
+        unit = self.style.unit
+        return min(max(19 * unit, self.lanes.height / 3), 28 * unit)
 
     def y(self, row: int) -> float:
         """Return the vertical center of a row."""

@@ -217,7 +217,7 @@ def _same(operations: Operations, chosen: Operation) -> Operation | None:
     return there if same else None
 
 
-_LOWEST_CHART = 80
+_LOWEST_CHART = 68
 """The minimum height of the chart in pixels, with room for one client and the time axis."""
 
 

@@ -37,8 +37,8 @@ def palette_of(theme: Theme) -> QPalette:
 _SHEET = Template("""\
 QMainWindow, QDialog { background: $window; }
 QToolTip { color: $text; background: $surface; border: 1px solid $edge; padding: 6px; }
-QMenuBar { background: $surface; color: $muted; padding: 2px 8px; }
-QMenuBar::item { padding: 4px 10px; background: transparent; border-radius: 6px; }
+QMenuBar { background: $surface; color: $muted; padding: 0 4px; }
+QMenuBar::item { padding: 3px 10px; background: transparent; border-radius: 6px; }
 QMenuBar::item:selected { background: $accent_soft; color: $text; }
 QMenu { background: $surface; color: $text; border: 1px solid $edge; padding: 6px; }
 QMenu::item { padding: 5px 28px 5px 14px; border-radius: 6px; }
@@ -50,20 +50,22 @@ QStatusBar QToolButton { background: transparent; color: $accent; border: 1px so
     border-radius: 4px; padding: 0 6px; font-weight: 600; }
 QStatusBar QToolButton:hover, QStatusBar QToolButton:focus { border: 1px solid $accent;
     padding: 0 6px; }
-QMainWindow::separator { background: $window; width: 8px; height: 8px; }
+QMainWindow::separator { background: $window; width: 6px; height: 6px; }
 QTabBar { background: $window; qproperty-drawBase: 0; qproperty-elideMode: ElideNone;
     qproperty-usesScrollButtons: true; }
-QTabBar::tab { background: transparent; color: $muted; border: none; padding: 5px 7px;
-    margin: 4px 0px 2px 0px; border-radius: 6px; }
+QTabBar::tab { background: transparent; color: $muted; border: none; padding: 3px 7px;
+    margin: 0px 0px 2px 0px; border-radius: 6px; }
 QTabBar::tab:first { margin-left: 10px; }
 QTabBar::tab:selected { background: $accent_soft; color: $accent; font-weight: 600; }
 QTabBar::tab:hover:!selected { color: $text; }
-QTabBar::tab:focus { border: 2px solid $accent; padding: 3px 5px; }
+QTabBar::tab:focus { border: 2px solid $accent; padding: 1px 5px; }
 QToolButton#more-tabs { color: $muted; background: $window; border: 1px solid transparent;
     border-radius: 6px; padding: 0 2px; }
 QToolButton#more-tabs:hover, QToolButton#more-tabs:focus { color: $text; border-color: $accent; }
 QToolButton#more-tabs::menu-indicator { image: none; width: 0; }
 QFrame#transport { background: $surface; border: none; border-bottom: 1px solid $edge; }
+#transport QToolButton { padding: 3px 12px; }
+#transport QToolButton:focus { padding: 2px 11px; }
 QFrame[card="true"] { background: $surface; border: 1px solid $edge; border-radius: 10px; }
 QFrame[card="true"][focused="true"] { border: 2px solid $accent; }
 QFrame[step="true"][here="true"] { border-left: 3px solid $accent; }
@@ -88,7 +90,7 @@ QLabel[tone="broken"] { color: $broken; font-weight: 600; }
 QLabel#note { background: $raised; border: 1px solid $edge; border-radius: 8px; padding: 12px; }
 QLabel#hint { background: $accent_soft; border: 1px solid $accent; border-radius: 8px;
     padding: 5px 12px; }
-QDockWidget::title { background: $raised; padding: 5px 10px; }
+QDockWidget::title { background: $raised; padding: 2px 10px; }
 QPushButton, QToolButton { background: $raised; color: $text; border: 1px solid $edge;
     border-radius: 8px; padding: 6px 12px; }
 QToolButton[compact="true"] { padding: 1px 10px; border-radius: 6px; }
@@ -100,9 +102,9 @@ QPushButton:disabled, QToolButton:disabled { color: $faint; }
 QPushButton:focus, QToolButton:focus { border: 2px solid $accent; padding: 5px 11px; }
 QPushButton[primary="true"], QToolButton[primary="true"] { background: $accent; color: $on_accent;
     border-color: $accent; font-weight: 600; }
-QToolButton#time { background: transparent; border-color: transparent; padding: 6px 8px; }
+QToolButton#time { background: transparent; border-color: transparent; padding: 3px 8px; }
 QToolButton#time:hover { border-color: $muted; }
-QToolButton#time:focus { border-color: $accent; padding: 5px 7px; }
+QToolButton#time:focus { border-color: $accent; padding: 2px 7px; }
 QToolButton#pill, QToolButton#present { color: $accent; background: $accent_soft;
     border: 1px solid transparent; border-radius: 11px; padding: 2px 10px; font-weight: 600; }
 QToolButton#pill:hover, QToolButton#present:hover { border-color: $accent; }

@@ -75,7 +75,7 @@ class PlaybackToolbar(QFrame):
         self.acts = ActionButtons(len(_ACTS[""]))
         state = self.speed, self.time, self.pill, self.present
         parts = *playback, *state, None, self.acts
-        row_layout(self, *parts, margins=(GAP, 8, GAP, 8), spacing=_SPACING)
+        row_layout(self, *parts, margins=(GAP, 2, GAP, 4), spacing=_SPACING)
         for command in _ICONS:
             actions[command].enabledChanged.connect(self.show_acts)
         context.session.selection_changed.connect(self.show_acts)

@@ -98,9 +98,23 @@ def area_size(window: QMainWindow, dock: QDockWidget) -> QSize:
     """Return the size of the area in which an open dock is, with the tabs."""
     # Qt gives the docks behind other tabs a negative position, and does not update their sizes.
     front = next((one for one in window.tabifiedDockWidgets(dock) if one.x() >= 0), dock)
+    return front.size() + QSize(0, _tabs_height(window, dock))
+
+
+def least_area_height(window: QMainWindow, dock: QDockWidget) -> int:
+    """Return the minimum height of the area in which a dock is, with the tabs.
+
+    Qt accepts a lower height, but the dock then covers what is below it.
+    """
+    docks = (dock, *window.tabifiedDockWidgets(dock))
+    heights = (one.minimumSizeHint().height() for one in docks if not one.isHidden())
+    return max(heights, default=0) + _tabs_height(window, dock)
+
+
+def _tabs_height(window: QMainWindow, dock: QDockWidget) -> int:
     bars = (bar for bar in _bars_of(window) if not bar.isHidden())
     own = (bar for bar in bars if dock.windowTitle() in map(bar.tabText, range(bar.count())))
-    return front.size() + QSize(0, next((bar.height() for bar in own), 0))
+    return next((bar.sizeHint().height() for bar in own), 0)
 
 
 def tabify(window: QMainWindow, first: QDockWidget, dock: QDockWidget) -> None:

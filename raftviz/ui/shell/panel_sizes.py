@@ -8,12 +8,12 @@ from PySide6.QtCore import Qt
 
 from raftviz.raft.immutable import value
 from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
-from raftviz.ui.shell.docks import area_size, is_docked, resize_docks, settle
+from raftviz.ui.shell.docks import area_size, is_docked, least_area_height, resize_docks, settle
 from raftviz.ui.shell.panel_table import PANELS, Place
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.widgets.dock import GAP, SEPARATOR, Dock
 
-_WIDTHS = {EXPLORE: (300, 0.235, 380), LESSON: (340, 0.285, 560), PRESENTER: (280, 0.24, 560)}
+_WIDTHS = {EXPLORE: (300, 0.235, 380), LESSON: (320, 0.25, 560), PRESENTER: (280, 0.24, 560)}
 """For each layout, the width of the panels beside the stage at normal text size.
 
 The values are the minimum in pixels, a fraction of the window's width, and the maximum in pixels.
@@ -25,8 +25,8 @@ _MOST_WIDTH = 0.4
 _LEAST_HEIGHT, _MOST_HEIGHT = 120, 220
 """The limits for the default height of the panels below the stage, in pixels at normal text size."""
 
-_STAGE_AREA = 0.5
-"""The fraction of the window's area that the default sizes leave to the stage with its sentence."""
+_STAGE_AREA, _LEAST_STAGE_AREA = 0.521, 0.502
+"""The fraction of the window's area for the stage with its sentence: by default, and during a step."""
 
 _LEAST_STAGE_WIDTH, _LEAST_STAGE_HEIGHT = 0.45, 320
 """The minimum size of the stage: a fraction of the window's width, and a height in pixels."""
@@ -41,9 +41,11 @@ class RoomBelow:
     height: int
     leaves: int = 400
     """The stage with its sentence keeps this height, even if the request is then not met."""
+    leaves_half: bool = True
+    """Whether the stage also keeps half of the window, if the default sizes give it so much."""
 
 
-_FOR_TAB = RoomBelow(200)
+_FOR_TAB = RoomBelow(200, leaves_half=False)
 """The room for a panel that covers the timeline."""
 
 
@@ -107,10 +109,11 @@ class PanelSizes:
         defaults = {place: self._default(layout, place) for place in Place}
         for place, default in defaults.items():
             size = default * self._factors.get((layout, place), 1.0)
-            if place is Place.BELOW_STAGE and room is not None:
-                needed = min(room.height * self.text_scale, self._height() - room.leaves)
-                size, is_raised = max(size, needed), needed > size
             docks = self._docks(place)
+            if place is Place.BELOW_STAGE and docks:
+                needed = 0 if room is None else self._granted(layout, room)
+                is_raised = needed > size
+                size = max(size, needed, least_area_height(window, docks[0]))
             resize_docks(window, docks[:1], [round(size)] * len(docks[:1]), _ALONG[place])
             settle()
         own = [Place.BESIDE_STAGE] if is_raised else Place
@@ -123,9 +126,21 @@ class PanelSizes:
         width = max(1.0, min(width, _MOST_WIDTH * window.width()))
         if place is Place.BESIDE_STAGE:
             return width
-        stage_width = max(1.0, window.width() - width - SEPARATOR - GAP)
-        spare = self._height() - _STAGE_AREA * window.width() * window.height() / stage_width
-        return min(max(_LEAST_HEIGHT * (2 + scale) / 3, spare - 1), _MOST_HEIGHT * scale)
+        spare = self._spare(layout, _STAGE_AREA)
+        return min(max(_LEAST_HEIGHT * (2 + scale) / 3, spare), _MOST_HEIGHT * scale)
+
+    def _granted(self, layout: str, room: RoomBelow) -> float:
+        """Return the height in pixels that the panels below the stage get for a request."""
+        height = min(room.height * self.text_scale, self._height() - room.leaves)
+        spare = self._spare(layout, _LEAST_STAGE_AREA)
+        has_half = spare >= self._default(layout, Place.BELOW_STAGE)
+        return min(height, spare) if room.leaves_half and has_half else height
+
+    def _spare(self, layout: str, share: float) -> int:
+        """Return the height in pixels that remains below a stage with this fraction of the window."""
+        window = self._window
+        width = window.width() - self._default(layout, Place.BESIDE_STAGE) - SEPARATOR - GAP
+        return int(self._height() - share * window.width() * window.height() / max(1.0, width))
 
     def _height(self) -> int:
         """Return the height in pixels that the stage and the panels below it share."""

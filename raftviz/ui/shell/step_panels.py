@@ -13,8 +13,12 @@ from raftviz.ui.shell.panel_table import PANELS, PanelRow, Place
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.widgets.dock import Dock
 
-_FOR_TIMELINE, _FOR_PANEL, _FOR_CHART = RoomBelow(165), RoomBelow(290), RoomBelow(360, leaves=330)
-"""The room for a step that names only the timeline, another panel, or a wide panel."""
+_FOR_TIMELINE, _FOR_ROWS = RoomBelow(165), RoomBelow(290)
+"""The room for a step that names only the timeline, or other panels from below the stage."""
+
+_FOR_SIDE_PANEL = RoomBelow(290, leaves=430, leaves_half=False)
+_FOR_CHART = RoomBelow(360, leaves=350, leaves_half=False)
+"""The room for panels from beside the stage, which are useless in a low area. The chart is the wide one."""
 
 _MOST_MOVED = 2
 """The number of panels that fit beside the timeline."""
@@ -51,13 +55,10 @@ class StepPanels:
             visible.append(dock)
         timeline.raise_()
         lesson.raise_()
-        if any(
-            dock in self._moved or _row(window, dock).place is Place.BELOW_STAGE for dock in named
-        ):
-            is_wide = any(_row(window, dock).is_wide for dock in named)
-            self.room = (
-                _FOR_CHART if is_wide else _FOR_TIMELINE if named == [timeline] else _FOR_PANEL
-            )
+        rows = {dock: _row(window, dock) for dock in named}
+        self.room = _room_for(
+            [row for d, row in rows.items() if d in self._moved or row.place is Place.BELOW_STAGE]
+        )
         if self._moved:
             self._share_width([timeline, *self._moved])
 
@@ -78,7 +79,10 @@ class StepPanels:
     def _share_width(self, row: list[Dock]) -> None:
         """Divide the width of the stage among the docks below it. The timeline is the first dock."""
         window = self._window
-        parts = [3, *(7 if _row(window, dock).is_wide else 3 for dock in row[1:])]
+        # Rows of servers or clients have little height, so they need the width.
+        panels = [_row(window, dock) for dock in row[1:]]
+        has_rows = [panel.place for panel in panels] == [Place.BELOW_STAGE]
+        parts = [3, *(7 if panel.is_wide or has_rows else 3 for panel in panels)]
         widths = [window.cluster_dock.width() * part // sum(parts) for part in parts]
         resize_docks(window, row, widths, Qt.Orientation.Horizontal)
 
@@ -116,6 +120,17 @@ class StepPanels:
                 tabify(window, dock, other)
         for front in in_front:
             front.raise_()
+
+
+def _room_for(below: list[PanelRow]) -> RoomBelow | None:
+    """Return the room for the panels that a step shows below the stage."""
+    if any(row.is_wide for row in below):
+        return _FOR_CHART
+    if any(row.place is Place.BESIDE_STAGE for row in below):
+        return _FOR_SIDE_PANEL
+    if any(row.id != "timeline" for row in below):
+        return _FOR_ROWS
+    return _FOR_TIMELINE if below else None
 
 
 def _row(window: WindowParts, dock: Dock) -> PanelRow:

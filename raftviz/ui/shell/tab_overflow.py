@@ -43,7 +43,7 @@ class MoreTabsButton(QToolButton):
         self._recent = recent
         self._fitted: object = None
         self.setObjectName("more-tabs")
-        self.setText("More ▾")
+        self.setText("More…")
         self.setAccessibleName("More panels")
         self.setToolTip("Show the other open panels")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
@@ -93,7 +93,7 @@ class MoreTabsButton(QToolButton):
         bar.setElideMode(modes.ElideRight if self._width() > bar.width() else modes.ElideNone)
         self._fitted = (titles, current, self._hidden())
         tab = bar.tabRect(current)
-        self.setGeometry(left, tab.top() + 4, size.width(), tab.height() - 6)
+        self.setGeometry(left, tab.top(), size.width(), tab.height() - 2)
         self.setVisible(bool(self._hidden()))
         bar.update()
 

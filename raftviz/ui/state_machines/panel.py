@@ -5,7 +5,7 @@ from functools import partial
 
 from PySide6 import QtWidgets
 from PySide6.QtCore import QAbstractTableModel, QObject, QRect, QRectF, Qt, Signal
-from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPen
+from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPen, QResizeEvent
 
 from raftviz.raft.addresses import standard_name
 from raftviz.raft.immutable import value
@@ -195,7 +195,7 @@ class CellDelegate(QtWidgets.QStyledItemDelegate):
         self, painter: QPainter, option: QtWidgets.QStyleOptionViewItem, index: AnyIndex
     ) -> None:
         """Paint one cell."""
-        theme, look, box = self.theme, index.data(LOOK), option.rect.adjusted(2, 2, -2, -2)
+        theme, look, box = self.theme, index.data(LOOK), option.rect.adjusted(2, 1, -2, -1)
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         if look & {"wrong", "changed"}:
@@ -212,7 +212,7 @@ class CellDelegate(QtWidgets.QStyledItemDelegate):
         font.setItalic("stale" in look)
         quiet = look & {"stale", "down", "said"}
         color = theme.broken if "wrong" in look else theme.muted if quiet else theme.text
-        text, room = for_display(str(index.data())), box.adjusted(6, 0, -6, 0)
+        text, room = for_display(str(index.data())), box.adjusted(6, -2, -6, 2)
         text = f"≠ {text}" if "wrong" in look else text
         text = QFontMetrics(font).elidedText(text, Qt.TextElideMode.ElideRight, room.width())
         write(painter, QRectF(room), text, font, color, LEFT)
@@ -237,6 +237,20 @@ class _Table(QtWidgets.QTableView):
 
     The argument is the number of the row.
     """
+
+    def fit_rows(self) -> None:
+        """Move the rows closer together if the table is too low to show all servers."""
+        metrics, down = self.fontMetrics(), self.verticalHeader()
+        least, most = metrics.ascent() + 1, metrics.lineSpacing() + 6
+        down.setMinimumSectionSize(least)
+        height = self.viewport().height() // max(1, down.count())
+        down.setDefaultSectionSize(min(max(least, height), most))
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the rows to the new height."""
+        super().resizeEvent(event)
+        self.fit_rows()
 
     @guarded
     def keyPressEvent(self, event: QKeyEvent) -> None:
@@ -331,6 +345,7 @@ class MachinesView(IndexedPage[EventIndex]):
         self.model.show_table(table, sessions=self.switch.isChecked())
         if self.model.columnCount() != columns:
             self._size_columns()
+        self.table.fit_rows()
         # The values come first, so that a narrow panel shows them without scrolling.
         across = self.table.horizontalHeader()
         for column in range(len(_FIXED)):
@@ -344,7 +359,6 @@ class MachinesView(IndexedPage[EventIndex]):
             across.resizeSection(column, wide * letters)
         for column in range(len(_FIXED), self.model.columnCount()):
             across.resizeSection(column, 15 * letters)
-        self.table.verticalHeader().setDefaultSectionSize(self.fontMetrics().lineSpacing() + 6)
 
     # User input
 

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QDockWidget, QFrame, QMainWindow, QSizePolicy, QWi
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.widgets.layouts import column_layout
 
-GAP, SEPARATOR = 10, 8
+GAP, SEPARATOR = 6, 6
 """The distance in pixels between a card and the edge of the window, and between two docks."""
 
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QByteArray, QRect, QSize, Qt
-from PySide6.QtWidgets import QApplication, QScrollArea
+from PySide6.QtWidgets import QApplication, QScrollArea, QTableView
 from pytestqt.qtbot import QtBot
 
 from raftviz.lessons.student_progress import ProgressStore
@@ -296,3 +296,40 @@ def test_panels_have_their_saved_widths_if_the_desktop_enlarges_the_window_after
     QApplication.processEvents()
     assert window.docks["story"].width() == pytest.approx(300, abs=10)
     window.close()
+
+
+@pytest.mark.parametrize("size", SCREENS[:3])
+@pytest.mark.parametrize("panel", ["logs", "timeline", "clients", "state-machines"])
+def test_the_stage_has_half_of_the_window_in_a_lesson(
+    person: Person, size: tuple[int, int], panel: str
+) -> None:
+    window = person.window
+    window.resize(*size)
+    assert window.lessons.open("off-by-one")
+    window.layouts.show_for_step((panel,))
+    assert {"lessons", "timeline", panel} - {"logs"} <= set(shown_sizes(window))
+    card = window.cluster_dock.card
+    assert card.width() * card.height() >= size[0] * size[1] / 2
+
+
+def test_the_state_machines_of_five_servers_fit_below_the_stage_in_a_lesson(person: Person) -> None:
+    window = person.window
+    window.resize(1280, 720)
+    assert window.lessons.open("changing-members")
+    for step in range(len(window.lessons.run.lesson.ids.steps)):
+        window.lessons.steps.go(step)
+        if "state-machines" in shown_sizes(window):
+            break
+    person.wait(1)
+    settle()
+    table = window.docks["state-machines"].findChild(QTableView)
+    assert table.verticalHeader().count() == 5
+    assert table.verticalHeader().length() <= table.viewport().height()
+
+
+def test_a_high_timeline_does_not_reach_into_the_status_bar(person_with_own_window: Person) -> None:
+    window = person_with_own_window.window
+    window.timeline.setMinimumHeight(130)
+    window.resize(1280, 720)
+    settle()
+    assert window.docks["timeline"].geometry().bottom() < window.statusBar().y()
