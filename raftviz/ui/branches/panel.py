@@ -22,7 +22,8 @@ from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.widgets.buttons import action_button
 from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import column_layout, movable_parts, row_layout
+from raftviz.ui.widgets.layouts import column_layout, row_layout
+from raftviz.ui.widgets.one_scroll_bar import OneScrollBar
 
 _MOST_GAPS = 4
 """The maximum number of branches whose time without a leader is shown."""
@@ -53,9 +54,19 @@ class BranchPanel(View):
         self._none = _hint(_NO_BOOKMARK)
         self._gaps = _hint("")
         self._leaderless: list[LeaderlessTime] = []
-        upper = _section("Branches", actions["open-branch"], self.tree, self._only, self._gaps)
-        lower = _section("Bookmarks", actions["bookmark"], self.bookmarks, self._none)
-        column_layout(self, movable_parts(upper, lower, heights=(300, 200)), margins=8)
+        self.area = OneScrollBar(
+            _heading("Branches", actions["open-branch"]),
+            (self.tree, self.tree.whole_height),
+            self._only,
+            self._gaps,
+            _heading("Bookmarks", actions["bookmark"]),
+            (self.bookmarks, self.bookmarks.whole_height),
+            self._none,
+        )
+        column_layout(self, self.area, margins=(8, 2, 8, 8))
+        self.tree.rows_changed.connect(self.area.fit)
+        self.tree.row_wanted.connect(lambda y: self.area.reveal(self.tree, y))
+        self.bookmarks.currentItemChanged.connect(self._reveal_bookmark)
         self.setFocusProxy(self.tree)
 
     def show_session(self, session: Session) -> None:
@@ -66,6 +77,11 @@ class BranchPanel(View):
         self._only.setVisible(len(session.history.visible) == 1)
         self._none.setVisible(not session.bookmarks)
         self._show_gaps(session)
+        self.area.fit()
+
+    def _reveal_bookmark(self, item: QTreeWidgetItem | None) -> None:
+        if item is not None:
+            self.area.reveal(self.bookmarks, self.bookmarks.visualItemRect(item).center().y())
 
     def _show_gaps(self, session: Session) -> None:
         """Say which branch lost more time without a leader. The times of all branches are comparable."""
@@ -98,15 +114,14 @@ def _hint(words: str) -> QLabel:
     return label
 
 
-def _section(title: str, action: QAction, view: QWidget, *hints: QLabel) -> QWidget:
-    """Create a section with a title, a button, a list, and texts about the list."""
-    section = QWidget()
+def _heading(title: str, action: QAction) -> QWidget:
+    """Create the title of a list, with a button."""
+    heading = QWidget()
     button = action_button(action)
     button.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonTextBesideIcon)
     head = text_label(title, bold=True, wraps=False)
-    row = row_layout(None, head, None, button, margins=(10, 2, 4, 0))
-    column_layout(section, row, (view, 1), *hints, margins=0, spacing=4)
-    return section
+    row_layout(heading, head, None, button, margins=(10, 8, 4, 4))
+    return heading
 
 
 class BookmarkList(QTreeWidget):
@@ -170,6 +185,11 @@ class BookmarkList(QTreeWidget):
                     row.setToolTip(column, words)
                 rows.append(row)
             self.addTopLevelItems(rows)
+
+    def whole_height(self) -> int:
+        """Return the height in pixels at which the list needs no scroll bar."""
+        rows = self.topLevelItemCount() * self.sizeHintForRow(0)
+        return self.header().sizeHint().height() + rows + 2 * self.frameWidth() + 2
 
     def current(self) -> Bookmark | None:
         """The selected bookmark, or None."""

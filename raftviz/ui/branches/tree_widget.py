@@ -1,8 +1,9 @@
 """The widget with the branch tree. A click shows a branch, and a double-click renames it."""
 
 from functools import partial
+from math import ceil
 
-from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt
+from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import (
     QContextMenuEvent,
     QKeyEvent,
@@ -34,6 +35,11 @@ OWN_KEYS = (Qt.Key.Key_Delete, Qt.Key.Key_F2, Qt.Key.Key_Return, Qt.Key.Key_Ente
 
 class BranchTree(PaintedArea):
     """Shows all branches of a session on a shared time axis."""
+
+    rows_changed = Signal()
+    """Emitted when the number or the height of the rows has changed."""
+    row_wanted = Signal(int)
+    """Emitted with the vertical position of a row that must be visible."""
 
     def __init__(self, branches: BranchController) -> None:
         super().__init__()
@@ -76,6 +82,8 @@ class BranchTree(PaintedArea):
         sizes = tree_sizes(self._style, self.viewport().width())
         before = self._picture
         self._picture = layout.tree_picture(index, session.branch, session.time_us, sizes)
+        if (len(before.rows), before.sizes.row) != (len(self._picture.rows), sizes.row):
+            self.rows_changed.emit()
         bar = self.verticalScrollBar()
         room = self.viewport().height() - sizes.axis
         bar.setPageStep(max(1, int(room)))
@@ -96,8 +104,14 @@ class BranchTree(PaintedArea):
         top, bottom = int(row.box.y), int(row.box.y + row.box.h)
         if not bar.value() <= top <= bottom <= bar.value() + page:
             bar.setValue(top - (page - int(row.box.h)) // 2)
+        self.row_wanted.emit(round(row.y + self._top))
         words = f"{counted(len(self._picture.rows), 'branch')}. Current branch: “{row.name}” ({row.detail})."
         self.setAccessibleDescription(words)
+
+    def whole_height(self) -> int:
+        """Return the height in pixels at which the tree needs no scroll bar."""
+        sizes = self._picture.sizes
+        return ceil(sizes.axis + len(self._picture.rows) * sizes.row) + 2 * self.frameWidth()
 
     @property
     def _top(self) -> float:

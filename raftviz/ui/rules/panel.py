@@ -6,7 +6,7 @@ from functools import partial
 import attrs
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction, QTextCursor
-from PySide6.QtWidgets import QListView, QSizePolicy
+from PySide6.QtWidgets import QListView
 
 from raftviz.explain.bug_text import bug_sentence
 from raftviz.raft import rules as functions
@@ -25,14 +25,16 @@ from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import action_button, tool_button
 from raftviz.ui.widgets.glossary_label import word_link, word_of, word_tip
 from raftviz.ui.widgets.labels import LinkLabel, text_label
-from raftviz.ui.widgets.layouts import column_layout, movable_parts, row_layout
+from raftviz.ui.widgets.layouts import column_layout, row_layout
+from raftviz.ui.widgets.one_scroll_bar import OneScrollBar
 from raftviz.ui.widgets.safe_html import PageBrowser
+from raftviz.ui.widgets.whole_contents import list_height, page_height
 
 NO_RULE = "Select a rule first: click it, or use the arrow keys."
 FIRST_TIME = "No earlier event uses this rule."
 
-_MOST_STEPS = 0.7
-"""The largest share of the height that the steps take by themselves."""
+_KEPT_FOR_STEPS = 0.4
+"""The steps keep room that they no longer need, up to this share of the height. So the list stays calm."""
 
 
 class RulesView(IndexedView[EventIndex]):
@@ -48,6 +50,7 @@ class RulesView(IndexedView[EventIndex]):
         self._theme: Theme = LIGHT
         self._playing = self._hid_bug = False
         self._shown: tuple[object, ...] = ()
+        self._highest_steps = 0
         self._broken: tuple[str, ...] = ()
         self.steps = StepsPage()
         self.steps.code_wanted.connect(self._show_function)
@@ -70,13 +73,17 @@ class RulesView(IndexedView[EventIndex]):
         self._fill(context.actions)
         self.list.selectionModel().currentChanged.connect(self._show_words)
         self.list.selectionModel().currentChanged.connect(self._show_code)
+        self.list.selectionModel().currentChanged.connect(self._reveal_rule)
 
     def _fill(self, actions: Mapping[str, QAction]) -> None:
-        split = self._split = movable_parts(
-            self.steps, self.list, self.code, heights=(250, 300, 300)
+        self.area = OneScrollBar(
+            (self.steps, self._height_of_steps),
+            (self.list, self._height_of_list),
+            (self.code, lambda: page_height(self.code)),
         )
-        # The parts scroll by themselves, so they must not make the whole panel scroll, too.
-        split.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
+        for page in (self.steps, self.code):
+            page.document().documentLayout().documentSizeChanged.connect(self.area.fit)
+        self.list.verticalScrollBar().rangeChanged.connect(self._refit_list)
         self.switch = tool_button("Code", tip="Show the Python code of the selected rule   Ctrl+U")
         self.switch.setCheckable(True)
         self.switch.toggled.connect(self._switch_code)
@@ -86,7 +93,7 @@ class RulesView(IndexedView[EventIndex]):
         self.broken.setContentsMargins(14, 2, 14, 2)
         self.broken.hide()
         column_layout(
-            self, self._note, self.broken, (split, 1), self._words, row, margins=0, spacing=0
+            self, self._note, self.broken, (self.area, 1), self._words, row, margins=0, spacing=0
         )
         self.setFocusProxy(self.list)
 
@@ -104,15 +111,31 @@ class RulesView(IndexedView[EventIndex]):
         if moment != self._stepped or moment.hides_bug != self._hid_bug:
             self._stepped, self._hid_bug = moment, moment.hides_bug
             self.steps.show_moment(moment, self._theme)
-        self._make_room_for_steps()
 
-    def _make_room_for_steps(self) -> None:
-        """Enlarge the steps so that they need no scroll bar. They never shrink, so the list stays calm."""
-        steps, *others = self._split.sizes()
-        wanted = min(self.steps.needed_height, round(_MOST_STEPS * (steps + sum(others))))
-        if wanted > steps and (rest := sum(others)):
-            left = steps + rest - wanted
-            self._split.setSizes([wanted, *(size * left // rest for size in others)])
+    def _height_of_steps(self) -> int:
+        needed = page_height(self.steps)
+        self._highest_steps = max(self._highest_steps, needed)
+        kept = min(self._highest_steps, round(_KEPT_FOR_STEPS * self.height()))
+        return max(needed, kept if self.code.isHidden() else 0)
+
+    def _height_of_list(self) -> int:
+        """Return the height of all rules. Above the code, the list shows only the selected rule."""
+        if self.code.isHidden() or self.list.rule is None:
+            return list_height(self.list)
+        return self.list.visualRect(self.list.currentIndex()).height()
+
+    def _refit_list(self) -> None:
+        self.area.fit()
+        if not self.code.isHidden():
+            self.list.scrollTo(self.list.currentIndex(), QListView.ScrollHint.PositionAtTop)
+
+    def _reveal_rule(self) -> None:
+        """Scroll to the selected rule."""
+        self.area.fit()
+        if self.list.rule is not None and not self.list.isHidden():
+            index = self.list.currentIndex()
+            self.list.scrollTo(index)
+            self.area.reveal(self.list, self.list.visualRect(index).center().y())
 
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme``."""
@@ -168,7 +191,7 @@ class RulesView(IndexedView[EventIndex]):
         rows = [ROW_OF[rule] for rule, standing in seen.items() if standing.heat is Heat.NOW]
         model, area = self.list.model(), self.list.viewport().rect()
         places = [self.list.visualRect(model.index(row, 0)) for row in rows]
-        if rows and not any(area.contains(place) for place in places):
+        if rows and self.code.isHidden() and not any(area.contains(place) for place in places):
             self.list.scrollTo(model.index(rows[0], 0), QListView.ScrollHint.PositionAtCenter)
 
     # Handle user actions
@@ -177,9 +200,8 @@ class RulesView(IndexedView[EventIndex]):
         """Select a rule by its id and scroll to it."""
         if isinstance(thing, str) and thing in ROW_OF:
             self._show_list()
-            index = self.list.model().index(ROW_OF[thing], 0)
-            self.list.setCurrentIndex(index)
-            self.list.scrollTo(index)
+            self.list.setCurrentIndex(self.list.model().index(ROW_OF[thing], 0))
+            self._reveal_rule()
 
     def _show_function(self, name: str) -> None:
         """Show the code of the function that a step has called, and select a rule that it implements."""
@@ -192,6 +214,8 @@ class RulesView(IndexedView[EventIndex]):
         self._words.hide()
         self.switch.setChecked(True)
         self._show_code()
+        self.area.fit()
+        self.area.reveal(self.code, 0)
 
     def _show_list(self) -> None:
         self._function = None
@@ -237,8 +261,11 @@ class RulesView(IndexedView[EventIndex]):
             self._show_code()
         else:
             self._show_list()
+        self._reveal_rule()
 
     def _show_code(self) -> None:
+        # The code needs the room of the steps, unless it belongs to one of them.
+        self.steps.setVisible(self.code.isHidden() or self._function is not None)
         if self.code.isHidden():
             return
         rule = self.list.rule
@@ -261,7 +288,7 @@ class RulesView(IndexedView[EventIndex]):
         # Beside the steps, the panel has room only for the statements of the function.
         is_short = self._function is not None
         pieces = (
-            colored(without_docstring(one) if is_short else one, self._theme, wraps=is_short)
+            colored(without_docstring(one) if is_short else one, self._theme, wraps=True)
             for one in sources
         )
         return "<p><b>A bug is enabled. The servers use this code instead:</b></p>".join(pieces)

@@ -34,11 +34,6 @@ class StepsPage(PageBrowser):
         self._html = ""
         self.anchorClicked.connect(lambda link: self.code_wanted.emit(link.toString()))
 
-    @property
-    def needed_height(self) -> int:
-        """The height in pixels at which the page needs no scroll bar."""
-        return round(self.document().size().height()) + 2 * self.frameWidth() + 1
-
     def show_moment(self, moment: Moment, theme: Theme) -> None:
         """Show the steps of the last event before a moment, or say why there are none."""
         decision = decision_at(moment)

@@ -29,11 +29,18 @@ class WholeContents(QObject):
     def _fit(self) -> None:
         view = self.parent()
         if isinstance(view, QTextBrowser):
-            view.setFixedHeight(ceil(view.document().size().height()) + 2 * view.frameWidth())
+            view.setFixedHeight(page_height(view))
         elif isinstance(view, QListView):
-            rows = range(view.model().rowCount())
-            high = sum(
-                view.visualRect(view.model().index(row, 0)).height() + 2 * view.spacing()
-                for row in rows
-            )
-            view.setFixedHeight(high + 2 * view.frameWidth() + 2)
+            view.setFixedHeight(list_height(view))
+
+
+def page_height(view: QTextBrowser) -> int:
+    """Return the height in pixels at which a page needs no scroll bar."""
+    return ceil(view.document().size().height()) + 2 * view.frameWidth()
+
+
+def list_height(view: QListView) -> int:
+    """Return the height in pixels at which a list needs no scroll bar."""
+    rows = (view.model().index(row, 0) for row in range(view.model().rowCount()))
+    high = sum(view.visualRect(row).height() + 2 * view.spacing() for row in rows)
+    return high + 2 * view.frameWidth() + 2
