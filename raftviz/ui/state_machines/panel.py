@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from PySide6 import QtWidgets
-from PySide6.QtCore import QAbstractTableModel, QObject, QRect, QRectF, Qt, Signal
-from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPen, QResizeEvent
+from PySide6.QtCore import QAbstractTableModel, QObject, QRect, QRectF, Qt
+from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QPen
 
 from raftviz.raft.addresses import standard_name
 from raftviz.raft.immutable import value
@@ -19,6 +19,7 @@ from raftviz.ui.common.indexed_panel import IndexedPage
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.state_machines import model
+from raftviz.ui.state_machines.table import WholeColumnsTable
 from raftviz.ui.widgets.buttons import tool_button
 from raftviz.ui.widgets.row_list import NO_DATA, ROOT, AnyIndex
 
@@ -52,6 +53,9 @@ _FIXED: tuple[tuple[str, Callable[[model.MachineRow], str], str], ...] = (
     ),
 )
 """The columns that exist for every kind of state machine: their titles, texts and tooltips."""
+
+_SNAPSHOT = 2
+"""The number of the column with the snapshots."""
 
 
 @value(eq=False)
@@ -229,38 +233,6 @@ _HINT = (
 )
 
 
-class _Table(QtWidgets.QTableView):
-    """The table of state machines. The user can press Enter to choose a row."""
-
-    entered_row = Signal(int)
-    """Emitted when the user presses Enter on a server's row.
-
-    The argument is the number of the row.
-    """
-
-    def fit_rows(self) -> None:
-        """Move the rows closer together if the table is too low to show all servers."""
-        metrics, down = self.fontMetrics(), self.verticalHeader()
-        least, most = metrics.ascent() + 1, metrics.lineSpacing() + 6
-        down.setMinimumSectionSize(least)
-        height = self.viewport().height() // max(1, down.count())
-        down.setDefaultSectionSize(min(max(least, height), most))
-
-    @guarded
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Fit the rows to the new height."""
-        super().resizeEvent(event)
-        self.fit_rows()
-
-    @guarded
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """If the user presses Enter, emit the signal ``entered_row``."""
-        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and self.currentIndex().isValid():
-            self.entered_row.emit(self.currentIndex().row())
-        else:
-            super().keyPressEvent(event)
-
-
 class MachinesView(IndexedPage[EventIndex]):
     """A table with one row per server and one column per value of the state machines.
 
@@ -282,8 +254,8 @@ class MachinesView(IndexedPage[EventIndex]):
         self.switch = tool_button("Sessions", tip=tip, name="Client sessions")
         self._fill()
 
-    def _make_table(self) -> _Table:
-        table = _Table()
+    def _make_table(self) -> WholeColumnsTable:
+        table = WholeColumnsTable()
         table.setModel(self.model)
         table.setItemDelegate(self._delegate)
         table.setAccessibleName("State machines")
@@ -295,7 +267,6 @@ class MachinesView(IndexedPage[EventIndex]):
         table.setWordWrap(False)
         table.setSelectionMode(QtWidgets.QAbstractItemView.SelectionMode.SingleSelection)
         table.setEditTriggers(QtWidgets.QAbstractItemView.EditTrigger.NoEditTriggers)
-        table.setHorizontalScrollMode(QtWidgets.QAbstractItemView.ScrollMode.ScrollPerPixel)
         across, down = table.horizontalHeader(), table.verticalHeader()
         across.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
         across.setHighlightSections(False)
@@ -341,24 +312,14 @@ class MachinesView(IndexedPage[EventIndex]):
         kind = model.KINDS.get(table.kind, table.kind)
         self.table.setToolTip(f"The state machine is {kind}.\n{_HINT}")
         self._show_page(filled=not table.is_empty)
-        columns = self.model.columnCount()
         self.model.show_table(table, sessions=self.switch.isChecked())
-        if self.model.columnCount() != columns:
-            self._size_columns()
-        self.table.fit_rows()
         # The values come first, so that a narrow panel shows them without scrolling.
         across = self.table.horizontalHeader()
         for column in range(len(_FIXED)):
             across.moveSection(across.visualIndex(column), across.count() - 1)
-
-    def _size_columns(self) -> None:
-        letters = self.fontMetrics().averageCharWidth()
-        across = self.table.horizontalHeader()
-        across.setDefaultSectionSize(15 * letters)
-        for column, wide in enumerate((12, 18, 14)):
-            across.resizeSection(column, wide * letters)
-        for column in range(len(_FIXED), self.model.columnCount()):
-            across.resizeSection(column, 15 * letters)
+        self.table.setColumnHidden(_SNAPSHOT, not any(row.snapshot_index for row in table.rows))
+        self.table.fit_rows()
+        self.table.measure_columns()
 
     # User input
 

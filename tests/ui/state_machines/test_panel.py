@@ -144,3 +144,15 @@ def test_state_machines_have_accessible_names(person: Person) -> None:
 
     assert view(person).table.accessibleName()
     assert str(cell(person, 1, "applied", Qt.ItemDataRole.AccessibleTextRole)).startswith("S1, ")
+
+
+@pytest.mark.parametrize("width", range(200, 700, 70))
+def test_the_edge_of_the_table_cuts_no_column(person: Person, width: int) -> None:
+    person.press("F3")
+    executed(person)
+    table = view(person).table
+    table.resize(width, table.height())
+    edge = table.viewport().width()
+    for column in range(len(heads(person))):
+        left = table.columnViewportPosition(column)
+        assert not left < edge < left + table.columnWidth(column)
