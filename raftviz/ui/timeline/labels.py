@@ -120,7 +120,8 @@ def placed_words(
         for text in _shortened(saying.text):
             for place in _places(saying, sizes.measure(text), lanes, sizes, pills):
                 box = _kept_in(place, saying, width, sizes)
-                if box.y + box.h <= lanes.bottom and taken.leaves(box):
+                is_whole = box.x + box.w <= width or saying.tone == "broken"
+                if is_whole and box.y + box.h <= lanes.bottom and taken.leaves(box):
                     taken.add(box)
                     return Word(text, box, saying.tone)
         return None
@@ -195,18 +196,21 @@ def _places(
     """Yield the rectangles in which a label can be placed, the best one first."""
     unit, high = sizes.unit, sizes.height
     y, start = lanes.y(saying.lane), saying.x + 8 * unit
+    low = min(high, lanes.strip)
+    above_all = Box(start, lanes.y(0) - low / 2, wide, low)
     if not saying.lane or lanes.is_compact:
-        high = min(high, lanes.strip)
-        yield Box(start, lanes.y(0) - high / 2, wide, high)
+        yield above_all
         return
-    yield Box(start, y - high - 6 * unit, wide, high)
-    behind = [
-        pill.box.x + pill.box.w
-        for pill in pills
-        if pill.lane == saying.lane and 0 <= pill.box.x - saying.x <= 16 * unit
-    ]
-    yield Box(max([start, *behind]) + 4 * unit, y - high / 2, wide, high)
-    yield Box(start, y + 6 * unit, wide, high)
+    fits_between_lines = lanes.pitch >= high + 10 * unit
+    if fits_between_lines:
+        yield Box(start, y - high - 6 * unit, wide, high)
+    for pill in pills:
+        # The line of a server that is not running shows nothing that a label could hide.
+        if pill.plain and pill.lane == saying.lane and 0 <= pill.box.x - saying.x <= 16 * unit:
+            yield Box(pill.box.x + pill.box.w + 4 * unit, y - high / 2, wide, high)
+    if fits_between_lines:
+        yield Box(start, y + 6 * unit, wide, high)
+    yield above_all
 
 
 def pills(

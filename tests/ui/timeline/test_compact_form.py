@@ -17,9 +17,10 @@ from raftviz.ui.common.theme import LIGHT
 from raftviz.ui.common.time_axis import TimeScale
 from raftviz.ui.timeline import hit_test
 from raftviz.ui.timeline.branches_and_bookmarks import TimelineContext
+from raftviz.ui.timeline.labels import Saying, placed_words
 from raftviz.ui.timeline.renderer import picture_of, placed_labels
 from raftviz.ui.timeline.server_names import server_names
-from tests.ui.timeline.test_branches_and_bookmarks import mark
+from tests.ui.timeline.test_branches_and_bookmarks import SIZES, mark
 from tests.ui.worlds import leader, timeline_index, world
 
 HEIGHT = 100
@@ -102,3 +103,16 @@ def test_the_mouse_finds_the_nearest_of_nine_lines(style: Style) -> None:
         band = hit_test.band_at(picture, hit_test.Pointer(300, picture.lanes.y(server), 5))
         assert band is not None
         assert band.lane == server
+
+
+@pytest.mark.parametrize("height", range(120, 300, 15))
+def test_at_no_height_a_label_covers_the_line_of_a_running_server(
+    style: Style, height: int
+) -> None:
+    lanes = style.lanes(5, height)
+    said = [Saying(20.0 * at, 1 + at % 5, "make it time out now") for at in range(20)]
+    words = placed_words(said, lanes, 400, SIZES)
+    assert words
+    for word in words:
+        assert word.box.x + word.box.w <= 400
+        assert not any(word.box.y < lanes.y(n) < word.box.y + word.box.h for n in range(1, 6))
