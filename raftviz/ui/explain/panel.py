@@ -29,7 +29,7 @@ from raftviz.sim.network import Flight
 from raftviz.ui.common.indexed_panel import IndexedView
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import Theme
-from raftviz.ui.explain.widgets import PresentCard, StepList, StepRow, linked_text, say
+from raftviz.ui.explain.widgets import Heading, PresentCard, StepList, StepRow, linked_text, say
 from raftviz.ui.widgets.buttons import tool_button
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import PageArea, column_layout, row_layout
@@ -84,8 +84,8 @@ class WhyView(IndexedView[CausalityIndex]):
         """The selected value to explain as soon as all events have been read."""
         self.walk = NavigationHistory()
         self.page: ExplanationPage | None = None
-        self.answer = text_label(scale=1.1, bold=True)
-        self.answer.setMinimumWidth(1)
+        self.answer = Heading()
+        self.answer.word_wanted.connect(self.word_wanted)
         self.answer.setContentsMargins(12, 8, 12, 4)
         self.role = StepList(_LED, self)
         self.led, self.caused = StepList(_LED, self), StepList("Effects", self)
@@ -202,7 +202,7 @@ class WhyView(IndexedView[CausalityIndex]):
         for piece in self._pieces:
             piece.setVisible(page is not None)
         if page is not None and self._session is not None:
-            say(self.answer, page.answer)
+            self.answer.say(page.answer)
             self.role.show_steps(page.role_causes, self._most, "")
             self.role.setVisible(bool(page.role_causes))
             self.led.show_steps(page.causes, self._most, self._text_without_causes(page))

@@ -9,6 +9,7 @@ from PySide6.QtGui import QKeyEvent, QMouseEvent
 from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QWidget
 
 from raftviz.explain.page import ExplanationPage, PageLink, ReasonText
+from raftviz.ui.common.fonts import changed_font
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.stylesheet import set_style_property
 from raftviz.ui.widgets.glossary_label import SCHEME, with_words, word_of, word_tip
@@ -35,18 +36,42 @@ class Explainer(Protocol):
 def linked_text() -> LinkLabel:
     """Return a label for several lines of text with links."""
     label = LinkLabel()
+    _allow_links(label)
+    return label
+
+
+def _allow_links(label: QLabel) -> None:
     label.setWordWrap(True)
     label.setMinimumWidth(1)
     label.setTextInteractionFlags(
         Qt.TextInteractionFlag.LinksAccessibleByMouse
         | Qt.TextInteractionFlag.LinksAccessibleByKeyboard
     )
-    return label
 
 
-def _plain_text(*, tone: str = "", scale: float = 1.0, bold: bool = False) -> QLabel:
+class Heading(LinkLabel):
+    """A bold text whose technical terms are links to the glossary."""
+
+    word_wanted = Signal(str)
+    """Emitted with a word to look up in the glossary."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        _allow_links(self)
+        self.setFont(changed_font(self.font(), 1.1, bold=True))
+        self.linkActivated.connect(lambda link: self.word_wanted.emit(word_of(link)))
+        self.linkHovered.connect(lambda link: self.setToolTip(word_tip(link)))
+
+    def say(self, text: str) -> None:
+        """Show a text. If the text is empty, hide the label."""
+        self.show_html(with_words(text))
+        self.setAccessibleName(text)
+        self.setVisible(bool(text))
+
+
+def _plain_text(*, tone: str = "", scale: float = 1.0) -> QLabel:
     """Return a label for several lines of text. A long word in a log line does not widen the panel."""
-    label = text_label(tone=tone, scale=scale, bold=bold)
+    label = text_label(tone=tone, scale=scale)
     label.setMinimumWidth(1)
     return label
 
@@ -160,7 +185,8 @@ class PresentCard(QFrame):
         super().__init__()
         self._panel = panel
         self.setObjectName("present")
-        self._title = _plain_text(scale=1.1, bold=True)
+        self.title = Heading()
+        self.title.word_wanted.connect(self.word_wanted)
         self._about = _plain_text(tone="muted")
         self.button = _GoButton("Go to this event", panel)
         self.button.setAutoDefault(True)  # Enter presses this button while it has the focus.
@@ -169,7 +195,7 @@ class PresentCard(QFrame):
         self._told = column_layout(spacing=4)
         self._sentences: list[LinkLabel] = []
         button = self.button, 0, Qt.AlignmentFlag.AlignLeft
-        items = self._title, self._about, 4, self._told, 4, button
+        items = self.title, self._about, 4, self._told, 4, button
         column_layout(self, *items, margins=(12, 10, 12, 10), spacing=4)
 
     def show_page(self, page: ExplanationPage, *, here: bool) -> None:
@@ -178,7 +204,7 @@ class PresentCard(QFrame):
         If the cluster diagram already shows the time right after the explained event, ``here`` is
         True.
         """
-        say(self._title, page.title)
+        self.title.say(page.title)
         say(self._about, page.about)
         self._show_told(page.reasons)
         self.button.setVisible(page.event is not None)

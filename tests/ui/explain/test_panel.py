@@ -272,7 +272,7 @@ class TestHistory:
             if record.part == leader and notability(record) >= Notability.COMMIT
         )
         assert last < (session.branch.last_change(leader, session.count) or 0)
-        assert f"S{leader} is the leader" in view(person).answer.text()
+        assert f"S{leader} is the leader" in view(person).answer.accessibleName()
         assert subject(person) == PickedEvent(last, leader)
 
     def test_the_votes_of_a_leader_come_before_the_causes_of_its_last_event(
@@ -645,3 +645,15 @@ def test_the_title_of_a_long_explanation_is_visible(qtbot: QtBot) -> None:
         view.page = None
         view._bring_into_view()
         assert view.area.verticalScrollBar().value() <= view.present.geometry().top()
+
+
+def test_the_title_and_the_answer_link_their_terms_to_the_glossary(person: Person) -> None:
+    person.elect()
+    person.window.controller.select(PickedServer(person.leader().id))
+    person.press("Q")
+    wanted = []
+    view(person).word_wanted.connect(wanted.append)
+    for heading in (view(person).answer, view(person).present.title):
+        link = re.search(r'href="(word:[^"]+)"', heading.text())[1]
+        heading.linkActivated.emit(link)
+        assert link == f"word:{wanted.pop()}"
