@@ -122,7 +122,6 @@ class CompareView(QWidget):
         back.setVisible(leave.isEnabled())
         leave.enabledChanged.connect(back.setVisible)
         row.addWidget(back)
-        row.addWidget(self._button(actions["share"]))
         row.addWidget(self._button(actions["compare"]))
         return band
 
@@ -131,22 +130,20 @@ class CompareView(QWidget):
         column = column_layout(below, margins=0, spacing=0)
         row = row_layout(spacing=6)
         row.addWidget(self.tabs)
+        row.addWidget(self.back)
         row.addStretch(1)
-        for command in ("last-difference", "next-difference"):
+        for command in ("last-difference", "next-difference", "share"):
             row.addWidget(self._button(actions[command]))
         column.addLayout(row)
         card = QFrame()
         card.setProperty("card", "true")
         column_layout(card, margins=6).addWidget(self._details)
         column.addWidget(card, 1)
-        self._why = QWidget()
-        why = column_layout(self._why, margins=0, spacing=4)
         self.back.setProperty("small", "true")
-        why.addWidget(self.back, 0, Qt.AlignmentFlag.AlignLeft)
-        why.addWidget(self.chain, 1)
+        self.back.hide()
         self._list = QStackedWidget()
         self._list.addWidget(self.differences)
-        self._list.addWidget(self._why)
+        self._list.addWidget(self.chain)
         panes = self.panes.values()
         for title, page in (
             ("Differences", self._list),
@@ -155,7 +152,12 @@ class CompareView(QWidget):
             self.tabs.addTab(title)
             self._details.addWidget(page)
         self.tabs.currentChanged.connect(self._details.setCurrentIndex)
+        for stack in (self._details, self._list):
+            stack.currentChanged.connect(self._show_back)
         return below
+
+    def _show_back(self) -> None:
+        self.back.setVisible(self.chain.isVisibleTo(self))
 
     def _button(self, action: QAction) -> QToolButton:
         button = action_button(action)
@@ -234,7 +236,7 @@ class CompareView(QWidget):
         self.chain.mark(passed - 1)
 
     def _leaderless_text(self, beside: LinkedCursors) -> str:
-        """Say how long each branch had no leader since the branches diverged, up to the displayed time."""
+        """Say how long each branch had no leader since the branches diverged, if these times differ."""
         cursors = [beside.cursor(kind) for kind in BOTH_SIDES]
         if not len(beside.comparison) or any(cursor.is_recording for cursor in cursors):
             return ""
@@ -242,7 +244,10 @@ class CompareView(QWidget):
         if [one.branch for one in self._leaderless] != [moment.branch for moment in moments]:
             self._leaderless = [LeaderlessTime(one.history, one.branch) for one in moments]
         end_us = min(moment.time_us for moment in moments)
-        text = leaderless_text(self._leaderless, beside.comparison.time_us(0), end_us)
+        start_us = beside.comparison.time_us(0)
+        if len({one.between(start_us, max(start_us, end_us)) for one in self._leaderless}) == 1:
+            return ""
+        text = leaderless_text(self._leaderless, start_us, end_us)
         return f" Time without a leader since then: {text}."
 
     def _show_violation(self, beside: LinkedCursors, sides: Sides) -> None:
@@ -295,7 +300,7 @@ class CompareView(QWidget):
         self._chosen, self._explained = chosen, _version(comparison)
         self.chain.show_steps(head, () if index is None else steps(comparison, sides, index))
         self.chain.mark(beside.passed_differences - 1)
-        self._list.setCurrentWidget(self._why)
+        self._list.setCurrentWidget(self.chain)
 
     # Zooming
 

@@ -622,3 +622,16 @@ def test_a_branch_name_is_only_shortened_while_there_is_no_room_for_it(person: P
     person.window.resize(1600, 800)
     QApplication.processEvents()
     assert pane._name.text() == name
+
+
+def test_the_causes_of_a_difference_get_the_whole_room_below_the_tabs(person: Person) -> None:
+    _, new = two_futures(person)
+    person.window.compare.compare_with(new)
+    view = view_of(person)
+    assert not view.back.isVisible()
+    person.press("Ctrl+Shift+I")
+    person.press("I")
+    assert view.back.isVisible()
+    assert view.chain.parentWidget() is view.differences.parentWidget()
+    view.tabs.setCurrentIndex(1)
+    assert not view.back.isVisible()
