@@ -8,13 +8,13 @@ from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.immutable import NOTHING, frequent_value, value
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest
-from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Leader, Server, role_name
 from raftviz.sim.commit_history import Committed
 from raftviz.sim.events import Acted, Delivered, Lost
 from raftviz.sim.history import Moment, Record, hosts_at
 from raftviz.sim.host import Host, Status
-from raftviz.sim.members import members_of, role_in_cluster
+from raftviz.sim.members import Members, role_in_cluster
+from raftviz.sim.partition import side_members
 from raftviz.ui.logs.replication import Replication, ReplicationReader, check_of, rules_at
 
 NO_ENTRIES = "No entries yet."
@@ -111,10 +111,9 @@ class Cell:
 def table_at(moment: Moment, selected: int = 0) -> LogsTable:
     """Collect all that the logs show at a moment, including the entries that are being replicated."""
     hosts = hosts_at(moment)
-    members = members_of(hosts.values(), moment.history.settings.cluster.configuration)
-    table = table_of(
-        hosts, moment.last, moment.committed, selected, moment.naming, members.configuration
-    )
+    network = moment.history.network_at(moment.branch, moment.count)
+    members = side_members(hosts, network, moment.history.settings.cluster.configuration)
+    table = table_of(hosts, moment.last, moment.committed, selected, moment.naming, members)
     replication = ReplicationReader(moment, hosts).replication(moment)
     last = max([table.last_index, *(one.entries[-1].index for one in replication.arrivals)])
     table = attrs.evolve(table, last_index=last, replication=replication)
@@ -259,7 +258,7 @@ def table_of(
     committed: Committed,
     selected: int = 0,
     naming: Naming = STANDARD_NAMING,
-    members: Configuration | None = None,
+    members: Mapping[int, Members] | None = None,
 ) -> LogsTable:
     """Collect the logs and the states of the servers. ``last`` is the last event."""
     leader = _leader(hosts, selected)
@@ -332,12 +331,14 @@ def _row(
     )
 
 
-def _role(host: Host, members: Configuration | None) -> str:
+def _role(host: Host, members: Mapping[int, Members] | None) -> str:
     if host.status is not Status.UP and "status" not in host.unknown:
         return str(host.status.value)
     if host.unknown & {"status", "role"}:
         return ""
-    return role_name(host.server) if members is None else role_in_cluster(host, members)
+    if members is None:
+        return role_name(host.server)
+    return role_in_cluster(host, members[host.id].configuration)
 
 
 def _held(host: Host) -> Log:

@@ -15,6 +15,7 @@ from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
 from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.screen_reader_text import summary
+from raftviz.ui.logs.model import table_at
 from tests.ui.user import Person, SharedWindow
 
 
@@ -233,3 +234,15 @@ def test_a_side_without_an_old_majority_shows_its_number_of_old_members(person: 
     person.window.controller.dispatch(Partition(((leader, 4, 5),)))
     texts = {label.text for label in picture(person).labels}
     assert {"1 of 3 old members", "cannot commit"} <= texts
+
+
+def test_the_logs_and_the_diagram_show_the_same_roles_on_both_sides_of_a_partition(
+    person: Person,
+) -> None:
+    session = person.session
+    session.dispatch(ChangeMembers((1, 2, 3, 4)))
+    step_until_voters_change(person)
+    session.dispatch(Partition(((1, 2, 3), (4, 5))))
+    roles = [server.face.role for server in picture(person).servers]
+    assert [row.role for row in table_at(session.moment).rows] == roles
+    assert roles[3] == "learner"
