@@ -5,7 +5,7 @@ from functools import partial
 
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QColor, QIcon, QPainter, QPen, QPixmap, QResizeEvent
-from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy
+from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
 from raftviz.checks.properties import PROPERTIES
 from raftviz.lab.exercises import ERROR, NOT_WRITTEN, SURVIVED, exercise_of
@@ -188,10 +188,10 @@ class BeliefCard(StepCard):
             button.setVisible(finding is not None)
 
 
-class AccountCard(StepCard):
-    """Shows the rules of a challenge and the number of actions so far."""
+class RulesCard(StepCard):
+    """Shows the rules of a challenge."""
 
-    def __init__(self, rules: ChallengeRules, best: int) -> None:
+    def __init__(self, rules: ChallengeRules) -> None:
         about = (
             "Reach the goal with as few actions as possible. Waiting does not count as an action."
         )
@@ -199,18 +199,23 @@ class AccountCard(StepCard):
             about += f" {word} actions: {', '.join(action_names(actions))}." if actions else ""
         about += " You can go back in time and try again. Only actions on the current branch count."
         super().__init__("Rules", text_label(about))
-        self.column.setSpacing(6)
-        self._rules = rules
-        self._best = f"   Your best solution: {counted(best, 'action')}." if best else ""
-        self.count = text_label(tone="strong", wraps=False)
-        self.hindrance = text_label(tone="accent")
-        self.add(self.count, self.hindrance)
 
-    def show_account(self, account: ActionCount) -> None:
-        """Show how many actions the student has performed so far."""
-        of = f" of at most {self._rules.most}" if self._rules.most else ""
-        self.count.setText(f"Actions: {account.acts}{of}.{self._best}")
-        hindrance = account.obstacle(self._rules)
+
+class ActionCounter(QWidget):
+    """Shows the number of actions in a challenge. It stays visible when the page scrolls."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.count = text_label(tone="strong")
+        self.hindrance = text_label(tone="accent")
+        column_layout(self, self.count, self.hindrance, margins=0, spacing=2)
+
+    def show_account(self, account: ActionCount, rules: ChallengeRules, best: int) -> None:
+        """Show how many actions the student has performed so far, and in the best solution."""
+        of = f" of at most {rules.most}" if rules.most else ""
+        record = f" Your best solution: {counted(best, 'action')}." if best else ""
+        self.count.setText(f"Actions: {account.acts}{of}.{record}")
+        hindrance = account.obstacle(rules)
         self.hindrance.setText(hindrance)
         self.hindrance.setVisible(bool(hindrance))
 

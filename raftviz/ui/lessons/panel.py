@@ -16,12 +16,12 @@ from raftviz.ui.lessons import cards
 from raftviz.ui.lessons.catalog_page import LessonCatalog
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.lessons.question_card import PollForm, PredictCard
-from raftviz.ui.lessons.scrolling import scroll_past, scroll_to_question
+from raftviz.ui.lessons.scrolling import StepArea, next_to_do, scroll_past, scroll_to_question
 from raftviz.ui.lessons.step_navigation import StepButtons, StepIndicator
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import link_button, push_button
-from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import StretchingPageArea, column_layout, row_layout
+from raftviz.ui.widgets.labels import ElidedLabel, text_label
+from raftviz.ui.widgets.layouts import column_layout, row_layout
 from raftviz.ui.widgets.markdown import rich_text
 from raftviz.ui.widgets.plain_text import set_html
 
@@ -41,7 +41,7 @@ class LessonPanel(View):
         self._session = context.session
         self._theme: Theme = LIGHT
         self._shown: tuple[object, ...] = ()
-        self._account: cards.AccountCard | None = None
+        self.counter = cards.ActionCounter()
         self._hint: QWidget | None = None
         """The card with the latest hint, or None."""
         self._counts = (0, 0)
@@ -51,13 +51,14 @@ class LessonPanel(View):
         self.all_lessons = link_button("‹ All lessons", self._toggle_list)
         self.all_lessons.setObjectName("all-lessons")
         self.leave = link_button("‹ Back to your cluster", lessons.active.own_cluster.reopen)
-        self._part = text_label(tone="accent")
-        self._title = text_label(scale=1.7, bold=True)
+        self._part = ElidedLabel()
+        self._part.setProperty("tone", "accent")
+        self._title = text_label(scale=1.3, bold=True)
         self._fault = text_label(tone="broken")
-        for label in (self._part, self._title, self._fault):
+        for label in (self._title, self._fault):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
         self._segments = StepIndicator(lessons.steps.go)
-        self._page = StretchingPageArea()
+        self._page = StepArea()
         self._page.setAccessibleName("Current step")
         self.map = LessonCatalog(context)
         self.buttons = StepButtons(context.actions, self._go_on)
@@ -65,8 +66,8 @@ class LessonPanel(View):
         top = row_layout(None, back, (self._part, 1), margins=0, spacing=12)
         head = top, self._title, self._segments, self._fault
         leave = self.leave, 0, Qt.AlignmentFlag.AlignLeft
-        rest = (self._page, 1), leave, self.buttons, (self.map, 1)
-        column_layout(self, *head, *rest, margins=(18, 14, 10, 12), spacing=8)
+        rest = (self._page, 1), self.counter, leave, self.buttons, (self.map, 1)
+        column_layout(self, *head, *rest, margins=(18, 8, 10, 10), spacing=6)
         lessons.changed.connect(self.refresh)
         lessons.active.opened.connect(self._show_lesson)
         lessons.audience.poll_wanted.connect(self._focus_poll)
@@ -115,8 +116,15 @@ class LessonPanel(View):
 
     def show_session(self, session: Session) -> None:  # noqa: ARG002 - the lesson knows its session
         """If the open lesson is a challenge, update the number of the student's actions."""
-        if self._account is not None and self.lessons.run is not None:
-            self._account.show_account(self.lessons.run.observer.count_actions())
+        self._show_counter()
+
+    def _show_counter(self) -> None:
+        run = self.lessons.run
+        rules = run.lesson.rules if run and not (run.is_finished or self._lists_all) else None
+        self.counter.setVisible(rules is not None)
+        if run is not None and rules is not None:
+            best = self.lessons.progress.store.standing(run.lesson.ids).best
+            self.counter.show_account(run.observer.count_actions(), rules, best)
 
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme``."""
@@ -141,11 +149,12 @@ class LessonPanel(View):
         self.map.setVisible(lists_all)
         self.all_lessons.setVisible(run is not None and not is_bare)
         self._show_leave()
+        self._show_counter()
         self.all_lessons.setText("‹ Back to the lesson" if lists_all else "‹ All lessons")
         self._fault.setVisible(bool(self.lessons.reloader.fault))
         self._fault.setText(self.lessons.reloader.fault)
         if run is None or lists_all:
-            self._shown, self._account, self._lists_all = (), None, run is not None
+            self._shown, self._lists_all = (), run is not None
             self.map.refresh()
             return
         self._show_head(run)
@@ -178,8 +187,8 @@ class LessonPanel(View):
         lesson = run.lesson
         numbers = lesson_numbers()
         number = numbers.get(lesson.name)
-        place = f"Lesson {number} of {len(numbers)} · " if number else ""
-        self._part.setText(f"{place}{lesson.part}")
+        self._part.show_text(f"Lesson {number} of {len(numbers)}" if number else lesson.part)
+        self._part.setToolTip(lesson.part)
         self._title.setText(lesson.title)
         done = {number for number, step in run.steps.items() if step.is_complete}
         self._segments.show_steps([step.title for step in lesson.steps], run.number, done)
@@ -215,8 +224,8 @@ class LessonPanel(View):
         at = self._page.verticalScrollBar().value()
         page = QWidget()
         widgets = self._widgets(run)
-        title = text_label(step.step.title, scale=1.2, bold=True)
-        column_layout(page, title, *widgets, None, margins=(0, 4, 12, 8), spacing=12)
+        title = text_label(step.step.title, scale=1.15, bold=True)
+        column_layout(page, title, *widgets, None, margins=(0, 2, 12, 4), spacing=10)
         title.setVisible(bool(step.step.title))
         if self.lessons.audience.is_enlarged:
             _enlarge(page)
@@ -239,6 +248,8 @@ class LessonPanel(View):
             scroll_to_question(self._page, asked[-1])
         elif same_step and len(finished) > before[1]:
             scroll_past(self._page, widgets[finished[-1]], widgets[finished[-1] + 1 :])
+        elif not same_step:
+            self._page.keep_in_view(next_to_do(widgets))
 
     def _widgets(self, run: LessonRun) -> list[QWidget]:
         """Return the widgets of the current step.
@@ -288,14 +299,11 @@ class LessonPanel(View):
 
     def _at_the_end(self, run: LessonRun) -> list[QWidget]:
         """Return the last card of a step: the rules or result of a challenge, or a summary."""
-        self._account = None
         if run.lesson.rules is not None:
             best = self.lessons.progress.store.standing(run.lesson.ids).best
             if run.is_finished:
                 return [cards.MetCard(run, best, self.lessons)]
-            self._account = cards.AccountCard(run.lesson.rules, best)
-            self._account.show_account(run.observer.count_actions())
-            return [self._account]
+            return [cards.RulesCard(run.lesson.rules)]
         return [self._recap(run)] if run.is_finished and self.lessons.source else []
 
     def _recap(self, run: LessonRun) -> QWidget:

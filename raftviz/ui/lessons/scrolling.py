@@ -5,9 +5,47 @@ from PySide6.QtWidgets import QScrollArea, QWidget
 
 from raftviz.ui.lessons.cards import TaskCard
 from raftviz.ui.lessons.question_card import PredictCard
+from raftviz.ui.widgets.layouts import StretchingPageArea
 
 _MARGIN = 8
 """The space in pixels that stays visible above and below the part to which the page scrolls."""
+
+
+class StepArea(StretchingPageArea):
+    """Shows the page of a step. A new step begins so that its task or its answers are visible."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._wanted: QWidget | None = None
+        bar = self.verticalScrollBar()
+        # The panel gets its final size only later, and so does the page.
+        bar.rangeChanged.connect(self._follow)
+        bar.actionTriggered.connect(lambda: self.keep_in_view(None))
+
+    def show_page(self, page: QWidget) -> None:
+        """Show another page, and delete the previous page."""
+        self._wanted = None
+        super().show_page(page)
+
+    def keep_in_view(self, card: QWidget | None) -> None:
+        """Scroll as little as possible to a task or a question, until the user scrolls."""
+        self._wanted = card
+        self._follow()
+
+    def _follow(self) -> None:
+        card = self._wanted
+        if card is None or not self.isVisible():
+            return
+        _lay_out(self)
+        last = card.choices[-1] if isinstance(card, PredictCard) and card.choices else card
+        lowest = _bottom(self, last) - self.viewport().height()
+        self.verticalScrollBar().setValue(min(lowest, _top(self, card)))
+
+
+def next_to_do(widgets: list[QWidget]) -> QWidget | None:
+    """Return the first card with an unfinished task or question, or None."""
+    cards = (widget for widget in widgets if isinstance(widget, TaskCard | PredictCard))
+    return next((card for card in cards if not card.is_finished), None)
 
 
 def scroll_to_question(area: QScrollArea, card: PredictCard) -> None:

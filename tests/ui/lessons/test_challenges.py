@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.ui.cluster.dialogs import ActPrompt
-from raftviz.ui.lessons.cards import AccountCard, MetCard
+from raftviz.ui.lessons.cards import ActionCounter, MetCard
 from raftviz.ui.lessons.panel import LessonPanel
 from tests.lessons.sample_lessons import shipped_ids
 from tests.ui.user import Person, SharedWindow
@@ -33,9 +33,9 @@ def words(person: Person) -> str:
     return "\n".join(label.text() for label in labels if label.isVisible())
 
 
-def account(person: Person) -> AccountCard:
-    """Return the card with the rules of the challenge and the number of actions."""
-    return place(person).findChildren(AccountCard)[-1]
+def account(person: Person) -> ActionCounter:
+    """Return the widget with the number of actions."""
+    return place(person).counter
 
 
 def click(button: object) -> None:

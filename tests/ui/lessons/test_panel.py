@@ -871,3 +871,14 @@ def test_the_diagram_does_not_say_which_side_can_commit_while_a_question_is_open
         assert "can commit" in labels()
         lessons.steps.next()
         assert "commit" not in labels()
+
+
+def test_a_long_step_begins_with_its_answers_in_view(
+    person: Person, place: LessonPanel, file: Path
+) -> None:
+    text = PREDICTION.replace("The cluster", "S1 has crashed.\n\n" * 30 + "The cluster")
+    file.write_text(HEAD + text, encoding="utf-8")
+    person.window.lessons.open(str(file))
+    for _ in range(5):
+        QApplication.processEvents()
+    assert all(map(is_fully_visible, card(place).choices))
