@@ -11,10 +11,12 @@ from raftviz.raft.state_machine import command_words
 from raftviz.session.milestones import Milestone, Topic
 from raftviz.session.split_vote import split_votes
 from raftviz.sim import client as clients
+from raftviz.sim.actions.servers import unsaved_state_text
 from raftviz.sim.client import Client, Operation
 from raftviz.sim.events import Acted, Delivered
+from raftviz.sim.fault_reasons import RESTART
 from raftviz.sim.history import Moment, Part
-from raftviz.sim.host import Host
+from raftviz.sim.host import Host, Status
 from raftviz.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.sim.units import US_PER_MS, ms_words
 from raftviz.system.text_rules import for_display
@@ -68,7 +70,7 @@ class MilestoneText:
         self._concludes = not (moment.secrecy.hides_conclusions or moment.history.is_bug_hunt)
 
     @property
-    def sentence(self) -> str:  # noqa: PLR0911 - one return for each kind
+    def sentence(self) -> str:  # noqa: C901, PLR0911 - one return for each kind
         """The sentence for the band below the stage."""
         milestone = self._milestone
         if any(
@@ -85,6 +87,8 @@ class MilestoneText:
                 )
             case Topic.OVERWRITE:
                 return self._overwrite()
+            case Topic.ACTION if self._because(RESTART):
+                return self._restart()
             case Topic.STEP_DOWN if self._because(why.STEP_DOWN) and self._sender:
                 term = self._server.current_term
                 return f"{self._me} is no longer the leader: it learned of the higher term {term} from {self._sender}."
@@ -124,9 +128,9 @@ class MilestoneText:
             case Topic.APPEND:
                 return f"{me} appended {entries}."
             case Topic.MAJORITY if self._concludes:
-                return f"{me} stored {entries}: a majority has it."
+                return f"{me} copied {entries}: a majority has it."
             case Topic.FIRST_COPY | Topic.MAJORITY:
-                return f"{me} stored {entries}."
+                return f"{me} copied {entries}."
             case Topic.COMMIT if isinstance(self._server.role, Leader):
                 return f"{me} committed {entries}."
             case Topic.COMMIT:
@@ -177,6 +181,29 @@ class MilestoneText:
             )
         return f"Split vote: {counts}." if self._concludes else f"{counts}."
 
+    def _restart(self) -> str:
+        """If the crash has lost a part of the term, the vote or the log, say what is left."""
+        moment, record, kept = self._moment, self._record, self._server.persistent
+        number = self._milestone.number
+        while isinstance(record.before, Host) and record.before.status is Status.CRASHED:
+            earlier = moment.branch.last_change(record.part, number)
+            if earlier is None:
+                return ""
+            number, record = earlier, moment.branch[earlier]
+        before, after = record.before, self._record.after
+        if (
+            not (isinstance(before, Host) and isinstance(after, Host))
+            or before.unknown
+            or after.unknown
+        ):
+            return ""
+        if not unsaved_state_text(before.server.persistent, kept):
+            return ""
+        whom = "itself" if kept.voted_for == after.id else self._naming.name(kept.voted_for)
+        vote = f"a vote for {whom}" if kept.voted_for else "no vote"
+        entries = counted(kept.log.last_index, "entry") if kept.log.last_index else "no entries"
+        return f"{self._me} restarted with only what its disk had: term {kept.current_term}, {vote} and {entries}."
+
     def _win(self) -> str:
         won = self._because(why.WIN_ELECTION)
         granted = won.values.get("granted") if won else None
@@ -187,16 +214,17 @@ class MilestoneText:
         return f"{self._me} won with {counted(len(granted), 'vote')} of {voters}."
 
     def _copies(self) -> str:
-        holders, stored = self._milestone.holders, f"{self._me} stored {self._entries}"
+        # The server has not “stored” the entries yet: it is still writing them to its disk.
+        holders, copied = self._milestone.holders, f"{self._me} copied {self._entries} into its log"
         names = self._naming.names(holders)
         if self._milestone.kind is Topic.MAJORITY and self._concludes:
             is_follower = isinstance(self._server.role, Follower)
             later = " It counts once the leader hears of it." * is_follower
-            return f"{stored}. Now a majority has it: {names}.{later}"
+            return f"{copied}. Now a majority has it: {names}.{later}"
         members = self._moment.history.settings.cluster.configuration_of(self._server)
         is_first = self._milestone.kind is Topic.FIRST_COPY and self._concludes
         needed = f" A commit needs {majority_text(members)}." if is_first else ""
-        return f"{stored}. Now {names} {'have' if len(holders) > 1 else 'has'} it.{needed}"
+        return f"{copied}. Now {names} {'have' if len(holders) > 1 else 'has'} it.{needed}"
 
     def _commit(self) -> str:
         because = self._because(why.LEADER_COMMITS)

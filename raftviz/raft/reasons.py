@@ -196,7 +196,7 @@ REFUSE_VOTE_ALREADY_VOTED = Reason(
     "{me} rejected a vote request, because it had already voted for {candidate} in term {term}. A server "
     "has only one vote per term.",
     rule="vote-once",
-    fact="{me} rejected a vote request, because it still had its vote for {candidate}.",
+    fact="{me} rejected a vote request, because it had already voted for {candidate}.",
 )
 REFUSE_VOTE_LOG_BEHIND = Reason(
     "log_behind",

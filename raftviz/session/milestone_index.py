@@ -18,6 +18,9 @@ from raftviz.sim.history import Branch, History, Moment, Record
 QUIET_HEARTBEATS = 4
 """After a milestone, background traffic is not told for this number of heartbeat intervals."""
 
+MOST_QUIET_US = 500_000
+"""Even with rare heartbeats, background traffic is told again after this time."""
+
 READ_AT_ONCE = 4_000
 """The number of events that the window reads at once. This takes about 40 ms."""
 
@@ -75,11 +78,10 @@ class _Index(BranchIndex):
     def _is_told(self, milestone: Milestone, time_us: int) -> bool:
         """Return False if a milestone would talk over an own command, or over a recent key moment."""
         last = self._foreground
-        recent = (
-            last if last and time_us - self.branch[last.number].time_us < self._quiet_us else None
-        )
+        age_us = time_us - self.branch[last.number].time_us if last else 0
+        recent = last if age_us < self._quiet_us else None
         if milestone.weight is Weight.BACKGROUND:
-            return not self._waiting and recent is None
+            return not self._waiting and (recent is None or age_us >= MOST_QUIET_US)
         if milestone.kind is Topic.VOTE:  # Votes no longer matter when the election is decided.
             return recent is None or recent.kind not in (Topic.TIE, Topic.WIN, Topic.OVERWRITE)
         if milestone.kind not in _REPLICATION:

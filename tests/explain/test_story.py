@@ -126,3 +126,20 @@ def test_a_commit_is_called_safe_only_if_no_bug_is_enabled():
     )
     assert correct.startswith(broken)
     assert correct != broken
+
+
+@pytest.mark.parametrize("kind", [Topic.FIRST_COPY, Topic.MAJORITY])
+def test_an_entry_that_is_not_on_disk_is_not_called_stored(kind):
+    moment = last_moment(played(ELECTED + "request x=1 to S1\nrun 200ms\n"), kind)
+    host = moment.last.after
+    assert host.disk.durable.log.last_index < host.server.log.last_index
+    assert "stored" not in sentence(moment)
+
+
+@pytest.mark.parametrize(("bug", "is_lost"), [("", False), ("variant vote_not_persisted\n", True)])
+def test_a_restart_names_the_term_on_the_disk_if_the_crash_lost_a_later_one(bug, is_lost):
+    session = played(
+        f"raft 1\ncluster 3 no_op=off\n{bug}timeout S1\nuntil leader == S1 within 200ms\n"
+        "crash S2\nrun 30ms\nrestart S2\n"
+    )
+    assert ("term 0" in sentence(last_moment(session, Topic.ACTION))) is is_lost

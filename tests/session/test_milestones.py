@@ -147,3 +147,11 @@ def test_the_sentence_changes_when_a_question_begins_to_hide_conclusions():
     held.follow(session, 0.0)
     session.spoilers.of_lesson = lambda: OPEN_QUESTION
     assert held.follow(session, 0.0)
+
+
+def test_rare_heartbeats_do_not_keep_the_sentence_on_an_old_command():
+    session = played(
+        "raft 1\ncluster 3 heartbeat=500ms election_timeout=1500..2000ms\ntimeout S1\nrun 200ms\n"
+        "request x=1 to S1\nrun 100ms\nrequests every 20ms\nrun 900ms\n"
+    )
+    assert session.milestones.told(session.branch, session.count).weight is Weight.BACKGROUND
