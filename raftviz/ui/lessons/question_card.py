@@ -98,6 +98,9 @@ class PredictCard(StepCard):
             self.add(*(self._choice(kind(text), value) for value, text in answers.items()))
         else:
             self._ask_for_number()
+        if question.about_bug == "code":  # Code needs every pixel of a narrow panel.
+            self.column.setContentsMargins(6, 8, 6, 8)
+            self.column.setSpacing(5)
         is_muted = answer is None and self.departure is None
         self.verdict = text_label(self._verdict(), tone="muted" if is_muted else "")
         self.add(self.verdict)

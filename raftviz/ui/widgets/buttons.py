@@ -37,6 +37,9 @@ _ICON_SPACING_PX = 4
 _FEWEST_LETTERS, _INDENT = 24, 4
 """In code: the minimum length of a line, and the indentation of the other parts of a wrapped line."""
 
+_FULL_INDENT_LETTERS = 45
+"""Code keeps its usual indentation if a line has room for this number of characters."""
+
 
 def push_button(text: str, run: Callable[[], object], *, tip: str = "") -> QtWidgets.QPushButton:
     """Return a button that calls ``run`` when it is clicked."""
@@ -164,12 +167,19 @@ class CodeButton(WrappingButton):
 
     def _lines(self, room: int) -> list[str]:
         letters = max(_FEWEST_LETTERS, room // self.fontMetrics().horizontalAdvance("x"))
-        lines = []
-        for line in self._text.splitlines():
-            spaces = len(line) - len(line.lstrip())
-            indent = " " * spaces + ("# " if line.lstrip().startswith("#") else " " * _INDENT)
-            lines += wrap(line, letters, subsequent_indent=indent) or [""]
-        return lines
+        return code_lines(self._text, letters)
+
+
+def code_lines(code: str, letters: int) -> list[str]:
+    """Wrap code after at most ``letters`` characters. In a narrow column, indent it less."""
+    level, rest = (_INDENT, _INDENT) if letters >= _FULL_INDENT_LETTERS else (2, 3)
+    lines = []
+    for line in code.splitlines():
+        text = line.lstrip()
+        first = " " * ((len(line) - len(text)) * level // _INDENT)
+        others = first + ("# " if text.startswith("#") else " " * rest)
+        lines += wrap(text, letters, initial_indent=first, subsequent_indent=others) or [""]
+    return lines
 
 
 _CHOOSES = (Qt.Key.Key_Space, Qt.Key.Key_Return, Qt.Key.Key_Enter)

@@ -1,0 +1,15 @@
+"""Code in a button is wrapped so that it stays readable."""
+
+from raftviz.ui.widgets.buttons import code_lines
+
+CODE = "def f(a):\n    return (\n        after.current_term != before.current_term\n    )"
+
+
+def test_a_narrow_column_splits_no_name():
+    lines = code_lines(CODE, 26)
+    assert " ".join(lines).split() == CODE.split()
+    assert max(map(len, lines)) <= 26
+
+
+def test_a_wide_column_keeps_the_code_unchanged():
+    assert code_lines(CODE, 80) == CODE.splitlines()
