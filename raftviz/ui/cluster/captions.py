@@ -5,10 +5,11 @@ caption, it moves aside. If there is no room, the less important message stays a
 beside a caption that would hide it. The script of shared pages repeats ``placed`` and ``uncovered``.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 from itertools import groupby
-from math import ceil, hypot
+from math import ceil, hypot, inf
+from operator import itemgetter
 
 import attrs
 
@@ -145,8 +146,7 @@ def placed(
         wide, high = one.face.half_w, one.face.half_h
         at = _first_free((one.lane.nearest(x, y),), wide, high, taken)
         if at is None:
-            others = sorted([(hypot(a - x, b - y) + more, a, b) for a, b, more in one.spots])
-            at = _first_free([(a, b) for _, a, b in others[:MOST_TRIED]], wide, high, taken)
+            at = _first_free(_nearest_first(one.spots, x, y, MOST_TRIED), wide, high, taken)
         if at is not None:
             taken.append((*at, wide + GAP, high + GAP))
             signs.append(CaptionSign(flight_id, one.face, *at, x, y))
@@ -162,10 +162,19 @@ def uncovered(messages: Messages, signs: Sequence[CaptionSign]) -> Messages:
     for at, (way, x, y) in enumerate(zip(messages.ways, xs, ys, strict=True)):
         if way.flight_id in captioned or _first_free([(x, y)], DOT_ROOM, DOT_ROOM, taken):
             continue
-        points = (way.line.at(step / DOT_STEPS) for step in range(DOT_STEPS + 1))
-        nearest = [(a, b) for _, a, b in sorted([(hypot(a - x, b - y), a, b) for a, b in points])]
+        nearest = _nearest_first(_dot_places(way.line), x, y, DOT_STEPS + 1)
         xs[at], ys[at] = _first_free(nearest, DOT_ROOM, DOT_ROOM, taken) or (x, y)
     return attrs.evolve(messages, xs=xs, ys=ys)
+
+
+@lru_cache(maxsize=256)
+def _dot_places(line: Line) -> tuple[Spot, ...]:
+    return tuple([(*line.at(step / DOT_STEPS), 0.0) for step in range(DOT_STEPS + 1)])
+
+
+def _nearest_first(spots: Sequence[Spot], x: float, y: float, most: int) -> Iterator[Point]:
+    nearest = sorted([(hypot(a - x, b - y) + more, a, b) for a, b, more in spots])
+    return map(itemgetter(1, 2), nearest[:most])
 
 
 def _first_free(
@@ -174,7 +183,11 @@ def _first_free(
     high: float,
     taken: list[tuple[float, float, float, float]],
 ) -> Point | None:
+    other_x = other_y = other_wide = other_high = -inf
     for x, y in places:
+        # The box that covered the previous place usually covers this place, too.
+        if abs(y - other_y) < high + other_high and abs(x - other_x) < wide + other_wide:
+            continue
         for other_x, other_y, other_wide, other_high in taken:
             if abs(y - other_y) < high + other_high and abs(x - other_x) < wide + other_wide:
                 break

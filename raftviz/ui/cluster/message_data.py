@@ -164,8 +164,8 @@ class Messages:
     """
 
     ways: Sequence[Way]
-    xs: list[float]
-    ys: list[float]
+    xs: Sequence[float]
+    ys: Sequence[float]
     tail: float
 
     def __len__(self) -> int:

@@ -1,6 +1,8 @@
 """Calculates the appearance and the positions of messages, including lost messages."""
 
-from collections.abc import Iterable, Mapping
+import struct
+from array import array
+from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from math import hypot
 
@@ -60,10 +62,10 @@ def face(
     return MessageFace(shape, term, size, half + HELD_BARS * size * held, half, held, says)
 
 
-LinearMotion = tuple[float, float, float, float]
+_COURSE = struct.Struct("4d")
 """A message's motion: x at time 0, change of x per µs, y at time 0, change of y per µs."""
 
-_Laid = tuple[Flight, Way, LinearMotion, int]
+_Laid = tuple[Flight, Way, bytes, int]
 """A message, its path, its motion, and the time in µs when it arrives or is lost."""
 
 
@@ -76,7 +78,8 @@ class Trajectories:
     naming: Naming
     ways: dict[int, _Laid]
     flying: tuple[Way, ...]
-    courses: tuple[LinearMotion, ...]
+    courses: bytes
+    """The motion of each message in ``flying``, in the format ``_COURSE``."""
     first_end_us: int
     losses: tuple[tuple[Way, int, float], ...]
     """For each lost message: its path, the time of the loss, and the completed part of the path."""
@@ -136,7 +139,7 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
         moment.naming,
         every,
         tuple([way for _, way, _, _ in laid]),
-        tuple([course for _, _, course, _ in laid]),
+        b"".join([course for _, _, course, _ in laid]),
         min([end for _, _, _, end in laid], default=NEVER),
         tuple(losses),
         tuple(jumps),
@@ -164,10 +167,10 @@ def wanted_captions(
     return wanted[: captions.MOST_CAPTIONS]
 
 
-def _course(way: Way) -> LinearMotion:
+def _course(way: Way) -> bytes:
     line, rate = way.line, way.rate
     x, y = line.at(way.progress - rate * way.since_us)
-    return x, rate * (line.x2 - line.x1), y, rate * (line.y2 - line.y1)
+    return _COURSE.pack(x, rate * (line.x2 - line.x1), y, rate * (line.y2 - line.y1))
 
 
 def way_of(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
@@ -278,12 +281,22 @@ def message_signs(laid: Trajectories, time_us: float, *, reduced_motion: bool) -
     tail = TAIL * laid.plan.message if laid.tags and not reduced_motion else 0.0
     if reduced_motion or time_us > laid.first_end_us:
         return Messages(laid.flying, *_places(laid, time_us, _STEPS if reduced_motion else 0), tail)
-    return Messages(
-        laid.flying,
-        [x + gain * time_us for x, gain, _, _ in laid.courses],
-        [y + gain * time_us for _, _, y, gain in laid.courses],
-        tail,
-    )
+    return Messages(laid.flying, *_on_courses(laid, time_us), tail)
+
+
+def _on_courses(laid: Trajectories, time_us: float) -> tuple[Sequence[float], Sequence[float]]:
+    """Return the x and y coordinates of all messages, at a time when none has ended its path."""
+    if laid.tags:
+        courses = [*_COURSE.iter_unpack(laid.courses)]
+        return (
+            [x + gain * time_us for x, gain, _, _ in courses],
+            [y + gain * time_us for _, _, y, gain in courses],
+        )
+    import numpy as np  # noqa: PLC0415 - the import is slow, and only thousands of messages need it
+
+    starts, gains = np.frombuffer(laid.courses).reshape(-1, 2, 2).T
+    xs, ys = starts + gains * float(time_us)
+    return array("d", xs.tobytes()), array("d", ys.tobytes())
 
 
 def _places(laid: Trajectories, time_us: float, steps: int) -> tuple[list[float], list[float]]:

@@ -242,10 +242,10 @@ class Arcs:
 
         ``left`` is the remaining fraction of the timer, from 1 to 0.
         """
-        of = (sign.face, sign.x, sign.y, self.atlas.generation)
-        dial = self._dials.get(sign.id)
-        if dial is None or dial.of != of:
-            dial = self._dials[sign.id] = _Dial(sign, self.atlas)
+        face = sign.face
+        dial = self._dials.get(face.id)
+        if dial is None or dial.of != (face, sign.x, sign.y, self.atlas.generation):
+            dial = self._dials[face.id] = _Dial(sign, self.atlas)
         return dial.arc(left)
 
 
@@ -260,26 +260,33 @@ class _Dial:
         quarters = (list(self.placed(self.quarter(number))) for number in range(4))
         self.wholes = list(accumulate(quarters, initial=list[float]()))
         """``wholes[n]`` contains the numbers that Qt needs to draw the first ``n`` quarters."""
+        self._knob_look = fragment(0.0, 0.0, self.knob, self.ratio)[2:]
+        self._arc: list[float] = []
+        self._arc_of: tuple[int, bool, int] | None = None
 
     def arc(self, left: float) -> list[float]:
-        whole, part = divmod(min(max(left, 0.0), 1.0) * 4, 1)
-        values = list(self.wholes[int(whole)])
-        if part:
-            values += self.placed(self.strip(int(whole), part))
-        turn, ratio = 2 * pi * left, self.ratio
-        x, y = self.x + self.radius * sin(turn), self.y - self.radius * cos(turn)
-        values += fragment(x, y, self.knob, ratio)
-        return values
+        """Return the arc and its round end. The arc changes only when it loses a whole pixel."""
+        left = 0.0 if left < 0 else 1.0 if left > 1 else left
+        turn, quarters = 2 * pi * left, 4 * left
+        across, up, whole = self.radius * sin(turn), self.radius * cos(turn), int(quarters)
+        is_early = quarters - whole < 0.5
+        # In each eighth of the ring, the end of the arc moves mostly along one axis.
+        pixels = round(abs(up if is_early == whole % 2 else across) * self.ratio)
+        if self._arc_of != (of := (whole, is_early, pixels)):
+            self._arc_of, self._arc = of, self.wholes[whole]
+            if pixels or not is_early:
+                self._arc = [*self._arc, *self.placed(self.strip(whole, pixels, is_early=is_early))]
+        return [*self._arc, self.x + across, self.y - up, *self._knob_look]
 
-    def strip(self, quarter: int, part: float) -> Cell:
+    def strip(self, quarter: int, pixels: int, *, is_early: bool) -> Cell:
         """Return the area of the ring's image that shows the first part of a quarter.
 
-        ``part`` is the size of this part, from 0 to 1.
+        If ``is_early`` is True, the part is less than half of the quarter, and ends ``pixels`` after
+        its beginning. Otherwise, the part ends ``pixels`` before the end of the quarter.
         """
         x, y, half, _ = self.quarter(quarter)
         _, _, early, late = _QUARTERS[quarter]
-        radius, angle, side = self.radius * self.ratio, part * pi / 2, early if part < 0.5 else late
-        size = round(radius * sin(angle) if part < 0.5 else half - radius * cos(angle))
+        side, size = (early, pixels) if is_early else (late, half - pixels)
         if side in ("left", "right"):
             return Cell(x if side == "left" else x + half - size, y, size, half)
         return Cell(x, y if side == "top" else y + half - size, half, size)
