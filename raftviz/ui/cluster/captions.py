@@ -5,13 +5,11 @@ caption, it moves aside. If there is no room, the less important message stays a
 beside a caption that would hide it. The script of shared pages repeats ``placed`` and ``uncovered``.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from itertools import groupby
-from math import ceil, hypot, inf
+from math import ceil, hypot
 from operator import itemgetter
-
-import attrs
 
 from raftviz.explain.message_words import MessageWords
 from raftviz.raft.addresses import Address
@@ -47,6 +45,9 @@ _STEPS = 12
 _DETOUR = 80.0
 
 Point = tuple[float, float]
+
+_Edges = tuple[float, float, float, float]
+"""The left, top, right and bottom edge of a rectangle."""
 
 Spot = tuple[float, float, float]
 """A free place, and by how many pixels it counts as farther from the message than it is."""
@@ -140,15 +141,16 @@ def placed(
 
     ``wanted`` has the id, the caption and the position of each message, the most important first.
     """
-    taken = [(b.x + b.w / 2, b.y + b.h / 2, b.w / 2 + GAP, b.h / 2 + GAP) for b in keep_free]
+    taken = [(x - GAP, y - GAP, x + w + GAP, y + h + GAP) for x, y, w, h in keep_free]
     signs = []
     for flight_id, one, x, y in wanted:
         wide, high = one.face.half_w, one.face.half_h
         at = _first_free((one.lane.nearest(x, y),), wide, high, taken)
         if at is None:
-            at = _first_free(_nearest_first(one.spots, x, y, MOST_TRIED), wide, high, taken)
+            others = sorted([(hypot(a - x, b - y) + more, a, b) for a, b, more in one.spots])
+            at = _first_free(map(itemgetter(1, 2), others[:MOST_TRIED]), wide, high, taken)
         if at is not None:
-            taken.append((*at, wide + GAP, high + GAP))
+            taken.append(_edges(*at, wide + GAP, high + GAP))
             signs.append(CaptionSign(flight_id, one.face, *at, x, y))
     return tuple(signs)
 
@@ -157,39 +159,37 @@ def uncovered(messages: Messages, signs: Sequence[CaptionSign]) -> Messages:
     """Move each message without a caption along its link, to the nearest place that no caption hides."""
     if not len(signs) < len(messages) <= MOST_UNCOVERED:
         return messages
-    taken = [(one.x, one.y, one.face.half_w, one.face.half_h) for one in signs]
+    taken = [_edges(one.x, one.y, one.face.half_w, one.face.half_h) for one in signs]
     captioned, xs, ys = {one.flight_id for one in signs}, [*messages.xs], [*messages.ys]
     for at, (way, x, y) in enumerate(zip(messages.ways, xs, ys, strict=True)):
         if way.flight_id in captioned or _first_free([(x, y)], DOT_ROOM, DOT_ROOM, taken):
             continue
-        nearest = _nearest_first(_dot_places(way.line), x, y, DOT_STEPS + 1)
+        x1, y1, x2, y2 = line = way.line
+        part = hypot(x - x1, y - y1) / (hypot(x2 - x1, y2 - y1) or 1.0)
+        nearest = _dot_places(line, int(2 * DOT_STEPS * part))
         xs[at], ys[at] = _first_free(nearest, DOT_ROOM, DOT_ROOM, taken) or (x, y)
-    return attrs.evolve(messages, xs=xs, ys=ys)
+    return Messages(messages.ways, xs, ys, messages.tail)
 
 
-@lru_cache(maxsize=256)
-def _dot_places(line: Line) -> tuple[Spot, ...]:
-    return tuple([(*line.at(step / DOT_STEPS), 0.0) for step in range(DOT_STEPS + 1)])
+@lru_cache(maxsize=2048)
+def _dot_places(line: Line, half_steps: int) -> list[Point]:
+    """Return the places on a line, the nearest first, for a dot that has passed ``half_steps`` half steps."""
+    steps = sorted(range(DOT_STEPS + 1), key=lambda step: abs(2 * step - half_steps - 0.5))
+    return [line.at(step / DOT_STEPS) for step in steps]
 
 
-def _nearest_first(spots: Sequence[Spot], x: float, y: float, most: int) -> Iterator[Point]:
-    nearest = sorted([(hypot(a - x, b - y) + more, a, b) for a, b, more in spots])
-    return map(itemgetter(1, 2), nearest[:most])
+def _edges(x: float, y: float, half_w: float, half_h: float) -> _Edges:
+    return x - half_w, y - half_h, x + half_w, y + half_h
 
 
 def _first_free(
-    places: Iterable[Point],
-    wide: float,
-    high: float,
-    taken: list[tuple[float, float, float, float]],
+    places: Iterable[Point], wide: float, high: float, taken: list[_Edges]
 ) -> Point | None:
-    other_x = other_y = other_wide = other_high = -inf
+    # Each frame runs this loop hundreds of times, so it only compares numbers.
     for x, y in places:
-        # The box that covered the previous place usually covers this place, too.
-        if abs(y - other_y) < high + other_high and abs(x - other_x) < wide + other_wide:
-            continue
-        for other_x, other_y, other_wide, other_high in taken:
-            if abs(y - other_y) < high + other_high and abs(x - other_x) < wide + other_wide:
+        above, below = y - high, y + high
+        for left, top, right, bottom in taken:
+            if above < bottom and top < below and x - wide < right and left < x + wide:
                 break
         else:
             return x, y

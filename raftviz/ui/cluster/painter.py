@@ -50,8 +50,8 @@ class Painter:
         p.setRenderHint(QPainter.RenderHint.Antialiasing)
         self.ground.paint(p, picture)
         # Highlights must not cover messages, so paint them first.
-        colored(p, None, self.theme.accent_soft)
         for picked in picture.highlighted:
+            colored(p, None, self.theme.accent_soft)
             sign = picture.sign(picked)
             if isinstance(sign, message_data.CaptionSign | symbol_data.ClientSign):
                 p.drawRoundedRect(QRectF(*sign.box.grown(7, 7)), 10, 10)

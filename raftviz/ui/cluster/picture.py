@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from math import hypot
 from operator import itemgetter
 
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value
 from raftviz.session import selection
 from raftviz.ui.cluster.message_data import (
     CaptionSign,
@@ -34,7 +34,7 @@ Messages are small and move, so they are selected from farther away.
 """
 
 
-@value
+@frequent_value
 class ClusterPicture:
     """All data that the painter needs to draw the cluster diagram at one time.
 
@@ -89,9 +89,11 @@ class ClusterPicture:
     @property
     def selected_signs(self) -> list[Sign | CaptionSign]:
         """The symbols of the selected object and of the server to which this object belongs."""
+        if self.selected is None:
+            return []
         server = selection.server_of(self.selected)
         signs: list[Sign | CaptionSign] = [sign for sign in self.servers if sign.id == server]
-        if self.selected is not None and not isinstance(self.selected, selection.PickedServer):
+        if not isinstance(self.selected, selection.PickedServer):
             other = self.sign(self.selected)
             signs += [other] if other is not None else []
         return signs

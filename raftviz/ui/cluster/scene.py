@@ -9,6 +9,7 @@ from functools import lru_cache
 import attrs
 
 from raftviz.raft.addresses import Naming
+from raftviz.raft.immutable import replace
 from raftviz.session.selection import Picked, PickedMessage
 from raftviz.sim.client import Client
 from raftviz.sim.history import Moment, State
@@ -70,7 +71,7 @@ def cluster_picture(
     chosen = selected.flight_id if isinstance(selected, PickedMessage) else None
     wanted = message_layout.wanted_captions(ways, messages, lost, chosen)
     signs = captions.placed(wanted, still.keep_free) if wanted else ()
-    return attrs.evolve(
+    return replace(
         still,
         messages=captions.uncovered(messages, signs) if signs else messages,
         lost=lost,
