@@ -2,9 +2,8 @@
 
 from collections.abc import Callable
 
-import attrs
-
 from raftviz.raft.addresses import Naming
+from raftviz.raft.immutable import value
 from raftviz.raft.messages import message_name
 from raftviz.session.selection import (
     Picked,
@@ -42,7 +41,7 @@ def subject_at(moment: Moment, selected: Picked | PickedEvent | None) -> Subject
     return PickedEvent(moment.count - 1) if moment.count else None
 
 
-@attrs.frozen
+@value
 class NavigationHistory:
     """The pages that the user has visited in the *Why* panel, and the position of the current page.
 

@@ -5,12 +5,11 @@ from io import StringIO
 from pathlib import Path
 from typing import Any
 
-import attrs
-
 from raftviz.lessons.database_file import DatabaseFile
 from raftviz.lessons.final_test.numbers import number_of_test
 from raftviz.lessons.outline import LessonIds, shipped_summaries
 from raftviz.lessons.progress_tables import FINISHED, REMOVED, give_ids, id_of
+from raftviz.raft.immutable import value
 from raftviz.system.text_rules import name_fault
 
 _FOUND = "found "
@@ -49,7 +48,7 @@ class StudentNameError(ValueError):
     """The name of a student is invalid. The message says why, without a full stop."""
 
 
-@attrs.frozen
+@value
 class LessonProgress:
     """A student's progress in a lesson.
 
@@ -64,7 +63,7 @@ class LessonProgress:
     best: int = 0
 
 
-@attrs.frozen
+@value
 class StudentAnswer:
     """The first answer of a student to a question. ``question`` is the id of the question.
 

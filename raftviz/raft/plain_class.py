@@ -36,7 +36,7 @@ def plain_class(cls: type) -> type | None:
     own = {
         name: (kind, vars(cls).get(name, attrs.NOTHING))
         for name, kind in get_annotations(cls).items()
-        if kind is not ClassVar and get_origin(kind) is not ClassVar
+        if ClassVar not in (kind, get_origin(kind))
     }
     body = {name: it for name, it in vars(cls).items() if name not in ("__dict__", "__weakref__")}
     if not (

@@ -9,8 +9,7 @@ import re
 from collections.abc import Callable, Generator, Iterator
 from typing import TYPE_CHECKING
 
-import attrs
-
+from raftviz.raft.immutable import value
 from raftviz.raft.server import Leader
 from raftviz.scenario.typed_text import TypedTextError, duration_us, keyword, whole_number
 from raftviz.session import selection
@@ -37,7 +36,7 @@ The parameters are the index of the event in its branch, and the event itself.
 """
 
 
-@attrs.frozen
+@value
 class EventFilter:
     """A kind of event to which users can jump, such as a commit.
 
@@ -154,14 +153,14 @@ LONGEST_US = 24 * 3600 * US_PER_S
 """The latest time that users can type: one day after the start."""
 
 
-@attrs.frozen
+@value
 class EventPosition:
     """The position directly after an event. Users type the number of the event, such as ``#412``."""
 
     number: int
 
 
-@attrs.frozen
+@value
 class TimePosition:
     """The position at this simulated time, in µs."""
 

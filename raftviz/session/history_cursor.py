@@ -9,10 +9,9 @@ import time
 from collections.abc import Callable, Mapping
 from typing import Any
 
-import attrs
-
 from raftviz.checks.checker import Checker
 from raftviz.checks.properties import Violation
+from raftviz.raft.immutable import value
 from raftviz.session.milestone_index import Milestones
 from raftviz.session.spoiler_guard import SpoilerGuard
 from raftviz.session.undo import Cursor
@@ -33,7 +32,7 @@ _SEARCH_S = 1.0
 """The maximum time in seconds to search for an event if the cluster uses the user's own rules."""
 
 
-@attrs.frozen
+@value
 class SimultaneousEvents:
     """The position of an event among all events that happen at the same time.
 

@@ -6,8 +6,6 @@ Between two events, only timers and messages change. All other parts are calcula
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
-import attrs
-
 from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import replace
 from raftviz.session.selection import Picked, PickedMessage
@@ -57,7 +55,7 @@ def cluster_picture(
     servers that violate a property. ``planned`` is a partition that the diagram shows as a preview.
     """
     still, hosts, ways = _static_parts(
-        attrs.evolve(moment, time_us=0),
+        Moment(moment.history, moment.branch, moment.count, 0, moment.secrecy),
         size,
         text_scale,
         tuple(sorted(broken.items())),
@@ -153,7 +151,7 @@ def with_clients(picture: ClusterPicture, plan: Layout, moment: Moment) -> Clust
     state = moment.state
     between = [link for link in picture.links if link.source > 0]
     clients = tuple(_client(plan, client, moment.naming) for client in state.clients.values())
-    return attrs.evolve(picture, clients=clients, links=(*between, *_client_links(plan, state)))
+    return replace(picture, clients=clients, links=(*between, *_client_links(plan, state)))
 
 
 def _client_links(plan: Layout, state: State) -> Iterator[LinkLine]:

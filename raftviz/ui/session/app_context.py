@@ -12,6 +12,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QDialog, QFileDialog, QMainWindow, QWidget
 
+from raftviz.raft.immutable import value
 from raftviz.ui.common.panel import LazyPanel
 from raftviz.ui.common.preferences import Preferences
 from raftviz.ui.session.controller import SessionController
@@ -22,7 +23,7 @@ from raftviz.ui.widgets.dock import Dock
 Feature = TypeVar("Feature")
 
 
-@attrs.frozen
+@value
 class AppContext:
     """Gives commands and controllers access to the session, the settings and other controllers.
 

@@ -132,6 +132,18 @@ def test_messages_have_no_captions_if_there_are_too_many() -> None:
     assert not picture(seen).captions
 
 
+def test_a_message_among_very_many_has_the_same_position_as_among_few() -> None:
+    seen = quiet_world()
+    flight = next(iter(seen.flights.values()))
+    perform(seen, acts.SetLoss(0.0))
+    few = picture(seen).message(flight.id)
+    for i in range(MOST_WITH_TAGS):
+        seen.schedule_flight(attrs.evolve(flight, id=(1 << 40) + i))
+    perform(seen, acts.SetLoss(0.0))
+    many = picture(seen).message(flight.id)
+    assert (many.x, many.y) == pytest.approx((few.x, few.y))
+
+
 # Lost messages
 
 
