@@ -87,7 +87,7 @@ def caption(
 def _places(
     plan: Layout, source: Address, target: Address, half_w: float, half_h: float
 ) -> tuple[Line, tuple[Spot, ...], bool] | None:
-    """Return the longest free stretch on or beside a link, the free places near it, and whether it is an outer link."""
+    """Return a link's longest free stretch, the free places near it, and whether it is an outer link."""
     link = Line(*plan.spot(source)[:2], *plan.spot(target)[:2])
     (ux, uy), reach = link.direction, TIMER_REACH * plan.radius
     # At this distance, the caption touches the link with its edge.
@@ -128,7 +128,7 @@ def _places(
 
 
 def _outer_side(plan: Layout, link: Line) -> int:
-    """Return 1 or -1 for the side of a link that has no servers, or 0 if both sides are alike."""
+    """Return 1 or -1 for a link's side without servers, or 0 if both sides are alike."""
     ux, uy = link.direction
     sides = [(spot.y - link.y1) * ux - (spot.x - link.x1) * uy for spot in plan.servers.values()]
     return (min(sides) < -1) - (max(sides) > 1)
