@@ -11,6 +11,7 @@ from raftviz.sim.history import Moment, Record
 
 _TERM = re.compile(r"(?<!\S)terms?(?![\w=])")
 _TERM_NUMBER = re.compile(r" (?:in|of|for) term \d+| \(term \d+\)")
+_BETWEEN_SENTENCES = re.compile(r"(?<=[.?]) (?=[A-Z])")
 
 _PLAIN = {
     fault_reasons.CRASH: "{me} crashed.",
@@ -28,6 +29,14 @@ def without_terms(told: Headline, moment: Moment) -> Headline:
         ending = "." if _TERM.search(explanation) else explanation
         return attrs.evolve(told, sentence=moment.secrecy.property_name(title) + verb + ending)
     return attrs.evolve(told, sentence=_event_without_terms(told.sentence, moment.last, moment))
+
+
+def text_without_terms(text: str, moment: Moment) -> str:
+    """If a lesson hides terms, remove them from a text. Omit the sentences that need them."""
+    if not moment.secrecy.hides_terms:
+        return text
+    sentences = _BETWEEN_SENTENCES.split(_TERM_NUMBER.sub("", text))
+    return " ".join(one for one in sentences if not _TERM.search(one.lower()))
 
 
 def _event_without_terms(sentence: str, record: Record, moment: Moment) -> str:

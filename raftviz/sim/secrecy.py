@@ -11,6 +11,9 @@ The state of the cluster and its past are never secret. Students need them to fi
 from raftviz.raft.immutable import value
 from raftviz.sim.units import NEVER
 
+UNNAMED_VIOLATION = "Error"
+"""The label of a server that violates a property which a lesson has not introduced yet."""
+
 
 @value
 class Secrecy:

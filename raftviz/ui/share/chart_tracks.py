@@ -8,6 +8,7 @@ from PySide6.QtGui import QFont, QPainter
 from raftviz.session.bookmarks import Bookmark
 from raftviz.session.branch_index import SLICE
 from raftviz.session.stretch import Stretch
+from raftviz.sim.secrecy import Secrecy
 from raftviz.sim.units import NEVER
 from raftviz.ui.common.chart_style import Style
 from raftviz.ui.common.geometry import Box
@@ -49,7 +50,7 @@ class ChartSymbols:
 
 
 def timelines(
-    symbols: ChartSymbols, stretch: Stretch, bookmarks: Sequence[Bookmark], *, hides_terms: bool
+    symbols: ChartSymbols, stretch: Stretch, bookmarks: Sequence[Bookmark], secrecy: Secrecy
 ) -> Generator[None, None, list[dict[str, object]]]:
     """Return the timeline of a stretch in several widths."""
     index = TimelineIndex(stretch.history, stretch.branch)
@@ -57,10 +58,7 @@ def timelines(
     while not index.knows(stretch.end.count):
         index.extend(min(SLICE, stretch.end.count - index.read))
         yield
-    return [
-        _timeline(symbols, stretch, index, bookmarks, width, hides_terms=hides_terms)
-        for width in _WIDTHS
-    ]
+    return [_timeline(symbols, stretch, index, bookmarks, width, secrecy) for width in _WIDTHS]
 
 
 def _timeline(
@@ -69,8 +67,7 @@ def _timeline(
     index: TimelineIndex,
     bookmarks: Sequence[Bookmark],
     width: int,
-    *,
-    hides_terms: bool,
+    secrecy: Secrecy,
 ) -> dict[str, object]:
     style, start_us, end_us = symbols.style, stretch.start.time_us, int(stretch.end.time_us)
     left, wide = style.gutter, width - style.gutter - 10
@@ -87,12 +84,12 @@ def _timeline(
         marks=tuple(mark for mark in picture.marks if mark.event >= stretch.start.count),
     )
     violations = [
-        (one.time_us, sorted(one.servers), one.property.title)
+        (one.time_us, sorted(one.servers), secrecy.property_name(one.property.title))
         for one in stretch.violations
         if one.event >= stretch.start.count
     ]
     pills, words = placed_labels(index, picture, style, violations)
-    pills = tuple(pill for pill in pills if pill.plain or not hides_terms)
+    pills = tuple(pill for pill in pills if pill.plain or not secrecy.hides_terms)
 
     def paint(painter: QPainter, style: Style) -> None:
         painter.translate(left, 0)

@@ -19,6 +19,7 @@ from PySide6.QtGui import QFont
 
 from raftviz.checks.properties import FIGURE_3, Violation
 from raftviz.explain.page_builder import violation_page
+from raftviz.explain.termless_text import text_without_terms
 from raftviz.files import page_file
 from raftviz.files.session_writer import UnwritableError
 from raftviz.lessons.markdown import markdown
@@ -37,6 +38,7 @@ from raftviz.session.session import Session
 from raftviz.session.stretch import Stretch
 from raftviz.session.undo import Cursor
 from raftviz.sim.history import Moment
+from raftviz.sim.secrecy import UNNAMED_VIOLATION, Secrecy
 from raftviz.system.atomic_write import write_atomically
 from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.common.geometry import Box
@@ -175,7 +177,8 @@ class PageExport:
             leaderless = set()
             for count, moment in batch:
                 for one in by_count.get(moment.count, ()):
-                    broken |= dict.fromkeys(one.servers, one.property.title)
+                    title = UNNAMED_VIOLATION if run.secrecy.hides_terms else one.property.title
+                    broken |= dict.fromkeys(one.servers, title)
                 diagram.note(count, moment, broken)
                 if diagram.lacks_leader:
                     leaderless.add(count)
@@ -190,10 +193,10 @@ class PageExport:
             self.progress = min(0.9, self.progress + len(batch) * self._share)
             yield
         self._kinds |= diagram.kinds
-        for line in sentences.story():
+        for line in sentences.story(run.secrecy):
             place = _place(stretch, stretch.moment(line.number + 1))
             chapters.append((*place, line.text, line.note, "term" if line.is_heading else "event"))
-        cards = [*_violation_cards(stretch)]
+        cards = [*_violation_cards(stretch, run.secrecy)]
         # A counterexample has a bookmark with the title of its violation.
         titles = {card["title"] for card in cards}
         chapters = [chapter for chapter in chapters if chapter[2] not in titles]
@@ -204,11 +207,7 @@ class PageExport:
             **sentences.data,
             "diagram": diagram.data,
             "logs": logs.data,
-            "timelines": (
-                yield from timelines(
-                    self._charts, stretch, marks, hides_terms=run.secrecy.hides_terms
-                )
-            ),
+            "timelines": (yield from timelines(self._charts, stretch, marks, run.secrecy)),
             "chapters": sorted(chapters, key=lambda chapter: chapter[:2]),
             "violations": cards,
             "bugs": [*_bugs(stretch.moment(stretch.end.count))],
@@ -256,7 +255,7 @@ def _place(stretch: Stretch, position: Cursor | Bookmark | Moment) -> tuple[int,
     return max(0, position.count - start.count), max(0, round(position.time_us - start.time_us))
 
 
-def _violation_cards(stretch: Stretch) -> Iterator[dict[str, Any]]:
+def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, Any]]:
     """Yield the explanation of the first violation of each property."""
     first = {one.property.name: one for one in reversed(stretch.violations)}
     firsts = sorted(first.values(), key=lambda one: one.event)
@@ -274,9 +273,14 @@ def _violation_cards(stretch: Stretch) -> Iterator[dict[str, Any]]:
             f"{one.sentence} ({', '.join(one.sections)})" if one.sections else one.sentence
             for one in page.reasons[:2]
         ]
+        title = page.title
+        if secrecy.hides_terms:
+            secret = stretch.moment(moment.count, secrecy)
+            title = title.replace(violation.property.title, secrecy.property_name(title))
+            reasons, causes = [text_without_terms(violation.explanation, secret)], []
         yield {
             "at": _place(stretch, moment),
-            "title": page.title,
+            "title": title,
             "reasons": reasons,
             "causes": causes,
             # Other properties are often violated at once, as the first signs of a bug.

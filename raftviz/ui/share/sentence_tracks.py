@@ -2,16 +2,20 @@
 
 from collections.abc import Iterator, Sequence
 
+import attrs
+
 from raftviz.checks.properties import Violation
 from raftviz.explain.decision_steps import decision_line
-from raftviz.explain.outcomes import milestone_headline, moment_headline, silence
+from raftviz.explain.outcomes import Headline, milestone_headline, moment_headline, silence
 from raftviz.explain.story import EARLIER, Story, StoryLine
+from raftviz.explain.termless_text import text_without_terms, without_terms
 from raftviz.raft.reasons import HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 from raftviz.session.milestone_index import moment_after
 from raftviz.session.milestones import Topic
 from raftviz.session.notability import Notability, notability
 from raftviz.session.stretch import Stretch
 from raftviz.sim.history import Moment
+from raftviz.sim.secrecy import Secrecy
 from raftviz.ui.share.drawings import Table, Track
 
 MOST_DECISIONS = 5_000
@@ -101,16 +105,19 @@ class SentenceTracks:
             told = moment_headline(moment, violated)
         else:
             told = milestone_headline(moment, self._by_count.get(moment.count))
+        details = " ".join([one.sentence for one in last.because]) if last else ""
+        if moment.secrecy.hides_terms:
+            told, details = without_terms(told, moment), text_without_terms(details, moment)
         level = notability(last) if last else Notability.ROUTINE
         return (
             Notability.VIOLATION if told.is_violation else level,
             number(told.sentence),
             number(told.section),
-            number(" ".join([one.sentence for one in last.because]) if last else ""),
+            number(details),
             number(decision_line(moment)) if has_steps else 0,
         )
 
-    def story(self) -> Iterator[StoryLine]:
+    def story(self, secrecy: Secrecy) -> Iterator[StoryLine]:
         """Yield the lines of the story that are about events of the page, with the headings of their terms."""
         stretch, secret, heading = self._stretch, self._secret, None
         lines = self._lines(stretch.moment(stretch.end.count))
@@ -118,9 +125,12 @@ class SentenceTracks:
             lines = [*self._lines(secret), *(one for one in lines if one.number >= secret.count)]
         for line in lines:
             if line.is_heading:
-                heading = line
+                heading = None if secrecy.hides_terms else line
             elif line.number >= stretch.start.count and not line.is_violation:
-                yield from (heading, line) if heading else (line,)
+                moment = stretch.moment(line.number + 1, secrecy)
+                text = without_terms(Headline(line.text, ""), moment).sentence
+                yield from (heading,) if heading else ()
+                yield attrs.evolve(line, text=text)
                 heading = None
 
     def _lines(self, moment: Moment) -> list[StoryLine]:

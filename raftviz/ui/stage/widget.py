@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 from raftviz.checks.properties import Violation
 from raftviz.session.selection import Picked, PickedEntry, server_of
 from raftviz.sim.history import Moment
+from raftviz.sim.secrecy import UNNAMED_VIOLATION
 from raftviz.ui.cluster.widget import ClusterCanvas
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import Theme
@@ -44,7 +45,11 @@ class Stage(QWidget):
     def set_violations(self, violations: Iterable[Violation], *, named: bool = True) -> None:
         """Mark the servers that violate a property of Raft, with its name if ``named`` is true."""
         self.canvas.set_broken(
-            {s: v.property.title if named else "Error" for v in violations for s in v.servers}
+            {
+                s: v.property.title if named else UNNAMED_VIOLATION
+                for v in violations
+                for s in v.servers
+            }
         )
 
     def set_selected(self, selected: Picked | None) -> None:

@@ -1,5 +1,6 @@
 """A page hides conclusions until its question is answered."""
 
+import re
 from pathlib import Path
 
 import attrs
@@ -8,7 +9,7 @@ import pytest
 from raftviz.lessons.shared_run import predicted, suggested_questions
 from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.share.diagram_tracks import DiagramSymbols
-from tests.ui.share.pages import session_of, whole, write_page
+from tests.ui.share.pages import block_of, session_of, step_of, whole, write_page
 
 
 @pytest.mark.usefixtures("qapp")
@@ -33,3 +34,12 @@ def test_a_side_says_whether_it_can_commit_only_after_the_answer(
     write_page(tmp_path / "page.html", run)
     assert not said[0]
     assert said[-1]
+
+
+@pytest.mark.parametrize("step", [1, 3, 4])
+def test_the_sentences_of_a_page_have_no_terms_if_its_lesson_hides_them(qapp, tmp_path, step):
+    data = block_of(write_page(tmp_path / "step.html", step_of("why-agree", step)), "data")
+    (pane,) = data["slides"][0]["panes"]
+    chapters = [chapter[2:4] for chapter in pane["chapters"]]
+    assert len(data["texts"]) > 10
+    assert not re.findall(r"(?i)\bterms?\b", str([data["texts"], chapters, pane["violations"]]))
