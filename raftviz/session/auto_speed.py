@@ -12,7 +12,7 @@ from math import ceil
 from typing import TYPE_CHECKING
 
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
-from raftviz.raft.immutable import value
+from raftviz.raft.immutable import frequent_value
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.session.milestones import milestone_at
 from raftviz.session.notability import is_notable
@@ -98,7 +98,9 @@ class EventLookahead:
         self._recorded = len(branch)
         if self._own_rules is not self._cursor.history.own_rules:
             return False
-        if branch is not self._cursor.branch or any(branch.acts(recorded, len(branch))):
+        if branch is not self._cursor.branch:
+            return False
+        if recorded != self._recorded and any(branch.acts(recorded, self._recorded)):
             return False
         return self._ahead is None or self.count - self._ahead.branch.fork < _MOST_AHEAD
 
@@ -137,7 +139,7 @@ class EventLookahead:
         return World.on_detached_branch(history, beside, state)
 
 
-@value
+@frequent_value
 class SpeedLimit:
     """The highest playback speed that is allowed between two simulated times, in simulated µs per second."""
 
@@ -238,7 +240,7 @@ class SpeedLimits:
             speed = self._heartbeat_speed / NOTABLE_SLOWDOWN
             before_s, after_s = NOTABLE_S
             yield SpeedLimit(now - before_s * speed, now + after_s * speed, speed)
-        flights = [f.due_us - now for f in record.flights if now < f.due_us < NEVER]
+        flights = [due - now for f in record.flights if now < (due := f.due_us) < NEVER]
         if flights:
             yield SpeedLimit(now, now + max(flights), self._heartbeat_speed)
             if min(flights) < MESSAGE_S * self._heartbeat_speed:

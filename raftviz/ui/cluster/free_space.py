@@ -42,7 +42,8 @@ class FreeSpace:
 @lru_cache(maxsize=512)
 def beside_server(space: FreeSpace, server: int, size: Size, *, on_links: bool) -> Box | None:
     """Return a free place beside a server, outside the ring if possible, or None."""
-    return _first_free(space, [*_around(space.plan, server, size)], (server,), on_links=on_links)
+    boxes = _fitting(space.plan, _around(space.plan, server, size), (server,))
+    return _first_free(space, boxes, on_links=on_links)
 
 
 @lru_cache(maxsize=128)
@@ -50,7 +51,12 @@ def near_servers(
     space: FreeSpace, servers: tuple[int, ...], size: Size, *, on_links: bool
 ) -> Box | None:
     """Return a free place that is nearer to one of these servers than to all others, or None."""
-    plan = space.plan
+    return _first_free(space, _nearest_first(space.plan, servers, size), on_links=on_links)
+
+
+@lru_cache(maxsize=64)
+def _nearest_first(plan: Layout, servers: tuple[int, ...], size: Size) -> list[Box]:
+    """Return the places near some servers. They stay the same while the labels of candidates change."""
     x = sum(plan.servers[server].x for server in servers) / len(servers)
     y = sum(plan.servers[server].y for server in servers) / len(servers)
     across, down = plan.width - size[0] - 2 * GAP, plan.footer.y - size[1] - 2 * GAP
@@ -59,7 +65,7 @@ def near_servers(
         for i, j in product(range(_STEPS + 1), repeat=2)
     ]
     boxes.sort(key=lambda box: hypot(box.x + box.w / 2 - x, box.y + box.h / 2 - y))
-    return _first_free(space, boxes, servers, on_links=on_links)
+    return _fitting(plan, boxes, servers)
 
 
 def _around(plan: Layout, server: int, size: Size) -> Iterator[Box]:
@@ -77,14 +83,17 @@ def _around(plan: Layout, server: int, size: Size) -> Iterator[Box]:
         yield box._replace(x=left, y=round(box.y))
 
 
-def _first_free(
-    space: FreeSpace, boxes: list[Box], owners: tuple[int, ...], *, on_links: bool
-) -> Box | None:
+def _fitting(plan: Layout, boxes: Iterable[Box], owners: tuple[int, ...]) -> list[Box]:
+    """Return the boxes that cover no server or client, and whose nearest server is one of ``owners``."""
+    return [box for box in boxes if _is_free(plan, box) and _nearest(plan, box) in owners]
+
+
+def _first_free(space: FreeSpace, boxes: list[Box], *, on_links: bool) -> Box | None:
     """Return the first free box. Prefer boxes that no client will need."""
     plan = space.plan
     pairs = combinations(plan.servers.values(), 2)
     links = [Line(p.x, p.y, q.x, q.y) for p, q in pairs]
-    free = [box for box in boxes if _is_free(space, box) and _nearest(plan, box) in owners]
+    free = [box for box in boxes if not any(map(box.grown(GAP, GAP).touches, space.taken))]
     clear = plan.lane + 0.5 * plan.message
     walls = space.walls
     avoided = (tuple(links), walls, ()) if on_links else ((*links, *walls),)
@@ -103,11 +112,10 @@ def _nearest(plan: Layout, box: Box) -> int:
     return min(plan.servers, key=lambda server: hypot(*box.distances(*plan.servers[server][:2])))
 
 
-def _is_free(space: FreeSpace, box: Box) -> bool:
-    plan = space.plan
+def _is_free(plan: Layout, box: Box) -> bool:
     if box.x < 0 or box.y < 0 or box.x + box.w > plan.width or box.y + box.h > plan.footer.y:
         return False
     reach = plan.radius + arc_room(plan.radius) - 4
     if any(hypot(*box.distances(spot.x, spot.y)) < reach for spot in plan.servers.values()):
         return False
-    return not any(map(box.grown(GAP, GAP).touches, (*space.taken, *plan.client_boxes)))
+    return not any(map(box.grown(GAP, GAP).touches, plan.client_boxes))

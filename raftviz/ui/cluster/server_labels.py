@@ -58,6 +58,7 @@ def server_labels(
 ) -> tuple[FreeSpace, tuple[Pip, ...], tuple[Label, ...]]:
     """Return the space that is left, the symbols of votes, and the labels of all servers."""
     plan, pips, labels = space.plan, list[Pip](), list[Label]()
+    votes: Votes | None = None
     for host in state.hosts.values() if plan.has_labels else ():
         lines = _lines(host, context, plan)
         has_pips = _shows_votes(host) and host.id not in context.broken
@@ -75,7 +76,8 @@ def server_labels(
             labels += _labels(host.id, lines, box, font)
             left, y = box.x + (wide - pitch * len(asked)) / 2, box.y + box.h - step / 2
             for at, vote in enumerate(asked):
-                told, x = Votes.of(state).of_voter(host, vote.voter), left + pitch * (at + 0.5)
+                votes = votes or Votes.of(state)
+                told, x = votes.of_voter(host, vote.voter), left + pitch * (at + 0.5)
                 pips.append(Pip(vote, told, x, y, (0.45 * pitch, 0.45 * pitch)))
             break
     return space, tuple(pips), tuple(labels)

@@ -17,7 +17,7 @@ from raftviz.ui.cluster.glyphs import CENTER, pen
 from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.common.chart_style import colored, paint_selection
 from raftviz.ui.common.geometry import Box, Line
-from raftviz.ui.common.theme import Theme, blend
+from raftviz.ui.common.theme import Theme, blend, first_with_color
 
 Symbol = TypeVar("Symbol")
 
@@ -137,7 +137,7 @@ def resting(picture: ClusterPicture, family: str) -> Iterator[Placed]:
     for client in picture.clients:
         yield _placed(client.box.grown(2, 2), client, client, glyphs.client)
     for pip in picture.pips:
-        alike = pip.state, pip.reach, pip.picked.term, pip.picked.is_pre_vote
+        alike = pip.state, pip.reach, first_with_color(pip.picked.term), pip.picked.is_pre_vote
         yield _placed(pip.box.grown(1.5, 1.5), alike, pip, glyphs.vote_pip)
     for label in picture.labels:
         yield _label(label, family)

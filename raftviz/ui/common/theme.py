@@ -118,6 +118,11 @@ class Theme:
         return color.on_dark if self.dark else color.on_light
 
 
+def first_with_color(term: int) -> int:
+    """Return the first term that has the colors of this term, so that their symbols can be shared."""
+    return (term - 1) % len(LIGHT.terms) + 1 if term > 0 else term
+
+
 @lru_cache(maxsize=1024)
 def blend(color: str, other: str, part: float) -> str:
     """Return a mixture of two colors. ``part`` is the share of the second color, from 0 to 1."""

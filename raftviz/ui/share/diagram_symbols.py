@@ -4,24 +4,18 @@ from collections.abc import Iterator
 from itertools import islice
 
 import attrs
-from PySide6.QtGui import QPainter
 
 from raftviz.ui.cluster import message_data, shapes, symbol_data
 from raftviz.ui.cluster.message_data import Way
 from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.shapes import Shape
 from raftviz.ui.common.geometry import Box, Line
-from raftviz.ui.common.theme import LIGHT, Theme
+from raftviz.ui.common.theme import first_with_color
 from raftviz.ui.help.legend_model import TITLES
 from raftviz.ui.share.drawings import Drawings
 
 Spot = tuple[float, ...]
 """The number of a symbol and its position. For a timer, its knob, its radius and its fraction follow."""
-
-
-def _same_color(term: int) -> int:
-    """Return the first term with the color of this term. Symbols of these terms can share a drawing."""
-    return (term - 1) % len(LIGHT.terms) + 1 if term > 0 else term
 
 
 class DiagramSymbols:
@@ -78,7 +72,7 @@ class DiagramSymbols:
 
     def server(self, face: symbol_data.ServerFace, x: float, y: float) -> Spot:
         """Return a server without its timer."""
-        key = attrs.evolve(face, id=0, term=_same_color(face.term))
+        key = attrs.evolve(face, id=0, term=first_with_color(face.term))
         return self._spot(shapes.server(face)._replace(key=key), x, y, f"{face.name}: {face.words}")
 
     def timer(self, sign: symbol_data.ServerSign) -> Spot:
@@ -89,17 +83,17 @@ class DiagramSymbols:
     def message(self, way: Way) -> int:
         """Return the number of the symbol for a message."""
         face = way.face
-        shape = shapes.message(face)
         term = f", term {face.term}" if face.term else ""
-        return self._drawings.known(shape.key) or self.number(
-            shape, TITLES[f"shape:{face.shape}"] + term
+        key = attrs.evolve(face, term=first_with_color(face.term)), term
+        return self._drawings.known(key) or self.number(
+            shapes.message(face)._replace(key=key), TITLES[f"shape:{face.shape}"] + term
         )
 
     def caption(self, face: message_data.CaptionFace) -> int:
         """Return the number of the symbol for the caption of a message."""
         # A tile does not show the index of its entry, so entries at different indexes can share a drawing.
         tiles = [(one.text, one.term, one.configuration, is_done) for one, is_done in face.tiles]
-        term = _same_color(face.term), str(face.term or "")
+        term = first_with_color(face.term), str(face.term or "")
         key = "caption", face.shape, face.words, *term, face.font, face.half_w, *tiles
         return self._drawings.known(key) or self.number(
             shapes.caption(face)._replace(key=key),
@@ -108,7 +102,7 @@ class DiagramSymbols:
 
     def route(self, route: message_data.Route) -> int:
         """Return the number of the symbol for the arrow from a sender to a receiver."""
-        route = route._replace(term=_same_color(route.term))
+        route = route._replace(term=first_with_color(route.term))
         box = route.line.box.grown(route.size, route.size)
         return self._drawings.symbol(
             route, box, lambda p, theme: shapes.paint_route(p, route, theme)
@@ -116,16 +110,14 @@ class DiagramSymbols:
 
     def tail(self, way: Way, length: float) -> int:
         """Return the number of the symbol for the line behind a message. The message is at its point (0, 0)."""
-        way = attrs.evolve(way, face=attrs.evolve(way.face, term=_same_color(way.face.term)))
-        shape, (ux, uy) = shapes.tail(way, length), way.line.direction
+        term, (ux, uy) = first_with_color(way.face.term), way.line.direction
+        face = attrs.evolve(way.face, term=term)
+        shape = shapes.tail(attrs.evolve(way, face=face), length)
+        level = shapes.tail(attrs.evolve(way, face=face, line=Line(0, 0, 1, 0)), length)
         x, y = -ux * length / 2, -uy * length / 2
-
-        def paint(p: QPainter, theme: Theme) -> None:
-            p.translate(x, y)
-            shape.paint(p, theme, self._family)
-
-        return self._drawings.symbol(
-            shape.key, Box.around(x, y, shape.wide / 2, shape.high / 2), paint
+        box = Box.around(x, y, shape.wide / 2, shape.high / 2)
+        return self._drawings.moved(
+            ("moved", shape.key), box, self.number(level), (ux, uy, -uy, ux, x, y)
         )
 
     def jump(self, jump: message_data.JumpSign) -> int:

@@ -5,9 +5,11 @@ stores equal parts only once. So a page needs no images, which its security poli
 """
 
 import re
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Iterator, Mapping
+from functools import cache
 from html import unescape
-from typing import Any, NamedTuple
+from operator import attrgetter
+from typing import Any, NamedTuple, cast
 
 from PySide6.QtCore import QBuffer
 from PySide6.QtGui import QFont, QFontMetricsF, QPainter
@@ -40,18 +42,17 @@ class Table:
 
     def __init__(self, *first: Hashable) -> None:
         self._numbers: dict[Hashable, int] = {value: at for at, value in enumerate(first)}
+        self.rows: list[Any] = [*first]
 
     def __len__(self) -> int:
         return len(self._numbers)
 
     def number(self, value: Hashable) -> int:
         """Return the number of a value. If the value is new, add it."""
-        return self._numbers.setdefault(value, len(self._numbers))
-
-    @property
-    def rows(self) -> list[Any]:
-        """All values."""
-        return [*self._numbers]
+        number = self._numbers.setdefault(value, len(self.rows))
+        if number == len(self.rows):
+            self.rows.append(value)
+        return number
 
 
 class Track(list[object]):
@@ -69,13 +70,18 @@ class _Sample(NamedTuple):
     given: list[str]
     painted: list[str]
     looks: list[list[int]]
+    fixed: frozenset[str]
+    """The other numbers in the key, such as a term. A painted number can be one of them."""
+    is_shortened: bool
 
     def changes(self, numbers: list[str]) -> dict[str, str] | None:
         """Return which numbers to replace to get the symbol with other numbers, or None if this is unclear."""
         pairs = [*zip(self.given, numbers, strict=True)]
         changes = {old: new for old, new in pairs if old != new}
         for old, new in changes.items():
-            if not pairs.count((old, new)) == self.given.count(old) == self.painted.count(old):
+            painted = self.painted.count(old)
+            is_clear = pairs.count((old, new)) == self.given.count(old) == painted
+            if (not is_clear or old in self.fixed) if painted else self.is_shortened:
                 return None
         return changes
 
@@ -87,11 +93,27 @@ def _without_digits(key: object, texts: list[str]) -> Hashable:
         return key.translate(_ZEROS)
     if isinstance(key, tuple):
         parts = key
-    elif fields := getattr(key, "__attrs_attrs__", None):
-        parts = (type(key), *[getattr(key, field.name) for field in fields if field.eq])
+    elif read := _reader(cast("Hashable", type(key))):
+        parts = read(key)
     else:
         return key
     return tuple([it if type(it) in _PLAIN else _without_digits(it, texts) for it in parts])
+
+
+def _whole_numbers(pattern: object) -> Iterator[str]:
+    """Yield the whole numbers in a key, except for 0, which stands for a missing value."""
+    if type(pattern) is int and pattern:
+        yield str(pattern)
+    elif type(pattern) is tuple or type(pattern) is frozenset:
+        for part in pattern:
+            yield from _whole_numbers(part)
+
+
+@cache
+def _reader(kind: Hashable) -> Callable[[object], tuple[object, ...]] | None:
+    """Return the function that returns the class and the compared fields of an object, if it has fields."""
+    names = [field.name for field in getattr(kind, "__attrs_attrs__", ()) if field.eq]
+    return attrgetter("__class__", *names) if names else None
 
 
 _PLAIN = frozenset({int, float, bool, type, type(None)})
@@ -105,7 +127,7 @@ class Drawings:
     """
 
     def __init__(self) -> None:
-        self._symbols: list[tuple[object, ...]] = [()]
+        self._symbols: list[tuple[Any, ...]] = [()]
         self._by_key: dict[Hashable, int] = {}
         self._styles, self._paths, self._parts = Table(), Table(), Table()
         self._known: dict[tuple[str, ...], Part] = {}
@@ -121,27 +143,48 @@ class Drawings:
         """Return the number of the symbol with this key, or 0 if it has not been painted yet."""
         return self._by_key.get(key, 0)
 
-    def symbol(self, key: Hashable, box: Box, paint: Paint, about: str = "") -> int:
+    def symbol(
+        self, key: Hashable, box: Box, paint: Paint, about: str = "", look: Hashable = None
+    ) -> int:
         """Return the number of a symbol. If its key is new, paint it.
 
-        ``box`` contains the symbol. ``about`` describes it in tooltips and for screen readers.
+        ``box`` contains the symbol. ``about`` describes it in tooltips and for screen readers. ``look`` has
+        the values that the drawing depends on, with painted numbers as texts. The default is the key.
         """
         number = self._by_key.setdefault(key, len(self._symbols))
         if number == len(self._symbols):
             texts: list[str] = []
-            pattern, numbers = (_without_digits(key, texts), box), _NUMBER.findall(" ".join(texts))
+            pattern = _without_digits(key if look is None else look, texts), box
+            numbers = _NUMBER.findall(" ".join(texts))
             sample = self._samples.get(pattern)
             changes = sample.changes(numbers) if sample else None
             if sample is None or changes is None:
-                sample = self._samples[pattern] = self._painted(paint, numbers)
+                sample = self._samples[pattern] = self._painted(paint, numbers, pattern)
             self._symbols.append((*[round(at, 2) for at in box], about, *sample.looks, changes))
         return number
 
-    def _painted(self, paint: Paint, numbers: list[str]) -> _Sample:
+    def moved(self, key: Hashable, box: Box, symbol: int, matrix: tuple[float, ...]) -> int:
+        """Return the number of a copy of a symbol. The symbol's paths get this matrix of a canvas."""
+        number = self._by_key.setdefault(key, len(self._symbols))
+        if number == len(self._symbols):
+            change = {"matrix": tuple([round(at, 4) for at in matrix])}
+            looks = [
+                [self._restyled(self._parts.rows[part], change) for part in parts]
+                for parts in self._symbols[symbol][5:7]
+            ]
+            self._symbols.append((*[round(at, 2) for at in box], "", *looks, None))
+        return number
+
+    def _restyled(self, part: tuple[Any, ...], change: Mapping[str, object]) -> int:
+        style = {**dict(self._styles.rows[part[0]]), **change}
+        return self._parts.number((self._styles.number(tuple(style.items())), *part[1:]))
+
+    def _painted(self, paint: Paint, numbers: list[str], pattern: object) -> _Sample:
         light = self._parts_of(_svg(paint, LIGHT))
         looks = [[*map(self._parts.number, parts)] for parts in (light, self._dark(light, paint))]
         written = " ".join([str(part[1]) for part in light if len(part) > 2])
-        return _Sample(numbers, _NUMBER.findall(written), looks)
+        fixed = frozenset(_whole_numbers(pattern) if numbers else ())
+        return _Sample(numbers, _NUMBER.findall(written), looks, fixed, "…" in written)
 
     @property
     def data(self) -> dict[str, object]:

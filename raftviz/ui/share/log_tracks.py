@@ -16,6 +16,7 @@ from raftviz.raft.log import Log
 from raftviz.sim.history import Moment
 from raftviz.sim.units import NEVER
 from raftviz.ui.common.geometry import Box
+from raftviz.ui.common.theme import first_with_color
 from raftviz.ui.logs.layout import LogGrid, entry_words, grid_for
 from raftviz.ui.logs.model import (
     Cell,
@@ -25,7 +26,7 @@ from raftviz.ui.logs.model import (
     cells,
 )
 from raftviz.ui.logs.painter import paint_look
-from raftviz.ui.logs.pieces import Look, Piece, SnapshotLook, TextLook
+from raftviz.ui.logs.pieces import Look, Piece, SnapshotLook, TextLook, TileLook
 from raftviz.ui.logs.scene import LogsScene, empty_note, tile_of
 from raftviz.ui.share.drawings import Drawings, Table, Track
 
@@ -35,6 +36,11 @@ EARLIER_ENTRIES = 200
 
 _SHOWN = attrgetter(*attrs.fields_dict(LogRow).keys() - {"next_index", "match_index"})
 """The values of a row that a page can show."""
+
+
+_CONFLICT = attrgetter("conflict")
+
+_TILE_STATES = attrgetter(*(name for name in attrs.fields_dict(TileLook) if name != "entry"))
 
 
 class _Messages(NamedTuple):
@@ -119,13 +125,16 @@ class LogTracks:
         shape = grid.column, end - first, grid.folded > 0
         is_resized = not count or grid.column != old_grid.column or grid.folded < old_grid.folded
         old_messages, self._messages = self._messages, _messages(table, first)
+        has_conflict = any(map(_CONFLICT, table.replication.arrivals))
         for at, (row, old) in enumerate(zip(table.rows, before.rows, strict=True)):
             messages = self._messages.get(row.server)
             is_changed = row is not old and not all(map(is_, _SHOWN(row), _SHOWN(old)))
             if is_moved or is_changed or messages != old_messages.get(row.server):
                 self._note_row(count, scene, at, shape, messages)
                 start = self._first if not count else _first_change(row, old)
-                self._note_cells(count, at, old, min(start, first) if is_resized else start)
+                start = min(start, first) if is_resized else start
+                if start < NEVER or has_conflict or self._doomed[at] < NEVER:
+                    self._note_cells(count, at, old, start)
         if not (count and before.last_index and table.last_index):
             self._empty.note(count, self._list(empty_note(table, grid, moment)))
         now, was = table.replication, before.replication
@@ -243,7 +252,15 @@ class LogTracks:
             Box(-2, -2, wide + 4, high + 4),
             lambda p, theme: paint_look(p, look, QRectF(0, 0, wide, high), theme, self._family),
             about,
+            _tile_values(look) if type(look) is TileLook else None,
         )
+
+
+def _tile_values(look: TileLook) -> Hashable:
+    """Return what a tile shows. The tiles of all terms with the same color can share a drawing."""
+    entry = look.entry
+    term = first_with_color(entry.term), str(entry.term)
+    return entry.command and entry.command.text, *term, entry.configuration, *_TILE_STATES(look)
 
 
 def _has_same_columns(table: LogsTable, before: LogsTable) -> bool:
@@ -251,17 +268,19 @@ def _has_same_columns(table: LogsTable, before: LogsTable) -> bool:
     if table.last_index != before.last_index or not table.leader:
         return False
     for one in (table, before):
-        if any(not check.matches for check in one.replication.checks) or any(
-            arrival.conflict
-            or (arrival.arrives_us < NEVER and arrival.entries[0].index < one.last_index - 1)
-            for arrival in one.replication.arrivals
+        for check in one.replication.checks:
+            if not check.matches:
+                return False
+        for arrival in one.replication.arrivals:
+            is_repair = arrival.arrives_us < NEVER and arrival.entries[0].index < one.last_index - 1
+            if arrival.conflict or is_repair:
+                return False
+    for row, old in zip(table.rows, before.rows, strict=True):
+        if row.log is not old.log and not (
+            row.leader_log is old.leader_log and _is_prefix(old) and _is_prefix(row)
         ):
             return False
-    return all(
-        row.log is old.log
-        or (_is_prefix(old) and _is_prefix(row) and row.leader_log is old.leader_log)
-        for row, old in zip(table.rows, before.rows, strict=True)
-    )
+    return True
 
 
 def _is_prefix(row: LogRow) -> bool:
@@ -272,10 +291,11 @@ def _is_prefix(row: LogRow) -> bool:
 def _messages(table: LogsTable, first: int) -> dict[int, _Messages]:
     """Return what messages mean for each row that they concern."""
     found: dict[int, _Messages] = defaultdict(lambda: _Messages([], []))
+    logs = {row.server: row.log for row in table.rows} if table.replication.checks else {}
     for check in table.replication.checks:
         column = check.index - first
         found[check.follower].marks.append((column, check.label))
-        log = next(row.log for row in table.rows if row.server == check.leader)
+        log = logs[check.leader]
         is_compared = log.term_at(check.index) == check.term
         found[check.leader].marks.append((column, check.matches, is_compared))
     for one in table.replication.arrivals:

@@ -7,7 +7,7 @@ import pytest
 from raftviz.explain.decision_steps import decision_line
 from raftviz.files.startup_document import open_session
 from raftviz.sim.units import ms
-from raftviz.ui.cluster.scene import cluster_picture
+from raftviz.ui.cluster.scene import cluster_picture, trajectories
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.logs.layout import grid_for
 from raftviz.ui.logs.model import TableSequence, table_at
@@ -192,6 +192,23 @@ def test_a_symbol_is_painted_again_if_a_number_has_two_meanings():
     assert "t2 x=3" in str(drawings.data["parts"])
 
 
+def test_a_number_that_is_not_painted_does_not_replace_an_equal_term():
+    drawings = Drawings()
+    for command in ("x=1", "x=2", "x=3"):
+        drawings.symbol((1, command), Box(0, 0, 9, 9), lambda p, _: p.drawText(0, 0, "t1"))
+    assert all("1" not in (symbol[-1] or {}) for symbol in drawings.data["symbols"][1:])
+
+
+@RUNS
+def test_each_lost_message_fades_as_in_the_window(run):
+    stretch, lost = stretch_of(run), set()
+    symbols, data = ring_tracks(stretch)
+    for moment in stretch.moments():
+        laid = trajectories(moment, SIZE, TEXT_SCALE)
+        lost |= {(symbols.message(way), time_us) for way, time_us, _ in laid.losses}
+    assert lost <= {(path[1], path[2]) for path in data["fading"]}
+
+
 def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatch):
     def texts() -> list[list[str]]:
         table = Table("")
@@ -211,8 +228,13 @@ def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatc
     assert all(one in ("", other) for one, other in zip(long_steps, steps, strict=True))
 
 
-def test_most_events_do_not_arrange_the_ring_again(monkeypatch):
-    calls, stretch = [], stretch_of(STEADY)
+@pytest.mark.parametrize(
+    "run",
+    [STEADY, STEADY.replace("seed=4", "seed=4 reads=lease"), SCRIPTS["minority"]],
+    ids=["steady", "lease", "minority"],
+)
+def test_most_events_do_not_arrange_the_ring_again(monkeypatch, run):
+    calls, stretch = [], stretch_of(run)
     monkeypatch.setattr(
         diagram_tracks,
         "cluster_picture",
