@@ -1,5 +1,6 @@
 """The tracks of a shared page skip most events, and still show the same as the window after each event."""
 
+import re
 from bisect import bisect_right
 
 import pytest
@@ -242,3 +243,32 @@ def test_most_events_do_not_arrange_the_ring_again(monkeypatch, run):
     )
     ring_tracks(stretch)
     assert len(calls) < len(stretch) / 5
+
+
+class Compared(Drawings):
+    """Also paints each symbol alone, and compares its texts with those of the shared drawing."""
+
+    def symbol(self, key, box, paint, *rest) -> int:
+        is_new, number = not self.known(key), super().symbol(key, box, paint, *rest)
+        if is_new:
+            alone = Drawings()
+            assert written(self, number) == written(alone, alone.symbol(key, box, paint)), key
+        return number
+
+
+def written(drawings: Drawings, number: int) -> list[str]:
+    *_, light, _, changes = drawings._symbols[number]
+    parts = [drawings._parts.rows[part] for part in light]
+    texts = [part[1] for part in parts if len(part) > 2]
+    return [re.sub(r"\d+", lambda old: (changes or {}).get(old[0], old[0]), one) for one in texts]
+
+
+def test_shared_drawings_have_the_right_numbers_in_narrow_tiles_and_high_terms():
+    terms = "".join(f"at {100 * at}ms timeout S{at}\n" for at in range(1, 9))
+    stretch, drawings = stretch_of(f"cluster 9\nrequests every 30ms\n{terms}at 900ms"), Compared()
+    ring = DiagramTracks(DiagramSymbols(drawings, ""), 0, SIZE, TEXT_SCALE)
+    logs = LogTracks(drawings, "", stretch.moment(0), (250, 410))
+    for count, moment in enumerate(stretch.moments()):
+        ring.note(count, moment, {})
+        logs.note(count, moment)
+    assert any(symbol[-1] for symbol in drawings.data["symbols"][1:])
