@@ -126,9 +126,7 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
     for record in _latest(moment.branch, moment.count):
         event = record.event
         if isinstance(event, Lost) and event.why != "untold":
-            way = laid_out(event.flight)[1]
-            part = way.progress + way.rate * (record.time_us - way.since_us)
-            losses.append((_lost(plan, way, event.why), record.time_us, part))
+            losses.append(loss_of(plan, laid_out(event.flight)[1], event.why, record.time_us))
         elif isinstance(event, Acted) and isinstance(event.act, Deliver):
             for flight in record.flights:
                 way = way_of(plan, moment, flight, tags=tags)
@@ -146,6 +144,11 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
         _captioned([way for _, way, _, _ in laid]),
         hides_terms,
     )
+
+
+def loss_of(plan: Layout, way: Way, why: str, time_us: int) -> tuple[Way, int, float]:
+    """Return an item of ``Trajectories.losses``, for a message that is lost at this time."""
+    return _lost(plan, way, why), time_us, way.progress + way.rate * (time_us - way.since_us)
 
 
 def _captioned(flying: list[Way]) -> tuple[int, ...]:

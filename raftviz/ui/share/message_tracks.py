@@ -17,6 +17,8 @@ from raftviz.ui.share.drawings import Table
 _FALL_STEPS = 4
 """A lost message falls along a curve. The page replaces the curve by this number of lines."""
 
+_Fading = tuple[tuple[Way, int, float], ...]
+
 _Fall = dict[int, list[tuple[float, ...]]]
 """For each symbol that fades, its times since the beginning, each with a position and an opacity."""
 
@@ -60,13 +62,18 @@ class MessageTracks:
             last is None
             or laid is None
             or laid.plan is not plan
-            or type(last.event) in (Lost, Acted)
+            or type(last.event) is Acted
+            or not laid.tags
             or len(self._flying) + len(last.flights) > MOST_WITH_TAGS
         ):
             self._note_all(moment, plan)
             return
         for flight in last.flights:
             self._begin(message_layout.way_of(plan, moment, flight, tags=True), plan, tags=True)
+        if type(event := last.event) is Lost and event.why != "untold":
+            way = message_layout.way_of(plan, moment, event.flight, tags=True)
+            loss = message_layout.loss_of(plan, way, event.why, last.time_us)
+            self._note_fading(laid, (loss,), ())
         if (ended := last.ended) is not None:
             self._end(ended)
 
@@ -78,7 +85,7 @@ class MessageTracks:
             known = self._flying.get(way.flight_id)
             if known is None or (known[0] is not way and known[0] != way):
                 self._begin(way, plan, tags=laid.tags)
-        self._note_fading(laid)
+        self._note_fading(laid, laid.losses, laid.jumps)
 
     def _end(self, flight_id: int) -> None:
         if known := self._flying.pop(flight_id, None):
@@ -122,13 +129,13 @@ class MessageTracks:
             known = self._known_places[id(caption.spots)] = caption.spots, places
         return self._symbols.caption(caption.face), known[1], caption.rank, way.flight_id
 
-    def _note_fading(self, laid: Trajectories) -> None:
+    def _note_fading(self, laid: Trajectories, losses: _Fading, jumps: _Fading) -> None:
         """Store each symbol that fades with its first event, its number, and its times, places and opacities."""
-        for one in (*reversed(laid.losses), *laid.jumps):
+        for one in (*reversed(losses), *jumps):
             way, begin_us, part = one
             if (way.flight_id, begin_us) in self._fading:
                 continue
-            is_lost = one in laid.losses
+            is_lost = one in losses
             if is_lost and way.caption:
                 period = begin_us - self._start_us, FALL_US
                 cross = (round(at, 2) for at in way.line.at(min(1.0, part)))
