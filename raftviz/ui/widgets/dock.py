@@ -13,9 +13,9 @@ GAP, SEPARATOR = 6, 6
 """The distance in pixels between a card and the edge of the window, and between two docks."""
 
 
-def _card(*contents: QWidget, margin: int = 0) -> QFrame:
+def _card(page: QWidget, *contents: QWidget, margin: int = 0) -> QFrame:
     """Return a frame with widgets from top to bottom. The first widget gets all remaining room."""
-    frame = QFrame()
+    frame = QFrame(page)
     frame.setProperty("card", "true")
     column_layout(frame, (contents[0], 1), *contents[1:], margins=margin, spacing=margin)
     return frame
@@ -46,8 +46,9 @@ class Dock(QDockWidget):
         super().__init__(title, parent)
         self.setObjectName(dock_name(id_))
         self.view = view
-        self.card = _card(view, *below, margin=margin)
-        page = QWidget()
+        # Give each widget its parent at once. With a new parent, Qt styles all its children again.
+        page = QWidget(self)
+        self.card = _card(page, view, *below, margin=margin)
         self._around = column_layout(page, self.card, margins=0)
         self.setWidget(page)
         if not stretches:
@@ -59,7 +60,7 @@ class Dock(QDockWidget):
         if shown:
             self.setTitleBarWidget(None)  # type: ignore[arg-type]  # None restores Qt's title bar
             return
-        empty = QWidget()
+        empty = QWidget(self)
         # Without a layout, the preferred height of the empty widget would be -1. The dock would
         # then be one pixel too small.
         column_layout(empty, margins=0)
