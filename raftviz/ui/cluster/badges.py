@@ -5,8 +5,6 @@ from collections.abc import Iterable
 from raftviz.explain.bug_text import title_of
 from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import Configuration, is_quorum, majority
-from raftviz.raft.server import Leader
-from raftviz.sim.history import State
 from raftviz.sim.partition import PartitionSide
 from raftviz.sim.secrecy import Secrecy
 from raftviz.ui.cluster.free_space import ATTEMPTS, SMALLEST_TEXT, FreeSpace, near_servers
@@ -39,11 +37,9 @@ def mark(plan: Layout, on: tuple[str, ...], *, is_named: bool = True) -> RulesMa
     return RulesMark(words, plan.footer._replace(w=widths[words]), size)
 
 
-def heartbeat_key(plan: Layout, state: State, badge: RulesMark | None) -> tuple[Label, ...]:
-    """Return the label that explains heartbeats, while a server is a leader and the footer has room."""
+def heartbeat_key(plan: Layout, badge: RulesMark | None) -> tuple[Label, ...]:
+    """Return the label that explains heartbeats, if the footer has room."""
     font, footer = 0.88 * plan.font, plan.footer
-    if not any(h.is_up and isinstance(h.server.role, Leader) for h in state.hosts.values()):
-        return ()
     for text in _KEYS:
         wide = text_width(text, font) + font
         box = footer._replace(x=footer.x + footer.w - wide - font, w=wide)

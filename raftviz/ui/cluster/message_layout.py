@@ -126,7 +126,7 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
     for record in _latest(moment.branch, moment.count):
         event = record.event
         if isinstance(event, Lost) and event.why != "untold":
-            losses.append(loss_of(plan, laid_out(event.flight)[1], event.why, record.time_us))
+            losses.append(loss_of(plan, moment, laid_out(event.flight)[1], event, record.time_us))
         elif isinstance(event, Acted) and isinstance(event.act, Deliver):
             for flight in record.flights:
                 way = way_of(plan, moment, flight, tags=tags)
@@ -146,9 +146,17 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
     )
 
 
-def loss_of(plan: Layout, way: Way, why: str, time_us: int) -> tuple[Way, int, float]:
+def loss_of(
+    plan: Layout, moment: Moment, way: Way, loss: Lost, time_us: int
+) -> tuple[Way, int, float]:
     """Return an item of ``Trajectories.losses``, for a message that is lost at this time."""
-    return _lost(plan, way, why), time_us, way.progress + way.rate * (time_us - way.since_us)
+    caption = None
+    if plan.has_labels and (text := _loss_words(moment, way, loss)):
+        words = MessageWords(f"× lost: {text}", Importance.LOSS)
+        looks = captions.caption_face(words, LOST, 0, plan.font)
+        caption = captions.caption(plan, way.source, way.target, looks, words.importance)
+    part = way.progress + way.rate * (time_us - way.since_us)
+    return attrs.evolve(way, caption=caption), time_us, part
 
 
 def _captioned(flying: list[Way]) -> tuple[int, ...]:
@@ -223,17 +231,20 @@ def _caption(
     return captions.caption(plan, flight.source, flight.target, looks, words.importance)
 
 
-def _lost(plan: Layout, way: Way, why: str) -> Way:
-    """Return the trajectory of a lost message, whose caption says that it is lost.
+def _loss_words(moment: Moment, way: Way, loss: Lost) -> str:
+    """Return what a lost message was, or "" if its cross is enough.
 
-    On a cut link, the cross is enough. Captions would hide the line of the partition.
+    A partition loses many messages at once. Of those that one event sent, the first loss speaks for all.
     """
-    if way.caption is None or why == "cut":
-        return attrs.evolve(way, caption=None)
-    words = MessageWords(f"× lost: {way.caption.face.words}", Importance.LOSS)
-    looks = captions.caption_face(words, LOST, 0, plan.font)
-    caption = captions.caption(plan, way.source, way.target, looks, words.importance)
-    return attrs.evolve(way, caption=caption)
+    flight, words = loss.flight, way.caption.face.words if way.caption else ""
+    if loss.why != "cut":
+        return words
+    sent = moment.branch[flight.cause].flights if 0 <= flight.cause < moment.count else ()
+    doomed = [one.id for one in sorted(sent, key=lambda one: one.due_us) if one.lost_why == "cut"]
+    if flight.id in doomed[1:] or not (words or way.face.shape in REQUESTS):
+        return ""
+    words = words or ("heartbeats" if doomed[1:] else "heartbeat")
+    return f"{words} from {moment.naming.name(flight.source)[:8]}"
 
 
 @lru_cache(maxsize=4096)

@@ -125,7 +125,7 @@ def _static_parts(
     space, pips, labels = server_labels(FreeSpace(plan, walls), state, context)
     if plan.has_labels:
         space, names = partition_labels(space, sides, moment.secrecy)
-        labels += names + heartbeat_key(plan, state, badge)
+        labels += names + heartbeat_key(plan, badge)
     key = voters_key(space, [side.configuration for side in members.values()])
     still = ClusterPicture(
         plan.width,

@@ -72,7 +72,7 @@ class MessageTracks:
             self._begin(message_layout.way_of(plan, moment, flight, tags=True), plan, tags=True)
         if type(event := last.event) is Lost and event.why != "untold":
             way = message_layout.way_of(plan, moment, event.flight, tags=True)
-            loss = message_layout.loss_of(plan, way, event.why, last.time_us)
+            loss = message_layout.loss_of(plan, moment, way, event, last.time_us)
             self._note_fading(laid, (loss,), ())
         if (ended := last.ended) is not None:
             self._end(ended)

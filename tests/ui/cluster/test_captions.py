@@ -94,11 +94,13 @@ def test_a_request_that_passes_behind_a_server_names_its_receiver():
     assert [one.face.words for one in shown.captions] == ["request a=1", "to S4: request y=2"]
 
 
-@pytest.mark.parametrize(("fault", "count"), [("crash S2", 1), ("partition S2", 0)])
-def test_a_lost_message_says_so_unless_a_partition_shows_it(fault, count):
+@pytest.mark.parametrize(
+    ("fault", "count"), [("crash S2", 1), ("partition S2", 1), ("partition S1", 2)]
+)
+def test_one_caption_says_which_messages_were_lost(fault, count):
     shown = shown_after(f"cluster 3 seed=1\n{fault}\ntimeout S1\nrun 20ms")
-    assert len(shown.lost) == 1
-    assert sum("lost" in one.face.words for one in shown.captions) == count
+    assert len(shown.lost) == count
+    assert sum("lost" in one.face.words for one in shown.captions) == 1
 
 
 def test_a_click_on_a_caption_selects_its_message():

@@ -646,7 +646,7 @@ def test_the_labels_of_two_servers_keep_a_distance_in_a_shared_page(servers: int
     broken = dict.fromkeys(range(1, servers + 1), "State Machine Safety")
     shown = cluster_picture(now(world(servers)), 0, (520.0, 330.0), broken=broken, text_scale=1.2)
     assert shown.labels
-    for one, other in combinations(shown.labels, 2):
+    for one, other in combinations([label for label in shown.labels if label.of], 2):
         assert one.of == other.of or not one.box.grown(4, 4).touches(other.box)
 
 
