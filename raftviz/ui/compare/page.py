@@ -297,10 +297,13 @@ class CompareView(QWidget):
         elif chosen >= len(comparison):
             self.show_list()
             return
+        is_new = chosen != self._chosen
         self._chosen, self._explained = chosen, _version(comparison)
         self.chain.show_steps(head, () if index is None else steps(comparison, sides, index))
         self.chain.mark(beside.passed_differences - 1)
         self._list.setCurrentWidget(self.chain)
+        if is_new:
+            self.tabs.setCurrentIndex(0)
 
     # Zooming
 
