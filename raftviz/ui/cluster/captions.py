@@ -44,6 +44,9 @@ _STEPS = 12
 
 _DETOUR = 80.0
 
+_MOST_COVERED = 0.6
+"""A caption that would cover more than this part of its link stands beside it."""
+
 Point = tuple[float, float]
 
 _Edges = tuple[float, float, float, float]
@@ -106,10 +109,12 @@ def _places(
 
     lane, spots = None, list[Spot]()
     out = _outer_side(plan, link)
-    for shift in (
-        0.0,
-        *(side * far for far in (0.55, 1.1, 1.8) for side in (out or 1, -out or -1)),
-    ):
+    shifts = [0.0, *(side * far for far in (0.55, 1.1, 1.8) for side in (out or 1, -out or -1))]
+    covered = 2 / max(abs(ux) / half_w, abs(uy) / half_h, 1e-9)
+    if covered > _MOST_COVERED * (hypot(link.x2 - link.x1, link.y2 - link.y1) - 2 * reach):
+        # On the link, the caption would hide the direction of the arrow.
+        shifts.sort(key=lambda shift: (-abs(shift), -shift * out))
+    for shift in shifts:
         points = (link.at(step / _STEPS) for step in range(1, _STEPS))
         row = [place(x - uy * shift * aside, y + ux * shift * aside) for x, y in points]
         runs = [[*filter(None, run)] for is_free, run in groupby(row, bool) if is_free]

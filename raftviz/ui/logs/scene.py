@@ -274,17 +274,12 @@ class LogsScene:
     def _slots(self, at: int, tags: dict[int, Tag | None]) -> Iterator[Piece]:
         """Yield a slot for each entry that is on its way."""
         grid, row = self.grid, self.table.rows[at]
-        size = min(11 * grid.unit, grid.entry_height / 2)
         for index in self.arriving(row):
-            box = grid.cell(index, grid.y(at))
             if index not in tags:
-                yield Piece(AreaLook("muted", 1.2, dotted=True), box.grown(-0.5, -0.5))
-                if box.w < 30 or box.h < 21:
-                    tags[index] = ON_ITS_WAY, "muted"
-                else:
-                    for line, words in enumerate(ON_ITS_WAY.rsplit(" ", 1)):
-                        y = box.y + box.h / 2 + (line - 1) * size
-                        yield Piece(TextLook(words, size), box._replace(y=y, h=size))
+                box = grid.cell(index, grid.y(at)).grown(-0.5, -0.5)
+                yield Piece(AreaLook("muted", 1.2, dotted=True), box)
+                # The words stand below the slot, so that they stay while the tile lands.
+                tags[index] = ON_ITS_WAY, "text"
 
     def commit_line(self) -> Iterator[Piece]:
         """Yield the line after the last committed entry, and its label."""
