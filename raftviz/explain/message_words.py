@@ -3,6 +3,7 @@
 A response does not contain its reason. So the words come from the event in which the sender decided.
 """
 
+from bisect import bisect_left
 from enum import IntEnum
 
 from raftviz.raft import messages as raft
@@ -202,10 +203,22 @@ def _is_read(moment: Moment, command: str) -> bool:
 
 
 def _command_of(moment: Moment, response: Flight, serial: int) -> str:
-    """Return the command that a response answers, or "" if the client no longer waited for it."""
-    client = moment.history.part_at(moment.branch, response.target, max(0, response.cause))
-    operation = client.operation if isinstance(client, Client) else None
-    return operation.command.text if operation and operation.command.serial == serial else ""
+    """Return the command that a response answers, or "" if a recording does not contain it."""
+
+    def client_at(count: int) -> Client | None:
+        client = moment.history.part_at(moment.branch, response.target, count)
+        return client if isinstance(client, Client) else None
+
+    def command_at(count: int) -> str:
+        operation = client.operation if (client := client_at(count)) else None
+        return operation.command.text if operation and operation.command.serial == serial else ""
+
+    def serial_at(count: int) -> int:
+        return client.serial if (client := client_at(count)) else 0
+
+    # If the client no longer waits for the response, look at the time when it sent the request.
+    sent = max(0, response.cause)
+    return command_at(sent) or command_at(bisect_left(range(sent), serial, key=serial_at))
 
 
 def _result_text(moment: Moment, command: str, result: str) -> str:

@@ -124,7 +124,24 @@ def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
     if milestone and (sentence := MilestoneText(milestone, moment).sentence):
         section = _section(_main_reason(record)) if record.because else ""
         return Headline(sentence, _SECTIONS.get(milestone.kind, section))
-    return headline(record, moment.naming)
+    return _unknown_commit(moment, record) or headline(record, moment.naming)
+
+
+def _unknown_commit(moment: Moment, record: Record) -> Headline | None:
+    """If a leader cannot commit an entry that an earlier leader has committed, say that it does not know this."""
+    because = _main_reason(record) if record.because else None
+    if because is None or because.reason is not why.HOLD_COMMIT:
+        return None
+    index, term = because.values.get("index"), because.values.get("entry_term")
+    if not (isinstance(index, int) and isinstance(term, int)):
+        return None
+    if moment.branch.committed(moment.count - 1).event_of(index, term) is None:
+        return None
+    sentence = (
+        f"{moment.naming.name(record.part)} cannot tell yet that entry {index} is committed, "
+        f"because this entry is from the earlier term {term}."
+    )
+    return Headline(_with_content(sentence, record), _section(because))
 
 
 def _main_reason(record: Record) -> Explanation:

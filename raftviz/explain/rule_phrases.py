@@ -46,6 +46,10 @@ def _entries(first: int, last: int) -> str:
     return f"#{first}" if first == last else f"#{first}–{last}"
 
 
+def _up_to(index: int) -> str:
+    return f"up to #{index}" if index else "no entry"
+
+
 def _share(servers: Collection[int], members: Configuration, what: str) -> str:
     """Return a text such as “2 of 5 votes, needs 3”."""
     voters = {*members.voters, *members.outgoing}
@@ -219,11 +223,11 @@ class RulePhrases:
         self, result: int, request: AppendEntriesRequest, log: Log, commit_index: int
     ) -> StepPhrase:
         theirs = request.leader_commit
-        text = f"leader_commit {_sign(theirs, commit_index)}"
+        text = f"the leader committed {_up_to(theirs)}"
         if theirs <= commit_index:
             return _detail(f"{text}: nothing new to commit")
         if request.last_new_index < theirs:
-            text += f", logs checked up to #{request.last_new_index}: commit_index {result}"
+            text += f", logs checked up to #{request.last_new_index}"
         return StepPhrase(text, result > commit_index)
 
     # What a leader learns
@@ -231,8 +235,8 @@ class RulePhrases:
     def match_index_after_success(
         self, result: int, server: Server, old: int, response: AppendEntriesResponse
     ) -> StepPhrase:
-        verb = "stays" if result == old else "becomes"
-        return StepPhrase(f"match_index of {self._sender} {verb} {result}")
+        verb = "still assumes" if result == old else "notes"
+        return StepPhrase(f"{verb} that {self._sender} has {_up_to(result)}")
 
     def next_index_after_success(self, result: int, old: int, match_index: int) -> StepPhrase:
         verb = "stays" if result == old else "becomes"
