@@ -5,11 +5,13 @@ from collections.abc import Iterator
 import pytest
 
 from raftviz.checks.client_operations import received_result
-from raftviz.explain.outcomes import moment_headline
+from raftviz.explain.message_words import message_words
+from raftviz.explain.outcomes import headline, moment_headline
 from raftviz.explain.termless_text import without_terms
 from raftviz.lessons.catalog import LessonFile, all_lessons, find_lesson, read_file
 from raftviz.lessons.runner import LessonRun
 from raftviz.raft.log import Entry
+from raftviz.raft.reasons import HOLD_COMMIT
 from raftviz.scenario.condition_parser import parse_condition
 from raftviz.scenario.parser import parse_scenario
 from raftviz.session.milestone_index import moment_after
@@ -79,6 +81,9 @@ def test_a_lost_command_is_committed_after_the_client_sends_it_again() -> None:
             "a-leader-without-new-commands",
             "any_leader and S1.commit_index == 0",
         ),
+        ("replicating-a-command", "first-the-disk-then-the-answer", "not durable(S2)"),
+        ("replicating-a-command", "how-many-are-enough", "durable(S2) and acknowledged(1) == 0"),
+        ("replicating-a-command", "patience", "next_index(S3) == 3"),
         ("why-agree", "three-servers-one-table", "leaders == 1 and not plays(count_next_index)"),
     ],
 )
@@ -119,6 +124,39 @@ def test_servers_without_consensus_store_different_values() -> None:
     run = step_of("why-agree", "servers-that-decide-alone")
     run.solve(run.current.step)
     assert holds(run, 'value(S1, "x") == "7" and value(S2, "x") == "8" and waiting == 0')
+
+
+def test_a_candidate_without_the_committed_entry_has_lost_when_the_answer_is_shown() -> None:
+    run = step_of("what-is-committed", "try-it-again")
+    run.solve(run.current.step)
+    assert holds(run, "votes(S5) == 2 and messages == 0")
+
+
+@pytest.mark.parametrize(
+    ("step", "is_committed"), [("three-of-five", False), ("a-leader-without-new-commands", True)]
+)
+def test_the_sentence_does_not_deny_the_commit_of_an_earlier_leader(
+    step: str, *, is_committed: bool
+) -> None:
+    run = step_of("what-is-committed", step)
+    run.solve(run.current.step)
+    session = run.session
+    number = max(
+        number
+        for number in range(session.count)
+        if any(one.reason is HOLD_COMMIT for one in session.branch[number].because)
+    )
+    moment = moment_after(session.moment, number + 1)
+    own_view = headline(session.branch[number], moment.naming)
+    assert (moment_headline(moment, ()) != own_view) is is_committed
+
+
+def test_a_late_response_names_its_command() -> None:
+    run = step_of("what-is-committed", "the-rule")
+    run.solve(run.current.step)
+    moment = run.session.moment
+    words = [message_words(moment, one) for one in moment.state.flights.values()]
+    assert any(one and "new=4" in one.text for one in words)
 
 
 def test_a_direct_switch_leaves_different_values_after_the_logs_are_repaired() -> None:

@@ -163,6 +163,7 @@ def test_why_agree_is_played_to_its_end(person: Person) -> None:
     assert student.answer(1) == 0
     student.go_on()
     student.press("H")
+    assert student.answer(0) == 1
     assert not student.place.buttons.on.isEnabled()
     student.wait()
     student.go_on()
@@ -355,6 +356,15 @@ def test_a_step_about_next_index_selects_the_leader(person: Person) -> None:
     assert person.window.controller.selected_server == person.leader().id
     student.go_to("equal-up-to-there")
     assert not person.window.controller.selected_server
+
+
+def test_playback_pauses_at_the_failed_election_before_the_next_leader(person: Person) -> None:
+    student = Student(person, "replicating-a-command")
+    student.go_to("committed")
+    assert student.answer(1) == 0
+    assert not student.run.current.is_done
+    student.wait()
+    assert student.run.current.is_done
 
 
 def test_playback_pauses_at_the_consistency_check_between_two_tasks(person: Person) -> None:
