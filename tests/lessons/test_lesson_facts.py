@@ -173,7 +173,6 @@ def test_an_entry_of_an_earlier_term_can_be_lost_although_a_majority_stored_it()
 @pytest.mark.parametrize(
     ("step", "written", "read"),
     [
-        ("are-the-heartbeats-necessary", "2", "1"),
         ("a-new-leader", "3", "2"),
         ("a-slow-state-machine", "2", "2"),
         ("read-from-a-follower", "2", "2"),
@@ -186,7 +185,16 @@ def test_a_read_is_stale_only_if_a_condition_is_missing(step: str, written: str,
     for _ in run.solving(run.current.step):
         pass
     assert holds(run, f'committed("x={written}")')
-    assert received_result(run.session.branch[run.session.count - 1]) == read
+    *_, answer = run.current.answers.values()
+    assert received_result(answer.branch[answer.count - 1]) == read
+
+
+def test_a_voter_of_the_new_leader_does_not_confirm_the_old_leader() -> None:
+    run = step_of("reads", "are-the-heartbeats-necessary")
+    assert holds(run, "leaders == 2 and voted(S2, S3)")
+    for _ in run.solving(run.current.step):
+        pass
+    assert holds(run, 'S1.role == "follower" and waiting == 1')
 
 
 @pytest.mark.parametrize(

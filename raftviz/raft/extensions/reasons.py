@@ -262,7 +262,8 @@ READ_WITH_LEASE = Reason(
 CONFIRM_LEADER = Reason(
     "leader_confirmation_started",
     "dissertation §6.4",
-    "{me} sent heartbeats to find out whether it is still the leader. Only then can it answer “{request}”.",
+    "{me} postponed “{request}” until {me} is confirmed as the leader and has applied all committed entries. "
+    "It sent heartbeats to find out whether it is still the leader.",
     rule="confirm-leader",
 )
 QUEUE_READ = Reason(

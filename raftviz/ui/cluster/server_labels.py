@@ -1,4 +1,4 @@
-"""The labels beside servers: their votes, their disks, and violated properties."""
+"""The labels beside servers: their votes, their disks, their reads, and violated properties."""
 
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
@@ -9,7 +9,7 @@ from raftviz.raft.cluster import Cluster
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import majority
-from raftviz.raft.server import PreCandidate
+from raftviz.raft.server import Follower, Leader, PreCandidate, Server
 from raftviz.session.selection import PickedServer
 from raftviz.sim.history import State
 from raftviz.sim.host import Host, Status
@@ -23,6 +23,10 @@ _SMALL = 31.0
 """A server has no room for its role if its radius is below this number of pixels."""
 
 DAMAGED_DISK = "disk: damaged"
+READ_INDEX = "read index: #{}"
+AWAITS_READ_INDEX = "waits for a read index"
+AWAITS_MAJORITY = "waits for a majority"
+AWAITS_APPLY = "waits to apply #{}"
 
 
 class Words(NamedTuple):
@@ -122,8 +126,23 @@ def role_words(host: Host, context: LabelContext) -> tuple[str, ...]:
         waiting = len(host.backlog)
         return "paused", damage, counted(waiting, "message") if waiting else role
     if has_lease(host, context.cluster.options):
-        return role, damage, "has a lease"
-    return role, damage, _vote_words(host, context.cluster)
+        return role, damage, "has a lease", *read_words(host.server)
+    return role, damage, _vote_words(host, context.cluster), *read_words(host.server)
+
+
+def read_words(server: Server) -> tuple[str, ...]:
+    """Return the read index of the server's oldest unanswered read, and what this read waits for."""
+    role = server.role
+    if isinstance(role, Leader) and role.tasks.reads:
+        index: int | None = role.tasks.reads[0].index
+    elif isinstance(role, Follower) and role.reads:
+        index = role.reads[0].index
+    else:
+        return ()
+    if index is None:
+        return (AWAITS_READ_INDEX,)
+    awaited = AWAITS_APPLY.format(index) if server.last_applied < index else AWAITS_MAJORITY
+    return READ_INDEX.format(index), awaited
 
 
 def _vote_words(host: Host, cluster: Cluster) -> str:

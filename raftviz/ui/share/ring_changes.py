@@ -15,6 +15,7 @@ from raftviz.sim.history import Moment, Record, State
 from raftviz.sim.host import Host
 from raftviz.sim.members import cluster_at, has_lease
 from raftviz.sim.secrecy import Secrecy
+from raftviz.ui.cluster.server_labels import read_words
 
 _ABOUT_VOTES = frozenset(
     {
@@ -79,6 +80,7 @@ class RingChanges:
             )
             and before.disk.bad_bits == after.disk.bad_bits
             and before.unknown == after.unknown
+            and read_words(was) == read_words(now)
             and (
                 options.reads != "lease" or has_lease(before, options) == has_lease(after, options)
             )

@@ -22,7 +22,13 @@ from raftviz.ui.cluster.message_layout import FALL_US, MOST_WITH_TAGS
 from raftviz.ui.cluster.picture import ClusterPicture
 from raftviz.ui.cluster.scene import cluster_picture
 from raftviz.ui.cluster.screen_reader_text import summary
-from raftviz.ui.cluster.server_labels import DAMAGED_DISK
+from raftviz.ui.cluster.server_labels import (
+    AWAITS_APPLY,
+    AWAITS_MAJORITY,
+    AWAITS_READ_INDEX,
+    DAMAGED_DISK,
+    READ_INDEX,
+)
 from raftviz.ui.cluster.symbol_data import ServerSign
 from raftviz.ui.common.geometry import Box, Line, text_width
 from tests.sim.worlds import SEPARATE_MAJORITIES, a_world, do, played
@@ -221,6 +227,26 @@ def test_a_server_that_has_replaced_its_damaged_data_has_no_label() -> None:
     seen = a_world()
     do(seen, "variant-on corrupt_state_ignored", "damage S2", "crash S2", "restart S2")
     assert DAMAGED_DISK not in [label.text for label in picture(seen).labels]
+
+
+@pytest.mark.parametrize(
+    ("before", "server", "lines"),
+    [
+        ((), 1, [READ_INDEX.format(1), AWAITS_MAJORITY]),
+        ((), 2, [AWAITS_READ_INDEX]),
+        (("option reads local",), 1, []),
+        (
+            ("fail-apply S1", "request x=1 to S1 from C1", "until S1.commit_index == 2"),
+            1,
+            [READ_INDEX.format(2), AWAITS_APPLY.format(2)],
+        ),
+    ],
+)
+def test_a_server_says_what_its_read_waits_for(before, server, lines) -> None:
+    read = f"request get x to S{server} from C2", f"deliver ClientRequest C2 -> S{server}"
+    start = "cluster 3 reads=index", "timeout S1", "until any_leader and logs_agree"
+    seen = played("\n".join((*start, *before, *read))).world
+    assert [one.text for one in picture(seen).labels if one.of == PickedServer(server)] == lines
 
 
 def test_a_crashed_server_has_no_timer() -> None:

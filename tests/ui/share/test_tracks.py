@@ -64,6 +64,16 @@ at 800ms resume S5
 at 1000ms heal
 at 1300ms
 """
+READS = """cluster 3 seed=2 reads=index
+timeout S1
+at 100ms fail-apply S2
+request x=1 to S1 from C1
+at 140ms request get x to S2 from C2
+request get x to S1 from C3
+at 300ms partition S1 | S2 S3
+request get x to S1 from C2
+at 500ms
+"""
 STEADY = "cluster 5 seed=4\nrequests every 100ms\ntimeout S1\nat 2s"
 
 
@@ -83,6 +93,7 @@ SCRIPTS = {
     "busy": BUSY,
     "snapshots": SNAPSHOTS,
     "members": MEMBERS,
+    "reads": READS,
     "minority": MINORITY.format("off"),
     "pre-votes": MINORITY.format("on"),
 }
