@@ -72,6 +72,14 @@ def _role(host: Host) -> tuple[bool, type]:
 def leaderless_text(times: Iterable[LeaderlessTime], start_us: int, end_us: int) -> str:
     """Say how long each branch had no leader between two times: “170 ms in “main”, 0 ms in “test””."""
     return ", ".join(
-        f"{ms_text(one.between(start_us, max(start_us, end_us)), 0)} ms in “{one.branch.name}”"
-        for one in times
+        f"{_rounded(one, start_us, end_us)} ms in “{one.branch.name}”" for one in times
     )
+
+
+def differ_visibly(times: Iterable[LeaderlessTime], start_us: int, end_us: int) -> bool:
+    """Return whether ``leaderless_text`` shows different numbers for these branches."""
+    return len({_rounded(one, start_us, end_us) for one in times}) > 1
+
+
+def _rounded(time: LeaderlessTime, start_us: int, end_us: int) -> str:
+    return ms_text(time.between(start_us, max(start_us, end_us)), 0)

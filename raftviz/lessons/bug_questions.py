@@ -287,6 +287,7 @@ _FEWEST_RULES = 3
 
 _EASILY_CONFUSED = {
     "corrupt_state_ignored": ("log_not_persisted",),
+    "stale_term_accepted": ("unconditional_truncate",),
 }
 """For some bugs, other bugs that could explain the same symptom. Their rules are good wrong answers."""
 
@@ -294,10 +295,13 @@ _EASILY_CONFUSED = {
 def rule_options(candidates: Sequence[str], hidden: str, line: int) -> list[Option]:
     """Return the possible answers to the question which rule contains the bug.
 
-    These are the correct rules that the bugs in ``candidates`` violate. If there are too few
-    answers, add similar rules. The added rules are the same for each hidden bug.
+    These are the correct rules that the bugs in ``candidates`` violate, and the rules that are easily
+    confused with them. If there are too few answers, add similar rules. The added rules are the same
+    for each hidden bug.
     """
-    similar = islice(_similar(candidates), max(0, _FEWEST_RULES - len(candidates)))
+    confused = (name for one in candidates for name in _EASILY_CONFUSED.get(one, ()))
+    names = [*dict.fromkeys((*candidates, *confused))]
+    names += islice(_similar(names), max(0, _FEWEST_RULES - len(names)))
     return [
         _option(
             story_of(VARIANTS[name])[0],
@@ -305,7 +309,7 @@ def rule_options(candidates: Sequence[str], hidden: str, line: int) -> list[Opti
             f"The program follows the rule that you chose. Without this rule: {_effect(name)}",
             is_right=name == hidden,
         )
-        for name in (*candidates, *similar)
+        for name in names
     ]
 
 
@@ -316,7 +320,6 @@ def _effect(function: str) -> str:
 
 def _similar(candidates: Sequence[str]) -> Iterator[str]:
     """Yield variants that change other rules about the same topic, such as elections."""
-    yield from (name for one in candidates for name in _EASILY_CONFUSED.get(one, ()))
     known = {VARIANTS[name].rule for name in candidates}
     group = VARIANTS[candidates[0]].replacement.__module__
     for variant in VARIANTS.values():

@@ -215,13 +215,13 @@ class _Reader:
     # Parse directives
 
     def _is_for_drawn_bug(self, directive: Directive) -> bool:
-        """Return whether a hint or a solution is for the bug that this student must find, or for all bugs.
+        """Return whether a directive is for the bug that this student must find, or for all bugs.
 
         The first line of a hint for certain bugs is ``{hint} if NAME …``.
         """
         first, *names = directive.rest.split() or [""]
         are_names = bool(names) and all("_" in name for name in names)
-        can_have_names = self.candidates and directive.name in ("hint", "solution")
+        can_have_names = self.candidates and directive.name in ("hint", "solution", "paragraph")
         if not can_have_names or first != "if" or not are_names:
             return True
         for name in names:
@@ -280,6 +280,12 @@ class _Reader:
         if not directive.whole_text:
             raise directive.error("“{hint}” needs a text")
         return self._text(model.Hint, directive.whole_text, directive.line)
+
+    def paragraph(self, directive: Directive) -> model.Block:
+        if directive.rest:
+            message = "after “{paragraph}”, only “if” and bugs from the line “variant: hidden …” are allowed"
+            raise directive.error(message)
+        return self._text(model.Prose, directive.text, directive.line + 1)
 
     def notes(self, directive: Directive) -> model.Block:
         return model.Notes(directive.line, directive.whole_text)
@@ -439,6 +445,7 @@ _DIRECTIVES: dict[str, tuple[Callable[[_Reader, Directive], model.Block], str, s
     "bugfix": (_Reader.bugfix, "", ""),
     "compare": (_Reader.compare, "", ""),
     "hint": (_Reader.hint, "", ""),
+    "paragraph": (_Reader.paragraph, "", "a text"),
     "solution": (_Reader.solution, "", _STATEMENTS),
     "notes": (_Reader.notes, "", ""),
     "note": (_Reader.notes, "", ""),

@@ -28,14 +28,15 @@ class QuestionRunner:
         together, ``poll`` contains the number of students for each answer.
 
         If the student has performed an action since the question was asked, the correct answer
-        takes this action into account. Otherwise, go back to the time of the question.
+        takes this action into account. Otherwise, go back to the time of the question. A question
+        about a hidden bug needs no simulation, so the event that the student has found stays visible.
         """
         step, session = self._progress.current, self._session
         question = step.question
         if question is None:
             return None
         first = shared_events(step.position, session.branch)
-        if not any(session.branch.acts(first, session.count)):
+        if not question.about_bug and not any(session.branch.acts(first, session.count)):
             self._blocks.return_to_lesson(f"step {self._progress.number + 1}, question")
         correct = self.correct_answer(question)
         count = session.count + correct.events

@@ -89,7 +89,7 @@ SERVER_FIELDS = _by_name(
     PartField("server.current_term", fact="term"),
     PartField("server.role", read=lambda host: role_name(host.server)),
     PartField("server.voted_for", text=_server_text, fact="vote"),
-    PartField("server.role.leader_id", text=_server_text, name="leader", fact="follows"),
+    PartField("server.role.leader_id", "known leader", _server_text, name="leader", fact="follows"),
     PartField("server.role.granted", "votes", _votes_text, fact="granted", unknown="votes"),
     PartField("server.role.refused", "rejected by", fact="refused", unknown="votes"),
     PartField("server.log", fact="stored"),

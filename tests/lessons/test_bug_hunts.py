@@ -6,7 +6,7 @@ import pytest
 
 from raftviz.explain.causality_index import CausalityIndex
 from raftviz.explain.causes import causes_of
-from raftviz.lessons.bug_questions import WRONG_REPAIRS
+from raftviz.lessons.bug_questions import WRONG_REPAIRS, rule_options
 from raftviz.lessons.catalog import LessonFile, all_lessons
 from raftviz.lessons.checker import NEEDS_NO_BUG, check_lesson
 from raftviz.lessons.hidden_variants import draw_number, explained_variants, hidden_variants
@@ -161,6 +161,11 @@ class TestFile:
         assert [hint.text for hint in hunt(0).steps[0].hints] == ["Wait."]
         assert [hint.text for hint in hunt(1).steps[0].hints] == ["Crash S2."]
 
+    def test_a_paragraph_can_apply_to_only_some_of_the_bugs(self) -> None:
+        body = "\n# A\n\nAll.\n\n```{paragraph} if vote_not_persisted\nDisk.\n```\n"
+        texts = [hunt(draw, body).steps[0].blocks[0].text for draw in range(2)]
+        assert texts == ["All.", "All.\n\nDisk."]
+
     @pytest.mark.parametrize(
         ("head", "body", "message"),
         [
@@ -184,6 +189,7 @@ class TestFile:
             ("answers: rules", "answers: repairs", "mark exactly one"),
             ("answers: rules", "answers: repairs\nwithin: 1 s", "besides its answers"),
             ("{hint} if vote_not_persisted", "{hint} if no_sessions", "does not contain"),
+            ("{hint} if vote_not_persisted", "{paragraph} if disk", "only “if”"),
         ],
     )
     def test_wrong_directives_are_reported(self, old: str, new: str, message: str) -> None:
@@ -232,6 +238,21 @@ class TestRun:
         for draw in range(len(BUGS)):
             question, _ = hunt(draw).steps[1].predictions
             assert len({option.text for option in question.options}) == 3
+
+    def test_each_bug_brings_the_rule_that_is_easily_confused_with_it(self) -> None:
+        bugs = ("corrupt_state_ignored", "stale_term_accepted")
+        first, second = ([one.text for one in rule_options(bugs, bug, 1)] for bug in bugs)
+        assert first == second
+        assert len({*first}) == 4
+
+    def test_an_answer_about_the_bug_keeps_the_event_that_the_student_has_found(self) -> None:
+        run = LessonRun(hunt())
+        run.go(1)
+        session = run.session
+        session.step_back()
+        found = session.cursor
+        assert run.questions.answer(0).is_revealed
+        assert session.cursor == found
 
     def test_each_question_has_one_correct_answer(self) -> None:
         answers = solved().current.answers.values()

@@ -287,6 +287,9 @@ def _change_difference(left: Record, right: Record, sides: Sides, naming: Naming
         became = [value_of(record.after, field) for record in (left, right)]
         if became[0] != became[1]:
             here, there = (value_words(field, value, naming) for value in became)
+            if field.name == "leader":  # Without its owner, this would read like the real leader.
+                owner = naming.name(left.part)
+                return f"according to {owner}, the leader was {sides.both(here, there)}"
             return f"{field_words(field, naming)} {sides.both(here, there)}"
         if (was[0] == became[0]) != (was[1] == became[1]):
             here, there = (value_words(field, value, naming) for value in was)

@@ -19,7 +19,7 @@ from PySide6.QtWidgets import (
 
 from raftviz.checks.properties import Violation
 from raftviz.compare.event_differences import Comparison, Side
-from raftviz.compare.leaderless_time import LeaderlessTime, leaderless_text
+from raftviz.compare.leaderless_time import LeaderlessTime, differ_visibly, leaderless_text
 from raftviz.compare.root_cause import cause_of_field
 from raftviz.reference.panel_titles import panel_title
 from raftviz.session.history_cursor import HistoryCursor
@@ -245,7 +245,7 @@ class CompareView(QWidget):
             self._leaderless = [LeaderlessTime(one.history, one.branch) for one in moments]
         end_us = min(moment.time_us for moment in moments)
         start_us = beside.comparison.time_us(0)
-        if len({one.between(start_us, max(start_us, end_us)) for one in self._leaderless}) == 1:
+        if not differ_visibly(self._leaderless, start_us, end_us):
             return ""
         text = leaderless_text(self._leaderless, start_us, end_us)
         return f" Time without a leader since then: {text}."

@@ -178,6 +178,11 @@ def code_lines(code: str, letters: int) -> list[str]:
         text = line.lstrip()
         first = " " * ((len(line) - len(text)) * level // _INDENT)
         others = first + ("# " if text.startswith("#") else " " * rest)
+        if text.startswith("def ") and len(first + text) > letters:
+            # The parameters must not look like the body of the function.
+            name, bracket, text = text.partition("(")
+            lines += wrap(name + bracket, letters, initial_indent=first, subsequent_indent=others)
+            first = others = first + " " * (level + _INDENT)
         lines += wrap(text, letters, initial_indent=first, subsequent_indent=others) or [""]
     return lines
 
