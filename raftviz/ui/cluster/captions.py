@@ -57,20 +57,27 @@ Spot = tuple[float, float, float]
 
 
 def caption_face(
-    words: MessageWords, shape: Shape, term: int, font: float, committed: int = 0
+    words: MessageWords, shape: Shape, term: int, font: float, committed: int = 0, ends: str = ""
 ) -> CaptionFace:
     """Return the appearance of a caption. Entries up to the index ``committed`` are committed."""
     tiles = tuple((entry, entry.index <= committed) for entry in words.entries[:_MOST_TILES])
     has_more = len(words.entries) > _MOST_TILES
-    wide = text_width(words.text, font) + 2 * PADDING * font + tag_width(term, font)
+    wide = text_width(words.text, font) + 2 * PADDING * font + tag_width(term, ends, font)
     wide += len(tiles) * TILE * font + (font if has_more else 0.0)
-    high = (2.3 if tiles else 1.7) * font
-    return CaptionFace(shape, words.text, term, font, wide / 2, high / 2, tiles, has_more)
+    high = (2.3 if tiles else 2.0 if term and ends else 1.7) * font
+    return CaptionFace(shape, words.text, term, font, wide / 2, high / 2, tiles, has_more, ends)
 
 
-def tag_width(term: int, font: float) -> float:
-    """Return the width of the term at the beginning of a caption. Messages of clients have no term."""
-    return text_width(f"t{term}", TAG * font) + 0.2 * font if term else 0.0
+def tag_lines(term: int, ends: str) -> list[str]:
+    """Return the small lines at the beginning of a caption. Messages of clients have no term."""
+    return [line for line in (ends, f"t{term}" if term else "") if line]
+
+
+def tag_width(term: int, ends: str, font: float) -> float:
+    """Return the width of the small lines at the beginning of a caption."""
+    return max(
+        [text_width(one, TAG * font) + 0.2 * font for one in tag_lines(term, ends)], default=0.0
+    )
 
 
 def caption(

@@ -44,6 +44,7 @@ class CaptionFace:
     """The appearance of the caption of a message.
 
     ``tiles`` are the first entries that the message carries, each with whether it is committed.
+    ``ends`` names its sender and its receiver, such as “S5→S2”, if its arrow may not be enough.
     """
 
     shape: Shape
@@ -54,6 +55,7 @@ class CaptionFace:
     half_h: float
     tiles: tuple[tuple[Entry, bool], ...] = ()
     has_more: bool = False
+    ends: str = ""
 
 
 @value

@@ -6,7 +6,7 @@ The color shows the term of a message. Requests are filled, and responses are ho
 from PySide6.QtCore import QLineF, QPointF, QRectF
 from PySide6.QtGui import QPainter
 
-from raftviz.ui.cluster.captions import PADDING, TAG, TILE, tag_width
+from raftviz.ui.cluster.captions import PADDING, TAG, TILE, tag_lines, tag_width
 from raftviz.ui.cluster.glyphs import CENTER, font_of, pen, words
 from raftviz.ui.cluster.message_data import DOT, LOST, CaptionFace, MessageFace, Route
 from raftviz.ui.common.chart_style import colored
@@ -57,8 +57,10 @@ def caption(p: QPainter, face: CaptionFace, theme: Theme, family: str) -> None:
     corner = 0.4 * size if face.shape in REQUESTS else box.height() / 2
     colored(p, outline, fill).drawRoundedRect(box, corner, corner)
     x = -face.half_w + PADDING * size
-    if tag := tag_width(face.term, size):
-        words(p, f"t{face.term}", x + tag / 2 - 1, 0, font_of(family, TAG * size), theme.muted)
+    tag, lines = tag_width(face.term, face.ends, size), tag_lines(face.term, face.ends)
+    for at, line in enumerate(lines):
+        y = (at - (len(lines) - 1) / 2) * 1.05 * TAG * size
+        words(p, line, x + tag / 2 - 1, y, font_of(family, TAG * size), theme.muted, most=tag)
     wide = text_width(face.words, size)
     words(p, face.words, x + tag + wide / 2, 0, font_of(family, size), ink, most=wide + 2)
     x += tag + wide + 0.3 * size

@@ -11,6 +11,7 @@ import attrs
 from raftviz.explain.message_words import DECIDING_FIELDS, Importance, MessageWords, message_words
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.immutable import value
+from raftviz.raft.messages import VOTE_REQUESTS, PreVoteResponse, RequestVoteResponse
 from raftviz.sim.actions.types import Deliver
 from raftviz.sim.events import Acted, Lost
 from raftviz.sim.history import Branch, Moment, Record
@@ -48,6 +49,8 @@ _MOST_RECORDS = 3_000
 
 TAIL = 2.2
 """The length of the fading line behind a moving message, as a multiple of half the message size."""
+
+_OF_ELECTIONS = (*VOTE_REQUESTS, RequestVoteResponse, PreVoteResponse)
 
 _STEPS = 4
 """If *Reduced motion* is on, messages appear only at this number of positions on a link."""
@@ -189,13 +192,10 @@ def way_of(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
     message, held = flight.message, isinstance(flight, HeldFlight)
     shape = "box" if flight.unknown & DECIDING_FIELDS else shape_of(message)
     words = message_words(moment, flight) if tags and plan.has_labels else None
-    if words and min(flight.source, flight.target) < 0:
-        words = _with_server(plan, flight, words, moment.naming)
     look = face(shape, getattr(message, "term", 0), plan.message, held=held, says=words is not None)
     line, squeeze = _path(plan, moment, flight)
     since = flight.since_us if flight.since_us >= 0 else flight.sent_us
     span = flight.arrives_us - since
-    term = 0 if moment.secrecy.hides_terms else look.term
     return Way(
         flight.id,
         flight.source,
@@ -205,29 +205,37 @@ def way_of(plan: Layout, moment: Moment, flight: Flight, *, tags: bool) -> Way:
         since,
         squeeze * (flight.progress if span > 0 else 1.0),
         squeeze * (1.0 - flight.progress) / span if span > 0 and not held else 0.0,
-        _caption(plan, flight, look, words, term) if words or (held and plan.has_labels) else None,
+        _caption(plan, moment, flight, look, words)
+        if words or (held and plan.has_labels)
+        else None,
     )
 
 
-def _with_server(plan: Layout, flight: Flight, words: MessageWords, naming: Naming) -> MessageWords:
-    """Name the server of a client's message if the message passes behind another server."""
-    line, server = _lane(plan, flight.source, flight.target), max(flight.source, flight.target)
-    others = (spot for other, spot in plan.servers.items() if other != server)
-    if all(line.distance(spot.x, spot.y) > plan.radius for spot in others):
-        return words
-    name = naming.name(server)[:8]
-    text = f"{name}: {words.text}" if server == flight.source else f"to {name}: {words.text}"
-    return attrs.evolve(words, text=text)
+def _ends(plan: Layout, flight: Flight, naming: Naming) -> str:
+    """Name the sender and the receiver of a message, if its arrow could be mistaken.
+
+    In an election, arrows in both directions cross. A client's message can pass behind a server.
+    """
+    ends = flight.source, flight.target
+    if min(ends) < 0:
+        line = _lane(plan, *ends)
+        others = (spot for other, spot in plan.servers.items() if other not in ends)
+        if all(line.distance(spot.x, spot.y) > plan.radius for spot in others):
+            return ""
+    elif not isinstance(flight.message, _OF_ELECTIONS):
+        return ""
+    return "→".join([naming.name(end)[:6] for end in ends])
 
 
 def _caption(
-    plan: Layout, flight: Flight, look: MessageFace, words: MessageWords | None, term: int
+    plan: Layout, moment: Moment, flight: Flight, look: MessageFace, words: MessageWords | None
 ) -> Caption | None:
     if look.held or words is None:
         text = words.text if words else "heartbeat" if look.shape in REQUESTS else "response"
         words = MessageWords(f"held: {text}", Importance.REFUSAL, words.entries if words else ())
     committed = getattr(flight.message, "leader_commit", 0)
-    looks = captions.caption_face(words, look.shape, term, plan.font, committed)
+    term, ends = 0 if moment.secrecy.hides_terms else look.term, _ends(plan, flight, moment.naming)
+    looks = captions.caption_face(words, look.shape, term, plan.font, committed, ends)
     return captions.caption(plan, flight.source, flight.target, looks, words.importance)
 
 

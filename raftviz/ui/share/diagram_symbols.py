@@ -94,7 +94,7 @@ class DiagramSymbols:
         # A tile does not show the index of its entry, so entries at different indexes can share a drawing.
         tiles = [(one.text, one.term, one.configuration, is_done) for one, is_done in face.tiles]
         term = first_with_color(face.term), str(face.term or "")
-        key = "caption", face.shape, face.words, *term, face.font, face.half_w, *tiles
+        key = "caption", face.shape, face.words, face.ends, *term, face.font, face.half_w, *tiles
         return self._drawings.known(key) or self.number(
             shapes.caption(face)._replace(key=key),
             " ".join([face.words, *(one[0] for one in tiles)]),

@@ -91,7 +91,10 @@ def test_an_arrow_leads_to_the_receiver_of_each_captioned_message():
 
 def test_a_request_that_passes_behind_a_server_names_its_receiver():
     shown = shown_after("cluster 5 seed=1\nrequest a=1 to S1\nrequest y=2 to S4\nrun 3ms")
-    assert [one.face.words for one in shown.captions] == ["request a=1", "to S4: request y=2"]
+    assert {one.face.words: one.face.ends for one in shown.captions} == {
+        "request a=1": "",
+        "request y=2": "C2→S4",
+    }
 
 
 @pytest.mark.parametrize(
@@ -159,3 +162,8 @@ def test_the_arrow_of_a_message_ends_at_the_partition_that_will_lose_it():
     shown = shown_after("cluster 5 seed=1\npartition S1 S2 | S3 S4 S5\ntimeout S1\nrun 4ms")
     ends = [(route.line.x2, route.line.y2) for route in shown.routes]
     assert sum(min(wall.distance(*end) for wall in shown.walls) < 10 for end in ends) == 3
+
+
+def test_the_messages_of_an_election_name_their_senders_and_receivers():
+    shown = shown_after("cluster 3 seed=1\ntimeout S1\nrun 5ms")
+    assert {one.face.ends for one in shown.captions} == {"S1→S2", "S1→S3"}
