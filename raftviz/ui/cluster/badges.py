@@ -15,7 +15,7 @@ from raftviz.ui.common.geometry import Box, text_width
 MARK = 1.5
 """The width of the symbol before each text of the legend for voters, as a multiple of the text size."""
 
-_DOTS = "● heartbeat   ○ its response   × lost"
+_DOTS = "● heartbeat   ○ its response   × one of them, lost"
 _KEYS = f"■ message with a label   {_DOTS}", _DOTS
 """The texts that explain the symbols of messages. The second one is for narrow diagrams."""
 

@@ -129,7 +129,7 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
     for record in _latest(moment.branch, moment.count):
         event = record.event
         if isinstance(event, Lost) and event.why != "untold":
-            losses.append(loss_of(plan, moment, laid_out(event.flight)[1], event, record.time_us))
+            losses.append(loss_of(plan, moment.naming, laid_out(event.flight)[1], record.time_us))
         elif isinstance(event, Acted) and isinstance(event.act, Deliver):
             for flight in record.flights:
                 way = way_of(plan, moment, flight, tags=tags)
@@ -149,17 +149,21 @@ def ways(plan: Layout, moment: Moment, known: Trajectories | None) -> Trajectori
     )
 
 
-def loss_of(
-    plan: Layout, moment: Moment, way: Way, loss: Lost, time_us: int
-) -> tuple[Way, int, float]:
+def loss_of(plan: Layout, naming: Naming, way: Way, time_us: int) -> tuple[Way, int, float]:
     """Return an item of ``Trajectories.losses``, for a message that is lost at this time."""
-    caption = None
-    if plan.has_labels and (text := _loss_words(moment, way, loss)):
-        words = MessageWords(f"× lost: {text}", Importance.LOSS)
-        looks = captions.caption_face(words, LOST, 0, plan.font)
-        caption = captions.caption(plan, way.source, way.target, looks, words.importance)
     part = way.progress + way.rate * (time_us - way.since_us)
-    return attrs.evolve(way, caption=caption), time_us, part
+    if way.caption:
+        words = MessageWords(f"× lost: {way.caption.face.words}", Importance.LOSS)
+        ends = _named(naming, way.source, way.target)
+        looks = captions.caption_face(words, LOST, 0, plan.font, ends=ends)
+        caption = captions.caption(plan, way.source, way.target, looks, words.importance)
+        way = attrs.evolve(way, caption=caption)
+    return way, time_us, part
+
+
+def fall_us(way: Way) -> int:
+    """Return for how long a lost message stays visible. A cross without words soon leaves the stage."""
+    return FALL_US if way.face.says else FALL_US // 4
 
 
 def _captioned(flying: list[Way]) -> tuple[int, ...]:
@@ -224,7 +228,11 @@ def _ends(plan: Layout, flight: Flight, naming: Naming) -> str:
             return ""
     elif not isinstance(flight.message, _OF_ELECTIONS):
         return ""
-    return "→".join([naming.name(end)[:6] for end in ends])
+    return _named(naming, *ends)
+
+
+def _named(naming: Naming, source: Address, target: Address) -> str:
+    return f"{naming.name(source)[:6]}→{naming.name(target)[:6]}"
 
 
 def _caption(
@@ -237,22 +245,6 @@ def _caption(
     term, ends = 0 if moment.secrecy.hides_terms else look.term, _ends(plan, flight, moment.naming)
     looks = captions.caption_face(words, look.shape, term, plan.font, committed, ends)
     return captions.caption(plan, flight.source, flight.target, looks, words.importance)
-
-
-def _loss_words(moment: Moment, way: Way, loss: Lost) -> str:
-    """Return what a lost message was, or "" if its cross is enough.
-
-    A partition loses many messages at once. Of those that one event sent, the first loss speaks for all.
-    """
-    flight, words = loss.flight, way.caption.face.words if way.caption else ""
-    if loss.why != "cut":
-        return words
-    sent = moment.branch[flight.cause].flights if 0 <= flight.cause < moment.count else ()
-    doomed = [one.id for one in sorted(sent, key=lambda one: one.due_us) if one.lost_why == "cut"]
-    if flight.id in doomed[1:] or not (words or way.face.shape in REQUESTS):
-        return ""
-    words = words or ("heartbeats" if doomed[1:] else "heartbeat")
-    return f"{words} from {moment.naming.name(flight.source)[:8]}"
 
 
 @lru_cache(maxsize=4096)
@@ -340,9 +332,11 @@ def _places(laid: Trajectories, time_us: float, steps: int) -> tuple[list[float]
 def lost_signs(laid: Trajectories, time_us: float, *, reduced_motion: bool) -> tuple[LostSign, ...]:
     """Return the symbols of messages that were lost shortly before ``time_us``."""
     return tuple(
-        _fallen(laid.plan, way, part, (time_us - lost_us) / FALL_US, reduced_motion=reduced_motion)
+        _fallen(
+            laid.plan, way, part, (time_us - lost_us) / fall_us(way), reduced_motion=reduced_motion
+        )
         for way, lost_us, part in laid.losses
-        if 0 <= time_us - lost_us < FALL_US
+        if 0 <= time_us - lost_us < fall_us(way)
     )
 
 

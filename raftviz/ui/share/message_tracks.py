@@ -72,7 +72,7 @@ class MessageTracks:
             self._begin(message_layout.way_of(plan, moment, flight, tags=True), plan, tags=True)
         if type(event := last.event) is Lost and event.why != "untold":
             way = message_layout.way_of(plan, moment, event.flight, tags=True)
-            loss = message_layout.loss_of(plan, moment, way, event, last.time_us)
+            loss = message_layout.loss_of(plan, moment.naming, way, last.time_us)
             self._note_fading(laid, (loss,), ())
         if (ended := last.ended) is not None:
             self._end(ended)
@@ -136,8 +136,9 @@ class MessageTracks:
             if (way.flight_id, begin_us) in self._fading:
                 continue
             is_lost = one in losses
+            lasts_us = message_layout.fall_us(way) if is_lost else FALL_US
             if is_lost and way.caption:
-                period = begin_us - self._start_us, FALL_US
+                period = begin_us - self._start_us, lasts_us
                 cross = (round(at, 2) for at in way.line.at(min(1.0, part)))
                 self._losses.append((self._count, *period, *cross, *self._caption(way)[:2]))
             self._kinds.add("lost" if is_lost else "jump")
@@ -145,7 +146,7 @@ class MessageTracks:
             key = (way.face, way.line, part, laid.plan) if is_lost else (way.flight_id, begin_us)
             if key not in self._falls:
                 alone = attrs.evolve(laid, losses=(one,) * is_lost, jumps=(one,) * (not is_lost))
-                self._falls[key] = self._fall(alone, begin_us)
+                self._falls[key] = self._fall(alone, begin_us, lasts_us)
             paths = self._fading[way.flight_id, begin_us] = []
             for symbol, steps in self._falls[key].items():
                 path: list[float] = [self._count, symbol]
@@ -153,10 +154,10 @@ class MessageTracks:
                     path += begin_us + after_us - self._start_us, *place
                 paths.append(path)
 
-    def _fall(self, laid: Trajectories, begin_us: int) -> _Fall:
+    def _fall(self, laid: Trajectories, begin_us: int, lasts_us: int) -> _Fall:
         fall: _Fall = {}
         for step in range(_FALL_STEPS + 1):
-            after_us = (FALL_US - 1) * step // _FALL_STEPS
+            after_us = (lasts_us - 1) * step // _FALL_STEPS
             for symbol, place in self._fading_at(laid, begin_us + after_us).items():
                 fall.setdefault(symbol, []).append((after_us, *(round(at, 2) for at in place)))
         return fall

@@ -100,10 +100,10 @@ def test_a_request_that_passes_behind_a_server_names_its_receiver():
 @pytest.mark.parametrize(
     ("fault", "count"), [("crash S2", 1), ("partition S2", 1), ("partition S1", 2)]
 )
-def test_one_caption_says_which_messages_were_lost(fault, count):
+def test_each_lost_request_says_what_it_was(fault, count):
     shown = shown_after(f"cluster 3 seed=1\n{fault}\ntimeout S1\nrun 20ms")
     assert len(shown.lost) == count
-    assert sum("lost" in one.face.words for one in shown.captions) == 1
+    assert sum("lost" in one.face.words for one in shown.captions) == count
 
 
 def test_a_click_on_a_caption_selects_its_message():
