@@ -7,7 +7,7 @@ beside a caption that would hide it. The script of shared pages repeats ``placed
 
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
-from itertools import groupby
+from itertools import groupby, product
 from math import ceil, hypot
 from operator import itemgetter
 
@@ -22,7 +22,7 @@ from raftviz.ui.common.message_symbols import Shape
 MOST_CAPTIONS = 10
 """The maximum number of messages with a caption. More captions would hide the links."""
 
-MOST_TRIED = 40
+MOST_TRIED = 80
 """The number of other places that are tried for a caption, beginning at its message."""
 
 MOST_UNCOVERED = 40
@@ -85,7 +85,9 @@ def caption(
 ) -> Caption | None:
     """Return a caption with the places where it covers no server or client, or None if there are none."""
     ends = min(source, target), max(source, target)
-    places = _places(plan, *ends, 4 * ceil(face.half_w / 4), ceil(face.half_h))
+    places = _places(
+        plan, *ends, 4 * ceil(face.half_w / 4), ceil(face.half_h), roams=bool(face.ends)
+    )
     if places is None:
         return None
     # Of two equally important captions, the one on an outer link comes first, because it has less room.
@@ -95,9 +97,12 @@ def caption(
 
 @lru_cache(maxsize=2048)
 def _places(
-    plan: Layout, source: Address, target: Address, half_w: float, half_h: float
+    plan: Layout, source: Address, target: Address, half_w: float, half_h: float, *, roams: bool
 ) -> tuple[Line, tuple[Spot, ...], bool] | None:
-    """Return a link's longest free stretch, the free places near it, and whether it is an outer link."""
+    """Return a link's longest free stretch, the free places near it, and whether it is an outer link.
+
+    A caption that names its sender and its receiver ``roams``: at last, it can stand anywhere.
+    """
     link = Line(*plan.spot(source)[:2], *plan.spot(target)[:2])
     (ux, uy), reach = link.direction, TIMER_REACH * plan.radius
     # At this distance, the caption touches the link with its edge.
@@ -136,6 +141,11 @@ def _places(
     # Between close servers, only the middle of the ring has room.
     inward = Line(*link.at(0.5), plan.ring.x, plan.ring.y)
     spots += [(*at, _DETOUR) for part in (0.4, 0.6, 0.8, 1.0) if (at := place(*inward.at(part)))]
+    for x, y in (
+        product((0.1, 0.3, 0.5, 0.7, 0.9), (0.07, 0.2, 0.35, 0.5, 0.65, 0.8)) if roams else ()
+    ):
+        if at := place(x * plan.width, y * plan.height):
+            spots.append((*at, 2 * _DETOUR))
     return (lane or Line(*spots[0][:2], *spots[0][:2]), tuple(spots), out != 0) if spots else None
 
 

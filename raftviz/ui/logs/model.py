@@ -80,8 +80,12 @@ class LogsTable:
 
     @property
     def diverged(self) -> list[bool]:
-        """For each row, whether it has an uncommitted entry at an index that is committed elsewhere."""
-        return [r.last_committed < min(r.log.last_index, self.last_committed) for r in self.rows]
+        """For each row, whether it has or expects an uncommitted entry at an index that is committed elsewhere."""
+        ends = {row.server: row.log.last_index for row in self.rows}
+        for one in self.replication.arrivals:
+            if one.leader != self.newest_leader != 0:
+                ends[one.follower] = max(ends.get(one.follower, 0), one.entries[-1].index)
+        return [r.last_committed < min(ends[r.server], self.last_committed) for r in self.rows]
 
     @property
     def has_all_logs(self) -> bool:

@@ -167,3 +167,8 @@ def test_the_arrow_of_a_message_ends_at_the_partition_that_will_lose_it():
 def test_the_messages_of_an_election_name_their_senders_and_receivers():
     shown = shown_after("cluster 3 seed=1\ntimeout S1\nrun 5ms")
     assert {one.face.ends for one in shown.captions} == {"S1→S2", "S1→S3"}
+
+
+def test_all_requests_of_two_candidates_have_a_caption():
+    shown = shown_after("cluster 5 seed=1\ntimeout S2\ntimeout S4\nrun 6ms")
+    assert len(shown.captions) == 8
