@@ -18,8 +18,8 @@ from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.reasons import Explanation
 from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
-from raftviz.recordings.reasons import ALL_REASONS
 from raftviz.session.milestones import Milestone, Topic, milestone_at
+from raftviz.sim.all_reasons import ALL_REASONS
 from raftviz.sim.events import Lost
 from raftviz.sim.history import Moment, Record
 from raftviz.sim.host import Host

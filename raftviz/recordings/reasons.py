@@ -9,26 +9,13 @@ sentence without values.
 import json
 from functools import cache
 
-from raftviz.raft import reasons as algorithm
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
-from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.recordings import json_validation as valid
 from raftviz.recordings.field_converters import Told
 from raftviz.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.resources import asset_path
-from raftviz.sim import client
-from raftviz.sim import fault_reasons as faults
-
-ALL_REASONS = (
-    *(it for module in (faults, extensions, algorithm, client) for it in vars(module).values()
-      if isinstance(it, Reason)),
-    *faults.LOST.values(),
-)  # fmt: skip
-"""All reasons with which raftviz explains events, the most important ones first.
-
-Recordings of other programs can contain other reasons.
-"""
+from raftviz.sim.all_reasons import ALL_REASONS
 
 _BY_ID = {reason.id: reason for reason in ALL_REASONS}
 

@@ -7,8 +7,9 @@ from string import Formatter
 import pytest
 
 from raftviz.raft.reasons import Explanation
-from raftviz.recordings.reasons import ALL_REASONS, Reasons, reason_out
+from raftviz.recordings.reasons import Reasons, reason_out
 from raftviz.resources import asset_path
+from raftviz.sim.all_reasons import ALL_REASONS
 
 IDS = [
     "higher_term",

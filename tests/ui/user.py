@@ -161,9 +161,14 @@ class Person:
         assert actions[command].isEnabled(), f"{command} is greyed out"
         actions[command].trigger()
 
+    @property
+    def inspector(self):
+        """The page of the inspector, which exists since the panel was first shown."""
+        return self.window.panels["inspector"].view.page
+
     def value_of(self, field: str) -> QLabel | None:
         """Return the label with the value of a field in the inspector."""
-        rows = self.window.inspector.values.rows
+        rows = self.inspector.values.rows
         shown = [value for key, value in rows if key.words == field and not value.isHidden()]
         return shown[0] if shown else None
 

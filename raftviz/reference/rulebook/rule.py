@@ -8,7 +8,7 @@ import attrs
 from raftviz.raft.immutable import value
 from raftviz.raft.reasons import Reason
 from raftviz.raft.server import Server
-from raftviz.recordings.reasons import ALL_REASONS
+from raftviz.sim.all_reasons import ALL_REASONS
 from raftviz.sim.history import Record
 from raftviz.sim.host import Host
 

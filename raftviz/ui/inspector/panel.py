@@ -20,13 +20,17 @@ from raftviz.reference.option_texts import READS, SESSIONS, SWITCHES, OptionText
 from raftviz.reference.panel_titles import panel_title
 from raftviz.session.bookmarks import Bookmark
 from raftviz.session.selection import Picked
+from raftviz.session.session import Session
 from raftviz.sim.actions.types import SetOption
 from raftviz.sim.history import Moment
+from raftviz.ui.common.panel import View
 from raftviz.ui.common.qt_guard import guarded
+from raftviz.ui.common.theme import Theme
 from raftviz.ui.inspector.cluster_model import ClusterState, cluster_state
 from raftviz.ui.inspector.inspection import Inspection
 from raftviz.ui.inspector.model import inspect
 from raftviz.ui.inspector.tables import FollowerTable, ValueTable
+from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.buttons import CheckBox, action_button
 from raftviz.ui.widgets.combo_box import ComboBox
 from raftviz.ui.widgets.flow_row import FlowRow
@@ -41,6 +45,33 @@ _MEMBER_COMMANDS = ("add-member", "remove-member")
 The first button is visible if the server can become a voting member, the second if the server is a
 member. A learner can therefore have both buttons.
 """
+
+
+class InspectorView(View):
+    """The panel that holds the inspector, and gives it the selection."""
+
+    follows_time = True
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._controller = context.session
+        self.page = Inspector(context.actions)
+        column_layout(self, self.page, margins=0)
+        self.setFocusProxy(self.page)
+        self.page.why_wanted.connect(context.actions["why"].trigger)
+        self.page.field_asked.connect(lambda field: context.show_in_panel("why", field))
+        self.page.word_wanted.connect(self.word_wanted)
+        self.page.controls.acted.connect(self.acted)
+        context.session.selection_changed.connect(
+            lambda: self.show_session(context.session.session)
+        )
+
+    def show_session(self, session: Session) -> None:
+        """Show the selected item at the displayed time."""
+        self.page.show_moment(session.moment, self._controller.selected, session.bookmarks)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Do nothing, because the style sheet gives the inspector its colors."""
 
 
 class Inspector(PageArea):

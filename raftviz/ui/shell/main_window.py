@@ -215,13 +215,9 @@ class MainWindow(WindowParts):
         # The list of branches belongs to the previous session, so close the list.
         controller.session_changed.connect(pill.list.close)
         self._connect_views(self.canvas, self.timeline, self.logs)
-        self.inspector.why_wanted.connect(self.command_actions["why"].trigger)
-        self.inspector.controls.acted.connect(controller.dispatch)
-        self.inspector.field_asked.connect(lambda field: self.context.show_in_panel("why", field))
         self.why.asked.connect(self._ask_of_last)
         self.why.steps_wanted.connect(lambda: self.context.open_panel("rules"))
-        for view in (self.why, self.inspector):
-            view.word_wanted.connect(lambda word: self.context.show_in_panel("glossary", word))
+        self.why.word_wanted.connect(lambda word: self.context.show_in_panel("glossary", word))
 
     def _connect_views(self, canvas: ClusterCanvas, timeline: TimelineView, logs: LogsView) -> None:
         """Connect the signals of the widgets that show one branch.

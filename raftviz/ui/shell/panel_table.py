@@ -60,6 +60,12 @@ def _story(context: AppContext) -> View:
     return StoryView(context)
 
 
+def _inspector(context: AppContext) -> View:
+    from raftviz.ui.inspector.panel import InspectorView
+
+    return InspectorView(context)
+
+
 def _rules(context: AppContext) -> View:
     from raftviz.ui.rules.panel import RulesView
 
@@ -171,7 +177,7 @@ _BESIDE = Place.BESIDE_STAGE
 
 PANELS = (
     PanelRow("story", _BESIDE, _story),
-    PanelRow("inspector", _BESIDE),
+    PanelRow("inspector", _BESIDE, _inspector),
     PanelRow("lessons", _BESIDE, _lesson),
     PanelRow("next-events", _BESIDE, _next_events),
     PanelRow("why", _BESIDE, _why),

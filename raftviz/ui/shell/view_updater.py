@@ -48,7 +48,6 @@ class ViewUpdater(QObject):
             self._show_branch(session)
         window.transport.show_session(session)
         window.why.show_silence(session.moment)
-        self._show_details()
         for panel in window.panels.values():
             panel.show_session(session)
         window.context.update_actions()
@@ -63,7 +62,6 @@ class ViewUpdater(QObject):
             window.stage.show_moment(moment)
             window.timeline.show_moment(moment)
         window.transport.show_time(session)
-        self._show_details()
         for panel in window.panels.values():
             panel.show_time(session)
 
@@ -89,13 +87,6 @@ class ViewUpdater(QObject):
         controller = self._controller
         self._window.why.show_moment(controller.explained_moment, controller.session.violations)
 
-    def _show_details(self) -> None:
-        """Update the inspector, which can change between two events."""
-        session = self._controller.session
-        self._window.inspector.show_moment(
-            session.moment, self._controller.selected, session.bookmarks
-        )
-
     def show_playback(self) -> None:
         """Update the toolbar after the playback has started or stopped, or after a change of the theme."""
         window, playback = self._window, self._controller.session.playback
@@ -109,5 +100,4 @@ class ViewUpdater(QObject):
         window.stage.set_selected(controller.selected)
         window.timeline.set_selected(controller.selected_server or 0)
         self._compare.show_selection()
-        self._show_details()
         window.context.update_actions()

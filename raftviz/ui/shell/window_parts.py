@@ -13,7 +13,6 @@ from raftviz.ui.common.stylesheet import palette_of, sheet_of
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.compare.controller import CompareController
 from raftviz.ui.explain.reason_band import ReasonBand
-from raftviz.ui.inspector.panel import Inspector
 from raftviz.ui.playback.toolbar import PlaybackToolbar
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.shell.docks import AREA, BESIDE_TIMELINE, placeholder
@@ -48,7 +47,6 @@ class WindowParts(QtWidgets.QMainWindow):
         self.canvas, self.logs = self.stage.canvas, self.stage.logs
         context.stage_parts.update(cluster=self.canvas, logs=self.logs)
         self.timeline = register(TimelineView())
-        self.inspector = Inspector(context.actions)
         self.transport = PlaybackToolbar(context)
         register(self.transport.pill)
         self.menu_bar = register(MenuBar())
@@ -94,8 +92,7 @@ class WindowParts(QtWidgets.QMainWindow):
         """Create the dock of a panel. The widget of most panels is created when it is first shown."""
         title = panel_title(row.id)
         if row.create is None:
-            views = {"inspector": self.inspector, "timeline": self.timeline}
-            return Dock(row.id, title, views[row.id], parent=self)
+            return Dock(row.id, title, self.timeline, parent=self)
         panel = self.panels[row.id] = LazyPanel(title, partial(row.create_view, self.context))
         dock = Dock(row.id, title, panel, parent=self)
         dock.visibilityChanged.connect(panel.set_seen)

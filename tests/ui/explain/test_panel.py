@@ -445,7 +445,7 @@ class TestWaysToOpen:
 
     def test_the_button_of_the_inspector_explains_the_last_event(self, person: Person) -> None:
         number = step_to_a_commit(person)
-        click(person.window.inspector.why)
+        click(person.inspector.why)
         assert subject(person) == PickedEvent(number)
 
     def test_explaining_an_event_of_the_timeline_keeps_the_time(self, person: Person) -> None:

@@ -17,11 +17,13 @@ from tests.ui.user import Person, SharedWindow
 
 @pytest.fixture
 def person(shared_window: SharedWindow) -> Person:
-    return shared_window.open(Session.of_settings(Settings(seed=4, members=3)))
+    person = shared_window.open(Session.of_settings(Settings(seed=4, members=3)))
+    person.window.context.show_panel("inspector")
+    return person
 
 
 def controls(person: Person) -> ClusterControls:
-    return person.window.inspector.controls
+    return person.inspector.controls
 
 
 def click(person: Person, option: str) -> None:

@@ -399,7 +399,7 @@ class TestDisks:
         person.press("K")
         person.press("R")
         assert person.state.hosts[2].status is Status.CRASHED
-        words = [label.text() for label in person.window.inspector.findChildren(QLabel)]
+        words = [label.text() for label in person.inspector.findChildren(QLabel)]
         assert any("checksum" in word for word in words)
 
     def test_the_dialog_sets_the_members_and_extensions_of_a_new_cluster(

@@ -66,7 +66,7 @@ def test_why_does_not_scroll_to_a_blank_page(person: Person) -> None:
 def test_the_values_of_a_leader_are_not_wrapped(person: Person) -> None:
     person.window.controller.select(PickedServer(person.elect()))
     show_narrow(person, "inspector")
-    inspector = person.window.inspector
+    inspector = person.inspector
     rows = (*inspector.values.rows, *inspector.followers.rows)
     labels = [label for row in rows for label in row if label.isVisible()]
     assert sum(row[0].isVisible() for row in inspector.followers.rows) == 4

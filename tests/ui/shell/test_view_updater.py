@@ -12,7 +12,7 @@ from raftviz.sim.units import ms
 from raftviz.ui.shell.docks import settle
 from tests.ui.user import QUIET_US, Person, quiet_session
 
-PANELS_WITH_TIME = {"branches", "clients", "plots"}
+PANELS_WITH_TIME = {"inspector", "branches", "clients", "plots"}
 
 
 @pytest.fixture
@@ -110,7 +110,6 @@ def view_of(person: Person, name: str) -> QWidget:
         "cluster": window.canvas,
         "timeline": window.timeline,
         "toolbar": window.transport,
-        "inspector": window.inspector,
         **window.panels,
     }
     return views[name]
@@ -120,7 +119,7 @@ def test_views_that_show_the_time_look_different_after_a_frame_without_an_event(
     person_with_own_window: Person,
 ) -> None:
     person = in_real_time(person_with_own_window)
-    for name in ("cluster", "timeline", "toolbar", "inspector", *sorted(PANELS_WITH_TIME)):
+    for name in ("cluster", "timeline", "toolbar", *sorted(PANELS_WITH_TIME)):
         person.window.controller.open(quiet_session())
         person.press("2")
         if name in PANELS_WITH_TIME:

@@ -55,7 +55,7 @@ def test_a_panel_that_the_user_chose_stays_in_front(person):
 def test_the_story_leads_to_the_options_of_the_cluster(person):
     story(person).options.click()
     QApplication.processEvents()
-    assert not person.window.inspector.controls.visibleRegion().isEmpty()
+    assert not person.inspector.controls.visibleRegion().isEmpty()
 
 
 def test_a_line_leads_to_its_moment_and_a_later_line_leads_back(person):

@@ -244,6 +244,7 @@ class TestOtherPanels:
         assert person.session.branch.fork == crash(person) + 1
 
     def test_the_inspector_shows_the_branch_and_its_notes(self, person: Person) -> None:
+        person.window.context.show_panel("inspector")
         controller = person.window.controller
         controller.edit(lambda: add_bookmark(person.session, "here", "look at S3"))
         bookmark = person.value_of("bookmark")
