@@ -16,7 +16,7 @@ from raftviz.ui.logs.layout import cell_words, grid_for
 from raftviz.ui.logs.model import commit_words, is_unchanged_by, table_at
 from raftviz.ui.logs.pieces import AreaLook, TextLook, TileLook
 from tests.sim.worlds import a_world, do, led_by, run, wait
-from tests.sim.worlds import played as scenario_world
+from tests.sim.worlds import played as played_scenario
 from tests.ui.logs.test_model import moments, now, played
 
 ROOM = 390, 410
@@ -256,10 +256,10 @@ def test_equal_entries_at_different_indexes_have_one_look():
 
 
 def test_the_commit_line_skips_a_row_that_expects_an_entry_of_an_old_leader():
-    world = scenario_world(
+    runner = played_scenario(
         "cluster 5 seed=1\ntimeout S1\nrun 100ms\npartition S1 S2 | S3 S4 S5\nrun 160ms\n"
         "timeout S4\nrun 200ms\nrequest x=1 to S1\nrun 23ms"
     )
-    table = table_at(now(world))
+    table = table_at(now(runner.world))
     assert table.rows[1].log.last_index == 1
     assert table.diverged == [True, True, False, False, False]
