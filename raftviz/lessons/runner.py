@@ -146,7 +146,11 @@ class LessonRun:
         if known is not None:
             self.progress.number = number
             if known.is_done:
-                self.session.restore_cursor(attrs.evolve(known.start))
+                # If the step opened a branch, its text is not about the cluster at its start.
+                stays = known.student_start.branch is known.start.branch
+                self.session.restore_cursor(
+                    attrs.evolve(known.start if stays else known.student_start)
+                )
                 self.observer.skip_events()
                 self.blocks.repeat_view_directive()
             else:

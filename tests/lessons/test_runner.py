@@ -385,6 +385,14 @@ class TestSteps:
         run.go(0)
         assert run.session.moment.state.hosts[1].is_up
 
+    def test_going_back_to_a_step_that_opened_a_branch_shows_this_branch(self) -> None:
+        marks = '\n# Before\n\nText.\n\n```{do}\nbookmark "whole"\ncrash S3\n```\n'
+        branches = '\n# Again\n\nText.\n\n```{do}\nbranch "again" from "whole"\n```\n'
+        run = start_lesson(marks + branches + CRASH)
+        run.go(2)
+        run.go(1)
+        assert run.session.moment.state.hosts[3].is_up
+
     def test_going_to_a_step_after_the_last_step_is_an_error(self) -> None:
         with pytest.raises(IndexError):
             start_lesson(CRASH).go(1)
