@@ -265,9 +265,7 @@ def test_no_lesson_interprets_text_as_html(person: Person) -> None:
     window.context.show_panel("lessons")
     window.lessons.steps.hint()
     titles = ("label in LessonPanel",) * 2
-    assert_plain(
-        *titles, "label in StretchingPageArea", "label in TaskCard", "label in PredictCard"
-    )
+    assert_plain(*titles, "label in StepArea", "label in TaskCard", "label in PredictCard")
 
 
 def test_no_message_box_interprets_text_as_html(person: Person) -> None:
