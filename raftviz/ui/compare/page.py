@@ -110,8 +110,9 @@ class CompareView(QWidget):
     def _summary_band(self, actions: Mapping[str, QAction]) -> QFrame:
         band = self._band = QFrame()
         band.setObjectName("present")
-        row = row_layout(band, margins=(14, 6, 8, 6), spacing=12)
-        texts = column_layout(spacing=2)
+        row = row_layout(band, margins=(14, 4, 8, 4), spacing=12)
+        row.addStrut(38)  # Two lines of most fonts fit, so the font does not move the diagrams.
+        texts = column_layout(spacing=0)
         texts.addWidget(self.summary)
         texts.addWidget(self.violation)
         texts.addWidget(self.divergence)

@@ -75,10 +75,8 @@ def test_the_window_looks_like_its_reference_image(situation: Situation) -> None
         assert not reference.isNull(), (
             "there is no reference: see tests/ui/screenshots/situations.py"
         )
-        changed = np.abs(blocks_of(image) - blocks_of(reference)).max(axis=2) > _DIFFERS
-        assert changed.mean() <= _BLOCKS, (
-            f"{changed.mean():.0%} of {situation.name} is not as it was"
-        )
+        changed = changed_share(image, reference)
+        assert changed <= _BLOCKS, f"{changed:.0%} of {situation.name} is not as it was"
 
 
 def test_the_tolerance_distinguishes_different_reference_images() -> None:
@@ -88,8 +86,14 @@ def test_the_tolerance_distinguishes_different_reference_images() -> None:
         for name in ("partition", "presenter", "first-start")
     }
     for one, other in combinations(images.values(), 2):
-        changed = np.abs(blocks_of(one) - blocks_of(other)).max(axis=2) > _DIFFERS
-        assert changed.mean() > 2 * _BLOCKS
+        assert changed_share(one, other) > 2 * _BLOCKS
+
+
+def changed_share(image: QImage, reference: QImage) -> float:
+    """The share of blocks that differ. The higher lines of another font can move everything down by a pixel."""
+    moved = (image.copy(0, down, image.width(), image.height()) for down in (0, 1))
+    differences = (np.abs(blocks_of(one) - blocks_of(reference)).max(axis=2) for one in moved)
+    return min(float((one > _DIFFERS).mean()) for one in differences)
 
 
 def blocks_of(image: QImage) -> np.ndarray:
