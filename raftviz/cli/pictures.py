@@ -18,6 +18,7 @@ from raftviz.lessons.catalog import find_lesson
 from raftviz.lessons.source import LessonNotFoundError
 from raftviz.scenario.typed_text import keyword, whole_number
 from raftviz.sim.units import ms
+from raftviz.system.garbage_collection import without_gc
 from raftviz.system.progress_bar import run_with_progress
 from raftviz.ui.common.layout_names import LAYOUTS
 from raftviz.ui.common.theme import LIGHT, THEMES
@@ -200,6 +201,7 @@ def _run(session: "Session", from_ms: float | None, to_ms: float | None) -> "Sha
     return shared_session(sides_of(session), session.title, *times)
 
 
+@without_gc()
 def _save_page(runs: list["SharedRun"], title: str, out: Path) -> None:
     from raftviz.ui.share.page import PageExport
 

@@ -294,17 +294,24 @@ class Log:
         if self._array is other._array and self._base == other._base:
             return high
         low = max(self.snapshot_index, other.snapshot_index)
-        if high <= low or self.slice(low + 1, high) == other.slice(low + 1, high):
+        if high <= low or self._has_same(other, low, high):
             return high
         # Compare whole slices in a binary search. This is much faster than comparing entry by
         # entry.
         while low < high:
             middle = (low + high + 1) // 2
-            if self.slice(low + 1, middle) == other.slice(low + 1, middle):
+            if self._has_same(other, low, middle):
                 low = middle
             else:
                 high = middle - 1
         return low
+
+    def _has_same(self, other: "Log", after: int, last: int) -> bool:
+        """Return whether two logs have the same entries in a range that both logs contain."""
+        mine, theirs = self._base, other._base
+        return (
+            self._array[after - mine : last - mine] == other._array[after - theirs : last - theirs]
+        )
 
     def __eq__(self, other: object) -> bool:
         if not isinstance(other, Log):

@@ -7,6 +7,7 @@ So the Raft algorithm works in the same way with each of them.
 
 import json
 from collections.abc import Mapping
+from functools import lru_cache
 from typing import Protocol
 
 import attrs
@@ -187,6 +188,7 @@ class LockMachine:
         return self.execute(text)[1] != INVALID_COMMAND
 
 
+@lru_cache(maxsize=256)
 def command_words(text: str) -> str:
     """Write a command as a phrase for sentences, such as “lock for C1” for ``lock C1``."""
     if session_limit(text):

@@ -193,12 +193,11 @@ class SpeedLimits:
         """Return the limits for the playback speed before and after this time."""
         self._read_ahead(time_us)
         known_us = self._known_us
+        limits = [SpeedLimit(known_us, NEVER, 0.0), *self._limits]
         # If no winner is known yet, an election limits the speed by the time that it has lasted so far.
-        undecided = (
-            SpeedLimit(start_us, NEVER, (known_us - start_us) / ELECTION_S)
-            for start_us in self._elections.values()
-        )
-        return [SpeedLimit(known_us, NEVER, 0.0), *self._limits, *undecided]
+        for start_us in self._elections.values():
+            limits += (SpeedLimit(start_us, NEVER, (known_us - start_us) / ELECTION_S),)
+        return limits
 
     def _read_ahead(self, time_us: float) -> None:
         events = self._events
@@ -209,8 +208,7 @@ class SpeedLimits:
             events = self._events = EventLookahead(self._cursor, count)
             self._limits, self._elections, self._pre_votes = [], {}, {}
         self._time_us = time_us
-        since_us = time_us - self.ahead_us
-        self._limits = [limit for limit in self._limits if limit.end_us > since_us]
+        self._drop_past_limits(time_us)
         until_us = time_us + self.ahead_us
         left = _EVENTS_A_FRAME
         while left:
@@ -220,9 +218,18 @@ class SpeedLimits:
                 break
             self._known_us = record.time_us
             notable = is_notable(record) or self._cursor.is_violation(events.count - 1)
-            for limit in self._limits_of(record, notable=notable or events.is_own_step):
-                self._add(limit)
+            self._add_limits_of(record, notable=notable or events.is_own_step)
             left -= record.time_us > time_us
+
+    def _drop_past_limits(self, time_us: float) -> None:
+        """Of the limits that have ended, keep the strictest. All of them now rise at the same rate."""
+        kept, strictest, lowest = [], None, ACCELERATION * self.ahead_us
+        for limit in self._limits:
+            if limit.end_us >= time_us:
+                kept.append(limit)
+            elif (speed := limit.speed + ACCELERATION * (time_us - limit.end_us)) < lowest:
+                strictest, lowest = limit, speed
+        self._limits = [strictest, *kept] if strictest else kept
 
     def _add(self, limit: SpeedLimit) -> None:
         """Add a limit. If it continues the previous one, join them, so that the list stays short."""
@@ -234,21 +241,22 @@ class SpeedLimits:
         elif limit.end_us > last.end_us:
             self._limits[-1] = SpeedLimit(last.start_us, limit.end_us, limit.speed)
 
-    def _limits_of(self, record: Record, *, notable: bool) -> Iterable[SpeedLimit]:
+    def _add_limits_of(self, record: Record, *, notable: bool) -> None:
         now = record.time_us
         if notable:
             speed = self._heartbeat_speed / NOTABLE_SLOWDOWN
             before_s, after_s = NOTABLE_S
-            yield SpeedLimit(now - before_s * speed, now + after_s * speed, speed)
-        flights = [due - now for f in record.flights if now < (due := f.due_us) < NEVER]
-        if flights:
-            yield SpeedLimit(now, now + max(flights), self._heartbeat_speed)
+            self._add(SpeedLimit(now - before_s * speed, now + after_s * speed, speed))
+        if record.flights and (
+            flights := [due - now for f in record.flights if now < (due := f.due_us) < NEVER]
+        ):
+            self._add(SpeedLimit(now, now + max(flights), self._heartbeat_speed))
             if min(flights) < MESSAGE_S * self._heartbeat_speed:
-                yield SpeedLimit(now, now + min(flights), min(flights) / MESSAGE_S)
-        yield from self._election(record)
+                self._add(SpeedLimit(now, now + min(flights), min(flights) / MESSAGE_S))
+        self._follow_election(record)
 
-    def _election(self, record: Record) -> Iterable[SpeedLimit]:
-        """If a candidate wins an election in this event, yield a speed limit for the whole election.
+    def _follow_election(self, record: Record) -> None:
+        """If a candidate wins an election in this event, add a speed limit for the whole election.
 
         If a server becomes a candidate, only store when its election started. If the server first
         asked for pre-votes, the election starts with them.
@@ -257,19 +265,21 @@ class SpeedLimits:
         if not isinstance(before, Host) or not isinstance(after, Host):
             return
         role = after.server.role
-        if isinstance(role, PreCandidate):
+        if type(role) is PreCandidate:
             if any(because.reason is ASK_PRE_VOTES for because in record.because):
                 self._pre_votes[after.id] = record.time_us
                 self._elections.pop(after.id, None)
             return
         asked_us = self._pre_votes.pop(after.id, record.time_us)
-        if isinstance(role, Candidate):
+        if type(role) is Candidate:
             if after.server.current_term != before.server.current_term:
                 self._elections[after.id] = asked_us
             return
         start_us = self._elections.pop(after.id, None)
-        if start_us is not None and isinstance(role, Leader):
-            yield SpeedLimit(start_us, record.time_us, (record.time_us - start_us) / ELECTION_S)
+        if start_us is not None and type(role) is Leader:
+            self._add(
+                SpeedLimit(start_us, record.time_us, (record.time_us - start_us) / ELECTION_S)
+            )
 
 
 def average_speed(speed_limits: Iterable[SpeedLimits], time_us: float, wall_s: float) -> float:

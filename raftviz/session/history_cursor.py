@@ -137,7 +137,7 @@ class HistoryCursor:
 
     def is_violation(self, number: int) -> bool:
         """Return whether the event with the index ``number`` has violated a property."""
-        violations = self.checker.violations_at(self.branch, number + 1)
+        violations = self.checker.violations and self.checker.violations_at(self.branch, number + 1)
         return bool(violations) and violations[-1].event == number
 
     # Move the cursor

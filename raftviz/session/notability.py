@@ -32,15 +32,15 @@ class Notability(IntEnum):
 
 
 _LEVELS = {
-    SEND_HEARTBEAT: Notability.HEARTBEAT,
-    LEADER_COMMITS: Notability.COMMIT,
-    START_ELECTION: Notability.ELECTION,
-    WIN_ELECTION: Notability.ELECTION,
-    TAKE_OVER: Notability.ELECTION,
-    START_AFTER_PRE_VOTES: Notability.ELECTION,
+    SEND_HEARTBEAT.id: Notability.HEARTBEAT,
+    LEADER_COMMITS.id: Notability.COMMIT,
+    START_ELECTION.id: Notability.ELECTION,
+    WIN_ELECTION.id: Notability.ELECTION,
+    TAKE_OVER.id: Notability.ELECTION,
+    START_AFTER_PRE_VOTES.id: Notability.ELECTION,
     # A server without a connection asks for pre-votes again and again. So do not treat this event
     # as important.
-    ASK_PRE_VOTES: Notability.ROUTINE,
+    ASK_PRE_VOTES.id: Notability.ROUTINE,
 }
 
 
@@ -50,8 +50,9 @@ def notability(record: Record) -> Notability:
         return Notability.ACTION
     level = _host_change(record.before, record.after)
     for because in record.because:
-        usual = Notability.CHANGE if because.reason.notable else Notability.ROUTINE
-        level = max(level, _LEVELS.get(because.reason, usual))
+        reason = because.reason
+        if reason.notable or reason.id in _LEVELS:
+            level = max(level, _LEVELS.get(reason.id, Notability.CHANGE))
     return level
 
 
@@ -60,9 +61,9 @@ def _host_change(before: Part | None, after: Part) -> Notability:
         return Notability.ROUTINE
     if before.status is not after.status:
         return Notability.ACTION
-    is_changed = (
-        role_name(before.server) != role_name(after.server)
-        or before.server.commit_index != after.server.commit_index
+    was, now = before.server, after.server
+    is_changed = was.commit_index != now.commit_index or (
+        type(was.role) is not type(now.role) and role_name(was) != role_name(now)
     )
     return Notability.CHANGE if is_changed else Notability.ROUTINE
 

@@ -50,4 +50,8 @@ class Stretch:
 
     def moments(self, secrecy: Secrecy = NO_SECRETS) -> Iterator[Moment]:
         """Yield the state at the start, and the state after each event."""
-        return (self.moment(at, secrecy) for at in range(self.start.count, self.end.count + 1))
+        history, branch, start_us = self.history, self.branch, int(self.start.time_us)
+        yield self.moment(self.start.count, secrecy)
+        records = branch.records(self.start.count, self.end.count)
+        for count, record in enumerate(records, self.start.count + 1):
+            yield Moment(history, branch, count, max(start_us, record.time_us), secrecy)

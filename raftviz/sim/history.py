@@ -195,6 +195,8 @@ class Branch:
 
     def __getitem__(self, number: int) -> Record:
         """Return the event with this number. Raises IndexError if the branch has no such event."""
+        if number >= self.fork:
+            return self._records[number - self.fork]
         if number < 0:
             raise IndexError(number)
         branch = self._owner(number)

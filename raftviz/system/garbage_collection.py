@@ -5,7 +5,9 @@ window would not respond for a quarter of a second. The check is not necessary, 
 objects do not form reference cycles.
 """
 
+import contextlib
 import gc
+from collections.abc import Iterator
 
 _YOUNG = 200_000
 """The number of new objects after which Python starts a garbage collection.
@@ -22,6 +24,20 @@ _OLDER = 250
 def relax_gc() -> None:
     """Run the garbage collector rarely. Otherwise it takes a third of a simulation's time."""
     gc.set_threshold(_YOUNG, _OLDER, _OLDER)
+
+
+@contextlib.contextmanager
+def without_gc() -> Iterator[None]:
+    """Run the last work of a command without the garbage collector, which also ignores its objects later.
+
+    Otherwise, Python would check all of them once more when it exits.
+    """
+    gc.disable()
+    try:
+        yield
+    finally:
+        gc.freeze()
+        gc.enable()
 
 
 def limit_pauses() -> None:

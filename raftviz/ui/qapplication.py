@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.resources import asset_path
 from raftviz.system.garbage_collection import limit_pauses
+from raftviz.ui.common.faster_imports import make_imports_faster
 
 _SCREENLESS = ("offscreen", "minimal", "vnc")
 
@@ -64,6 +65,9 @@ def application(*, screen: bool) -> QApplication:
         if not os.environ.get("QT_QPA_PLATFORM", "").startswith("offscreen:"):
             os.environ["QT_QPA_PLATFORM"] = "offscreen"
         qInstallMessageHandler(_print_qt_message)
+        make_imports_faster()
+        # numpy would start a busy thread for each processor, for matrix products that raftviz does not need.
+        os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     existing = QApplication.instance()
     if isinstance(existing, QApplication):
         return existing

@@ -73,6 +73,7 @@ def tag_lines(term: int, ends: str) -> list[str]:
     return [line for line in (ends, f"t{term}" if term else "") if line]
 
 
+@lru_cache(maxsize=256)
 def tag_width(term: int, ends: str, font: float) -> float:
     """Return the width of the small lines at the beginning of a caption."""
     return max(

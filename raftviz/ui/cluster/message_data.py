@@ -18,7 +18,7 @@ DOT, HELD_BARS = 0.4, 0.55
 """The radius of a message's dot, and the width of each bar beside a held message, in message sizes."""
 
 
-@value
+@frequent_value
 class MessageFace:
     """The appearance of a message's dot. Its width is ``2 * half_w``, and its height is ``2 * half_h``.
 
@@ -58,7 +58,7 @@ class CaptionFace:
     ends: str = ""
 
 
-@value
+@frequent_value
 class Caption:
     """A caption before it is placed. Captions with a lower ``rank`` are placed first.
 
@@ -109,7 +109,7 @@ class Route(NamedTuple):
     size: float
 
 
-@value
+@frequent_value
 class Way:
     """The trajectory of a message on its link.
 

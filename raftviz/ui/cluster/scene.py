@@ -3,14 +3,14 @@
 Between two events, only timers and messages change. All other parts are calculated once per event.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from functools import lru_cache
 
 from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import replace
 from raftviz.session.selection import Picked, PickedMessage
 from raftviz.sim.client import Client
-from raftviz.sim.history import Moment, State
+from raftviz.sim.history import Moment
 from raftviz.sim.host import Host, Status
 from raftviz.sim.members import cluster_at, has_lease, role_in_cluster
 from raftviz.sim.partition import partition_sides, side_members
@@ -130,7 +130,7 @@ def _static_parts(
     still = ClusterPicture(
         plan.width,
         plan.height,
-        (*links(plan, network), *_client_links(plan, state)),
+        (*links(plan, network), *_client_links(plan, state.clients.values())),
         walls,
         Messages((), [], [], 0.0),
         (),
@@ -146,20 +146,21 @@ def _static_parts(
     return still, tuple(state.hosts.values()), laid
 
 
-def with_clients(picture: ClusterPicture, plan: Layout, moment: Moment) -> ClusterPicture:
-    """Return a diagram with the clients of another moment, and with their links."""
-    state = moment.state
+def with_clients(
+    picture: ClusterPicture, plan: Layout, clients: Collection[Client], naming: Naming
+) -> ClusterPicture:
+    """Return a diagram with other states of its clients, and with their links."""
     between = [link for link in picture.links if link.source > 0]
-    clients = tuple(_client(plan, client, moment.naming) for client in state.clients.values())
-    return replace(picture, clients=clients, links=(*between, *_client_links(plan, state)))
+    signs = tuple([_client(plan, client, naming) for client in clients])
+    return replace(picture, clients=signs, links=(*between, *_client_links(plan, clients)))
 
 
-def _client_links(plan: Layout, state: State) -> Iterator[LinkLine]:
+def _client_links(plan: Layout, clients: Collection[Client]) -> Iterator[LinkLine]:
     """Yield the links of clients.
 
     While a client waits for a response, the diagram shows a link to the server that must respond.
     """
-    for client in state.clients.values():
+    for client in clients:
         if client.operation is not None:
             server = client.operation.asked
             yield LinkLine(client.id, server, rim_to_rim(plan, client.id, server))

@@ -81,11 +81,16 @@ class LogsTable:
     @property
     def diverged(self) -> list[bool]:
         """For each row, whether it has or expects an uncommitted entry at an index that is committed elsewhere."""
-        ends = {row.server: row.log.last_index for row in self.rows}
+        ends: dict[int, int] = {}
+        committed = self.last_committed
         for one in self.replication.arrivals:
             if one.leader != self.newest_leader != 0:
                 ends[one.follower] = max(ends.get(one.follower, 0), one.entries[-1].index)
-        return [r.last_committed < min(ends[r.server], self.last_committed) for r in self.rows]
+        return [
+            (own := row.last_committed) < committed
+            and (own < row.log.last_index or own < ends.get(row.server, 0))
+            for row in self.rows
+        ]
 
     @property
     def has_all_logs(self) -> bool:
@@ -378,7 +383,7 @@ def cells(row: LogRow, first: int, last: int) -> tuple[Cell, ...]:
     """
     first = max(first, row.log.snapshot_index + 1)
     until = row.log.last_index if row.gone is None else max(row.log.last_index, row.gone.last_index)
-    return tuple(_cell(row, index) for index in range(first, min(last, until) + 1))
+    return tuple([_cell(row, index) for index in range(first, min(last, until) + 1)])
 
 
 def _cell(row: LogRow, index: int) -> Cell:

@@ -9,6 +9,7 @@ from operator import attrgetter
 
 import attrs
 
+from raftviz.sim.client import Client
 from raftviz.sim.history import Moment
 from raftviz.sim.host import Host
 from raftviz.sim.units import NEVER
@@ -43,6 +44,7 @@ class DiagramTracks:
         self._lists = Table()
         self._layers = {layer: Track() for layer in _LAYERS}
         self._picture: ClusterPicture | None = None
+        self._clients: dict[int, Client] = {}
         self._changes = RingChanges()
         self._servers = Track()
         self._faces: dict[Hashable, int] = {}
@@ -80,8 +82,12 @@ class DiagramTracks:
         changes, last = self._changes, moment.last
         if changes.follow(moment, last, broken):
             self._arrange(count, moment, broken)
-        elif self._picture and last and last.part < 0:
-            self._note_layers(count, with_clients(self._picture, self._plan, moment))
+        elif self._picture and last and isinstance(last.after, Client):
+            self._clients[last.part] = last.after
+            clients = self._clients.values()
+            self._note_layers(
+                count, with_clients(self._picture, self._plan, clients, moment.naming)
+            )
         elif last and isinstance(last.after, Host) and last.after is not last.before:
             self._note_timer(count, last.after)
         if changes.writers is not self._writers:
@@ -90,6 +96,7 @@ class DiagramTracks:
 
     def _arrange(self, count: int, moment: Moment, broken: dict[int, str]) -> None:
         state, size, scale = moment.state, self._size, self._text_scale
+        self._clients = {**state.clients}
         self._plan = layout(size, tuple(state.hosts), tuple(state.clients), scale)
         picture = cluster_picture(moment, moment.time_us, size, broken=broken, text_scale=scale)
         self._note_layers(count, picture)

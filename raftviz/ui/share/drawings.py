@@ -73,31 +73,35 @@ class _Sample(NamedTuple):
     fixed: frozenset[str]
     """The other numbers in the key, such as a term. A painted number can be one of them."""
     is_shortened: bool
+    box: list[float]
 
     def changes(self, numbers: list[str]) -> dict[str, str] | None:
         """Return which numbers to replace to get the symbol with other numbers, or None if this is unclear."""
-        pairs = [*zip(self.given, numbers, strict=True)]
-        changes = {old: new for old, new in pairs if old != new}
-        for old, new in changes.items():
-            painted = self.painted.count(old)
-            is_clear = pairs.count((old, new)) == self.given.count(old) == painted
-            if (not is_clear or old in self.fixed) if painted else self.is_shortened:
-                return None
+        pairs, changes = [*zip(self.given, numbers, strict=True)], {}
+        for old, new in pairs:
+            if old != new:
+                painted, changes[old] = self.painted.count(old), new
+                is_clear = pairs.count((old, new)) == self.given.count(old) == painted
+                if (not is_clear or old in self.fixed) if painted else self.is_shortened:
+                    return None
         return changes
 
 
 def _without_digits(key: object, texts: list[str]) -> Hashable:
     """Return a key in whose texts all digits are 0. Add the original texts to ``texts``."""
-    if type(key) is str:
-        texts.append(key)
-        return key.translate(_ZEROS)
     if isinstance(key, tuple):
-        parts = key
+        parts = [*key]
     elif read := _reader(cast("Hashable", type(key))):
-        parts = read(key)
+        parts = [*read(key)]
     else:
-        return key
-    return tuple([it if type(it) in _PLAIN else _without_digits(it, texts) for it in parts])
+        return _without_digits((key,), texts) if type(key) is str else key
+    for at, part in enumerate(parts):
+        if type(part) is str:
+            texts.append(part)
+            parts[at] = part.translate(_ZEROS)
+        elif type(part) not in _PLAIN:
+            parts[at] = _without_digits(part, texts)
+    return tuple(parts)
 
 
 def _whole_numbers(pattern: object) -> Iterator[str]:
@@ -159,8 +163,8 @@ class Drawings:
             sample = self._samples.get(pattern)
             changes = sample.changes(numbers) if sample else None
             if sample is None or changes is None:
-                sample = self._samples[pattern] = self._painted(paint, numbers, pattern)
-            self._symbols.append((*[round(at, 2) for at in box], about, *sample.looks, changes))
+                sample = self._samples[pattern] = self._painted(paint, numbers, pattern, box)
+            self._symbols.append((*sample.box, about, *sample.looks, changes))
         return number
 
     def moved(self, key: Hashable, box: Box, symbol: int, matrix: tuple[float, ...]) -> int:
@@ -179,12 +183,13 @@ class Drawings:
         style = {**dict(self._styles.rows[part[0]]), **change}
         return self._parts.number((self._styles.number(tuple(style.items())), *part[1:]))
 
-    def _painted(self, paint: Paint, numbers: list[str], pattern: object) -> _Sample:
+    def _painted(self, paint: Paint, numbers: list[str], pattern: object, box: Box) -> _Sample:
         light = self._parts_of(_svg(paint, LIGHT))
         looks = [[*map(self._parts.number, parts)] for parts in (light, self._dark(light, paint))]
         written = " ".join([str(part[1]) for part in light if len(part) > 2])
         fixed = frozenset(_whole_numbers(pattern) if numbers else ())
-        return _Sample(numbers, _NUMBER.findall(written), looks, fixed, "…" in written)
+        edges = [round(at, 2) for at in box]
+        return _Sample(numbers, _NUMBER.findall(written), looks, fixed, "…" in written, edges)
 
     @property
     def data(self) -> dict[str, object]:

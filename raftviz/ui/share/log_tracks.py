@@ -44,10 +44,10 @@ _TILE_STATES = attrgetter(*(name for name in attrs.fields_dict(TileLook) if name
 
 
 class _Messages(NamedTuple):
-    """What messages mean for a row: its marks, counted from the first column, and the entries on their way."""
+    """What messages mean for each server: marks, counted from the first column, and entries on their way."""
 
-    marks: list[Hashable]
-    arrivals: list[Hashable]
+    marks: dict[int, tuple[Hashable, ...]]
+    arrivals: dict[int, tuple[Hashable, ...]]
 
 
 class LogTracks:
@@ -70,8 +70,11 @@ class LogTracks:
         self._lists = Table()
         self._arranged: dict[Hashable, int] = {}
         """The number of a list of pieces, by the part of the scene and its situation."""
+        self._rows: dict[Hashable, tuple[int, int]] = {}
+        """The numbers of the lists with the folds and the marks of a row, by its situation."""
+        self._named: list[object] = [None] * len(rows)
         self._tiles: dict[Hashable, int] = {}
-        self._messages: dict[int, _Messages] = {}
+        self._messages = _Messages({}, {})
         self._doomed = [NEVER] * len(rows)
         self._diverged: list[bool] = []
         self._empty = Track()
@@ -85,7 +88,7 @@ class LogTracks:
         self._landed: list[object] = [None] * len(rows)
         """For each row, what its last list of landing tiles was arranged from."""
         self._compared: dict[int, tuple[Log, Log | None, int]] = {}
-        self._cells: list[dict[int, Track]] = [{} for _ in rows]
+        self._cells: list[dict[int, Track]] = [defaultdict(Track) for _ in rows]
 
     @property
     def data(self) -> dict[str, object]:
@@ -124,13 +127,18 @@ class LogTracks:
             self._header.note(count, self._list(scene.header()))
         shape = grid.column, end - first, grid.folded > 0
         is_resized = not count or grid.column != old_grid.column or grid.folded < old_grid.folded
-        old_messages, self._messages = self._messages, _messages(table, first)
+        old_marks, old_arrivals = self._messages
+        marks, arrivals = self._messages = _messages(table, first)
         has_conflict = any(map(_CONFLICT, table.replication.arrivals))
         for at, (row, old) in enumerate(zip(table.rows, before.rows, strict=True)):
-            messages = self._messages.get(row.server)
-            is_changed = row is not old and not all(map(is_, _SHOWN(row), _SHOWN(old)))
-            if is_moved or is_changed or messages != old_messages.get(row.server):
-                self._note_row(count, scene, at, shape, messages)
+            server = row.server
+            if (
+                is_moved
+                or marks.get(server) != old_marks.get(server)
+                or arrivals.get(server) != old_arrivals.get(server)
+                or (row is not old and not all(map(is_, _SHOWN(row), _SHOWN(old))))
+            ):
+                self._note_row(count, scene, at, shape)
                 start = self._first if not count else _first_change(row, old)
                 start = min(start, first) if is_resized else start
                 if start < NEVER or has_conflict or self._doomed[at] < NEVER:
@@ -157,31 +165,36 @@ class LogTracks:
             self._counts.note(count, self._list(scene.counts()))
         self._words.note(count, self._list(scene.sentence()))
 
-    def _note_row(
-        self, count: int, scene: LogsScene, at: int, shape: Hashable, messages: _Messages | None
-    ) -> None:
+    def _note_row(self, count: int, scene: LogsScene, at: int, shape: Hashable) -> None:
         row, folded = scene.table.rows[at], scene.grid.folded
-        name = "name", at, row.role, row.status, row.leads, row.term, folded > 0
-        self._names[at].note(count, self._once(name, lambda: scene.names(at)))
+        marked, expects = (
+            self._messages.marks.get(row.server),
+            row.server in self._messages.arrivals,
+        )
+        name = row.role, row.status, row.leads, row.term, folded > 0
+        if name != self._named[at]:
+            self._named[at] = name
+            self._names[at].note(count, self._list(scene.names(at)))
         self._snapshots[at].note(count, row.log.snapshot_index)
-        arriving = scene.arriving(row) if messages and messages.arrivals else {}
+        arriving = scene.arriving(row) if expects else {}
         landing = arriving and (arriving, folded, shape)
         if landing != self._landed[at]:
             self._landed[at] = landing
             self._landing[at].note(count, self._list(scene.landing(at)))
-        if messages is None and _is_folded_away(row, folded):
+        if not (marked or expects) and _is_folded_away(row, folded):
             behind = "behind", at, row.log.last_index, shape
             folds, marks = self._once(behind, lambda: scene.folds(at)), self._list(())
         elif (situation := self._situation(at, row, folded)) is None:
             folds, marks = self._list(scene.folds(at)), self._list(scene.still_marks(at))
         else:
-            ends = "folds", at, situation[0], shape
-            folds = self._once(ends, lambda: scene.folds(at))
             slots = _counted_from(folded, arriving) if arriving else ()
-            marks = self._once(
-                (at, situation, shape, slots, *(messages.marks if messages else ())),
-                lambda: scene.still_marks(at),
-            )
+            key = at, situation, shape, slots, marked
+            if (known := self._rows.get(key)) is None:
+                known = self._rows[key] = (
+                    self._list(scene.folds(at)),
+                    self._list(scene.still_marks(at)),
+                )
+            folds, marks = known
         self._folds[at].note(count, folds)
         self._marks[at].note(count, marks)
 
@@ -206,12 +219,10 @@ class LogTracks:
             return
         start = max(start, min(self._first, self._grid.folded + 1), row.log.snapshot_index + 1)
         last = max(_last_index(row), _last_index(old))
-        shown = {
-            cell.index: self._tile(row, cell, struck=cell.index >= doomed)
-            for cell in cells(row, start, last)
-        }
-        for index in range(start, last + 1):
-            tracks.setdefault(index, Track()).note(count, shown.get(index, 0))
+        for cell in cells(row, start, last):
+            tracks[cell.index].note(count, self._tile(row, cell, struck=cell.index >= doomed))
+        for index in range(max(start, _last_index(row) + 1), last + 1):
+            tracks[index].note(count, 0)
 
     def _tile(self, row: LogRow, cell: Cell, *, struck: bool) -> int:
         entry, grid = cell.entry, self._grid
@@ -288,22 +299,24 @@ def _is_prefix(row: LogRow) -> bool:
     return row.leader_log is not None and _same_until(row.log, row.leader_log) == row.log.last_index
 
 
-def _messages(table: LogsTable, first: int) -> dict[int, _Messages]:
+def _messages(table: LogsTable, first: int) -> _Messages:
     """Return what messages mean for each row that they concern."""
-    found: dict[int, _Messages] = defaultdict(lambda: _Messages([], []))
+    marks: dict[int, tuple[Hashable, ...]] = {}
+    arrivals: dict[int, tuple[Hashable, ...]] = {}
     logs = {row.server: row.log for row in table.rows} if table.replication.checks else {}
     for check in table.replication.checks:
-        column = check.index - first
-        found[check.follower].marks.append((column, check.label))
-        log = logs[check.leader]
-        is_compared = log.term_at(check.index) == check.term
-        found[check.leader].marks.append((column, check.matches, is_compared))
+        column, follower, leader = check.index - first, check.follower, check.leader
+        marks[follower] = *marks.get(follower, ()), (column, check.label)
+        is_compared = logs[leader].term_at(check.index) == check.term
+        marks[leader] = *marks.get(leader, ()), (column, check.matches, is_compared)
     for one in table.replication.arrivals:
+        follower = one.follower
         if one.conflict:
-            found[one.follower].marks.append(one.conflict - first)
+            marks[follower] = *marks.get(follower, ()), one.conflict - first
         if one.entries[-1].index >= first:
-            found[one.follower].arrivals.append((id(one.entries), one.lands_us, one.arrives_us))
-    return found
+            way = id(one.entries), one.lands_us, one.arrives_us
+            arrivals[follower] = *arrivals.get(follower, ()), way
+    return _Messages(marks, arrivals)
 
 
 def _counted_from(folded: int, indexes: Iterable[int]) -> tuple[int, ...]:
@@ -336,7 +349,7 @@ def _situation(row: LogRow, folded: int, same_as_leader: int) -> tuple[Hashable,
         row.last_applied,
         row.last_committed,
     )
-    return *_counted_from(folded, ends), row.status, row.leads
+    return _counted_from(folded, ends), row.status, row.leads
 
 
 def _same_until(log: Log, other: Log | None) -> int:

@@ -33,6 +33,7 @@ class MessageTracks:
         self._routes, self._places = Table(), Table()
         self._links: dict[Hashable, tuple[int, int]] = {}
         """The numbers of the symbol and of the route of the messages that look and move alike."""
+        self._captions: dict[Hashable, int] = {}
         self._known_places: dict[int, tuple[object, int]] = {}
         self._messages: list[list[int]] = []
         self._flying: dict[int, tuple[Way, list[int]]] = {}
@@ -127,7 +128,9 @@ class MessageTracks:
             points = (caption.lane, *caption.spots)
             places = self._places.number(tuple(tuple(round(at, 2) for at in one) for one in points))
             known = self._known_places[id(caption.spots)] = caption.spots, places
-        return self._symbols.caption(caption.face), known[1], caption.rank, way.flight_id
+        if caption.face not in self._captions:
+            self._captions[caption.face] = self._symbols.caption(caption.face)
+        return self._captions[caption.face], known[1], caption.rank, way.flight_id
 
     def _note_fading(self, laid: Trajectories, losses: _Fading, jumps: _Fading) -> None:
         """Store each symbol that fades with its first event, its number, and its times, places and opacities."""

@@ -9,12 +9,12 @@ from raftviz.explain.decision_steps import decision_line
 from raftviz.explain.outcomes import Headline, milestone_headline, moment_headline, silence
 from raftviz.explain.story import EARLIER, Story, StoryLine
 from raftviz.explain.termless_text import text_without_terms, without_terms
-from raftviz.raft.reasons import HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
+from raftviz.raft.reasons import ALREADY_DURABLE, HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
 from raftviz.session.milestone_index import moment_after
 from raftviz.session.milestones import Topic
 from raftviz.session.notability import Notability, notability
 from raftviz.session.stretch import Stretch
-from raftviz.sim.history import Moment
+from raftviz.sim.history import Moment, Record
 from raftviz.sim.secrecy import Secrecy
 from raftviz.ui.share.drawings import Table, Track
 
@@ -27,7 +27,8 @@ To find the steps, raftviz repeats the server's decision. This takes longer than
 _MOST_LINES = 1_000
 """The story of a page begins with the line before this number of lines."""
 
-_HEARTBEAT_IDS = frozenset({SEND_HEARTBEAT.id, HEAR_HEARTBEAT.id, NOTHING_NEW.id})
+_REPEATED = frozenset({SEND_HEARTBEAT.id, HEAR_HEARTBEAT.id, NOTHING_NEW.id, ALREADY_DURABLE.id})
+"""The ids of frequent reasons whose sentences name no entry."""
 
 _Texts = tuple[int, int, int, int, int]
 """How notable an event is, and the numbers of its sentence, section, details and steps."""
@@ -51,7 +52,7 @@ class SentenceTracks:
         self._detailed = {one.number + 1 for one in between if one.weight}
         self._has_all_steps = len(stretch) <= MOST_DECISIONS
         self._events: list[tuple[int, ...]] = []
-        self._heartbeats: dict[object, _Texts] = {}
+        self._repeated: dict[object, _Texts] = {}
         self._silence = Track()
         self._before_us = int(stretch.start.time_us)
         self._secret: Moment | None = None
@@ -81,11 +82,11 @@ class SentenceTracks:
             self._secret = moment
         if not count:
             texts = self._about(self._milestones.told_moment(moment), violated, has_steps=True)
-        elif last and self._is_heartbeat(moment) and not violated:
+        elif last and self._is_repeated(moment, last) and not violated:
             key = last.because[0].reason.id, *last.because[0].values.items()
-            if key not in self._heartbeats:
-                self._heartbeats[key] = self._about(moment, (), has_steps=False)
-            texts = self._heartbeats[key]
+            if key not in self._repeated:
+                self._repeated[key] = self._about(moment, (), has_steps=False)
+            texts = self._repeated[key]
         else:
             has_steps = self._has_all_steps or moment.count in self._detailed
             texts = self._about(moment, violated, has_steps=has_steps)
@@ -93,11 +94,11 @@ class SentenceTracks:
         self._before_us = moment.time_us
         self._silence.note(count, self._texts.number(silence(moment)) if lacks_leader else 0)
 
-    def _is_heartbeat(self, moment: Moment) -> bool:
-        """Return whether the last event is a heartbeat without steps, so that its reason decides its texts."""
-        because = moment.branch[moment.count - 1].because
+    def _is_repeated(self, moment: Moment, last: Record) -> bool:
+        """Return whether the last event is routine and has no steps, so that its reason decides its texts."""
+        because = last.because
         is_routine = not self._has_all_steps and moment.count not in self._by_count
-        return is_routine and len(because) == 1 and because[0].reason.id in _HEARTBEAT_IDS
+        return is_routine and len(because) == 1 and because[0].reason.id in _REPEATED
 
     def _about(self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool) -> _Texts:
         last, number = moment.last, self._texts.number

@@ -7,6 +7,7 @@ import pytest
 
 from raftviz.explain.decision_steps import decision_line
 from raftviz.files.startup_document import open_session
+from raftviz.raft.reasons import ALREADY_DURABLE
 from raftviz.sim.units import ms
 from raftviz.ui.cluster.scene import cluster_picture, trajectories
 from raftviz.ui.common.geometry import Box
@@ -283,3 +284,19 @@ def test_shared_drawings_have_the_right_numbers_in_narrow_tiles_and_high_terms()
         ring.note(count, moment, {})
         logs.note(count, moment)
     assert any(symbol[-1] for symbol in drawings.data["symbols"][1:])
+
+
+def test_a_long_page_words_a_finished_disk_write_once_for_each_server(monkeypatch):
+    stretch, worded = stretch_of(STEADY), []
+    headline = sentence_tracks.milestone_headline
+    monkeypatch.setattr(sentence_tracks, "MOST_DECISIONS", 10)
+    monkeypatch.setattr(
+        sentence_tracks,
+        "milestone_headline",
+        lambda moment, milestone: worded.append(moment.last) or headline(moment, milestone),
+    )
+    tracks = sentence_tracks.SentenceTracks(Table(""), stretch)
+    for count, moment in enumerate(stretch.moments()):
+        tracks.note(count, moment, (), lacks_leader=False)
+    writes = [one for one in worded if [why.reason for why in one.because] == [ALREADY_DURABLE]]
+    assert sorted(one.part for one in writes) == [1, 2, 3, 4, 5]
