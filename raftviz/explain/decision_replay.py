@@ -14,7 +14,6 @@ import attrs
 from raftviz.raft import inputs
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import step
-from raftviz.raft.cluster import Cluster
 from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.messages import VOTE_REQUESTS, Message
 from raftviz.raft.reasons import Explanation
@@ -24,11 +23,13 @@ from raftviz.sim import fault_reasons as faults
 from raftviz.sim.actions import types as acts
 from raftviz.sim.actions.targets import resolve
 from raftviz.sim.disk_writer import write_at_once
-from raftviz.sim.events import Acted, Delivered, TimedOut, Woke, Wrote
+from raftviz.sim.events import Acted, Applied, Delivered, TimedOut, Woke, Wrote
 from raftviz.sim.history import Moment, Record
 from raftviz.sim.host import Host
 from raftviz.sim.keyed_random import KeyedRandom
+from raftviz.sim.members import cluster_at
 from raftviz.sim.network import Flight
+from raftviz.sim.server_settings import settings_of
 from raftviz.sim.timeouts import Timeouts
 
 _NEEDED = frozenset({"role", "current_term", "voted_for", "log", "entries", "commit_index"})
@@ -127,7 +128,7 @@ def replay_decision(moment: Moment) -> DecisionReplay | None:
         return None  # another program can be in a state that this algorithm never has
 
 
-def _inputs(moment: Moment, record: Record, before: Host, after: Host) -> Iterator[inputs.Input]:
+def _inputs(moment: Moment, record: Record, before: Host, after: Host) -> Iterator[inputs.Input]:  # noqa: C901 - one case for each input
     """Yield the input that the server received in an event. If a recording leaves it open, yield each."""
     match record.event:
         case Delivered(flight=flight, waits=False) if not flight.unknown:
@@ -140,6 +141,8 @@ def _inputs(moment: Moment, record: Record, before: Host, after: Host) -> Iterat
             yield inputs.Persisted(written.current_term, written.log.last_index)
         case Woke() | Acted(act=acts.SendBatch()):
             yield inputs.BatchDue()
+        case Applied() | Acted(act=acts.FinishApply()) if before.applies:
+            yield inputs.ApplyDue(before.applies[0].index)
         case Acted(act=acts.Timeout()):
             yield inputs.TimerFired(early=True)
         case Acted(act=acts.Compact()):
@@ -159,7 +162,8 @@ def _heard_recently(moment: Moment, record: Record, host: Host, flight: Flight) 
     if moment.history.is_recording:
         return False, True
     settings = moment.history.settings
-    return (Timeouts(settings, KeyedRandom(settings.seed)).heard_recently(host, record.time_us),)
+    timeouts = Timeouts(settings, KeyedRandom(settings.seed), moment.network)
+    return (timeouts.heard_recently(host, record.time_us),)
 
 
 def _replay(moment: Moment, record: Record, happened: inputs.Input) -> DecisionReplay | None:
@@ -167,12 +171,13 @@ def _replay(moment: Moment, record: Record, happened: inputs.Input) -> DecisionR
     history, before, after = moment.history, record.before, record.after
     assert isinstance(before, Host)
     assert isinstance(after, Host)
-    rules = _RecordingRules(moment.variants)
-    cluster = _cluster(moment, cast("Rules", rules))
+    own = settings_of(history.settings, moment.network, before.id)
+    rules = _RecordingRules(own.variants)
+    cluster = attrs.evolve(cluster_at(moment, before.id), rules=cast("Rules", rules))
     sent: list[tuple[Address, Message]] = []
     try:
         transition = step(cluster, before.server, happened)
-        if transition.persist is None or history.settings.disk_us[1] or after.disk.writes:
+        if transition.persist is None or own.disk_us[1] or after.disk.writes:
             sent += transition.messages
         else:
             _, transition = write_at_once(
@@ -192,12 +197,6 @@ def _replay(moment: Moment, record: Record, happened: inputs.Input) -> DecisionR
     elif not record.because:  # an action that had no effect
         return None
     return DecisionReplay(before.server, happened, calls, transition.because)
-
-
-def _cluster(moment: Moment, rules: Rules) -> Cluster:
-    cluster = moment.history.settings.cluster
-    network = moment.history.network_at(moment.branch, moment.count)
-    return attrs.evolve(cluster, rules=rules, options=network.current_options(cluster.options))
 
 
 def _reasons(because: tuple[Explanation, ...]) -> list[str]:
@@ -251,6 +250,6 @@ def _replay_restart(
     if moment.history.is_recording or not record.because:
         return None
     is_damaged = record.because[0].reason in (faults.REFUSE_START, faults.START_EMPTY)
-    rules = _RecordingRules(moment.variants)
+    rules = _RecordingRules(moment.network.variants_of(before.id))
     rules.recovered(None if is_damaged else after.server.persistent)
     return DecisionReplay(before.server, None, tuple(rules.calls), record.because)

@@ -32,7 +32,7 @@ _RESULTS = {
     for words, *reasons in (
         ("candidate in term {term}", why.START_ELECTION, extensions.START_AFTER_PRE_VOTES, extensions.TAKE_OVER),
         ("asks for pre-votes", extensions.ASK_PRE_VOTES),
-        ("starts no election", extensions.HAS_NO_VOTE),
+        ("starts no election", extensions.HAS_NO_VOTE, extensions.DOES_NOT_CAMPAIGN),
         ("votes for {other}", why.GRANT_VOTE),
         ("would vote for {other}", extensions.GRANT_PRE_VOTE),
         ("refuses", why.REFUSE_VOTE_STALE_TERM, why.REFUSE_VOTE_ALREADY_VOTED, why.REFUSE_VOTE_LOG_BEHIND),

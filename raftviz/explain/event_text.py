@@ -15,7 +15,7 @@ from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words
 from raftviz.sim.actions.targets import KIND_WORDS
 from raftviz.sim.client import Client
-from raftviz.sim.events import Acted, Delivered, Lost, Noted, TimedOut, Woke, Wrote
+from raftviz.sim.events import Acted, Applied, Delivered, Lost, Noted, TimedOut, Woke, Wrote
 from raftviz.sim.history import Record
 from raftviz.sim.host import Host
 from raftviz.sim.network import Flight
@@ -130,7 +130,7 @@ def entry_content(entry: Entry, naming: Naming) -> str:
     return f"{'members' if len(entry.configuration.members) > 1 else 'only member'} {words}"
 
 
-def event_sentence(record: Record, naming: Naming) -> str:  # noqa: PLR0911 - one return for each type
+def event_sentence(record: Record, naming: Naming) -> str:  # noqa: C901, PLR0911 - one return for each type
     """Return what happened in an event, as a sentence."""
     event = record.event
     match event:
@@ -146,6 +146,8 @@ def event_sentence(record: Record, naming: Naming) -> str:  # noqa: PLR0911 - on
         case Wrote(server=server, failed=failed):
             did = "failed to write" if failed else "finished a write"
             return f"{naming.name(server)} {did} to its disk."
+        case Applied(server=server):
+            return f"The state machine of {naming.name(server)} was ready for committed entries."
         case Woke(address=address) if address > 0:
             return f"The time in which {naming.name(address)} collects commands for one AppendEntries request has ended."
         case Woke(address=client):

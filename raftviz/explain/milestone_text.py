@@ -147,7 +147,7 @@ class MilestoneText:
     def _is_correct(self) -> bool:
         """Whether the servers are known to follow the rules, so that the guarantees of Raft hold."""
         history = self._moment.history
-        has_bug = history.network_at(self._moment.branch, self._milestone.number).variants
+        has_bug = history.network_at(self._moment.branch, self._milestone.number).all_variants
         return not (has_bug or history.needs_own_rules or history.is_recording)
 
     @property

@@ -130,7 +130,7 @@ class LiveWorld(World):
         # The servers also use this function, so the history contains their snapshots.
         cluster = attrs.evolve(history.settings.cluster, snapshot_is_due=live_snapshot_is_due)
         super().__init__(history, history.root, state, cluster, watcher)
-        self.disks = _RecordedDisks(self.settings, self._chance)
+        self.disks = _RecordedDisks(self.settings, self._chance, self.network)
         self.corrected = 0
         """The number of messages that arrived before they were sent, according to the recorded times."""
         self.checked = 0

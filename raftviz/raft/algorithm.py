@@ -24,7 +24,7 @@ from collections.abc import Callable, Iterator, Sequence
 from raftviz.raft import inputs, messages
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
-from raftviz.raft.apply import compact
+from raftviz.raft.apply import apply_waiting, compact
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.election import count_vote, handle_request_vote, start_election
 from raftviz.raft.extensions import check_quorum, leadership_transfer, membership, pre_vote, reads
@@ -86,6 +86,8 @@ def step(cluster: Cluster, server: Server, happened: inputs.Input) -> Transition
             transition = note_durable(cluster, server, happened)
         case inputs.BatchDue():
             transition = send_batch(cluster, server)
+        case inputs.ApplyDue():
+            transition = apply_waiting(cluster, server, happened.through)
         case inputs.Compact():
             transition = compact(cluster, server, happened.through)
         case inputs.ChangeMembers():

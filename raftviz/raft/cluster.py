@@ -1,4 +1,4 @@
-"""Settings that are the same for all servers of a cluster: its first members, options and rules."""
+"""The settings with which a server runs the algorithm: the first members, the options and the rules."""
 
 from collections.abc import Callable
 from functools import lru_cache
@@ -48,6 +48,7 @@ class Options:
     - ``sessions``: With a limit, each client must open a session before it sends commands. If there are too
       many sessions, the session that has not been used for the longest time expires. A new limit applies as
       soon as a client opens the next session. By default, sessions never expire.
+    - ``campaign``: With “off”, a server votes, but never starts an election.
     """
 
     no_op: bool = True
@@ -63,6 +64,7 @@ class Options:
     reads: str = "log"
     clock_drift: float = 0.1
     sessions: int = 0
+    campaign: bool = True
 
     blank: Replica = attrs.field(init=False, eq=False, repr=False)
     """The state machine before the first command. All servers share this object to save memory."""
@@ -103,6 +105,8 @@ class Cluster:
     even if clocks drift.
 
     ``snapshot_is_due`` decides when a server takes a snapshot. Real clusters use another function.
+
+    If ``applies_later`` is true, a server applies committed entries only after the input ``ApplyDue``.
     """
 
     configuration: Configuration
@@ -111,6 +115,7 @@ class Cluster:
     timeout_beats: int = 3
     lease_beats: int = 2
     snapshot_is_due: Callable[[int, Server], bool] = snapshot_is_due
+    applies_later: bool = False
 
     @classmethod
     def of_size(cls, size: int, options: Options | None = None, rules: Rules = RULES) -> "Cluster":

@@ -4,7 +4,12 @@ import attrs
 
 from raftviz.raft import reasons as why
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.extensions.reasons import HAS_NO_VOTE, START_AFTER_PRE_VOTES, TAKE_OVER
+from raftviz.raft.extensions.reasons import (
+    DOES_NOT_CAMPAIGN,
+    HAS_NO_VOTE,
+    START_AFTER_PRE_VOTES,
+    TAKE_OVER,
+)
 from raftviz.raft.leader import become_leader
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.quorum import is_quorum, majority_text
@@ -35,6 +40,8 @@ def start_election(
             # knows whether there is a leader.
             server = server.with_role(attrs.evolve(server.role, leader_id=0))
         return Transition(server, explain(HAS_NO_VOTE, server.id), timer=ELECTION)
+    if not cluster.options.campaign:
+        return _without_election(server, asked_by)
     server = attrs.evolve(
         server,
         current_term=server.current_term + 1,
@@ -52,6 +59,15 @@ def start_election(
     # Each server draws a new random timeout for each election. Otherwise, candidates that once
     # started at the same time would split the votes again and again (§5.2).
     return Transition(server, because, requests, cluster.rules.timer_for_election())
+
+
+def _without_election(server: Server, asked_by: int) -> Transition:
+    """Keep a server a follower, because it never starts an election. A candidate gives up."""
+    if asked_by:
+        return without_messages(server, DOES_NOT_CAMPAIGN, other=asked_by, exception=True)
+    role = server.role if isinstance(server.role, Follower) else Follower()
+    server = server.with_role(attrs.evolve(role, leader_id=0))
+    return Transition(server, explain(DOES_NOT_CAMPAIGN, server.id), timer=ELECTION)
 
 
 def voters_to_ask(cluster: Cluster, server: Server) -> tuple[int, ...]:

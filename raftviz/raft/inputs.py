@@ -45,6 +45,13 @@ class BatchDue:
 
 
 @value
+class ApplyDue:
+    """A slow state machine is ready. The server must now apply the committed entries up to ``through``."""
+
+    through: int
+
+
+@value
 class Compact:
     """The server must replace old log entries by a snapshot now (§7).
 
@@ -71,4 +78,13 @@ class TransferLeadership:
     target: int
 
 
-Input = Received | TimerFired | Persisted | BatchDue | Compact | ChangeMembers | TransferLeadership
+Input = (
+    Received
+    | TimerFired
+    | Persisted
+    | BatchDue
+    | ApplyDue
+    | Compact
+    | ChangeMembers
+    | TransferLeadership
+)

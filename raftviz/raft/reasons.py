@@ -450,6 +450,14 @@ NOTHING_GATHERED = Reason(
     rule="batch",
     alone="{me} sent nothing, because it is the only server.",
 )
+APPLY_LATE = Reason(
+    "entries_applied",
+    "§5.3",
+    "{me} applied {up_to} to its slow state machine. Until now, responses to clients and reads had to wait "
+    "for it.",
+    rule="apply",
+    exception="{me} could not apply entry {index} yet, and will try again.",
+)
 
 # Snapshots
 

@@ -17,13 +17,13 @@ from raftviz.recordings import json_validation as valid
 from raftviz.recordings.field_converters import Converter, Table, Told
 from raftviz.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.recordings.server_builder import DecodeContext
-from raftviz.recordings.settings import decode_changed_options
+from raftviz.recordings.settings import CHANGED_TIMING, OWN_SETTINGS, decode_changed_options
 from raftviz.sim.client import Client, Operation
 from raftviz.sim.network import Link, LinkQuality, Network
 from raftviz.sim.partial_state import OF_CLIENT, PartlyKnownClient, PartlyKnownNetwork
 from raftviz.sim.settings import Settings
 
-_RARE = ("session", "waiting", "options")
+_RARE = ("session", "waiting", "options", "timing", "overrides", "server_variants")
 """Fields that are left out while they are 0 or empty."""
 
 
@@ -128,6 +128,12 @@ def _write_link(link: Link, _: object, context: DecodeContext) -> str:
     return " -> ".join(context.names.of(end) for end in link)
 
 
+def _for_single_servers(converter: Converter) -> Converter:
+    """Return a converter for values of single servers. JSON data contains all of them, not only changes."""
+    read, write = convert.by_server(converter)
+    return Converter(lambda value, _, context: read(value, None, context), write)
+
+
 NETWORK = convert.table_of(
     Network,
     quality=_QUALITY,
@@ -144,6 +150,9 @@ NETWORK = convert.table_of(
     ),
     cuts=convert.several(Converter(_read_link, _write_link), frozenset),
     options=convert.plain(decode_changed_options, dict),
+    timing=CHANGED_TIMING,
+    overrides=_for_single_servers(OWN_SETTINGS),
+    server_variants=_for_single_servers(convert.converter_of(tuple[str, ...])),
 )
 
 

@@ -28,7 +28,7 @@ from raftviz.scenario.action_grammar import act_from_text, act_to_text
 from raftviz.scenario.errors import ScriptError
 from raftviz.sim.actions.types import MessageAction
 from raftviz.sim.client import Client
-from raftviz.sim.events import Acted, Delivered, Event, Lost, Noted, TimedOut, Woke, Wrote
+from raftviz.sim.events import Acted, Applied, Delivered, Event, Lost, Noted, TimedOut, Woke, Wrote
 from raftviz.sim.history import NETWORK, Part, Record
 from raftviz.sim.host import Host
 from raftviz.sim.units import ms
@@ -38,6 +38,7 @@ _KINDS: dict[str, tuple[type[Event], tuple[str, ...]]] = {
     "lose": (Lost, ("message", "why")),
     "timeout": (TimedOut, ()),
     "write": (Wrote, ("failed",)),
+    "apply": (Applied, ()),
     "wake": (Woke, ()),
     "act": (Acted, ("act", "in_vain", "message")),
     "note": (Noted, ("text",)),
@@ -99,13 +100,13 @@ class EventReader:
             return self._lose(track, told)
         if kind == "act":
             return self._act(told), get(told, "part", names.part, NETWORK)
-        part = need(told, "part", names.server if kind in ("timeout", "write") else names.address)
+        part = need(told, "part", names.address if kind in ("wake", "note") else names.server)
         match kind:
             case "write":
                 return Wrote(part, get(told, "failed", valid.truth, default=False)), part
             case "note":
                 return Noted(part, get(told, "text", valid.sentence, "")), part
-        return (TimedOut(part) if kind == "timeout" else Woke(part)), part
+        return {"timeout": TimedOut, "apply": Applied, "wake": Woke}[kind](part), part
 
     def _deliver(self, track: Track, told: Told) -> tuple[Event, Address]:
         flight = self._flights.ended(track, told)

@@ -161,7 +161,7 @@ class HostBuilder(SimpleNamespace):
         self.role = Follower()
         self.commit_index = self.last_applied = self.log.snapshot_index
         self.replica = self.context.blank
-        self.writes, self.backlog = (), ()
+        self.writes, self.backlog, self.applies = (), (), ()
         self.timer, self.batch_us = NO_TIMER, NEVER
         self.unknown |= IN_MEMORY
         self.unknown.difference_update(OF_ROLES)

@@ -23,7 +23,7 @@ from raftviz.recordings.json_validation import InvalidValue, Json, get, inside, 
 from raftviz.recordings.log_changes import ReadLog, decode_log_changes, encode_log_changes
 from raftviz.recordings.schema import ROLES, STATUSES
 from raftviz.recordings.server_builder import NO_TIMER, DecodeContext, HostBuilder
-from raftviz.sim.host import Disk, Host, Status
+from raftviz.sim.host import Disk, Host, PendingApply, Status
 from raftviz.sim.network import Flight
 from raftviz.sim.partial_state import OF_HOST, OF_ROLES, PartlyKnownHost
 from raftviz.sim.server_fields import SERVER_FIELDS, PartField
@@ -173,6 +173,14 @@ _CONVERTERS = {
     "leader": convert.SERVER_OR_NOBODY,
     "flow": convert.by_server(Converter(_read_window, _WINDOW.write)),
     "batch_us": convert.TIME_OR_NEVER,
+    "applies": convert.several(
+        convert.object_of(
+            PendingApply,
+            {"index": 0, "due_us": 0, "cause": 0},
+            due_us=convert.TIME_OR_NEVER,
+            cause=convert.plain(lambda value: valid.integer(value, -1)),
+        )
+    ),
     "refuses": convert.plain(valid.sentence),
 }
 """The converters of fields whose type does not determine the format."""

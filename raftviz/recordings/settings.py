@@ -11,8 +11,9 @@ import attrs
 from raftviz.raft.cluster import READS, Options
 from raftviz.raft.state_machine import MACHINES
 from raftviz.recordings import field_converters as convert
-from raftviz.recordings.json_validation import Json, integer, mapping, one_of
+from raftviz.recordings.json_validation import InvalidValue, Json, integer, mapping, one_of
 from raftviz.sim.actions.types import CHANGEABLE
+from raftviz.sim.server_settings import CLOCK_SPEEDS
 from raftviz.sim.settings import Settings
 
 _NO_CONTEXT: Any = None
@@ -22,7 +23,7 @@ _OPTIONS = convert.table_of(
     Options, machine=convert.plain(one_of(*MACHINES)), reads=convert.plain(one_of(*READS))
 )
 _CHANGEABLE = {name: _OPTIONS[name] for name in CHANGEABLE}
-_RARE = ("pre_vote", "check_quorum", "reads", "clock_drift", "sessions")
+_RARE = ("pre_vote", "check_quorum", "reads", "clock_drift", "sessions", "campaign")
 """Options that a recording contains only if they differ from the default value."""
 
 
@@ -43,6 +44,38 @@ def decode_changed_options(value: Json) -> dict[str, bool | int | str]:
     """Read the options that a user has changed since the start of the recording."""
     return convert.read_fields(_CHANGEABLE, mapping(value), None, _NO_CONTEXT)
 
+
+def _speed(value: Json) -> float:
+    low, high = CLOCK_SPEEDS
+    if isinstance(value, bool) or not isinstance(value, int | float) or not low <= value <= high:
+        raise InvalidValue(f"expected the speed of a clock, from {low:g} to {high:g}")
+    return value
+
+
+_TIMING = {
+    "election_timeout_us": convert.SPAN,
+    "heartbeat_us": convert.DURATION,
+    "disk_us": convert.SPAN,
+    "apply_us": convert.DURATION,
+    "clock": convert.plain(_speed),
+}
+
+
+def _changes(table: convert.Table) -> convert.Converter:
+    """Return a converter for a dictionary that contains some of the settings in ``table``."""
+    return convert.plain(
+        lambda value: convert.read_fields(table, mapping(value), None, _NO_CONTEXT),
+        lambda value: {
+            name: table[name].write(it, None, _NO_CONTEXT) for name, it in value.items()
+        },
+    )
+
+
+CHANGED_TIMING = _changes(_TIMING)
+"""The converter for the timers, disks and clocks that a user has changed for all servers."""
+
+OWN_SETTINGS = _changes(_TIMING | _CHANGEABLE)
+"""The converter for the options and settings in which one server differs from all servers."""
 
 _SETTINGS = convert.table_of(
     Settings,

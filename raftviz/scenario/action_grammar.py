@@ -5,6 +5,7 @@ The fields of an action determine its syntax: after the first word, the values o
 same syntax.
 """
 
+import re
 from collections.abc import Callable, Iterable, Sequence
 from functools import cache, partial
 from types import NoneType
@@ -16,13 +17,25 @@ from raftviz.raft.addresses import Naming, standard_name
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import ordinal
 from raftviz.raft.state_machine import command_words
-from raftviz.scenario.tokens import COMMAND_ENDS, MOST_CLIENTS, TokenStream, tokenize
-from raftviz.scenario.typed_text import QUOTES, keyword
+from raftviz.scenario.tokens import (
+    COMMAND_ENDS,
+    MAX_INSTANT_US,
+    MOST_CLIENTS,
+    TokenStream,
+    tokenize,
+)
+from raftviz.scenario.typed_text import QUOTES, keyword, spellings
 from raftviz.sim.actions import action as fields
 from raftviz.sim.actions.action import ROLES, Action, Groups, MessageSelector, OptionValue, Target
 from raftviz.sim.actions.targets import KIND_WORDS
 from raftviz.sim.actions.types import BY_WORD, CHANGEABLE
-from raftviz.sim.units import duration_text, ms_words
+from raftviz.sim.server_settings import (
+    CLOCK_SPEEDS,
+    LONGEST_SETTING_US,
+    SHORTEST_TIMER_US,
+    speed_words,
+)
+from raftviz.sim.units import duration_text, ms_words, span_words
 
 
 @value
@@ -126,9 +139,33 @@ def _message_words(choice: MessageSelector, naming: Naming) -> str:
     return f"{article if choice.nth == 1 else f'the {ordinal(choice.nth)}'} {kind}{source}{target}"
 
 
-def _latency_words(latency_us: tuple[int, int]) -> str:
-    low, high = map(ms_words, latency_us)
-    return low if low == high else f"{low.removesuffix(' ms')}–{high}"
+def _read_times(line: TokenStream, *, what: str, least_us: int) -> tuple[int, int]:
+    """Read a range of durations for a setting of servers. ``what`` is the name of the setting."""
+    line.join_values()
+    word = line.take(f"{what}, such as 100ms")
+    limits = f"{what} must be from {duration_text(least_us)} to {duration_text(LONGEST_SETTING_US)}"
+    span = None if word.keyword.startswith("-") else line.span(word, MAX_INSTANT_US)
+    if span is None or span[0] < least_us or span[1] > LONGEST_SETTING_US:
+        raise line.error(f"{limits}, but it is {word}", word)
+    return span
+
+
+def _read_time(line: TokenStream, *, what: str, least_us: int) -> int:
+    word = line.peek()
+    low, high = _read_times(line, what=what, least_us=least_us)
+    if low != high:
+        raise line.error(f"{what} is one duration, such as {duration_text(low)}, not a range", word)
+    return low
+
+
+def _read_speed(line: TokenStream) -> float:
+    word = line.take("the speed of the clock, such as 120%")
+    match = re.fullmatch(r"([\d.]+)%", "".join(spellings(word.text)))
+    if match is None or not CLOCK_SPEEDS[0] <= float(match[1]) / 100 <= CLOCK_SPEEDS[1]:
+        low, high = map(percent_text, CLOCK_SPEEDS)
+        limits = f"the speed of a clock must be a percentage from {low} to {high}, such as 120%"
+        raise line.error(f"{limits}, but it is {word}", word)
+    return round(float(match[1]) / 100, 10)
 
 
 def _read_interval(line: TokenStream) -> int:
@@ -218,8 +255,37 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
         "DURATION", "40ms", TokenStream.duration, duration_text, ms_words
     ),
     (fields.LatencyRange,): FieldSyntax(
-        "RANGE", "10..15ms", TokenStream.span, span_text, _latency_words
+        "RANGE", "10..15ms", TokenStream.span, span_text, span_words
     ),
+    (fields.TimeoutRange,): FieldSyntax(
+        "RANGE",
+        "100..110ms",
+        partial(_read_times, what="the election timeout", least_us=SHORTEST_TIMER_US),
+        span_text,
+        span_words,
+    ),
+    (fields.HeartbeatInterval,): FieldSyntax(
+        "DURATION",
+        "80ms",
+        partial(_read_time, what="the heartbeat interval", least_us=SHORTEST_TIMER_US),
+        duration_text,
+        ms_words,
+    ),
+    (fields.DiskRange,): FieldSyntax(
+        "RANGE",
+        "500ms",
+        partial(_read_times, what="the time of a disk write", least_us=0),
+        span_text,
+        span_words,
+    ),
+    (fields.ApplyDelay,): FieldSyntax(
+        "DURATION",
+        "20ms",
+        partial(_read_time, what="the delay before a server applies an entry", least_us=0),
+        duration_text,
+        ms_words,
+    ),
+    (fields.ClockSpeed,): FieldSyntax("PERCENT", "120%", _read_speed, percent_text, speed_words),
     (fields.Interval,): FieldSyntax(
         "every DURATION   (or off)",
         "every 100ms",
@@ -269,13 +335,15 @@ row.
 class ActionPart:
     """A part of an action: one field, or several fields that people write together.
 
-    ``after`` is the word before the value, such as “by” in “delay Heartbeat S1 -> S2 by 20ms”.
+    ``after`` is the word before the value, such as “by” in “delay Heartbeat S1 -> S2 by 20ms”. If an
+    optional part is missing, descriptions of the action contain ``absent`` instead.
     """
 
     names: tuple[str, ...]
     types: tuple[object, ...]
     after: str
     is_optional: bool
+    absent: str = ""
 
     @property
     def syntax(self) -> FieldSyntax:
@@ -306,7 +374,8 @@ def _parts_of(kind: type[Action]) -> tuple[ActionPart, ...]:
         first, after = left[0], left[0].metadata.get("after", "")
         names = tuple(field.name for field in left[:count])
         is_optional = first.default is not attrs.NOTHING
-        parts.append(ActionPart(names, tuple(types[:count]), after, is_optional))
+        absent = first.metadata.get("absent", "")
+        parts.append(ActionPart(names, tuple(types[:count]), after, is_optional, absent))
         del left[:count]
     return tuple(parts)
 
@@ -375,6 +444,6 @@ def act_phrase(act: Action, naming: Naming, **said: str) -> str:
     for part in parts_of(type(act)):
         syntax = part.syntax
         say = partial(syntax.say, naming=naming) if syntax.names_servers else syntax.say
-        text = said.get(part.names[0]) or part.text(act, say)
+        text = said.get(part.names[0]) or part.text(act, say) or part.absent
         words[part.names[0]] = f" {text}" if text and part.is_optional else text
     return act.phrase.format(**words) or " ".join((act.word, *words.values()))

@@ -473,16 +473,21 @@ FUNCTIONS: dict[str, Function] = {
         takes=tuple(one.name for one in PROPERTIES),
     ),
     "plays": Function(
-        lambda scene, variant: variant in scene.network.variants,
-        "plays(no_sessions): whether the servers run the algorithm with this bug",
+        lambda scene, variant: variant in scene.network.all_variants,
+        "plays(no_sessions): whether at least one server runs the algorithm with this bug",
         SWITCH,
         takes=tuple(VARIANTS),
     ),
     "option": Function(
         _option,
-        'option(pre_vote): the current value of this option, such as True, or "lease" for reads',
+        'option(pre_vote): the current value of this option for all servers, such as True, or "lease" for reads',
         takes=tuple(CHANGEABLE),
-        results={"pre_vote": SWITCH, "check_quorum": SWITCH, "reads": one_of(*READS)},
+        results={
+            "pre_vote": SWITCH,
+            "check_quorum": SWITCH,
+            "campaign": SWITCH,
+            "reads": one_of(*READS),
+        },
     ),
 }
 """The functions that a condition can call, such as ``crashed(S1)``."""

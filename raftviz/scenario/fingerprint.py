@@ -12,12 +12,12 @@ from hashlib import blake2b, sha256
 
 from raftviz.raft.immutable import value
 from raftviz.scenario.trace_text import server_text, trace_lines
-from raftviz.sim.events import Acted, Delivered, Lost, Noted, TimedOut, Woke, Wrote
+from raftviz.sim.events import Acted, Applied, Delivered, Lost, Noted, TimedOut, Woke, Wrote
 from raftviz.sim.history import Branch, History, Record
 
 _KINDS: dict[type, int] = {
     kind: number
-    for number, kind in enumerate((Delivered, Lost, TimedOut, Wrote, Woke, Acted, Noted))
+    for number, kind in enumerate((Delivered, Lost, TimedOut, Wrote, Woke, Acted, Noted, Applied))
 }
 
 _AT_A_TIME = 250

@@ -290,7 +290,7 @@ class TokenStream:
             numbers = "” or “".join(found)
             raise self.error(f"{word} contains a comma. Write “{numbers}”.", word)
 
-    def span(self, word: Token | None = None) -> tuple[int, int]:
+    def span(self, word: Token | None = None, most_us: int = MAX_DURATION_US) -> tuple[int, int]:
         """Read a range of durations in µs, such as ``10..15ms``. ``10ms`` means ``10..10ms``."""
         if word is None:
             self.join_values()
@@ -299,7 +299,8 @@ class TokenStream:
         if ends is None and ".." in word.text:
             raise self.error(f"expected a range, such as 10..15ms, but found {word}", word)
         low, high = (
-            self.duration(Token(end, word.column)) for end in ends or (word.text, word.text)
+            self.duration(Token(end, word.column), most_us)
+            for end in ends or (word.text, word.text)
         )
         if low > high:
             raise self.error(f"wrong range {word}. Write the shorter duration first.", word)

@@ -14,7 +14,7 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.reasons import Explanation
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server, role_name
 from raftviz.scenario.action_grammar import act_to_text
-from raftviz.sim.events import Delivered, Event, Lost, Noted, TimedOut, Woke, Wrote
+from raftviz.sim.events import Applied, Delivered, Event, Lost, Noted, TimedOut, Woke, Wrote
 from raftviz.sim.history import Branch, Record
 from raftviz.sim.host import Host
 from raftviz.sim.network import Flight
@@ -86,6 +86,8 @@ def event_text(event: Event, naming: Naming = STANDARD_NAMING) -> str:  # noqa: 
         return f"timer {name(event.server)}"
     if isinstance(event, Wrote):
         return f"disk {name(event.server)}{' (failed)' if event.failed else ''}"
+    if isinstance(event, Applied):
+        return f"apply {name(event.server)}"
     if isinstance(event, Woke):
         return f"{'client' if event.address < 0 else 'batch'} {name(event.address)}"
     if isinstance(event, Noted):

@@ -15,6 +15,8 @@ from raftviz.raft.server import Follower, Persistent, Server
 from raftviz.raft.transition import KEEP, Transition, split_messages, split_new_entries
 from raftviz.sim.host import Disk, Host, Write
 from raftviz.sim.keyed_random import KeyedRandom, Purpose
+from raftviz.sim.network import Network
+from raftviz.sim.server_settings import settings_of
 from raftviz.sim.settings import Settings
 
 Sender = Callable[[Address, Outgoing], None]
@@ -27,8 +29,11 @@ class DiskWriter:
     started_writes = 1
     """How many of a server's pending writes have started. A disk writes one after the other."""
 
-    def __init__(self, settings: Settings, chance: KeyedRandom) -> None:
-        self._latency_us = settings.disk_us
+    def __init__(self, settings: Settings, chance: KeyedRandom, network: Network) -> None:
+        usual_us = settings_of(settings, network).disk_us
+        self._latency_us = dict.fromkeys(range(1, settings.servers + 1), usual_us)
+        for server in network.overrides:
+            self._latency_us[server] = settings_of(settings, network, server).disk_us
         self._chance = chance
 
     def write(
@@ -45,7 +50,7 @@ class DiskWriter:
         If the disk has no latency, write at once. ``cause`` is the number of the current event.
         """
         disk, persist = host.disk, transition.persist
-        at_once = self._latency_us[1] == 0 and not disk.writes
+        at_once = not disk.writes and self._latency_us[host.server.id][1] == 0
         if persist is not None and at_once and host.can_write and not disk.fails:
             return write_at_once(host, transition, persist, cluster, send)
         now, messages = self.split_messages(transition, disk)
@@ -86,7 +91,7 @@ class DiskWriter:
         return (writes[-1].done_us if writes else time_us) + self._draw_latency(host.id, time_us)
 
     def _draw_latency(self, server: int, time_us: int) -> int:
-        low, high = self._latency_us
+        low, high = self._latency_us[server]
         return self._chance.between(low, high, Purpose.DISK, server, 0, time_us)
 
 

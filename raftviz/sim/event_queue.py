@@ -1,7 +1,8 @@
 """The queue of the simulator, which determines the event that happens next.
 
 Events at the same time happen in a fixed order: disk writes, then messages in the order in which
-they were sent, then timers, batches and clients. Within each group, lower numbers come first.
+they were sent, then timers, batches, clients and slow state machines. Within each group, lower
+numbers come first.
 """
 
 from collections.abc import Iterable, Mapping
@@ -11,7 +12,7 @@ from raftviz.raft.addresses import Address
 from raftviz.sim.client import Client
 from raftviz.sim.host import Host
 from raftviz.sim.network import Flight
-from raftviz.sim.pending_events import ARRIVAL, BATCH, CLIENT, TIMER, WRITE, PendingEventKind
+from raftviz.sim.pending_events import APPLY, ARRIVAL, BATCH, CLIENT, TIMER, WRITE, PendingEventKind
 from raftviz.sim.units import NEVER
 
 QueuedEvent = tuple[int, PendingEventKind, int]
@@ -97,6 +98,7 @@ class EventQueue:
         self.add_timer(host)
         self.add_batch(host)
         self.add_write(host)
+        self.add_apply(host)
 
     def add_timer(self, host: Host) -> None:
         """Add the time at which the timer of a server expires.
@@ -120,6 +122,11 @@ class EventQueue:
         if host.batch_us < NEVER:
             heappush(self._events, (host.batch_us, BATCH, host.id))
 
+    def add_apply(self, host: Host) -> None:
+        """If committed entries wait for a slow state machine, add the time at which it applies the first."""
+        if host.applies:
+            heappush(self._events, (host.applies[0].due_us, APPLY, host.id))
+
     def add_client(self, client: Client) -> None:
         """Add the time at which a client sends or repeats a request."""
         if (alarm_us := client.alarm_us) < NEVER:
@@ -139,5 +146,7 @@ class EventQueue:
             return host.timer_us == due_us and host.is_up
         if kind is BATCH:
             return host.batch_us == due_us and host.is_up
+        if kind is APPLY:
+            return bool(host.applies) and host.applies[0].due_us == due_us and host.is_up
         writes = host.disk.writes
         return bool(writes) and writes[0].done_us == due_us and host.can_write

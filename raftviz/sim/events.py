@@ -45,6 +45,13 @@ class Wrote:
 
 
 @value
+class Applied:
+    """The slow state machine of a server applied entries that the server had committed earlier."""
+
+    server: int
+
+
+@value
 class Woke:
     """A client sent or repeated a request, or a leader sent a batch of commands."""
 
@@ -64,13 +71,13 @@ class Acted:
 
 @value
 class Noted:
-    """A server or client changed, but the recording does not name the cause.
+    """A server or client changed, but not because of a message, a timer or its disk.
 
-    If the recording describes the change, ``text`` contains this description.
+    For example, a recording does not name the cause. ``text`` describes the change, or is empty.
     """
 
     address: Address
     text: str = ""
 
 
-Event = Delivered | Lost | TimedOut | Wrote | Woke | Acted | Noted
+Event = Delivered | Lost | TimedOut | Wrote | Applied | Woke | Acted | Noted

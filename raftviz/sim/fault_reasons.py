@@ -23,12 +23,14 @@ BREAK_RULE = Reason(
     "variant_enabled",
     "",
     "This bug is now enabled: {why}.",
+    exception="This bug is now enabled on {me}: {why}.",
     notable=True,
 )
 MEND_RULE = Reason(
     "variant_disabled",
     "",
     "This bug is now disabled: {why}.",
+    exception="This bug is now disabled on {me}: {why}.",
     notable=True,
 )
 
@@ -219,4 +221,22 @@ SET_OPTION = Reason(
     "option_changed",
     "",
     "All servers use the new value of the option “{option}” from now on.",
+    exception="{me} uses the new value of the option “{option}” from now on.",
+)
+SET_TIMING = Reason(
+    "timing_changed",
+    "§5.6",
+    "All servers use the setting “{why}” from now on. Running timers and disk writes end as planned.",
+    exception="{me} uses the setting “{why}” from now on. Running timers and disk writes end as planned.",
+)
+BAD_TIMING = Reason(
+    "timing_requirement_broken",
+    "§5.6",
+    "{why}. Elections can then fail or replace a working leader, but no committed entry is lost.",
+)
+END_LEASE = Reason(
+    "lease_ended_by_timers",
+    "dissertation §6.4",
+    "{me} gave up its lease, because it had calculated the lease from its previous timers. It gets a new "
+    "lease with its next heartbeats.",
 )

@@ -537,8 +537,13 @@ class Moment:
 
     @property
     def variants(self) -> tuple[str, ...]:
-        """The names of the deliberate bugs in Raft that are enabled at this moment."""
-        return self.history.network_at(self.branch, self.count).variants
+        """The names of the deliberate bugs in Raft that are enabled at this moment, on any server."""
+        return self.network.all_variants
+
+    @property
+    def network(self) -> Network:
+        """The network at this moment, with the settings that actions have changed."""
+        return self.history.network_at(self.branch, self.count)
 
     @property
     def named_variants(self) -> tuple[str, ...]:

@@ -113,6 +113,7 @@ class HistoryTail:
             timer_from_us=max(host.timer_from_us, self._begins_us),
             timer_cause=self.event(host.timer_cause),
             backlog=tuple(map(self.flight, host.backlog)),
+            applies=tuple(attrs.evolve(one, cause=self.event(one.cause)) for one in host.applies),
         )
 
     def _disk(self, disk: Disk) -> Disk:

@@ -35,6 +35,15 @@ class Write:
 
 
 @frequent_value
+class PendingApply:
+    """The entries up to ``index``, which a server committed in the event ``cause`` and applies at ``due_us``."""
+
+    index: int
+    due_us: int
+    cause: int
+
+
+@frequent_value
 class Disk:
     """A disk: ``durable`` is the written data, and ``writes`` are the pending writes in order.
 
@@ -62,6 +71,7 @@ class Host:
     - ``backlog``: the messages that have arrived while the server is paused.
     - ``batch_us``: the time at which a leader sends its new log entries to the followers.
     - ``refuses``: why a crashed server did not start again, or "".
+    - ``applies``: the committed entries that wait for a slow state machine, oldest first.
     """
 
     server: Server
@@ -74,6 +84,7 @@ class Host:
     batch_us: int = NEVER
     refuses: str = ""
     timer_by_leader: bool = False
+    applies: tuple[PendingApply, ...] = ()
 
     def with_disk(self, **changes: Any) -> "Host":
         """Return a copy of this host in which these fields of the disk have other values."""

@@ -7,8 +7,6 @@ configurations. The functions in this module return the configuration that the l
 from collections.abc import Collection
 from typing import Literal, cast
 
-import attrs
-
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.extensions.rules import lease_is_valid
 from raftviz.raft.immutable import value
@@ -17,6 +15,7 @@ from raftviz.raft.server import Follower, Leader, role_name
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.history import Moment, hosts_at
 from raftviz.sim.host import Host, Status
+from raftviz.sim.server_cluster import with_settings
 
 ClusterRole = Literal["follower", "pre-candidate", "candidate", "leader", "learner", "not a member"]
 """The role of a server in the cluster. Learners and servers that are not members do not vote."""
@@ -56,13 +55,10 @@ def members_of(hosts: Collection[Host], initial: Configuration) -> Members:
     return Members(latest, old if is_pending else ())
 
 
-def cluster_at(moment: Moment) -> Cluster:
-    """Return the initial members of the cluster and its options at this moment of the history."""
-    cluster = moment.history.settings.cluster
-    network = moment.history.network_at(moment.branch, moment.count)
-    if not network.options:
-        return cluster
-    return attrs.evolve(cluster, options=network.current_options(cluster.options))
+def cluster_at(moment: Moment, server: int = 0) -> Cluster:
+    """Return the initial members, and the options and timers of a server or of all servers (0) at a moment."""
+    settings = moment.history.settings
+    return with_settings(settings.cluster, settings, moment.network, server)
 
 
 def members_at(moment: Moment) -> Members:

@@ -1,7 +1,7 @@
 """The simulated network: link quality, cut links, partitions and messages in flight."""
 
-from collections.abc import Mapping
-from itertools import product
+from collections.abc import Callable, Mapping
+from itertools import chain, product
 from typing import Any, Self
 
 import attrs
@@ -20,6 +20,12 @@ Messages that were sent later can then overtake the reordered message.
 
 Link = tuple[Address, Address]
 """One direction of a link: the sender and the receiver."""
+
+TIMING = ("election_timeout_us", "heartbeat_us", "disk_us", "apply_us", "clock")
+"""The settings of timers, disks and clocks that can change after the start (see ``ServerSettings``)."""
+
+SettingValue = bool | int | float | str | tuple[int, int]
+"""The value of an option, or of a setting in ``TIMING``."""
 
 
 @value
@@ -43,13 +49,16 @@ class LinkQuality:
 
 @value
 class Network:
-    """The current state of the network, and everything that applies to all servers.
+    """The current state of the network, and the settings that actions have changed.
 
     - ``quality``: the quality of all links that are not in ``links``.
     - ``cuts``: the links that lose all messages.
     - ``groups``: the sides of a partition, or empty.
-    - ``variants``: the names of the enabled deliberate bugs.
+    - ``variants``: the deliberate bugs of all servers that are not in ``server_variants``.
     - ``options``: the options of the cluster that changed after the start.
+    - ``timing``: the settings in ``TIMING`` that changed for all servers after the start.
+    - ``overrides``: for single servers, the options and settings that differ from those of all servers.
+    - ``server_variants``: for single servers, the bugs that they have instead of ``variants``.
     """
 
     quality: LinkQuality
@@ -58,14 +67,51 @@ class Network:
     groups: tuple[frozenset[int], ...] = ()
     variants: tuple[str, ...] = ()
     options: Mapping[str, bool | int | str] = attrs.field(factory=dict)
+    timing: Mapping[str, SettingValue] = attrs.field(factory=dict)
+    overrides: Mapping[int, Mapping[str, SettingValue]] = attrs.field(factory=dict)
+    server_variants: Mapping[int, tuple[str, ...]] = attrs.field(factory=dict)
 
     unknown = NOTHING
     """The names of fields that a recording does not contain. A simulation has all fields."""
 
-    def current_options(self, initial: Options) -> Options:
-        """Return the current options of the cluster. ``initial`` are the options at the start."""
+    def current_options(self, initial: Options, server: int = 0) -> Options:
+        """Return the options of a server, or of all servers (0). ``initial`` are the options at the start."""
         changes: dict[str, Any] = {**self.options}
+        if server in self.overrides:
+            changes |= {
+                key: own for key, own in self.overrides[server].items() if key not in TIMING
+            }
         return attrs.evolve(initial, **changes) if changes else initial
+
+    def timing_of(self, server: int) -> dict[str, Any]:
+        """Return the settings in ``TIMING`` that have changed for a server, or for all servers (0)."""
+        if server not in self.overrides:
+            return {**self.timing}
+        changes = {**self.timing, **self.overrides[server]}
+        return {key: own for key, own in changes.items() if key in TIMING}
+
+    def variants_of(self, server: int) -> tuple[str, ...]:
+        """Return the names of the deliberate bugs that a server has."""
+        return self.server_variants.get(server, self.variants)
+
+    @property
+    def all_variants(self) -> tuple[str, ...]:
+        """The names of the deliberate bugs that are enabled, for all servers or for single servers."""
+        if not self.server_variants:
+            return self.variants
+        return tuple(dict.fromkeys(chain(self.variants, *self.server_variants.values())))
+
+    def with_variants(self, change: Callable[[tuple[str, ...]], tuple[str, ...]]) -> Self:
+        """Return the network in which ``change`` has replaced the bugs of each server."""
+        usual = change(self.variants)
+        changed = {server: change(own) for server, own in self.server_variants.items()}
+        single = {server: own for server, own in changed.items() if own != usual}
+        return attrs.evolve(self, variants=usual, server_variants=single)
+
+    @property
+    def changed_settings(self) -> tuple[object, ...]:
+        """Everything that determines how the servers work, to compare two networks."""
+        return self.variants, self.options, self.timing, self.overrides, self.server_variants
 
     def split(self, groups: tuple[frozenset[int], ...], *, one_way: bool = False) -> Self:
         """Return the network with a new partition, which replaces the existing partition.

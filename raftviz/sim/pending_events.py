@@ -23,10 +23,11 @@ class PendingEventKind(IntEnum):
     TIMER = 2
     BATCH = 3
     CLIENT = 4
+    APPLY = 5
 
 
 # Reading a module variable is faster than reading an enum member.
-WRITE, ARRIVAL, TIMER, BATCH, CLIENT = PendingEventKind
+WRITE, ARRIVAL, TIMER, BATCH, CLIENT, APPLY = PendingEventKind
 
 
 @value
@@ -59,8 +60,8 @@ def pending_events(state: State) -> list[PendingEvent]:
     """Return all pending events, in the order in which they happen if the user performs no action.
 
     If several events are due at the same time, disk writes come first. Then follow messages in the
-    order in which they were sent, then timers, batches and clients. Events that only a user can
-    cause come last.
+    order in which they were sent, then timers, batches, clients and slow state machines. Events
+    that only a user can cause come last.
     """
     every = list(_all(state))
     every.sort(key=_ORDER)
@@ -85,6 +86,8 @@ def _alarms(state: State) -> Iterator[PendingEvent]:
             yield PendingEvent(TIMER, host.timer_us, host.id)
             if host.batch_us < NEVER:
                 yield PendingEvent(BATCH, host.batch_us, host.id)
+            if host.applies:
+                yield PendingEvent(APPLY, host.applies[0].due_us, host.id)
         if host.disk.writes and host.can_write:
             yield PendingEvent(WRITE, host.disk.writes[0].done_us, host.id)
     for client in state.clients.values():

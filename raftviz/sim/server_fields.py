@@ -4,7 +4,7 @@ The inspector, tooltips, comparisons, conditions, reports, plots and recordings 
 package needs more, such as the JSON format of a recording, it stores this under the name of the field.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from operator import attrgetter
 from typing import Any
 
@@ -15,6 +15,8 @@ from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.immutable import value
 from raftviz.raft.server import FollowerRead, role_name
 from raftviz.sim.history import Part
+from raftviz.sim.network import SettingValue
+from raftviz.sim.server_settings import setting_words
 from raftviz.sim.units import NEVER, in_ms
 
 
@@ -78,6 +80,19 @@ def _votes_text(voters: frozenset[int], naming: Naming) -> str:
 
 def _reads_text(reads: Iterable[PendingRead | FollowerRead], _: Naming) -> str:
     return ", ".join(read.command.text for read in reads)
+
+
+def _servers_text(servers: Iterable[int], naming: Naming) -> str:
+    return naming.names(frozenset(servers)) if servers else "none"
+
+
+def _settings_text(changes: Mapping[str, SettingValue], _: Naming) -> str:
+    return ", ".join(setting_words(*change) for change in changes.items()) or "none"
+
+
+def _overrides_text(overrides: Mapping[int, Mapping[str, SettingValue]], naming: Naming) -> str:
+    parts = (f"{_settings_text(own, naming)} for {naming.name(n)}" for n, own in overrides.items())
+    return "; ".join(parts) or "none"
 
 
 def _by_name(*fields: PartField) -> dict[str, PartField]:
@@ -181,6 +196,11 @@ SERVER_FIELDS = _by_name(
         about="the time in µs at which the leader will send the entries that it has collected",
     ),
     PartField(
+        "applies",
+        "commits that wait for the state machine",
+        about="the committed entries that a slow state machine has not applied yet: for each commit, the “index” of the last entry, the time “due_us” and the event (“cause”)",
+    ),
+    PartField(
         "refuses",
         "refuses to start",
         about="the reason why the server could not restart after a crash, such as damaged data on its disk",
@@ -207,7 +227,10 @@ NETWORK_FIELDS = _by_name(
     PartField("groups", "partition"),
     PartField("quality"),
     PartField("links"),
-    PartField("variants", "enabled bugs"),
+    PartField("all_variants", "enabled bugs", name="variants"),
+    PartField("server_variants", "servers with other bugs", _servers_text),
     PartField("options", "changed options"),
+    PartField("timing", "changed timers", _settings_text),
+    PartField("overrides", "settings of single servers", _overrides_text),
 )
 """The fields of the network, by name."""

@@ -2,6 +2,8 @@
 
 from raftviz.sim.host import Host
 from raftviz.sim.keyed_random import KeyedRandom, Purpose
+from raftviz.sim.network import Network
+from raftviz.sim.server_settings import settings_of
 from raftviz.sim.settings import Settings
 
 
@@ -12,32 +14,40 @@ class Timeouts:
     longer.
     """
 
-    def __init__(self, settings: Settings, chance: KeyedRandom) -> None:
+    def __init__(self, settings: Settings, chance: KeyedRandom, network: Network) -> None:
         self._settings = settings
         self._chance = chance
-        servers = range(1, settings.servers + 1)
-        self.heartbeat_us = {n: self._with_drift(n, settings.heartbeat_us) for n in servers}
+        usual = settings_of(settings, network)
+        self._own = own = {
+            n: settings_of(settings, network, n) if n in network.overrides else usual
+            for n in range(1, settings.servers + 1)
+        }
+        self._has_wrong_clock = bool(settings.drift) or any(it.clock != 1 for it in own.values())
+        self.heartbeat_us = {n: self._real_us(n, it.heartbeat_us) for n, it in own.items()}
         """The time between two heartbeats of each server, if the server is the leader."""
-        shortest_us, longest_us = settings.election_timeout_us
-        self.shortest_us = {n: self._with_drift(n, shortest_us) for n in servers}
+        self.shortest_us = {n: self._real_us(n, it.election_timeout_us[0]) for n, it in own.items()}
         """The shortest election timeout of each server."""
         self._election_us = {
-            n: chance.series(shortest_us, longest_us, Purpose.ELECTION_TIMEOUT, n, 0)
-            for n in servers
+            n: chance.series(*it.election_timeout_us, Purpose.ELECTION_TIMEOUT, n, 0)
+            for n, it in own.items()
         }
+
+    def batch_us(self, server: int) -> int:
+        """Return how long a leader collects commands before it sends them."""
+        return self._own[server].real_us(self._settings.batch_us)
 
     def draw(self, server: int, now_us: int) -> int:
         """Return a random election timeout for a timer that ``server`` sets now (§5.2)."""
         drawn = self._election_us[server](now_us, 0)
-        return self._with_drift(server, drawn) if self._settings.drift else drawn
+        return self._real_us(server, drawn) if self._has_wrong_clock else drawn
 
     def heard_recently(self, host: Host, now_us: int) -> bool:
         """Return whether a working leader set the timer less than the shortest election timeout ago."""
         return host.timer_by_leader and now_us - host.timer_from_us < self.shortest_us[host.id]
 
-    def _with_drift(self, server: int, duration_us: int) -> int:
+    def _real_us(self, server: int, duration_us: int) -> int:
         """Return how long ``duration_us`` takes if the server measures this time with its own clock."""
-        drift = self._settings.drift
+        duration_us, drift = self._own[server].real_us(duration_us), self._settings.drift
         if not drift:
             return duration_us
         thousandth = self._chance.between(-1000, 1000, Purpose.DRIFT, server, 0, 0)

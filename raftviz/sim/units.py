@@ -46,3 +46,9 @@ def ms_words(duration_us: int) -> str:
     """Return a duration for a sentence, such as ``15 ms``, ``92.5 ms`` or ``0.25 ms``."""
     decimals = 1 if duration_us >= US_PER_MS else 3
     return f"{duration_us / US_PER_MS:,.{decimals}f}".rstrip("0").rstrip(".") + " ms"
+
+
+def span_words(span_us: tuple[int, int]) -> str:
+    """Return a range of durations for a sentence, such as ``10–15 ms``, or ``10 ms`` for equal ends."""
+    low, high = map(ms_words, span_us)
+    return low if low == high else f"{low.removesuffix(' ms')}–{high}"

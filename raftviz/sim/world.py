@@ -12,18 +12,19 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import receive, step
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.immutable import replace
-from raftviz.raft.inputs import BatchDue, Input, TimerFired
-from raftviz.raft.messages import VOTE_REQUESTS, ClientRequest, Message, Outgoing
+from raftviz.raft.inputs import ApplyDue, BatchDue, Input, TimerFired
+from raftviz.raft.messages import VOTE_REQUESTS, Message, Outgoing
 from raftviz.raft.reasons import Explanation
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Persistent, server_after_restart
 from raftviz.raft.transition import FOLLOW, HEARTBEAT, KEEP, SAME, Transition
-from raftviz.sim import client as clients
+from raftviz.sim.apply_delay import with_pending_applies
 from raftviz.sim.client import Client
 from raftviz.sim.client_index import ClientIndex
+from raftviz.sim.client_simulator import ClientSimulator
 from raftviz.sim.disk_writer import DiskWriter, note_durable
 from raftviz.sim.event_queue import EventQueue, QueuedEvent
-from raftviz.sim.events import Acted, Delivered, Event, Lost, TimedOut, Woke, Wrote
+from raftviz.sim.events import Acted, Applied, Delivered, Event, Lost, TimedOut, Woke, Wrote
 from raftviz.sim.fault_reasons import LOST, PANIC, WRITE_FAILED
 from raftviz.sim.history import (
     FLIGHTS_PER_EVENT,
@@ -39,8 +40,9 @@ from raftviz.sim.host import CRASHED, UP, Disk, Host, host_after_crash
 from raftviz.sim.keyed_random import KeyedRandom, Purpose
 from raftviz.sim.network import Flight, Link, Network
 from raftviz.sim.own_rules import OwnRules
-from raftviz.sim.pending_events import ARRIVAL, BATCH, TIMER, WRITE
+from raftviz.sim.pending_events import APPLY, ARRIVAL, BATCH, TIMER, WRITE
 from raftviz.sim.routes import Route
+from raftviz.sim.server_cluster import with_rules, with_settings
 from raftviz.sim.settings import Settings
 from raftviz.sim.timeouts import Timeouts
 from raftviz.sim.units import NEVER
@@ -57,20 +59,20 @@ Watcher = Callable[[Branch, int, Sequence[Record]], None]
 
 def new_history(settings: Settings) -> History:
     """Create the history of a new cluster, in which all servers have set their election timers."""
-    timeouts = Timeouts(settings, KeyedRandom(settings.seed))
+    network = Network(settings.quality, variants=settings.variants)
+    timeouts = Timeouts(settings, KeyedRandom(settings.seed), network)
     hosts = {}
     for server in range(1, settings.servers + 1):
         disk = settings.start.get(server, Persistent())
         started = server_after_restart(server, disk, settings.options.blank)
         hosts[server] = Host(started, Disk(disk), timer_us=timeouts.draw(server, 0))
-    network = Network(settings.quality, variants=settings.variants)
     start_clients = {}
     if settings.requests_us:
         start_clients[-1] = Client(-1, every_us=settings.requests_us, next_us=settings.requests_us)
     return History(settings, State(0, hosts, start_clients, network, {}))
 
 
-class World:
+class World(ClientSimulator):
     """Simulates new events at the end of a branch. Create a world with ``World.at``."""
 
     def __init__(
@@ -85,7 +87,7 @@ class World:
         self.branch = branch
         self.settings = history.settings
         self.cluster = cluster
-        """The initial members, the current options, and the rules of Raft with the enabled bugs."""
+        """The initial members, and the options and rules for all servers. See also ``cluster_of``."""
         self._whole = cluster
         self.watcher = watcher
         self.since = 0
@@ -100,12 +102,11 @@ class World:
         self._own_rules = OwnRules()
         self.current_settings = self.settings
         """The settings of the simulation, with the options that were changed after the start."""
-        self.update_rules()
         self.flights = dict(state.flights)
         self._chance = KeyedRandom(self.settings.seed)
         self._routes: dict[Link, Route] = {}
-        self.timeouts = Timeouts(self.settings, self._chance)
-        self.disks = DiskWriter(self.settings, self._chance)
+        self.update_rules()
+        self._update_timing()
         self._is_single = self.settings.servers == 1
         self._count = len(branch)
         self._new_flights: list[Flight] = []
@@ -158,25 +159,35 @@ class World:
         return cls(history, branch, state, history.settings.cluster, None)
 
     def update_rules(self) -> None:
-        """Update ``cluster`` after a change of the rules, of the enabled bugs or of the options.
-
-        If the user wrote a function of the algorithm, ``cluster`` uses this function, even if a bug
-        changes the same function.
-        """
-        self.cluster, on, own = self._whole, self.network.variants, self.history.own_rules
-        if on or own:
-            from raftviz.raft.variants import rules_with  # noqa: PLC0415 - slow to import, and rarely needed
-            from raftviz.raft.variants.variant import with_replacements  # noqa: PLC0415 - the same
-
-            rules = rules_with(on)
-            if own:
-                rules = with_replacements(rules, self._own_rules.compared(own, RULES))
-            self.cluster = attrs.evolve(self.cluster, rules=rules)
-        if self.network.options:
-            options = self.network.current_options(self.cluster.options)
-            self.cluster = attrs.evolve(self.cluster, options=options)
+        """Update ``cluster`` after a change of the rules, of the enabled bugs or of the settings."""
+        network, own = self.network, self._own_rules.compared(self.history.own_rules, RULES)
+        self._odd_clusters = {
+            server: with_rules(
+                with_settings(self._whole, self.settings, network, server),
+                network.variants_of(server),
+                own,
+            )
+            for server in (0, *network.overrides, *network.server_variants)
+        }
+        self.cluster = self._odd_clusters.pop(0)
+        self._has_wrong_rules = bool(own or network.all_variants)
         if self.cluster.options is not self.current_settings.options:
             self.current_settings = attrs.evolve(self.settings, options=self.cluster.options)
+
+    def _update_timing(self) -> None:
+        """Use the current settings of timers, clocks, disks and state machines for the next events."""
+        settings, network = self.settings, self.network
+        self.timeouts = Timeouts(settings, self._chance, network)
+        self.disks = DiskWriter(settings, self._chance, network)
+        self._apply_us: dict[int, int] = {}
+        """The delay of each server that applies entries late, or that has entries waiting."""
+        for server, host in self.hosts.items():
+            if (delay_us := network.timing_of(server).get("apply_us", 0)) or host.applies:
+                self._apply_us[server] = delay_us
+
+    def cluster_of(self, server: int) -> Cluster:
+        """Return the initial members, and the current options and rules of one server."""
+        return self._odd_clusters.get(server, self.cluster)
 
     @property
     def place(self) -> tuple[Branch, int]:
@@ -255,7 +266,7 @@ class World:
             return self.fire_timer(number)
         if kind is BATCH:
             return self.send_batch(number)
-        return self.wake_client(-number)
+        return self.finish_apply(number) if kind is APPLY else self.wake_client(-number)
 
     # Deliver and lose messages, and finish disk writes
 
@@ -273,10 +284,9 @@ class World:
             return self._keep_or_lose(flight, host)
         event = Delivered(flight)
         heard = type(message) in VOTE_REQUESTS and self.heard_recently(host)
+        cluster = self.cluster_of(flight.target) if self._odd_clusters else self.cluster
         try:
-            transition = receive(
-                self.cluster, host.server, flight.source, message, heard_recently=heard
-            )
+            transition = receive(cluster, host.server, flight.source, message, heard_recently=heard)
         except VARIANT_ERRORS as error:
             return self.panic(event, flight.cause, host, error)
         return self.apply_transition(event, flight.cause, host, transition)
@@ -303,6 +313,14 @@ class World:
         rested = attrs.evolve(host, batch_us=NEVER)
         return self.deliver_input(Woke(server), host.timer_cause, rested, BatchDue())
 
+    def finish_apply(self, server: int, event: Event | None = None) -> Record:
+        """Let a slow state machine apply the entries that have waited longest. ``event`` is an action."""
+        host = self.hosts[server]
+        due, rested = host.applies[0], replace(host, applies=host.applies[1:])
+        self.queue.add_apply(rested)
+        cause = -1 if event else due.cause
+        return self.deliver_input(event or Applied(server), cause, rested, ApplyDue(due.index))
+
     def finish_write(self, server: int) -> Record:
         """Finish a server's oldest disk write, and send the messages that waited for this write."""
         host = self.hosts[server]
@@ -312,7 +330,7 @@ class World:
         host = host.with_disk(durable=write.persistent, writes=tuple(waiting))
         self.queue.add_write(host)
         try:
-            transition = note_durable(self.cluster, host.server, write.persistent)
+            transition = note_durable(self.cluster_of(server), host.server, write.persistent)
         except VARIANT_ERRORS as error:
             return self.panic(Wrote(server), write.cause, host, error)
         self.send_all(server, write.messages)
@@ -332,7 +350,7 @@ class World:
         If the input is an action of the user and the server rejects it, the action had no effect.
         """
         try:
-            transition = step(self.cluster, host.server, happened)
+            transition = step(self.cluster_of(host.id), host.server, happened)
         except VARIANT_ERRORS as error:
             return self.panic(event, cause, host, error)
         if isinstance(event, Acted) and transition == Transition(host.server, transition.because):
@@ -344,7 +362,7 @@ class World:
 
         If all rules are correct, the error is a mistake in raftviz itself. Then raise ``error`` again.
         """
-        if not self.network.variants and not self.history.own_rules:
+        if not self._has_wrong_rules:
             raise error
         because = Explanation(PANIC, {"me": host.id, "why": str(error)})
         after = host_after_crash(host, self.settings.options.blank)
@@ -360,9 +378,10 @@ class World:
         server = host.server.id
         if transition.persist is not None or (host.disk.writes and transition.messages):
             was_idle = not host.disk.writes
+            cluster = self.cluster_of(server) if self._odd_clusters else self.cluster
             try:
                 disk, transition = self.disks.write(
-                    host, transition, self.cluster, self.send_all, self.time_us, self._count
+                    host, transition, cluster, self.send_all, self.time_us, self._count
                 )
             # An enabled bug caused this error after the server had written its data. So keep the
             # data on the disk.
@@ -380,12 +399,22 @@ class World:
         elif transition.server is not host.server:
             host = replace(host, server=transition.server)
         if transition.batch and host.batch_us == NEVER:
-            host = replace(host, batch_us=self.time_us + self.settings.batch_us)
+            host = replace(host, batch_us=self.time_us + self.timeouts.batch_us(server))
             self.queue.add_batch(host)
+        if self._apply_us:
+            host = self._with_pending_applies(host)
         because = transition.because
         if self._is_single:
             because = tuple(one.with_text("alone") for one in because)
         return self.record(event, cause, server, host, because)
+
+    def _with_pending_applies(self, host: Host) -> Host:
+        after = with_pending_applies(
+            host, self._apply_us.get(host.id, 0), self.time_us, self._count
+        )
+        if after.applies[:1] != host.applies[:1]:
+            self.queue.add_apply(after)
+        return after
 
     def _with_new_timer(self, host: Host, transition: Transition) -> Host:
         """Return the host after a transition that restarts its timer."""
@@ -408,11 +437,6 @@ class World:
     def draw_bit(self, server: int) -> int:
         """Return a random number that determines which bit on a server's disk is damaged."""
         return self._chance.bits(Purpose.DAMAGE, server, 0, self.time_us)
-
-    def draw_server(self, client: Address) -> int:
-        """Return a random server for a client that knows no leader (dissertation §6.2)."""
-        size = self.settings.servers
-        return self._chance.between(1, size, Purpose.CLIENT_CHOICE, client, 0, self.time_us)
 
     def send(self, source: Address, target: Address, message: Message) -> None:
         """Send a message, as soon as the current event is recorded."""
@@ -475,7 +499,7 @@ class World:
             self.queue.add_client(after)
             if self._client_index is not None:
                 self._client_index.note(before, after)
-        if self.cluster is not self._whole:
+        if self._has_wrong_rules:
             because = self._with_changed_rules(part, because)
         flights: tuple[Flight, ...] = ()
         if self._new_flights:
@@ -497,8 +521,9 @@ class World:
         before, self.network = self.network, after
         if after is not before:
             self._routes.clear()
-            if after.variants != before.variants or after.options != before.options:
+            if after.changed_settings != before.changed_settings:
                 self.update_rules()
+                self._update_timing()
         return before
 
     def _with_changed_rules(
@@ -507,71 +532,6 @@ class World:
         """Return explanations that neither defend a wrong rule of the user nor reveal a hidden bug."""
         if self.history.own_rules:
             because = self._own_rules.explain(part, because)
-        if self.history.is_bug_hunt and self.network.variants:
+        if self.history.is_bug_hunt and self.network.all_variants:
             because = tuple(one.with_text("fact") for one in because)
         return because
-
-    # Perform the actions of clients
-
-    @property
-    def client_index(self) -> ClientIndex:
-        """The index of the clients. It is created at its first use, because many worlds never need it."""
-        self._client_index = self._client_index or ClientIndex(self.clients)
-        return self._client_index
-
-    def wake_client(self, address: Address) -> Record:
-        """Let a client repeat its request after a timeout, or send its next regular request."""
-        client = self.clients[address]
-        now, settings = self.time_us, self.current_settings
-        if client.wake_us <= client.next_us:
-            after, reason = clients.time_out(client, settings.servers, now, settings)
-        else:
-            key = "xyz"[self._chance.between(0, 2, Purpose.WORKLOAD, address, 0, now)]
-            text = self._next_command(client, key)
-            after, reason = clients.send_next_request(
-                client, text, self.server_for(client, text), now, settings
-            )
-        return self.apply_client_change(Woke(address), -1, client, after, reason)
-
-    def _next_command(self, client: Client, key: str) -> str:
-        """Return the next command of a client that sends requests regularly.
-
-        If the cluster answers read requests without adding them to the log, every third command is
-        a read.
-        """
-        machine, number = self.settings.options.machine, client.serial + 1
-        if machine == "map" and self.cluster.options.reads != "log" and number % 3 == 0:
-            return f"get {key}"
-        return clients.generate_command(machine, key, number, client.id)
-
-    def server_for(self, client: Client, text: str) -> int:
-        """Return the server to which a client sends a new command.
-
-        Usually, this is the leader that the client knows. If all servers can answer read requests, the
-        client sends each read request to a random server.
-        """
-        options = self.cluster.options
-        if options.reads in ("index", "local") and options.blank.is_read(text):
-            return self.draw_server(client.id)
-        return client.leader or self.draw_server(client.id)
-
-    def _client_receives(self, flight: Flight) -> Record:
-        client = self.clients[flight.target]
-        after, reason = clients.receive_response(
-            client, flight.message, self.time_us, self.current_settings
-        )
-        return self.apply_client_change(Delivered(flight), flight.cause, client, after, reason)
-
-    def apply_client_change(
-        self,
-        event: Event,
-        cause: int,
-        before: Client,
-        after: Client,
-        because: tuple[Explanation, ...],
-    ) -> Record:
-        """Record a change of a client. If the client has a new or repeated request, send it."""
-        operation = after.operation
-        if operation is not None and clients.is_new_attempt(before, operation):
-            self.send(after.id, operation.asked, ClientRequest(operation.command))
-        return self.record(event, cause, after.id, after, because)

@@ -7,7 +7,9 @@ import pytest
 
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import name, names
+from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Cluster, Options
+from raftviz.raft.inputs import ApplyDue
 from raftviz.raft.phrases import members_words
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.server import Server
@@ -144,6 +146,7 @@ ONE_OF_EACH: dict[str, Transition] = {
     "GATHER": receive(BATCHES, leader(4), -1, request()),
     "SEND_BATCH": batch_due(BATCHES, receive(BATCHES, leader(4), -1, request()).server),
     "NOTHING_GATHERED": batch_due(BATCHES, leader(4)),
+    "APPLY_LATE": step(THREE, server(4, (4,), commit=1), ApplyDue(1)),
     "COMPACT": compact(THREE, server(4, (1, 2), commit=2)),
     "NOTHING_TO_COMPACT": compact(THREE, server(4, (1, 2))),
     "INSTALL": receive(THREE, server(4), 2, chunk(4, (3, 2), 0, Replica().to_text(), done=True)),

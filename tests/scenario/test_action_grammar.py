@@ -13,6 +13,7 @@ from raftviz.scenario.tokens import MAX_DURATION_US, MESSAGE_KINDS, MOST_CLIENTS
 from raftviz.sim.actions import action as fields
 from raftviz.sim.actions import types as acts
 from raftviz.sim.actions.action import Action, Target
+from raftviz.sim.server_settings import LONGEST_SETTING_US, SHORTEST_TIMER_US
 from tests.sim.worlds import HEAD, played
 
 SERVERS = 9
@@ -26,6 +27,7 @@ targets = st.integers(1, SERVERS) | st.sampled_from(acts.ROLES) | names
 ends = targets | st.just("*") | st.integers(-9, -1)
 durations = st.integers(0, MAX_DURATION_US)
 spans = st.tuples(durations, durations).map(lambda pair: (min(pair), max(pair)))
+timers = st.integers(SHORTEST_TIMER_US, LONGEST_SETTING_US)
 choices = st.builds(
     acts.MessageSelector, st.sampled_from(MESSAGE_KINDS), ends, ends, st.integers(1, 999_999)
 )
@@ -48,6 +50,11 @@ STRATEGIES: dict[tuple[object, ...], st.SearchStrategy[object]] = {
     (acts.MessageSelector,): choices,
     (fields.Duration,): durations,
     (fields.LatencyRange,): spans,
+    (fields.TimeoutRange,): st.tuples(timers, timers).map(lambda pair: (min(pair), max(pair))),
+    (fields.HeartbeatInterval,): timers,
+    (fields.DiskRange,): st.tuples(st.just(0), timers),
+    (fields.ApplyDelay,): st.just(0) | timers,
+    (fields.ClockSpeed,): st.integers(100, 100_000).map(lambda part: part / 10_000),
     (fields.Interval,): st.just(0) | st.integers(1_000, MAX_DURATION_US),
     (fields.Probability,): st.integers(0, 10**8).map(lambda part: part / 10**8),
     (fields.CommandText,): lines,

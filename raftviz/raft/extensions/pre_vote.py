@@ -24,6 +24,7 @@ def ask_pre_votes(cluster: Cluster, server: Server, *, early: bool = False) -> T
     granted = frozenset({server.id})
     if (
         isinstance(server.role, Leader)
+        or not cluster.options.campaign
         or not rules.may_start_election(server, configuration)
         or rules.quorum(granted, configuration)
     ):

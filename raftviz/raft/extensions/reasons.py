@@ -171,6 +171,13 @@ HAS_NO_VOTE = Reason(
     "{me} started no election, because it is not a voting member of the cluster.",
     rule="leave-cluster",
 )
+DOES_NOT_CAMPAIGN = Reason(
+    "campaign_off",
+    "§5.2",
+    "{me} started no election, because its option “campaign” is off. It still votes for other servers.",
+    rule="start-election",
+    exception="{me} refused to take over the leadership from {other}, because its option “campaign” is off.",
+)
 
 # Leadership transfers
 

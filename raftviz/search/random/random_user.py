@@ -125,7 +125,7 @@ def _act_of_kind(kind: type[Action], rng: RandomSource, world: World) -> Action:
         return random_members(rng, world)
     values: dict[str, Any] = {}
     for part in parts_of(kind):
-        if not part.is_optional or rng.happens(50):
+        if not part.is_optional or (part.after != "for" and rng.happens(50)):
             values |= part.values(_VALUES[part.types](rng, world))
     return kind(**values)
 
@@ -189,7 +189,7 @@ def _read(rng: RandomSource, world: World) -> Action:
 
 
 def _option(rng: RandomSource, _: World) -> tuple[str, OptionValue]:
-    name = rng.one_of(tuple(acts.CHANGEABLE))
+    name = rng.one_of([name for name in acts.CHANGEABLE if name != "campaign"])
     return name, rng.one_of(acts.CHANGEABLE[name])
 
 
@@ -197,7 +197,7 @@ def _variant(rng: RandomSource, world: World) -> tuple[str, bool]:
     """Return a random bug, and that the user sees its name. Often, the bug is already enabled."""
     from raftviz.raft.variants import VARIANTS  # noqa: PLC0415 - slow to import, and rarely needed
 
-    on = world.network.variants
+    on = world.network.all_variants
     return rng.one_of(on if on and rng.happens(50) else tuple(VARIANTS)), True
 
 
@@ -218,6 +218,11 @@ _VALUES: dict[tuple[object, ...], Callable[[RandomSource, World], Any]] = {
     (acts.MessageSelector,): _choice,
     (fields.Duration,): lambda rng, _: rng.between(0, ms(400)),
     (fields.LatencyRange,): lambda rng, _: rng.one_of(LATENCIES_US),
+    (fields.TimeoutRange,): lambda rng, _: rng.one_of(((ms(100), ms(200)), (ms(150), ms(300)))),
+    (fields.HeartbeatInterval,): lambda rng, _: rng.one_of((ms(20), ms(50), ms(80))),
+    (fields.DiskRange,): lambda rng, _: rng.one_of(((0, 0), (ms(1), ms(2)), (ms(20), ms(60)))),
+    (fields.ApplyDelay,): lambda rng, _: rng.one_of((0, ms(20), ms(200))),
+    (fields.ClockSpeed,): lambda rng, _: rng.one_of((0.8, 1.0, 1.2)),
     (fields.Interval,): lambda rng, _: rng.one_of(REQUEST_INTERVALS_US),
     (fields.Probability,): lambda rng, _: rng.one_of(PROBABILITIES),
     (fields.CommandText,): lambda rng, _: rng.one_of(("x=1", "y=2", "x=", "get x", "z=3", "what?")),
@@ -229,7 +234,11 @@ _VALUES: dict[tuple[object, ...], Callable[[RandomSource, World], Any]] = {
 """The functions that choose a random value for each type of field."""
 
 KINDS: Kinds = (
-    *(kind for kind in acts.ACTIONS if not issubclass(kind, acts.VariantAction)),
+    *(
+        kind
+        for kind in acts.ACTIONS
+        if not issubclass(kind, acts.VariantAction | acts.TimingAction | acts.FinishApply)
+    ),
     *(acts.Request, acts.Crash, acts.Timeout, acts.Partition, acts.Partition),
     *(acts.Drop, acts.Hold, acts.ChangeMembers, acts.TransferLeadership),
 )

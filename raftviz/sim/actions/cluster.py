@@ -14,9 +14,11 @@ from raftviz.sim.actions.action import (
     NoEffect,
     OptionName,
     OptionValue,
+    Target,
     Targets,
 )
 from raftviz.sim.actions.servers import ServerAction
+from raftviz.sim.actions.settings import FOR, chosen_server, for_server, network_with
 from raftviz.sim.actions.targets import leader_of, resolve
 from raftviz.sim.events import Acted
 from raftviz.sim.history import NETWORK
@@ -76,6 +78,7 @@ CHANGEABLE: dict[str, tuple[bool | int | str, ...]] = {
     "check_quorum": (False, True),
     "reads": READS,
     "sessions": (0, 1, 4),
+    "campaign": (False, True),
 }
 """The options that users can change during a simulation, with the possible values.
 
@@ -85,24 +88,33 @@ CHANGEABLE: dict[str, tuple[bool | int | str, ...]] = {
 
 @value
 class SetOption(Action):
-    """Change an option of the cluster.
+    """Change an option, for all servers or for one server.
 
-    The options are pre_vote and check_quorum (on or off), reads (log, index, lease or local), and
-    sessions (a number or off).
+    The options are pre_vote, check_quorum and campaign (on or off), reads (log, index, lease or local),
+    and sessions (a number or off).
     """
 
     name: OptionName
     value: OptionValue
+    server: Target | None = attrs.field(default=None, metadata=FOR)
 
     word = "option"
-    phrase = "set the option {name}"
+    phrase = "set the option {name}{server}"
     activity = "change options"
+
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if the server does not exist now, or if it cannot have its own value."""
+        if chosen_server(self, scene) and self.name == "sessions":
+            raise NoEffect(
+                "the limit of sessions is replicated, so all servers have the same limit"
+            )
 
     def perform(self, world: World) -> None:
         """Change the option."""
-        if getattr(world.cluster.options, self.name) == self.value:
+        self.check(world)
+        server = chosen_server(self, world)
+        after = network_with(world, server, self.name, self.value)
+        if after is None:
             raise NoEffect(f"the option “{self.name}” already has this value")
-        options = {**world.network.options, self.name: self.value}
-        because = Explanation(faults.SET_OPTION, {"option": self.name})
-        after = attrs.evolve(world.network, options=options)
+        because = Explanation(faults.SET_OPTION, {"option": self.name, **for_server(server)})
         world.record(Acted(self), -1, NETWORK, after, (because,))

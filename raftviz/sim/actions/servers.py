@@ -111,7 +111,7 @@ class Restart(ServerAction):
                 timer_cause=len(world.branch),
                 # Before the crash, the server may have confirmed the leader's lease. So it must not
                 # vote yet.
-                timer_by_leader=world.cluster.options.reads == "lease",
+                timer_by_leader=world.cluster_of(host.id).options.reads == "lease",
             )
         world.record(Acted(self), -1, host.id, after, because)
 
@@ -129,10 +129,11 @@ class Timeout(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         # During a leader's lease, no other server may start an election.
+        cluster = world.cluster_of(host.id)
         if (
-            world.cluster.options.reads == "lease"
+            cluster.options.reads == "lease"
             and not isinstance(host.server.role, Leader)
-            and world.cluster.rules.hears_from_leader(host.server, world.heard_recently(host))
+            and cluster.rules.hears_from_leader(host.server, world.heard_recently(host))
         ):
             raise NoEffect(
                 f"{name(host.id)} cannot start an election yet, because the leader's lease may "
@@ -170,6 +171,7 @@ class Resume(ServerAction):
             batch_us=max(host.batch_us, now),
             disk=attrs.evolve(host.disk, writes=resume_writes(host, now)),
             backlog=(),
+            applies=tuple(attrs.evolve(one, due_us=max(one.due_us, now)) for one in host.applies),
         )
         # The server could not read these messages while it was paused. So it receives them now.
         for flight in host.backlog:
@@ -177,6 +179,7 @@ class Resume(ServerAction):
         self._record(world, after, faults.RESUME)
         world.queue.add_write(after)
         world.queue.add_batch(after)
+        world.queue.add_apply(after)
 
 
 @value
@@ -193,6 +196,21 @@ class SendBatch(ServerAction):
     def _change(self, world: World, host: Host) -> None:
         rested = attrs.evolve(host, batch_us=NEVER)
         world.deliver_input(Acted(self), -1, rested, BatchDue())
+
+
+@value
+class FinishApply(ServerAction):
+    """Make a slow state machine apply the entries that have waited longest now. See “apply”."""
+
+    word = "finish-apply"
+    phrase = "make {target} apply its next committed entries now"
+    activity = "speed up state machines"
+
+    def _obstacle(self, host: Host) -> str:
+        return "" if host.applies else f"no entries wait for the state machine of {name(host.id)}"
+
+    def _change(self, world: World, host: Host) -> None:
+        world.finish_apply(host.id, Acted(self))
 
 
 def unsaved_state_text(known: Persistent, durable: Persistent) -> str:
@@ -230,7 +248,7 @@ def _read_disk(world: World, host: Host) -> tuple[Persistent | None, tuple[Expla
     except platter.DamagedDiskError as damage:
         found = None
         because = (Explanation(faults.REFUSE_START, {"me": host.id, "why": str(damage)}),)
-    starts_with = world.cluster.rules.recovered(found)
+    starts_with = world.cluster_of(host.id).rules.recovered(found)
     if found is None and starts_with is not None:
         because = (Explanation(faults.START_EMPTY, because[0].values),)
     return starts_with, because

@@ -11,6 +11,7 @@ from raftviz.sim.actions import (
     messages,
     network,
     servers,
+    settings,
     variants,
 )
 
@@ -28,6 +29,7 @@ Timeout = servers.Timeout
 Pause = servers.Pause
 Resume = servers.Resume
 SendBatch = servers.SendBatch
+FinishApply = servers.FinishApply
 Compact = disks.Compact
 Tear = disks.Tear
 Damage = disks.Damage
@@ -55,13 +57,19 @@ ChangeMembers = cluster.ChangeMembers
 TransferLeadership = cluster.TransferLeadership
 SetOption = cluster.SetOption
 CHANGEABLE = cluster.CHANGEABLE
+TimingAction = settings.TimingAction
+SetElectionTimeout = settings.SetElectionTimeout
+SetHeartbeat = settings.SetHeartbeat
+SetDisk = settings.SetDisk
+SetApply = settings.SetApply
+SetClock = settings.SetClock
 VariantAction = variants.VariantAction
 EnableVariant = variants.EnableVariant
 DisableVariant = variants.DisableVariant
 
 ACTIONS: tuple[type[Action], ...] = tuple(
     kind
-    for module in (clients, servers, disks, network, messages, cluster, variants)
+    for module in (clients, servers, disks, network, messages, cluster, settings, variants)
     for kind in vars(module).values()
     if isinstance(kind, type) and kind.__module__ == module.__name__ and hasattr(kind, "word")
 )

@@ -4,17 +4,28 @@ from typing import ClassVar
 
 import attrs
 
+from raftviz.raft.addresses import name
 from raftviz.raft.immutable import value
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.sim import fault_reasons as faults
-from raftviz.sim.actions.action import ActionContext, ActionError, NoEffect, VariantName
-from raftviz.sim.actions.network import NetworkAction
+from raftviz.sim.actions.action import (
+    Action,
+    ActionContext,
+    ActionError,
+    NoEffect,
+    Target,
+    VariantName,
+)
+from raftviz.sim.actions.settings import FOR, chosen_server, for_server
+from raftviz.sim.events import Acted
+from raftviz.sim.history import NETWORK
 from raftviz.sim.network import Network
+from raftviz.sim.world import World
 
 
 @value
-class VariantAction(NetworkAction):
-    """An action that enables or disables a deliberate bug on all servers."""
+class VariantAction(Action):
+    """An action that enables or disables a deliberate bug on all servers or on one server."""
 
     variant: VariantName
     is_named: bool = attrs.field(default=True, eq=False)
@@ -22,54 +33,78 @@ class VariantAction(NetworkAction):
 
     In some lessons, students must find the bug themselves.
     """
+    server: Target | None = attrs.field(default=None, metadata=FOR | {"absent": "on all servers"})
 
     reason: ClassVar[Reason]
+    unchanged: ClassVar[str]
+    """What is true of the bug if the action changes nothing."""
 
-    def check_names(self, servers: int) -> None:  # noqa: ARG002 - the action names no server
-        """Raise ActionError if the bug does not exist."""
+    def check_names(self, servers: int) -> None:
+        """Raise ActionError if the bug or the server does not exist."""
         from raftviz.raft.variants import VARIANTS  # noqa: PLC0415 - slow to import, and rarely needed
 
+        Action.check_names(self, servers)
         if self.variant not in VARIANTS:
             raise ActionError(f"there is no bug with the name “{self.variant}”")
 
-    def _because(self) -> tuple[Explanation, ...]:
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if the action would not change the bugs of any server."""
+        self._network_after(scene)
+
+    def perform(self, world: World) -> None:
+        """Change the bugs."""
         from raftviz.raft.variants import VARIANTS  # noqa: PLC0415 - slow to import, and rarely needed
 
-        if not self.is_named:
-            return ()
-        return (Explanation(self.reason, {"why": VARIANTS[self.variant].title}),)
+        values = {"why": VARIANTS[self.variant].title, **for_server(chosen_server(self, world))}
+        because = (Explanation(self.reason, values),) if self.is_named else ()
+        world.record(Acted(self), -1, NETWORK, self._network_after(world), because)
+
+    def _network_after(self, scene: ActionContext) -> Network:
+        before, server = scene.network, chosen_server(self, scene)
+        if server:
+            own = {**before.server_variants, server: self._changed(before.variants_of(server))}
+            own = {one: on for one, on in sorted(own.items()) if on != before.variants}
+            after = attrs.evolve(before, server_variants=own)
+        else:
+            after = before.with_variants(self._changed)
+        if after == before:
+            where = f" on {name(server)}" if server else ""
+            raise NoEffect(f"the bug “{self.variant}” is {self.unchanged}{where}")
+        return after
+
+    def _changed(self, on: tuple[str, ...]) -> tuple[str, ...]:
+        """Return the bugs of a server after the action. ``on`` are its bugs before the action."""
+        raise NotImplementedError
 
 
 @value
 class EnableVariant(VariantAction):
-    """Enable a bug in the algorithm on all servers."""
+    """Enable a bug in the algorithm, on all servers or on one server."""
 
     word = "variant-on"
-    phrase = "enable {variant} on all servers"
+    phrase = "enable {variant}{server}"
     activity = "enable bugs"
     reason = faults.BREAK_RULE
+    unchanged = "already enabled"
 
-    def _network_after(self, scene: ActionContext) -> Network:
+    def _changed(self, on: tuple[str, ...]) -> tuple[str, ...]:
         from raftviz.raft.variants import with_variant  # noqa: PLC0415 - slow to import, and rarely needed
 
         try:
-            on = with_variant(scene.network.variants, self.variant)
+            return on if self.variant in on else with_variant(on, self.variant)
         except ValueError as error:
             raise NoEffect(str(error)) from error
-        return attrs.evolve(scene.network, variants=on)
 
 
 @value
 class DisableVariant(VariantAction):
-    """Disable a bug in the algorithm on all servers."""
+    """Disable a bug in the algorithm, on all servers or on one server."""
 
     word = "variant-off"
-    phrase = "disable {variant} on all servers"
+    phrase = "disable {variant}{server}"
     activity = "disable bugs"
     reason = faults.MEND_RULE
+    unchanged = "not enabled"
 
-    def _network_after(self, scene: ActionContext) -> Network:
-        on = scene.network.variants
-        if self.variant not in on:
-            raise NoEffect(f"the bug “{self.variant}” is not enabled")
-        return attrs.evolve(scene.network, variants=tuple(one for one in on if one != self.variant))
+    def _changed(self, on: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(one for one in on if one != self.variant)

@@ -6,6 +6,8 @@ at different speeds, and disks can be slow.
 
 from collections.abc import Callable
 
+import attrs
+
 from raftviz.explain.event_text import flight_title, message_words
 from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.raft.cluster import Cluster
@@ -73,7 +75,9 @@ def sentence(following: Next, row: PendingEvent) -> str:
         return _arrival(state, row.flight)
     if row.address < 0:
         return _client(state.clients[row.address])
-    return _KINDS[row.kind].sentence(state.hosts[row.address], following.cluster)
+    options = state.network.current_options(following.cluster.options, row.address)
+    cluster = attrs.evolve(following.cluster, options=options)
+    return _KINDS[row.kind].sentence(state.hosts[row.address], cluster)
 
 
 def _arrival(state: State, flight: Flight) -> str:
@@ -94,6 +98,8 @@ def _timer(host: Host, cluster: Cluster) -> str:
         return (
             f"{name(host.id)} times out, but starts no election, because it is not a voting member."
         )
+    if not cluster.options.campaign:
+        return f"{name(host.id)} times out, but starts no election, because its option “campaign” is off."
     if cluster.options.pre_vote:
         return f"{name(host.id)} times out and asks who would vote for it in term {term}."
     article = "a new" if isinstance(server.role, Candidate) else "an"
@@ -102,6 +108,10 @@ def _timer(host: Host, cluster: Cluster) -> str:
 
 def _batch(host: Host, _: Cluster) -> str:
     return f"{name(host.id)} sends its followers the commands that it has collected from clients."
+
+
+def _apply(host: Host, _: Cluster) -> str:
+    return f"{name(host.id)} applies the committed entries up to entry {host.applies[0].index}."
 
 
 def _write(host: Host, _: Cluster) -> str:
@@ -127,6 +137,7 @@ _KINDS = {
     PendingEventKind.TIMER: _Kind("timer", _timer, acts.Timeout),
     PendingEventKind.WRITE: _Kind("disk write", _write, acts.FinishWrite),
     PendingEventKind.BATCH: _Kind("batch", _batch, acts.SendBatch),
+    PendingEventKind.APPLY: _Kind("state machine", _apply, acts.FinishApply),
 }
 
 
