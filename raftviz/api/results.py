@@ -4,7 +4,7 @@ These are dataclasses and dictionaries, because ``pandas.DataFrame`` accepts lis
 """
 
 from dataclasses import dataclass
-from typing import NoReturn, TypedDict
+from typing import Any, NoReturn, TypedDict
 
 from raftviz.api.errors import Error
 from raftviz.raft.addresses import Naming
@@ -68,6 +68,15 @@ class ServersByName(dict[str, ServerInfo]):
 
     def __missing__(self, name: object) -> NoReturn:
         raise _UnknownServerError(f"unknown server {name!r}: the servers are {', '.join(self)}")
+
+
+class FuturesResult(dict[str, Any]):
+    """The counts of possible futures. Each key is also an attribute, as in ``result.leaders``."""
+
+    def __getattr__(self, name: str) -> Any:
+        if name not in self:
+            raise AttributeError(f"the futures have no value {name!r}, only {', '.join(self)}")
+        return self[name]
 
 
 def server_info(host: Host, naming: Naming) -> ServerInfo:

@@ -15,6 +15,7 @@ from raftviz.api.arguments import FileName, SettingValue
 from raftviz.api.errors import Error, as_error
 from raftviz.api.results import (
     EventRow,
+    FuturesResult,
     ServerInfo,
     ServersByName,
     ViolationInfo,
@@ -199,6 +200,39 @@ class Simulation:
             event_row(record, naming, headline(record, naming).sentence)
             for record in self._session.branch.records()
         ]
+
+    def futures(
+        self,
+        runs: int = 100,
+        *,
+        at_ms: float | None = None,
+        for_ms: float = 2_000,
+        fresh_timers: bool = False,
+        condition: str | None = None,
+        seed: int = 0,
+        jobs: int = 1,
+        scheduler: str | None = None,
+    ) -> FuturesResult:
+        """Simulate possible futures, and return what ``raftviz futures --json`` prints.
+
+        The arguments are the options of this command. The simulation itself does not change.
+        """
+        from raftviz.futures.question import MAX_RUNS, MAX_SEED, FuturesError, FuturesQuestion
+        from raftviz.futures.request import futures_of
+        from raftviz.search.worker_pools import WorkerPoolError
+
+        question = FuturesQuestion(
+            arguments.number_of("runs", runs, 1, MAX_RUNS),
+            arguments.duration_us(for_ms),
+            bool(fresh_timers),
+            "" if condition is None else arguments.text_of(condition, "a condition as a text"),
+            seed=arguments.number_of("seed", seed, 0, MAX_SEED),
+        )
+        at_us = None if at_ms is None else arguments.duration_us(at_ms)
+        jobs = arguments.number_of("jobs", jobs, 1, 512)
+        with as_error(FuturesError, WorkerPoolError):
+            summary = futures_of(self._session, at_us, question, jobs, scheduler).complete()
+        return FuturesResult(summary.as_json())
 
     # Save and show
 

@@ -6,7 +6,15 @@ the measured time to the baseline. On a slow computer, the measured time and the
 longer, but their ratio is almost the same.
 """
 
-DEFAULT_BENCHMARKS = "simulation", "frame", "startup", "history", "exhaustive", "linearizability"
+DEFAULT_BENCHMARKS = (
+    "simulation",
+    "frame",
+    "startup",
+    "history",
+    "exhaustive",
+    "linearizability",
+    "futures",
+)
 """The benchmarks that run without the option ``--only``. Together, they take a few minutes."""
 
 BENCHMARKS = *DEFAULT_BENCHMARKS, "search", "live"

@@ -4,6 +4,7 @@ Each event is checked once. Only the changed parts of the cluster are checked, s
 only a few comparisons.
 """
 
+import copy
 from bisect import bisect_left
 from collections.abc import Sequence
 
@@ -65,6 +66,20 @@ class Checker:
                 self._check_client(facts, number, record, after)
             elif isinstance(before, Network) and after.options != before.options:
                 facts.note_options(after, number)
+
+    def on_detached_branch(self, branch: Branch) -> "Checker":
+        """Return a checker for a new, temporary branch. This checker does not change.
+
+        The result knows all facts about the events before the branch, but lists only later violations.
+        """
+        other = copy.copy(self)
+        other._detach(branch)  # noqa: SLF001 - an object of this class
+        return other
+
+    def _detach(self, branch: Branch) -> None:
+        self.violations, self._by_branch, self._events, self._sorted = [], {}, {}, 0
+        self._facts_by_branch = dict(self._facts_by_branch)
+        self._facts = self._facts_of(branch, branch.fork)
 
     def _check_client(self, facts: BranchFacts, number: int, record: Record, after: Client) -> None:
         before = record.before if isinstance(record.before, Client) else None

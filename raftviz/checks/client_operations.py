@@ -126,15 +126,29 @@ def _key_of(facts: BranchFacts, command: Command) -> tuple[str, str]:
 
 
 class ResponseReader:
-    """Checks the responses on a branch without a ``Checker``. It reads each event once."""
+    """Checks the responses on a branch without a ``Checker``. It reads each event once.
 
-    def __init__(self, history: History, branch: Branch) -> None:
+    If the ``previous`` reader has read a branch with the same parent, the events of this parent are not read again.
+    """
+
+    def __init__(
+        self, history: History, branch: Branch, previous: "ResponseReader | None" = None
+    ) -> None:
         self.branch = branch
-        self._facts = BranchFacts(history, branch, None, {}, history.start.network)
-        note_if_checkable(self._facts, -1)
         self._read = 0
+        self.parent: ResponseReader | None = None
         self._first: dict[Verdict, int] = {}
         """For each verdict, the number of the first event with this verdict."""
+        facts = None
+        if previous is not None and branch.parent is not None:
+            parent = previous.parent
+            if parent is None or parent.branch is not branch.parent:
+                parent = ResponseReader(history, branch.parent)
+            parent.is_violated(branch.fork)
+            self.parent, self._read, facts = parent, branch.fork, parent._facts
+            self._first = {key: at for key, at in parent._first.items() if at < branch.fork}
+        self._facts: BranchFacts = BranchFacts(history, branch, facts, {}, history.start.network)
+        note_if_checkable(self._facts, -1)
 
     def is_violated(self, count: int) -> bool:
         """Return whether a response among the first ``count`` events violates linearizability."""

@@ -12,6 +12,7 @@ from raftviz.benchmarks import BENCHMARKS, DEFAULT_BENCHMARKS, MissingLibraryErr
 from raftviz.cli import CLUSTER_COMMANDS, option_types, output
 from raftviz.cli.desktop_entry import desktop
 from raftviz.cli.experiment import experiment
+from raftviz.cli.futures import futures_command
 from raftviz.cli.lab import lab
 from raftviz.cli.lessons import lessons
 from raftviz.cli.open_window import need_libraries, open_lesson, open_run, open_window
@@ -241,7 +242,7 @@ def _add_alias(name: str, command: click.Command) -> None:
 
 
 _OTHERS = lessons, variants, search_command, experiment, lab, screenshot, export, desktop
-for other_command in (run, trace, actions, report, *_OTHERS):
+for other_command in (run, trace, actions, report, futures_command, *_OTHERS):
     main.add_command(other_command)
 _add_alias("acts", actions)
 _add_alias("explore", search_command)

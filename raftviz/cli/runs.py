@@ -1,6 +1,7 @@
 """The commands that play a run without a window: ``raftviz run`` and ``raftviz trace``."""
 
 import sys
+from collections.abc import Callable
 from pathlib import Path
 
 import attrs
@@ -21,6 +22,7 @@ from raftviz.scenario.report import ScenarioResult, as_json, summary
 from raftviz.scenario.runner import ScenarioRunner
 from raftviz.scenario.syntax_tree import Trace
 from raftviz.scenario.trace_text import trace_lines
+from raftviz.session.session import Session
 from raftviz.system.atomic_write import atomic_file
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.terminal_command import terminal_command
@@ -164,6 +166,39 @@ def _outcome_of(
         raise UnreadableError(f"{what}, so a seed has no effect; remove --seed")
     session = source.session()
     return ScenarioResult.of_recording(session.history, session.title), session.checker
+
+
+def session_of(
+    source: RunSource, seed: int | None, branch: str | None, warn: Callable[[str], object]
+) -> Session:
+    """Return the session of a run, on the branch with this name. Raises UnreadableError.
+
+    ``seed`` replaces the seed of a scenario. ``warn`` receives the problems that ``raftviz run`` would print.
+    """
+    if (text := source.scenario_text()) is not None:
+        try:
+            runner, checker = play_scenario(text, seed, ())
+        except ScriptError as error:
+            raise UnreadableError(f"{source.name}: {error}") from error
+        problems = [f"line {one.line}: {one.sentence}" for one in runner.failures]
+        problems += [f"line {one.line}: {one.sentence}" for one in runner.scenario.warnings]
+        for problem in filter(None, (*problems, runner.replay_difference)):
+            warn(f"{source.name}: {problem}")
+        session = Session.of_player(runner, checker)
+    elif seed is None:
+        session = source.session()
+    else:
+        raise UnreadableError(f"{source.name} contains no scenario, so a seed has no effect")
+    if branch is not None:
+        branches = {one.name: one for one in session.history.visible}
+        if branch not in branches:
+            known = "”, “".join(branches)
+            raise UnreadableError(
+                f"{source.name} has no branch “{branch}”. Choose one of: “{known}”."
+            )
+        session.compared = None
+        session.switch_to_branch(branches[branch])
+    return session
 
 
 def play_scenario(

@@ -3,6 +3,7 @@
 from bisect import bisect_right
 from collections.abc import Iterable
 
+from raftviz.raft.cluster import Cluster
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Leader
 from raftviz.sim.history import Branch, History
@@ -46,23 +47,27 @@ class LeaderlessTime:
                     continue
             else:
                 continue
-            if self._has_leader() == bool(len(self._changes) % 2):
+            has_leader = has_working_leader(self._hosts.values(), self._network, self._cluster)
+            if has_leader == bool(len(self._changes) % 2):
                 self._changes.append(record.time_us)
         self._read = len(self.branch)
 
-    def _has_leader(self) -> bool:
-        up = [host for host in self._hosts.values() if host.is_up]
-        return any(
-            is_quorum(
-                [other.id for other in up if not self._are_separated(host.id, other.id)],
-                self._cluster.configuration_of(host.server),
-            )
-            for host in up
-            if isinstance(host.server.role, Leader)
-        )
 
-    def _are_separated(self, one: int, other: int) -> bool:
-        return self._network.is_cut(one, other) or self._network.is_cut(other, one)
+def has_working_leader(hosts: Iterable[Host], network: Network, cluster: Cluster) -> bool:
+    """Return whether a running leader can exchange messages with a majority of the servers."""
+    up = [host for host in hosts if host.is_up]
+    return any(
+        is_quorum(
+            [other.id for other in up if not _are_separated(network, host.id, other.id)],
+            cluster.configuration_of(host.server),
+        )
+        for host in up
+        if isinstance(host.server.role, Leader)
+    )
+
+
+def _are_separated(network: Network, one: int, other: int) -> bool:
+    return network.is_cut(one, other) or network.is_cut(other, one)
 
 
 def _role(host: Host) -> tuple[bool, type]:

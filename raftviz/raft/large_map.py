@@ -124,5 +124,9 @@ class LargeMap(Mapping[K, V]):
         found.sort(key=lambda placed: placed[0])
         return iter([key for _, key in found])
 
+    def __reduce__(self) -> tuple[object, ...]:
+        """Let pickle store only the items, because texts have other hashes in other processes."""
+        return LargeMap.of, (dict(self),)
+
     def __repr__(self) -> str:
         return f"LargeMap({dict(self)!r})"

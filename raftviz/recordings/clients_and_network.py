@@ -23,7 +23,7 @@ from raftviz.sim.network import Link, LinkQuality, Network
 from raftviz.sim.partial_state import OF_CLIENT, PartlyKnownClient, PartlyKnownNetwork
 from raftviz.sim.settings import Settings
 
-_RARE = ("session", "waiting", "options", "timing", "overrides", "server_variants")
+_RARE = ("session", "waiting", "reseed", "options", "timing", "overrides", "server_variants")
 """Fields that are left out while they are 0 or empty."""
 
 

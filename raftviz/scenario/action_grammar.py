@@ -212,6 +212,12 @@ def _read_option(line: TokenStream) -> tuple[str, OptionValue]:
     return option, values[choice.keyword]
 
 
+def _read_reseed(line: TokenStream) -> tuple[int, bool]:
+    return line.count(1, _HIGHEST_RESEED), bool(line.accept("fresh-timers"))
+
+
+_HIGHEST_RESEED = 10**12
+
 SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     (Target,): FieldSyntax(
         "SERVER", "S2", TokenStream.server, target_text, server_words, names_servers=True
@@ -299,6 +305,15 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     ),
     (fields.Probability,): FieldSyntax(
         "PERCENT", "10%", TokenStream.probability, percent_text, lambda part: f"{part * 100:.4g}%"
+    ),
+    (fields.SeedNumber, bool): FieldSyntax(
+        "NUMBER [fresh-timers]",
+        "17",
+        _read_reseed,
+        lambda number, fresh: f"{number} fresh-timers" if fresh else str(number),
+        lambda number, fresh: (
+            f"other random numbers (number {number}){' and new election timeouts' if fresh else ''}"
+        ),
     ),
     (fields.CommandText,): FieldSyntax(
         "COMMAND", "x=1", TokenStream.command, command_text, command_words

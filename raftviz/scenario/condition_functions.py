@@ -88,7 +88,7 @@ def _is_linearizable(cache: BranchStatisticsCache, scene: StateView) -> bool:
     branch, count = scene.place
     reader = _RESPONSE_READERS.get(cache)
     if reader is None or reader.branch is not branch:
-        reader = _RESPONSE_READERS[cache] = ResponseReader(scene.history, branch)
+        reader = _RESPONSE_READERS[cache] = ResponseReader(scene.history, branch, reader)
     return not reader.is_violated(count)
 
 

@@ -87,7 +87,7 @@ class DaskPool(WorkerPool):
     def _lost_scheduler(self) -> WorkerPoolError:
         return WorkerPoolError(f"the connection to the Dask scheduler at {self._address} is lost")
 
-    def close(self) -> None:
+    def close(self, *, wait: bool = True) -> None:  # noqa: ARG002 - the workers are not stopped
         """Cancel all tasks and disconnect from the scheduler."""
         self._client.close()
 

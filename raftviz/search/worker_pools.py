@@ -59,8 +59,8 @@ class WorkerPool:
         """
         return error
 
-    def close(self) -> None:
-        """Stop all workers and cancel their tasks."""
+    def close(self, *, wait: bool = True) -> None:
+        """Stop all workers and cancel their tasks. With ``wait``, return only after they have stopped."""
 
 
 class _AtOnce(futures.Executor):
@@ -94,9 +94,9 @@ class ProcessPool(WorkerPool):
             self.jobs, process_context(), initializer=_begin
         )
 
-    def close(self) -> None:
-        """Cancel the waiting tasks, and wait until the running tasks have finished."""
-        self.executor.shutdown(wait=True, cancel_futures=True)
+    def close(self, *, wait: bool = True) -> None:
+        """Cancel the waiting tasks. The processes end as soon as the running tasks have finished."""
+        self.executor.shutdown(wait=wait, cancel_futures=True)
 
 
 def _begin() -> None:

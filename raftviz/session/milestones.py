@@ -104,7 +104,7 @@ class Milestone:
 
 _STAGING = (
     acts.SetLatency, acts.SetRequests, acts.Wake, acts.SendBatch, acts.FinishWrite, acts.Timeout,
-    acts.Hold, acts.Release, acts.Delay, acts.Deliver, acts.Request, acts.FinishApply,
+    acts.Hold, acts.Release, acts.Delay, acts.Deliver, acts.Request, acts.RedrawTimer, acts.FinishApply,
 )  # fmt: skip
 """The actions that only decide when something happens. Their effects can matter, but they do not."""
 

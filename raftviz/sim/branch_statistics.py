@@ -3,6 +3,7 @@
 The conditions of lessons can use these numbers.
 """
 
+import copy
 from bisect import bisect_left, bisect_right, insort
 from collections import Counter
 from collections.abc import Mapping
@@ -15,7 +16,7 @@ from raftviz.raft.server import Candidate, Leader
 from raftviz.sim.actions.action import Action
 from raftviz.sim.client import Client
 from raftviz.sim.events import Acted, Delivered
-from raftviz.sim.history import Branch, Record
+from raftviz.sim.history import Branch, History, Record
 from raftviz.sim.host import Host
 from raftviz.sim.units import in_ms
 
@@ -36,7 +37,7 @@ class BranchStatistics:
         self.branch, count = scene.place
         self.since = min(scene.since, count)
         self.count = self.since
-        self.candidates: dict[int, set[int]] = {}
+        self.candidates: dict[int, frozenset[int]] = {}
         """For each term, the servers that were candidates."""
         self.terms_with_leader: set[int] = set()
         """The terms in which the cluster had a leader."""
@@ -48,7 +49,7 @@ class BranchStatistics:
         self.connected_servers: set[int] = set()
         """The servers that sent a message to another server, or received one."""
         self.disks: dict[int, Log] = {}
-        self.holders: dict[Key, set[int]] = {}
+        self.holders: dict[Key, frozenset[int]] = {}
         """For each entry, the servers that have this entry on disk now."""
         self.max_holders: dict[Key, int] = {}
         """For each entry, the highest number of disks that contained the entry at one time."""
@@ -68,6 +69,16 @@ class BranchStatistics:
             if _leads(host):
                 self._add_term(host.server.current_term)
                 self.terms_with_leader.add(host.server.current_term)
+
+    def continued_on(self, branch: Branch) -> "BranchStatistics":
+        """Return a copy that reads the next events from a branch with the same past."""
+        other = copy.copy(self)
+        for name, values in vars(self).items():
+            if isinstance(values, dict | set | list):
+                setattr(other, name, values.copy())
+        other.acts = {kind: [*times] for kind, times in self.acts.items()}
+        other.branch = branch
+        return other
 
     def read_to(self, count: int) -> None:
         """Update the statistics, so that they include the first ``count`` events of the branch."""
@@ -98,7 +109,8 @@ class BranchStatistics:
         self.highest_term = max(self.highest_term, server.current_term)
         if isinstance(server.role, Candidate):
             self._add_term(server.current_term)
-            self.candidates.setdefault(server.current_term, set()).add(after.id)
+            known = self.candidates.get(server.current_term, frozenset())
+            self.candidates[server.current_term] = known | {after.id}
         elif isinstance(server.role, Leader):
             self._add_term(server.current_term)
             self.terms_with_leader.add(server.current_term)
@@ -122,10 +134,10 @@ class BranchStatistics:
         self.disks[server] = log
 
     def _add_copy(self, key: Key, server: int) -> None:
-        held, command = self.holders.setdefault(key, set()), key[2]
+        held, command = self.holders.get(key, frozenset()), key[2]
         if server in held:
             return
-        held.add(server)
+        held = self.holders[key] = held | {server}
         if len(held) > self.max_holders.get(key, 0):
             self.max_holders[key] = len(held)
         else:
@@ -134,11 +146,11 @@ class BranchStatistics:
         self.lost_commands.discard(command)
 
     def _remove_copy(self, key: Key, server: int) -> None:
-        held, command = self.holders.get(key, set()), key[2]
+        held, command = self.holders.get(key, frozenset()), key[2]
         if server not in held:
             return
         self.overwritten[len(held)] += 1
-        held.remove(server)
+        self.holders[key] = held - {server}
         self.copies[command] -= 1
         if not self.copies[command] and command in self.acknowledged_commands:
             self.lost_commands.add(command)
@@ -217,7 +229,7 @@ class LogReader:
         known = self._logs.get(server)
         if known is log:
             return
-        same = known.last_common_index(log) if known is not None else 0
+        same = _unchanged_until(known, log) if known is not None else 0
         for entry in log.slice_with_compacted(same + 1, log.last_index):
             if entry.command is not None:
                 places = self._places.setdefault(entry.command.text, [])
@@ -233,7 +245,7 @@ class LogReader:
             return False
         same = 0
         if known := self._equal.get((one.id, other.id)):
-            same = min(known[0].last_common_index(log), known[1].last_common_index(other_log))
+            same = min(_unchanged_until(known[0], log), _unchanged_until(known[1], other_log))
         first = max(same, log.snapshot_index, other_log.snapshot_index) + 1
         if log.slice(first, log.last_index) != other_log.slice(first, log.last_index):
             return False
@@ -241,18 +253,28 @@ class LogReader:
         return True
 
 
+def _unchanged_until(old: Log, new: Log) -> int:
+    """Return the index up to which the entries of ``new`` are known from ``old``.
+
+    In another branch, a server can have other entries than those that its ``old`` snapshot has replaced.
+    """
+    is_comparable = new.snapshot_index >= old.snapshot_index
+    return old.last_common_index(new) if is_comparable else new.snapshot_index
+
+
 class BranchStatisticsCache:
     """Stores the statistics about a branch. When they are needed again, it reads only the new events."""
 
     def __init__(self) -> None:
         self._statistics: BranchStatistics | None = None
-        self._logs: tuple[Branch, LogReader] | None = None
+        self._before_fork: BranchStatistics | None = None
+        """The statistics before the last branch, which all branches from the same position can continue."""
+        self._logs: tuple[History, LogReader] | None = None
 
     def logs(self, scene: "StateView") -> LogReader:
-        """Return the object that searches and compares the logs in this branch."""
-        branch, _ = scene.place
-        if self._logs is None or self._logs[0] is not branch:
-            self._logs = branch, LogReader()
+        """Return the object that searches and compares the logs in this history."""
+        if self._logs is None or self._logs[0] is not scene.history:
+            self._logs = scene.history, LogReader()
         return self._logs[1]
 
     def statistics(self, scene: "StateView") -> BranchStatistics:
@@ -262,9 +284,20 @@ class BranchStatisticsCache:
         if known is None or known.branch is not branch or known.since != min(scene.since, count):
             known = None
         if known is None or known.count > count:
-            known = self._statistics = BranchStatistics(scene)
+            known = self._statistics = self._first_statistics(scene)
         known.read_to(count)
         return known
+
+    def _first_statistics(self, scene: "StateView") -> BranchStatistics:
+        """Return statistics that end before the state. Many futures of one moment read their past only once."""
+        branch, count = scene.place
+        if branch.parent is None or not scene.since <= branch.fork <= count:
+            return BranchStatistics(scene)
+        past, wanted = self._before_fork, (branch.parent, branch.fork, scene.since)
+        if past is None or (past.branch.parent, past.count, past.since) != wanted:
+            past = self._before_fork = BranchStatistics(scene)
+            past.read_to(branch.fork)
+        return past.continued_on(branch)
 
 
 def _before(hosts: Mapping[int, Host], branch: Branch, since: int, count: int) -> dict[int, Host]:

@@ -51,6 +51,8 @@ class CommitHistory:
         self._commands: dict[str, int] = {}
         self._searched: list[int] = []
         """For each item of ``logs``, the number of commits whose commands are in ``_commands``."""
+        self._earlier: tuple[CommitHistory, int] | None = None
+        """For a copy, the original and the number of its events. It finds the commands in these events."""
         self._highest = max((commits[-1].index for commits in self.logs), default=0)
         for host in hosts:
             self.note(-1, host)
@@ -76,12 +78,17 @@ class CommitHistory:
 
     def until(self, count: int) -> "CommitHistory":
         """Return a copy that contains only the first ``count`` events."""
-        return CommitHistory(
-            logs=(commits[:known] for commits, known in Committed(self, count).logs)
-        )
+        logs = Committed(self, count).logs
+        copy = CommitHistory(logs=(commits[:known] for commits, known in logs))
+        copy._earlier, copy._searched = (self, count), [known for _, known in logs]
+        return copy
 
     def event_of_command(self, command: str) -> int | None:
         """Return the event in which a command was committed for the first time, or None."""
+        if self._earlier is not None:
+            original, count = self._earlier
+            if (found := original.event_of_command(command)) is not None and found < count:
+                return found
         self._searched += [0] * (len(self.logs) - len(self._searched))
         for place, commits in enumerate(self.logs):
             for at in range(self._searched[place], len(commits)):

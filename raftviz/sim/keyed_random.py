@@ -44,6 +44,7 @@ class Purpose:
     FAULTS = 10
     DRIFT = 11
     DAMAGE = 12
+    REDRAW = 13
 
 
 def mix(key: int) -> int:
@@ -59,13 +60,13 @@ class KeyedRandom:
 
     The key consists of the ``purpose``, the ``source`` and ``target`` of a link, and the time. For
     a number that belongs to a server, ``source`` is this server and ``target`` is 0. ``salt``
-    distinguishes several numbers with the same key.
+    distinguishes several numbers with the same key. Each ``reseed`` gives other numbers for all keys.
     """
 
     __slots__ = ("_seed",)
 
-    def __init__(self, seed: int) -> None:
-        self._seed = mix(seed)
+    def __init__(self, seed: int, reseed: int = 0) -> None:
+        self._seed = mix(mix(seed) + reseed * _SALT) if reseed else mix(seed)
 
     def bits(self, purpose: int, source: int, target: int, time_us: int, salt: int = 0) -> int:
         """Return 64 random bits for this key."""

@@ -59,6 +59,7 @@ class Network:
     - ``timing``: the settings in ``TIMING`` that changed for all servers after the start.
     - ``overrides``: for single servers, the options and settings that differ from those of all servers.
     - ``server_variants``: for single servers, the bugs that they have instead of ``variants``.
+    - ``reseed``: the number of the last action ``reseed``, which changes all later random numbers, or 0.
     """
 
     quality: LinkQuality
@@ -70,6 +71,7 @@ class Network:
     timing: Mapping[str, SettingValue] = attrs.field(factory=dict)
     overrides: Mapping[int, Mapping[str, SettingValue]] = attrs.field(factory=dict)
     server_variants: Mapping[int, tuple[str, ...]] = attrs.field(factory=dict)
+    reseed: int = 0
 
     unknown = NOTHING
     """The names of fields that a recording does not contain. A simulation has all fields."""

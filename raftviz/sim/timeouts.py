@@ -41,6 +41,18 @@ class Timeouts:
         drawn = self._election_us[server](now_us, 0)
         return self._real_us(server, drawn) if self._has_wrong_clock else drawn
 
+    def redraw(self, host: Host, now_us: int) -> int:
+        """Return another random end for a running election timer, with the same start.
+
+        All ends after ``now_us`` are equally likely. If no such end is possible, return the present end.
+        """
+        server, start_us = host.id, host.timer_from_us
+        first_us = max(start_us + self.shortest_us[server], now_us + 1)
+        last_us = start_us + self._real_us(server, self._own[server].election_timeout_us[1])
+        if first_us > last_us:
+            return host.timer_us
+        return self._chance.between(first_us, last_us, Purpose.REDRAW, server, 0, now_us)
+
     def heard_recently(self, host: Host, now_us: int) -> bool:
         """Return whether a working leader set the timer less than the shortest election timeout ago."""
         return host.timer_by_leader and now_us - host.timer_from_us < self.shortest_us[host.id]
@@ -50,5 +62,8 @@ class Timeouts:
         duration_us, drift = self._own[server].real_us(duration_us), self._settings.drift
         if not drift:
             return duration_us
-        thousandth = self._chance.between(-1000, 1000, Purpose.DRIFT, server, 0, 0)
+        # The error belongs to the clock, so the action “reseed” does not change it.
+        thousandth = KeyedRandom(self._settings.seed).between(
+            -1000, 1000, Purpose.DRIFT, server, 0, 0
+        )
         return max(1, round(duration_us * (1 + drift * thousandth / 1000)))

@@ -103,7 +103,7 @@ class World(ClientSimulator):
         self.current_settings = self.settings
         """The settings of the simulation, with the options that were changed after the start."""
         self.flights = dict(state.flights)
-        self._chance = KeyedRandom(self.settings.seed)
+        self._chance = KeyedRandom(self.settings.seed, self.network.reseed)
         self._routes: dict[Link, Route] = {}
         self.update_rules()
         self._update_timing()
@@ -521,6 +521,9 @@ class World(ClientSimulator):
         before, self.network = self.network, after
         if after is not before:
             self._routes.clear()
+            if after.reseed != before.reseed:
+                self._chance = KeyedRandom(self.settings.seed, after.reseed)
+                self._update_timing()
             if after.changed_settings != before.changed_settings:
                 self.update_rules()
                 self._update_timing()

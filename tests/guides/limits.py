@@ -93,6 +93,12 @@ LIMITS = {
         "maximum size of the session or recording in a page": ("files.page_file.MAX_RUNS", "MiB"),
         "longest animation": ("ui.share.model.LONGEST_MS", "seconds"),
     },
+    "Limits of futures": {
+        "maximum number of runs": ("futures.question.MAX_RUNS", ""),
+        "longest duration of a future": ("futures.question.MAX_DURATION_US", "s"),
+        "maximum number of events in one future": ("futures.question.MAX_EVENTS", ""),
+        "highest seed": ("futures.question.MAX_SEED", ""),
+    },
     "Limits of lessons": {
         "maximum size of a lesson file": ("lessons.parser.MAX_SIZE", "bytes"),
         "maximum length of a title": ("lessons.outline._LONGEST_TITLE", "characters"),

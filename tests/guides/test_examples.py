@@ -37,6 +37,7 @@ OTHER_LANGUAGES = ("go", "java", "rust")
 PROGRAM = re.compile(r"^(python3 -m )?raftviz")
 
 SHORTER = {
+    "futures ": "--runs 5",
     "experiment failover": "--trials 1 --timeouts 150-300 --jobs 1",
     "--exhaustive": "--within 'servers=2 terms=1 commands=0 crashes=0'",
 }

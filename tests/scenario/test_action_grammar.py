@@ -57,6 +57,7 @@ STRATEGIES: dict[tuple[object, ...], st.SearchStrategy[object]] = {
     (fields.ClockSpeed,): st.integers(100, 100_000).map(lambda part: part / 10_000),
     (fields.Interval,): st.just(0) | st.integers(1_000, MAX_DURATION_US),
     (fields.Probability,): st.integers(0, 10**8).map(lambda part: part / 10**8),
+    (fields.SeedNumber, bool): st.tuples(st.integers(1, 10**12), st.booleans()),
     (fields.CommandText,): lines,
     (fields.RequestClient,): st.integers(1, 9),
     (fields.AnyClient,): st.integers(1, MOST_CLIENTS),

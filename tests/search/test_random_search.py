@@ -13,9 +13,10 @@ from raftviz.files.session_file import SessionLoader
 from raftviz.raft.variants import VARIANTS
 from raftviz.scenario.parser import parse_scenario
 from raftviz.scenario.runner import ScenarioRunner
+from raftviz.search.code_version import PACKAGES_OF_RUNS
 from raftviz.search.counterexample_session import BROKEN, WHOLE
 from raftviz.search.random.run_generator import generate_run, random_cluster
-from raftviz.search.random.search import APART, NONE_FOUND, PACKAGES_OF_RUNS, search_randomly
+from raftviz.search.random.search import APART, NONE_FOUND, search_randomly
 from raftviz.search.results import SEARCHING, SHRINKING, Finding
 from raftviz.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal, run_to_violation
 from raftviz.sim.actions.types import DisableVariant

@@ -225,6 +225,7 @@ _VALUES: dict[tuple[object, ...], Callable[[RandomSource, World], Any]] = {
     (fields.ClockSpeed,): lambda rng, _: rng.one_of((0.8, 1.0, 1.2)),
     (fields.Interval,): lambda rng, _: rng.one_of(REQUEST_INTERVALS_US),
     (fields.Probability,): lambda rng, _: rng.one_of(PROBABILITIES),
+    (fields.SeedNumber, bool): lambda rng, _: (rng.between(1, 1000), False),
     (fields.CommandText,): lambda rng, _: rng.one_of(("x=1", "y=2", "x=", "get x", "z=3", "what?")),
     (fields.RequestClient,): lambda rng, _: rng.between(1, 9),
     (fields.AnyClient,): lambda rng, world: rng.between(1, max(1, len(world.clients))),
@@ -238,6 +239,7 @@ KINDS: Kinds = (
         kind
         for kind in acts.ACTIONS
         if not issubclass(kind, acts.VariantAction | acts.TimingAction | acts.FinishApply)
+        and kind not in (acts.Reseed, acts.RedrawTimer)
     ),
     *(acts.Request, acts.Crash, acts.Timeout, acts.Partition, acts.Partition),
     *(acts.Drop, acts.Hold, acts.ChangeMembers, acts.TransferLeadership),

@@ -6,8 +6,6 @@ result. So a search has the same result on every computer, unless it reaches the
 
 import time
 from collections.abc import Callable, Iterator
-from functools import cache
-from hashlib import blake2b
 from itertools import chain, count, islice
 
 import attrs
@@ -15,14 +13,13 @@ import attrs
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
 from raftviz.raft.variants import VARIANTS
-from raftviz.resources import PACKAGE_FOLDER
+from raftviz.search.code_version import code_version, version_fault
 from raftviz.search.counterexample_session import finding_of
 from raftviz.search.random.run_generator import generate_run
 from raftviz.search.random.shrinker import Shrinker
 from raftviz.search.results import SHRINKING, Finding, Progress, Search
 from raftviz.search.run_plan import ANY_PROPERTY, Plan, SearchGoal, run_to_violation
 from raftviz.search.worker_pools import InlinePool, TaskDispatcher, WorkerPool, WorkerPoolError
-from raftviz.version import RELEASE
 
 NONE_FOUND = "No violation was found"
 
@@ -88,31 +85,10 @@ class SeedRangeResult:
     wrong: str = ""
 
 
-PACKAGES_OF_RUNS = ("raft", "sim", "checks", "search")
-"""The packages whose code determines the result of a run."""
-
-
-@cache
-def code_version() -> str:
-    """Return the release of raftviz with a hash of the code that determines the result of a run.
-
-    All workers must have the same version. Otherwise, the result would depend on the worker.
-    """
-    taken = blake2b(RELEASE.encode(), digest_size=8)
-    for package in PACKAGES_OF_RUNS:
-        for file in sorted((PACKAGE_FOLDER / package).rglob("*.py")):
-            taken.update(file.read_bytes())
-    return f"{RELEASE} ({taken.hexdigest()})"
-
-
 def search_seed_range(part: SeedRange) -> SeedRangeResult:
     """Simulate the runs of a task until one of them violates the property."""
-    if part.code_version != code_version():
-        return SeedRangeResult(
-            0,
-            wrong=f"a worker has raftviz {code_version()}, but this machine has {part.code_version}. "
-            "Install the same version everywhere.",
-        )
+    if fault := version_fault(part.code_version):
+        return SeedRangeResult(0, wrong=fault)
     for seed in range(part.first, part.first + part.runs):
         plan = generate_run(seed, part.goal)
         if plan is not None:

@@ -36,6 +36,7 @@ CommandText = Annotated[str, "command for the state machine"]
 RequestClient = Annotated[int, "client that sends a request"]
 AnyClient = Annotated[int, "client"]
 VariantName = Annotated[str, "deliberate bug"]
+SeedNumber = Annotated[int, "number that determines the random numbers"]
 OptionName = Annotated[str, "option of the cluster"]
 OptionValue = Annotated[bool | int | str, "value of an option"]
 

@@ -5,6 +5,7 @@ Most modules import this module as ``acts``, and write ``acts.Crash(1)``.
 
 from raftviz.sim.actions import (
     action,
+    chance,
     clients,
     cluster,
     disks,
@@ -66,10 +67,12 @@ SetClock = settings.SetClock
 VariantAction = variants.VariantAction
 EnableVariant = variants.EnableVariant
 DisableVariant = variants.DisableVariant
+Reseed = chance.Reseed
+RedrawTimer = chance.RedrawTimer
 
 ACTIONS: tuple[type[Action], ...] = tuple(
     kind
-    for module in (clients, servers, disks, network, messages, cluster, settings, variants)
+    for module in (clients, servers, disks, network, messages, cluster, settings, variants, chance)
     for kind in vars(module).values()
     if isinstance(kind, type) and kind.__module__ == module.__name__ and hasattr(kind, "word")
 )

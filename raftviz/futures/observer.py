@@ -1,0 +1,78 @@
+"""Read the events of one future, and note what its outcome needs."""
+
+from raftviz.compare.leaderless_time import has_working_leader
+from raftviz.futures.fate import new_entries
+from raftviz.futures.question import FollowedCommand, FollowedEntry
+from raftviz.raft.server import Candidate, Leader
+from raftviz.sim.actions.targets import leader_of
+from raftviz.sim.history import Record
+from raftviz.sim.host import Host
+from raftviz.sim.world import World
+
+
+class FutureObserver:
+    """Observes the leaders of a future, from the present state of ``world`` on.
+
+    It adds each new entry with the followed ``command`` to ``entries``.
+    """
+
+    def __init__(
+        self, world: World, command: FollowedCommand | None, entries: set[FollowedEntry]
+    ) -> None:
+        self._world = world
+        self._command = command
+        self.entries = entries
+        self.new_leader: int | None = None
+        self.terms = 0
+        self.loses_leader = False
+        self._old_leader = leader_of(world.hosts)
+        self._election_terms = {
+            host.server.current_term
+            for host in world.hosts.values()
+            if host.is_up and type(host.server.role) is Candidate
+        }
+        self._without_us = 0
+        self._without_since_us: int | None = None
+        self._note_leaders()
+
+    @property
+    def without_leader_us(self) -> int:
+        """The total time so far in which no leader could reach a majority."""
+        since_us = self._without_since_us
+        return self._without_us + (0 if since_us is None else self._world.time_us - since_us)
+
+    def read(self, record: Record) -> None:
+        """Note the newest event of the future."""
+        before, after = record.before, record.after
+        if after is before or type(after) is not Host or type(before) is not Host:
+            return
+        old, new = before.server, after.server
+        if self._command is not None and new.log is not old.log:
+            self.entries.update(new_entries(old.log, new.log, self._command))
+        role = type(new.role)
+        if role is not type(old.role) or new.current_term != old.current_term:
+            if role is Candidate:
+                self._election_terms.add(new.current_term)
+            elif role is Leader:
+                self._note_election(new.id, new.current_term)
+            if type(old.role) is Leader and self._old_leader and self._old_leader.id == new.id:
+                self.loses_leader = True
+            if Leader in (role, type(old.role)):
+                self._note_leaders()
+        if after.status is not before.status or (
+            role is Leader and new.log.configurations is not old.log.configurations
+        ):
+            self._note_leaders()
+
+    def _note_election(self, server: int, term: int) -> None:
+        if self.new_leader is None:
+            self.new_leader = server
+            self.terms = 1 + sum(earlier < term for earlier in self._election_terms)
+        if self._old_leader is not None and term >= self._old_leader.server.current_term:
+            self.loses_leader = True
+
+    def _note_leaders(self) -> None:
+        world = self._world
+        self._without_us = self.without_leader_us
+        has_leader = has_working_leader(world.hosts.values(), world.network, world.cluster)
+        self._without_since_us = None if has_leader else world.time_us
