@@ -14,6 +14,7 @@ from raftviz.checks.check_table import CLIENT_CHECKS, checks_for
 from raftviz.checks.client_operations import note_if_checkable
 from raftviz.checks.clients import note_request
 from raftviz.checks.event_changes import note_changes
+from raftviz.checks.lost_data import with_disk_blame
 from raftviz.checks.properties import FIGURE_3, Property, Violation
 from raftviz.sim.client import Client
 from raftviz.sim.events import Delivered
@@ -110,12 +111,18 @@ class Checker:
                     facts.branch.number,
                     number,
                     record.time_us,
-                    broken.explanation,
+                    self._explanation(broken, facts, number),
                     broken.servers,
                     broken.earlier if broken.earlier < number else -1,
                     broken.index,
                 )
             )
+
+    def _explanation(self, broken: Breach, facts: BranchFacts, number: int) -> str:
+        history = self.history
+        has_bug = bool(history.own_rules or history.network_at(facts.branch, number).variants)
+        hosts = facts.hosts.values()
+        return with_disk_blame(broken.explanation, hosts, history.naming, has_bug=has_bug)
 
     def violations_at(self, branch: Branch, count: int) -> list[Violation]:
         """Return the violations among the first ``count`` events of ``branch``."""

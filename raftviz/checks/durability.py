@@ -179,7 +179,10 @@ def lost_entries_advice(leader: int, follower: int, naming: Naming) -> str:
 
 
 def _holds_acknowledged(leader: Server, match: int, host: Host) -> bool:
-    return "durable" in host.unknown or has_confirmed_entries(leader, match, host.disk.durable)
+    # After a disk has lost data, the leader's match index is too high until the next rejection.
+    if "durable" in host.unknown or host.disk.lost_by:
+        return True
+    return has_confirmed_entries(leader, match, host.disk.durable)
 
 
 def has_confirmed_entries(leader: Server, match: int, follower: Persistent | Server) -> bool:

@@ -50,6 +50,8 @@ ANSWERED = 1 << 16
 def note_changes(context: CheckContext) -> int:
     """Store which entries an event committed or applied. Return the bits for everything that it changed."""
     before, after, record = context.before, context.after, context.record
+    if after.disk.lost_by and before.status is after.status is CRASHED:
+        return 0  # the loss of data is no violation, only its effects are
     changes = 0
     if context.new is not context.old:
         changes = _changes_in_memory(context)

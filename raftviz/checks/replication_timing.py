@@ -173,7 +173,8 @@ def bounded_messages(context: CheckContext) -> Breach | None:
         return None
     leader, follower, answer = context.new.id, event.flight.source, event.flight.message
     place = _place_of_request(context, follower)
-    if place is None or event.flight.unknown:
+    # The leader believes each rejection of a follower whose disk has lost data, even a duplicate.
+    if place is None or event.flight.unknown or context.facts.hosts[follower].disk.lost_by:
         return None
     recent, key, heartbeat = context.facts.recent, ("answers", leader), context.after.timer_cause
     since, acted_on = recent.get(key, (-1, {}))

@@ -128,7 +128,7 @@ def replay_decision(moment: Moment) -> DecisionReplay | None:
         return None  # another program can be in a state that this algorithm never has
 
 
-def _inputs(moment: Moment, record: Record, before: Host, after: Host) -> Iterator[inputs.Input]:  # noqa: C901 - one case for each input
+def _inputs(moment: Moment, record: Record, before: Host, after: Host) -> Iterator[inputs.Input]:
     """Yield the input that the server received in an event. If a recording leaves it open, yield each."""
     match record.event:
         case Delivered(flight=flight, waits=False) if not flight.unknown:
@@ -147,12 +147,20 @@ def _inputs(moment: Moment, record: Record, before: Host, after: Host) -> Iterat
             yield inputs.TimerFired(early=True)
         case Acted(act=acts.Compact()):
             yield inputs.Compact()
-        case Acted(act=acts.ChangeMembers(voters=voters)) if record.because:
-            state = moment.history.state_at(moment.branch, moment.count - 1)
-            yield inputs.ChangeMembers(tuple(resolve(state, voter) for voter in voters))
-        case Acted(act=acts.TransferLeadership(target=target)) if record.because:
-            state = moment.history.state_at(moment.branch, moment.count - 1)
-            yield inputs.TransferLeadership(resolve(state, target))
+        case Acted(
+            act=acts.ChangeMembers() | acts.SetLearners() | acts.TransferLeadership() as act
+        ) if record.because:
+            yield _request_to_leader(moment, act)
+
+
+def _request_to_leader(moment: Moment, act: acts.Action) -> inputs.Input:
+    state = moment.history.state_at(moment.branch, moment.count - 1)
+    servers = tuple(resolve(state, target) for target in act.targets)
+    if isinstance(act, acts.ChangeMembers):
+        return inputs.ChangeMembers(servers)
+    if isinstance(act, acts.SetLearners):
+        return inputs.ChangeLearners(servers)
+    return inputs.TransferLeadership(servers[0])
 
 
 def _heard_recently(moment: Moment, record: Record, host: Host, flight: Flight) -> tuple[bool, ...]:

@@ -48,7 +48,7 @@ _RESULTS = {
         ("accepts", why.STORE_ENTRIES, why.REPLACE_ENTRIES, why.DELETE_ENTRIES),
         ("rejects", why.REJECT_STALE_LEADER, why.REJECT_MISSING, why.REJECT_MISMATCH, why.REJECT_COMMITTED),
         ("rejects, because it leads this term", why.REJECT_SECOND_LEADER),
-        ("goes back to #{index}", why.BACK_OFF),
+        ("goes back to #{index}", why.BACK_OFF, extensions.RESEND_LOST_ENTRIES),
         ("commits nothing new", why.COUNT_COPY, why.HOLD_COMMIT),
         ("commits up to #{index}", why.LEADER_COMMITS, why.FOLLOWER_COMMITS),
         ("ignores it", why.IGNORE_STALE_RESPONSE, why.IGNORE_REJECTION, extensions.IGNORE_VOTE_REQUEST),

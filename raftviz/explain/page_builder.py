@@ -236,7 +236,8 @@ def _has_lost_entries(
     leader = history.host_at(branch, leader_id, count).server
     follower = history.host_at(branch, follower_id, count)
     match = leader.role.match_index.get(follower_id, 0) if isinstance(leader.role, Leader) else 0
-    if not match or "log" in follower.unknown:
+    # The leader does repair a follower whose disk a user has wiped or restored.
+    if not match or "log" in follower.unknown or follower.disk.lost_by:
         return False
     if has_confirmed_entries(leader, match, follower.server):
         return False

@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Mapping
 
 from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import frequent_value, value
-from raftviz.raft.inputs import ChangeMembers, Input, Received
+from raftviz.raft.inputs import ChangeLearners, ChangeMembers, Input, Received
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.plurals import counted
@@ -326,7 +326,9 @@ class RulePhrases:
         else:
             text = "all changes of members are committed"
         # A leader asks this after each event. It matters if a user has asked for a change.
-        is_asked = isinstance(self.happened, ChangeMembers) and log is self.server.log
+        is_asked = (
+            isinstance(self.happened, ChangeMembers | ChangeLearners) and log is self.server.log
+        )
         return StepPhrase(text, result, is_detail=not is_asked)
 
     def next_configuration(

@@ -35,7 +35,19 @@ _VISIBLE_IN_STATE = frozenset(
 )
 """The actions that are judged by their effect. So a student can correct a mistake, such as a crash."""
 
-_LASTING = frozenset({"members", "requests", "compact", "fail-apply", "fail-write"})
+_LASTING = frozenset(
+    {
+        "members",
+        "learners",
+        "backup",
+        "wipe",
+        "restore-backup",
+        "requests",
+        "compact",
+        "fail-apply",
+        "fail-write",
+    }
+)
 """The actions that also matter in later steps, although ``Situation.setup`` does not show them."""
 
 

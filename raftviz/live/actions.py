@@ -17,7 +17,13 @@ NETWORK_ACTIONS = (acts.Partition, acts.Heal, acts.Cut, acts.Restore, acts.SetLa
 CLIENT_ACTIONS = (acts.Request, acts.SetRequests)
 """Actions that let clients send requests."""
 
-ALGORITHM_ACTIONS = (acts.Timeout, acts.Compact, acts.ChangeMembers, acts.TransferLeadership)
+ALGORITHM_ACTIONS = (
+    acts.Timeout,
+    acts.Compact,
+    acts.ChangeMembers,
+    acts.SetLearners,
+    acts.TransferLeadership,
+)
 """Actions that are inputs of the Raft algorithm."""
 
 POSSIBLE_ACTIONS = (*PROCESS_ACTIONS, *NETWORK_ACTIONS, *CLIENT_ACTIONS, *ALGORITHM_ACTIONS)
@@ -36,6 +42,8 @@ def input_of(act: acts.Action) -> inputs.Input:
             return inputs.Compact()
         case acts.ChangeMembers(voters=voters):
             return inputs.ChangeMembers(tuple(int(voter) for voter in voters))
+        case acts.SetLearners(learners=learners):
+            return inputs.ChangeLearners(tuple(int(learner) for learner in learners))
         case acts.TransferLeadership(target=target):
             return inputs.TransferLeadership(int(target))
     raise ValueError("the Raft algorithm has no input for this action")

@@ -165,7 +165,7 @@ class BackgroundCluster:
                 self._cluster.resume(int(server))
             case acts.Timeout(target=server) | acts.Compact(target=server):
                 self._ask(int(server), act)
-            case acts.ChangeMembers() | acts.TransferLeadership():
+            case acts.ChangeMembers() | acts.SetLearners() | acts.TransferLeadership():
                 self._ask(leader, act)
             case acts.Request(command=command):
                 self._tell_clients(command)

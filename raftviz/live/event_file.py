@@ -190,6 +190,14 @@ def fingerprint(server: Server) -> dict[str, int]:
     If the history of a cluster is correct, its last state has the same numbers as the process.
     """
     log = server.log
+    entries = [
+        (
+            entry
+            if entry.configuration is None
+            else msgspec.structs.asdict(entry) | {"configuration": _summarized(entry.configuration)}
+        )
+        for entry in log
+    ]
     return {
         "current_term": server.current_term,
         "voted_for": server.voted_for,
@@ -197,9 +205,17 @@ def fingerprint(server: Server) -> dict[str, int]:
         "last_applied": server.last_applied,
         "snapshot_index": log.snapshot_index,
         "last_index": log.last_index,
-        "log": crc32(_encode((log.snapshot_term, tuple(log), log.configuration))),
+        "log": crc32(_encode((log.snapshot_term, entries, _summarized(log.configuration)))),
         "state machine": crc32(server.replica.to_text().encode()),
     }
+
+
+def _summarized(members: Configuration | None) -> object:
+    """Return the members for a checksum. Stored checksums lack the fields of permanent learners if it has none."""
+    if members is None or members.permanent:
+        return members
+    fields = msgspec.to_builtins(members)
+    return {name: it for name, it in fields.items() if name not in ("permanent", "promoted")}
 
 
 class EventReader:

@@ -302,7 +302,8 @@ class ServerProcess:
             "members": members.text,
             "members_change": bool(
                 members.outgoing
-                or members.learners
+                or members.learners != members.permanent
+                or members.promoted
                 or (changes and changes[-1][0] > server.commit_index)
             ),
             "rejected": self._rejected,

@@ -92,6 +92,8 @@ def step(cluster: Cluster, server: Server, happened: inputs.Input) -> Transition
             transition = compact(cluster, server, happened.through)
         case inputs.ChangeMembers():
             transition = membership.change_members(cluster, server, happened.voters)
+        case inputs.ChangeLearners():
+            transition = membership.change_learners(cluster, server, happened.learners)
         case _:
             transition = leadership_transfer.transfer_leadership(cluster, server, happened.target)
     return transition if transition.server is server else _finished(cluster, server, transition)

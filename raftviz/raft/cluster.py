@@ -107,6 +107,9 @@ class Cluster:
     ``snapshot_is_due`` decides when a server takes a snapshot. Real clusters use another function.
 
     If ``applies_later`` is true, a server applies committed entries only after the input ``ApplyDue``.
+
+    ``lost_data`` contains the servers whose disks an administrator has wiped or replaced by a backup. If
+    one of them rejects entries that it has confirmed before, the leader sends these entries again.
     """
 
     configuration: Configuration
@@ -116,6 +119,7 @@ class Cluster:
     lease_beats: int = 2
     snapshot_is_due: Callable[[int, Server], bool] = snapshot_is_due
     applies_later: bool = False
+    lost_data: frozenset[int] = frozenset()
 
     @classmethod
     def of_size(cls, size: int, options: Options | None = None, rules: Rules = RULES) -> "Cluster":

@@ -73,7 +73,7 @@ def _without_election(server: Server, asked_by: int) -> Transition:
 def voters_to_ask(cluster: Cluster, server: Server) -> tuple[int, ...]:
     """Return the other servers that can vote, according to the latest configuration in the server's log."""
     configuration = cluster.configuration_of(server)
-    if not configuration.learners:
+    if not configuration.learners and not configuration.permanent:
         return cluster.others(server)
     return tuple(other for other in cluster.others(server) if configuration.has_vote(other))
 

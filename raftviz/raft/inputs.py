@@ -72,6 +72,13 @@ class ChangeMembers:
 
 
 @value
+class ChangeLearners:
+    """A user chooses the servers that receive the log and stay without a vote."""
+
+    learners: tuple[int, ...]
+
+
+@value
 class TransferLeadership:
     """A user asks the leader to make another server the leader (dissertation §3.10)."""
 
@@ -86,5 +93,6 @@ Input = (
     | ApplyDue
     | Compact
     | ChangeMembers
+    | ChangeLearners
     | TransferLeadership
 )

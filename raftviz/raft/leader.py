@@ -7,7 +7,7 @@ import attrs
 from raftviz.raft import reasons as why
 from raftviz.raft.apply import apply_committed
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.extensions.reasons import IGNORE_REMOVED
+from raftviz.raft.extensions.reasons import IGNORE_REMOVED, RESEND_LOST_ENTRIES
 from raftviz.raft.immutable import replace
 from raftviz.raft.inputs import Persisted
 from raftviz.raft.log import Entry, Log
@@ -229,6 +229,8 @@ def backtrack_next_index(
     cluster: Cluster, server: Server, role: Leader, follower: int, response: AppendEntriesResponse
 ) -> Transition:
     """After a rejection, decrease the follower's next index, and send earlier entries (§5.3)."""
+    if follower in cluster.lost_data and 0 < response.conflict_index <= role.match_index[follower]:
+        return forget_match_index(cluster, server, role, follower, response)
     first = _next_try(cluster, server.log, role, follower, response)
     if first >= role.next_index[follower]:
         # This rejection is a duplicate or belongs to an older request. If the leader sent a new
@@ -242,6 +244,25 @@ def backtrack_next_index(
     role = replace(role, next_index=next_index, flow={**role.flow, follower: PROBING})
     server, messages = send_to(cluster, server.with_role(role), (follower,), heartbeat=True)
     because = explain(why.BACK_OFF, server.id, other=follower, index=first)
+    return Transition(server, because, messages)
+
+
+def forget_match_index(
+    cluster: Cluster, server: Server, role: Leader, follower: int, refusal: AppendEntriesResponse
+) -> Transition:
+    """Send entries again that a follower had confirmed before its disk lost data.
+
+    The rejection may only be late. That is harmless, because a low match index only delays commits.
+    """
+    first = min(refusal.conflict_index, server.log.last_index + 1)
+    forgotten = replace(
+        role,
+        next_index={**role.next_index, follower: first},
+        match_index={**role.match_index, follower: 0},
+        flow={**role.flow, follower: PROBING},
+    )
+    server, messages = send_to(cluster, server.with_role(forgotten), (follower,), heartbeat=True)
+    because = explain(RESEND_LOST_ENTRIES, server.id, other=follower, index=first)
     return Transition(server, because, messages)
 
 
@@ -324,6 +345,8 @@ def advance_commit_index(
         server, answers = apply_committed(cluster, server, commit_index)
         messages += answers
         holders = frozenset([s for s, match in role.match_index.items() if match >= commit_index])
+        if configuration.permanent:
+            holders = frozenset(filter(configuration.has_vote, holders))
         entry_term = log.term_at(commit_index) or 0
         values = {"index": commit_index, "term": term, "holders": holders}
         # If a bug is enabled, the leader can commit entries that are not safe.

@@ -225,9 +225,17 @@ def _effect_of_repetition(values: Values) -> str:
 
 
 @_phrase
+def _disk_content(values: Values) -> str:
+    last = values["last_index"]
+    return f"term {values['term']} and {entries_text(1, last) if last else 'an empty log'}"
+
+
+@_phrase
 def _why_not_next(values: Values) -> str:
     if values["other"] == values["me"]:
         return "it was already the leader"
+    if values.get("is_learner"):
+        return f"{values.name('other')} was a learner, which has no vote and cannot be elected"
     return f"{values.name('other')} was not a voting member of the cluster"
 
 

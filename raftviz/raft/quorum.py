@@ -19,24 +19,37 @@ class Configuration:
       then need a majority of the old voters and a majority of the new voters (§6; dissertation §4.3).
     - ``learners``: servers that receive all entries but cannot vote (dissertation §4.2.1).
     - ``leaving``: the voters that leave the cluster when the learners get the right to vote.
+    - ``permanent``: the servers that stay learners until a user promotes them. A previous voter is added
+      to ``learners`` only after the removal of its vote is committed. Until then, the cluster may need it
+      as a candidate (dissertation §4.2.2).
+    - ``promoted``: the permanent learners that get the right to vote when they have caught up.
     """
 
     voters: tuple[int, ...]
     outgoing: tuple[int, ...] = ()
     learners: tuple[int, ...] = ()
     leaving: tuple[int, ...] = ()
+    permanent: tuple[int, ...] = ()
+    promoted: tuple[int, ...] = ()
 
     @property
     def members(self) -> tuple[int, ...]:
         """All servers that receive log entries, including those that cannot vote, in ascending order."""
-        if not self.outgoing and not self.learners:
+        if not self.outgoing and not self.learners and not self.permanent:
             return self.voters
-        return tuple(sorted({*self.voters, *self.outgoing, *self.learners}))
+        return tuple(sorted({*self.voters, *self.outgoing, *self.learners, *self.permanent}))
+
+    @property
+    def joining(self) -> tuple[int, ...]:
+        """The learners that get the right to vote when they have caught up, in ascending order."""
+        if not self.permanent:
+            return self.learners
+        return tuple(sorted({*self.learners} - {*self.permanent} | {*self.promoted}))
 
     @property
     def next_voters(self) -> tuple[int, ...]:
         """The voters after the current membership change, in ascending order."""
-        return tuple(sorted({*self.voters, *self.learners} - {*self.leaving}))
+        return tuple(sorted({*self.voters, *self.joining} - {*self.leaving}))
 
     def has_vote(self, server: int) -> bool:
         """Return whether this server can vote."""
@@ -53,7 +66,8 @@ class Configuration:
         text = " ".join(map(name, self.voters))
         if self.outgoing:
             text = f"{' '.join(map(name, self.outgoing))} → {text}"
-        return f"{text} + learner {' '.join(map(name, self.learners))}" if self.learners else text
+        learners = [server for server in self.members if not self.has_vote(server)]
+        return f"{text} + learner {' '.join(map(name, learners))}" if learners else text
 
 
 def majority(size: int) -> int:

@@ -141,7 +141,7 @@ def _at(fields: list[Json], at: int, read: Callable[[Json], T]) -> T:
 
 # Write and read the members of a cluster, such as {"voters": ["S1", "S2"], "learners": ["S3"]}
 
-MEMBERS = ("voters", "outgoing", "learners", "leaving")
+MEMBERS = ("voters", "outgoing", "learners", "leaving", "permanent", "promoted")
 """The keys in the JSON data of a cluster's members. If a group is empty, its key is left out."""
 
 

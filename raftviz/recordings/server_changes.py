@@ -23,6 +23,7 @@ from raftviz.recordings.json_validation import InvalidValue, Json, get, inside, 
 from raftviz.recordings.log_changes import ReadLog, decode_log_changes, encode_log_changes
 from raftviz.recordings.schema import ROLES, STATUSES
 from raftviz.recordings.server_builder import NO_TIMER, DecodeContext, HostBuilder
+from raftviz.sim.actions.types import RestoreBackup, Wipe
 from raftviz.sim.host import Disk, Host, PendingApply, Status
 from raftviz.sim.network import Flight
 from raftviz.sim.partial_state import OF_HOST, OF_ROLES, PartlyKnownHost
@@ -181,6 +182,7 @@ _CONVERTERS = {
             cause=convert.plain(lambda value: valid.integer(value, -1)),
         )
     ),
+    "lost_by": convert.plain(valid.one_of(Wipe.word, RestoreBackup.word)),
     "refuses": convert.plain(valid.sentence),
 }
 """The converters of fields whose type does not determine the format."""
@@ -231,6 +233,7 @@ _LAST = {
     "durable": FieldFormat(
         "durable", storage.read_durable, storage.write_durable, "durable", roles.Persistent()
     ),
+    "backup": FieldFormat("backup", storage.read_backup, storage.write_backup),
     "writes": FieldFormat("writes", storage.read_writes, storage.write_writes),
     "image": FieldFormat("image", storage.read_image),
     "timer": FieldFormat("timer", _read_timer, _write_timer, "timer", NO_TIMER),

@@ -158,6 +158,16 @@ def write_durable(durable: Persistent, _: object, draft: HostBuilder) -> Json:
     return _write_persistent(durable, draft)
 
 
+def read_backup(value: Json, _: object, draft: HostBuilder) -> Persistent:
+    """Read the backup of the server's disk."""
+    return _read_persistent(draft, value)
+
+
+def write_backup(backup: Persistent, _: object, draft: HostBuilder) -> Json:
+    """Convert the backup of the server's disk to JSON data."""
+    return _write_persistent(backup, draft)
+
+
 def _read_persistent(draft: HostBuilder, value: Json) -> Persistent:
     """Read a state that is on the disk, or that is being written to the disk.
 

@@ -134,9 +134,10 @@ GLOSSARY: tuple[Entry, ...] = (
     ),
     Entry(
         "durable",
-        "Written to disk, so that the data is still there after a [crash].",
+        "Written to disk, so that the data is still there after a [crash]. Raft assumes that a disk never "
+        "loses such data (stable storage).",
         "Figure 2",
-        ("persistent", "on disk"),
+        ("persistent", "on disk", "stable storage"),
     ),
     Entry(
         "election",
@@ -210,8 +211,8 @@ GLOSSARY: tuple[Entry, ...] = (
     ),
     Entry(
         "learner",
-        "A [server] that receives all [entries], but has no [vote] yet. A new server is a learner until "
-        "it has caught up with the [leader].",
+        "A [server] that receives all [entries], but has no [vote]. A new server is a learner until "
+        "it has caught up with the [leader]. A server can also stay a learner, as an extra copy of the data.",
         "§4.2.1 of the dissertation",
     ),
     Entry(

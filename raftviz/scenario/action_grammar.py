@@ -225,6 +225,14 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     (fields.Targets,): FieldSyntax(
         "SERVERS", "S1 S2 S3 S4", _read_members, targets_text, _servers_words, names_servers=True
     ),
+    (fields.Learners,): FieldSyntax(
+        "SERVERS   (or none)",
+        "S4 S5",
+        lambda line: () if line.accept("none") or line.accept("off") else _read_members(line),
+        lambda learners: targets_text(learners) or "none",
+        lambda learners, naming: _servers_words(learners, naming) if learners else "none",
+        names_servers=True,
+    ),
     (Target, Target, bool): FieldSyntax(
         "SERVER -> SERVER   (or <-> for both directions)",
         "S1 -> S2",

@@ -247,7 +247,9 @@ class LiveSession(Session):
             raise ActionError("the clients of a real cluster find the leader themselves")
         state = self.moment.state
         leader = leader_of(state.hosts)
-        if leader is None and isinstance(act, acts.ChangeMembers | acts.TransferLeadership):
+        if leader is None and isinstance(
+            act, acts.ChangeMembers | acts.SetLearners | acts.TransferLeadership
+        ):
             raise ActionError("the cluster has no leader now")
         try:
             resolved = act.with_targets(lambda target: resolve(state, target))

@@ -95,12 +95,14 @@ def decode_disk(image: bytes, blank: Replica) -> Persistent:
 def _members(configuration: Configuration | None) -> list[object]:
     """Return the server numbers in a configuration. If there is no configuration, return [].
 
-    Omit the list of leaving voters if it is empty.
+    After the learners, omit the empty lists at the end.
     """
     if configuration is None:
         return []
-    leaving = [configuration.leaving] if configuration.leaving else []
-    return [configuration.voters, configuration.outgoing, configuration.learners, *leaving]
+    rare = [configuration.leaving, configuration.permanent, configuration.promoted]
+    while rare and not rare[-1]:
+        rare.pop()
+    return [configuration.voters, configuration.outgoing, configuration.learners, *rare]
 
 
 def _configuration(members: list[list[int]]) -> Configuration | None:

@@ -121,6 +121,34 @@ RESUME = Reason(
 
 # Disks
 
+WIPE = Reason(
+    "disk_wiped",
+    "Figure 2, dissertation §3.8",
+    "The disk of {me} was wiped, so {me} lost its term, its vote and its log. Raft assumes that a disk keeps "
+    "its data. Now {me} can vote twice in a term, and committed entries can be lost.",
+    rule="stable-storage",
+    notable=True,
+    exception="The disk of {me} was wiped, but {me} had not stored any data on it.",
+    fact="The disk of {me} was wiped.",
+)
+RESTORE_BACKUP = Reason(
+    "backup_restored",
+    "Figure 2, dissertation §3.8",
+    "The disk of {me} was replaced by an old backup, so {me} lost all newer data. The backup has "
+    "{disk_content}. Raft assumes that a disk keeps its data. Now {me} can vote twice in a term, and "
+    "committed entries can be lost.",
+    rule="stable-storage",
+    notable=True,
+    exception="The disk of {me} was replaced by its backup. No data was lost, because {me} had written "
+    "nothing since the backup.",
+    fact="The disk of {me} was replaced by its backup.",
+)
+BACKUP = Reason(
+    "backup_created",
+    "dissertation §3.8",
+    "The disk of {me} was copied to a backup, which has {disk_content}.",
+    rule="stable-storage",
+)
 DAMAGE = Reason(
     "disk_corrupted",
     "Figure 2",

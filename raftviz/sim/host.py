@@ -1,5 +1,6 @@
 """The simulated machine of a server: its status, timer and disk."""
 
+from collections.abc import Iterable
 from enum import Enum
 from typing import Any
 
@@ -51,6 +52,9 @@ class Disk:
     - ``bad_bits``: the positions of damaged bits. The server detects them when it starts again.
     - ``full``: whether the disk has no free space, so that all writes wait.
     - ``fails``: whether the next write will fail. The server then repeats this write.
+    - ``backup``: a copy of earlier data, which a user can restore, or None.
+    - ``lost_by``: the last action that deleted written data, such as ``wipe``, or "". Raft assumes that
+      this never happens.
     """
 
     durable: Persistent
@@ -59,6 +63,8 @@ class Disk:
     bad_bits: tuple[int, ...] = ()
     full: bool = False
     fails: bool = False
+    backup: Persistent | None = None
+    lost_by: str = ""
 
 
 @frequent_value
@@ -116,5 +122,10 @@ def host_after_crash(host: Host, blank: Replica, torn: bytes = b"") -> Host:
     write.
     """
     durable = host.disk.durable
-    disk = Disk(durable, torn=torn, bad_bits=host.disk.bad_bits, full=host.disk.full)
+    disk = replace(host.disk, writes=(), torn=torn, fails=False)
     return Host(server_after_restart(host.id, durable, blank), disk, Status.CRASHED)
+
+
+def servers_with_lost_data(hosts: Iterable[Host]) -> frozenset[int]:
+    """Return the servers whose disks have lost written data, because a user wiped or restored them."""
+    return frozenset([host.id for host in hosts if host.disk.lost_by])

@@ -93,7 +93,7 @@ def role_in_cluster(host: Host, configuration: Configuration) -> ClusterRole:
     server = host.server
     if not isinstance(server.role, Follower) or configuration.has_vote(server.id):
         return cast("ClusterRole", role_name(server))
-    return "learner" if server.id in configuration.learners else "not a member"
+    return "learner" if server.id in configuration.members else "not a member"
 
 
 def has_lease(host: Host, options: Options) -> bool:

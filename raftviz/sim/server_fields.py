@@ -13,7 +13,7 @@ import attrs
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.immutable import value
-from raftviz.raft.server import FollowerRead, role_name
+from raftviz.raft.server import FollowerRead, Persistent, role_name
 from raftviz.sim.history import Part
 from raftviz.sim.network import SettingValue
 from raftviz.sim.server_settings import setting_words
@@ -93,6 +93,12 @@ def _settings_text(changes: Mapping[str, SettingValue], _: Naming) -> str:
 def _overrides_text(overrides: Mapping[int, Mapping[str, SettingValue]], naming: Naming) -> str:
     parts = (f"{_settings_text(own, naming)} for {naming.name(n)}" for n, own in overrides.items())
     return "; ".join(parts) or "none"
+
+
+def _backup_text(backup: Persistent | None, _: Naming) -> str:
+    if backup is None:
+        return "none"
+    return f"term {backup.current_term}, last entry {backup.log.last_index}"
 
 
 def _by_name(*fields: PartField) -> dict[str, PartField]:
@@ -183,6 +189,18 @@ SERVER_FIELDS = _by_name(
     ),
     PartField(
         "disk.bad_bits", "damaged bits on disk", about="the positions of damaged bits on the disk"
+    ),
+    PartField(
+        "disk.backup",
+        text=_backup_text,
+        shown=True,
+        about="the copy of the disk that the action “backup” has made",
+    ),
+    PartField(
+        "disk.lost_by",
+        "disk lost data by",
+        shown=True,
+        about="“wipe” or “restore-backup”, if this action has deleted data from the disk",
     ),
     PartField(
         "backlog",

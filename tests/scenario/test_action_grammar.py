@@ -40,6 +40,7 @@ sides = st.lists(targets, min_size=1, max_size=6, unique=True).flatmap(
 STRATEGIES: dict[tuple[object, ...], st.SearchStrategy[object]] = {
     (Target,): targets,
     (fields.Targets,): st.lists(targets, min_size=1, max_size=9, unique=True).map(tuple),
+    (fields.Learners,): st.lists(targets, max_size=9, unique=True).map(tuple),
     (Target, Target, bool): st.tuples(targets, targets, st.booleans()),
     (fields.Link,): st.tuples(targets, targets),
     (fields.Groups, bool): sides.flatmap(

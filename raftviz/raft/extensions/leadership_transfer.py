@@ -25,8 +25,10 @@ def transfer_leadership(cluster: Cluster, server: Server, target: int) -> Transi
     role = server.role
     if not isinstance(role, Leader):
         return without_messages(server, why.TRANSFER_WITHOUT_LEADER, other=target)
-    if target == server.id or not cluster.configuration_of(server).has_vote(target):
-        return without_messages(server, why.TRANSFER_REFUSED, other=target)
+    members = cluster.configuration_of(server)
+    if target == server.id or not members.has_vote(target):
+        values = {"is_learner": 1} if target in members.permanent else {}
+        return without_messages(server, why.TRANSFER_REFUSED, other=target, **values)
     pending = role.tasks.transfer
     # The same leadership transfer is already in progress. Do not extend its time limit.
     if pending is not None and pending.target == target:

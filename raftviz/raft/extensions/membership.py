@@ -29,9 +29,50 @@ or too slow.
 
 def change_members(cluster: Cluster, server: Server, voters: tuple[int, ...]) -> Transition:
     """Start a membership change. After the change, the servers in ``voters`` can vote."""
+    if (refusal := _refusal(cluster, server)) is not None:
+        return refusal
     voters = tuple(sorted({*voters}))
-    role, current = server.role, cluster.configuration_of(server)
-    leader = server.leader_id
+    role, current = server.as_leader, cluster.configuration_of(server)
+    joining = {*voters} - {*current.voters}
+    if not joining:
+        if {*voters} == {*current.voters} and not current.joining:
+            return without_messages(server, why.NOTHING_TO_CHANGE, leader=server.id)
+        if role.tasks.change is not None:
+            # Cancel the previous membership change. Otherwise, the servers that it adds would later
+            # get the right to vote.
+            server = server.with_tasks(attrs.evolve(role.tasks, change=None))
+        return _append(cluster, server, _next_configuration(cluster, current, voters))
+    change = MembersChange(voters, 1, server.log.last_index + 1, role.tasks.beats)
+    server = server.with_tasks(attrs.evolve(role.tasks, change=change))
+    catching_up = Configuration(
+        current.voters,
+        learners=tuple(sorted({*joining, *current.permanent} - {*current.voters})),
+        leaving=tuple(sorted({*current.voters} - {*voters})),
+        permanent=current.permanent,
+        promoted=tuple(sorted(joining & {*current.permanent})),
+    )
+    return _append(cluster, server, catching_up)
+
+
+def change_learners(cluster: Cluster, server: Server, learners: tuple[int, ...]) -> Transition:
+    """Make exactly these servers the permanent learners. Voters among them lose their vote."""
+    if (refusal := _refusal(cluster, server)) is not None:
+        return refusal
+    learners, current = tuple(sorted({*learners})), cluster.configuration_of(server)
+    voters = tuple(voter for voter in current.voters if voter not in learners)
+    if current.joining or current.outgoing:
+        return without_messages(server, why.LEARNERS_DURING_CHANGE)
+    if not voters:
+        return without_messages(server, why.NO_VOTER_LEFT)
+    if learners == current.permanent:
+        return without_messages(server, why.LEARNERS_UNCHANGED)
+    wanted = attrs.evolve(current, permanent=learners)
+    return _append(cluster, server, _next_configuration(cluster, wanted, voters))
+
+
+def _refusal(cluster: Cluster, server: Server) -> Transition | None:
+    """Return why a server cannot start a change of the members now, or None if it can."""
+    role, leader = server.role, server.leader_id
     if not isinstance(role, Leader):
         return without_messages(server, why.CHANGE_WITHOUT_LEADER, leader=leader)
     if role.tasks.transfer is not None:
@@ -41,19 +82,19 @@ def change_members(cluster: Cluster, server: Server, voters: tuple[int, ...]) ->
         committed_term = server.log.term_at(server.commit_index)
         values = {"term": server.current_term, "committed_term": committed_term}
         return without_messages(server, why.CHANGE_TOO_EARLY, leader=leader, **values)
-    joining = tuple(sorted({*voters} - {*current.voters}))
-    if not joining:
-        if {*voters} == {*current.voters} and not current.learners:
-            return without_messages(server, why.NOTHING_TO_CHANGE, leader=leader)
-        if role.tasks.change is not None:
-            # Cancel the previous membership change. Otherwise, the servers that it adds would later
-            # get the right to vote.
-            server = server.with_tasks(attrs.evolve(role.tasks, change=None))
-        return _append(cluster, server, cluster.rules.next_configuration(current, voters))
-    change = MembersChange(voters, 1, server.log.last_index + 1, role.tasks.beats)
-    server = server.with_tasks(attrs.evolve(role.tasks, change=change))
-    leaving = tuple(sorted({*current.voters} - {*voters}))
-    return _append(cluster, server, Configuration(current.voters, (), joining, leaving))
+    return None
+
+
+def _next_configuration(
+    cluster: Cluster, current: Configuration, voters: tuple[int, ...]
+) -> Configuration:
+    """Return the next step towards these voters. Permanent learners stay, unless they become voters."""
+    following = cluster.rules.next_configuration(current, voters)
+    if not current.permanent:
+        return following
+    permanent = tuple(one for one in current.permanent if one not in following.voters)
+    learners = tuple(one for one in permanent if not current.has_vote(one))
+    return attrs.evolve(following, learners=learners, permanent=permanent)
 
 
 def continue_change(cluster: Cluster, server: Server) -> Transition | None:
@@ -63,15 +104,14 @@ def continue_change(cluster: Cluster, server: Server) -> Transition | None:
     the last entry and lose the election.
     """
     role, current = server.as_leader, cluster.configuration_of(server)
-    if current.learners and role.tasks.change is None:
+    if current.joining and role.tasks.change is None:
         return _take_over_change(cluster, server, role, current)
     if role.tasks.transfer is not None or not _may_change(cluster, server):
         return None
     if role.tasks.change is not None:
         return next_round(cluster, server, role, current, role.tasks.change)
-    if current.outgoing:
-        voters = current.voters
-        return _append(cluster, server, cluster.rules.next_configuration(current, voters))
+    if current.outgoing or current.learners != current.permanent:
+        return _append(cluster, server, _next_configuration(cluster, current, current.voters))
     if not current.has_vote(server.id):
         # The change that removed this leader from the cluster is committed, so the leader steps
         # down (dissertation §4.2.2).
@@ -99,7 +139,7 @@ def _take_over_change(
     because = explain(
         why.CONTINUE_CHANGE,
         server.id,
-        learners=frozenset(current.learners),
+        learners=frozenset(current.joining),
         exception=_may_change(cluster, server),  # only with a bug: the leader is new
     )
     return Transition(server.with_tasks(attrs.evolve(role.tasks, change=change)), because)
@@ -113,10 +153,10 @@ def next_round(
     If the round was short enough, the new servers can now vote. Otherwise, start another round. If the
     new servers are too slow, cancel the membership change. Return None while the round continues.
     """
-    match = min(role.match_index[learner] for learner in current.learners)
+    match = min(role.match_index[learner] for learner in current.joining)
     beats, timeout = role.tasks.beats, cluster.timeout_beats
     duration = beats - change.began
-    learners = frozenset(current.learners)
+    learners = frozenset(current.joining)
     if cluster.rules.has_caught_up(match, change.until, duration, timeout):
         voters, reason = change.voters, why.LEARNER_CAUGHT_UP
     elif match >= change.until and change.round < MAX_ROUNDS:
@@ -128,7 +168,7 @@ def next_round(
     else:
         return None
     ended = server.with_tasks(attrs.evolve(role.tasks, change=None))
-    appended = _append(cluster, ended, cluster.rules.next_configuration(current, voters))
+    appended = _append(cluster, ended, _next_configuration(cluster, current, voters))
     because = explain(reason, server.id, learners=learners)
     return attrs.evolve(appended, because=because + appended.because)
 

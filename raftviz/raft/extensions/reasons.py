@@ -53,6 +53,24 @@ NOTHING_TO_CHANGE = Reason(
     "{me} did not change the members, because the requested servers are already the voting members.",
     rule="append-configuration",
 )
+LEARNERS_UNCHANGED = Reason(
+    "learners_unchanged",
+    "dissertation §4.2.1",
+    "{me} did not change the learners, because the cluster already has exactly the requested learners.",
+    rule="permanent-learners",
+)
+LEARNERS_DURING_CHANGE = Reason(
+    "learners_during_change",
+    "dissertation §4.1",
+    "{me} cannot change the learners now, because a change of the voting members has not ended yet.",
+    rule="one-change",
+)
+NO_VOTER_LEFT = Reason(
+    "no_voter_left",
+    "dissertation §4.2.1",
+    "{me} cannot make these servers learners, because no voting member would be left.",
+    rule="permanent-learners",
+)
 CONTINUE_CHANGE = Reason(
     "change_continued",
     "§6",
@@ -81,6 +99,17 @@ IGNORE_REMOVED = Reason(
     "§6",
     "{me} ignored a response, because {other} was no longer a member of the cluster.",
     rule="leave-cluster",
+)
+
+# Disks
+
+RESEND_LOST_ENTRIES = Reason(
+    "lost_entries_resent",
+    "§5.3, dissertation §3.8",
+    "{me} sends its log to {other} again, from entry {index} on. {other} had rejected entries that it had "
+    "confirmed before, and its disk has lost data. So {me} no longer counts the old copies of {other}.",
+    rule="stable-storage",
+    notable=True,
 )
 
 # PreVote and CheckQuorum

@@ -115,6 +115,13 @@ MEMBERS = Chapter(
             (rules.has_caught_up, membership.next_round, membership.continue_change),
         ),
         Rule(
+            "permanent-learners",
+            "A server can stay a learner. It receives the log, but it starts no elections and counts for no "
+            "majority. A voting member becomes a learner after the removal of its vote is committed.",
+            (membership.change_learners,),
+            section="dissertation §4.2.1",
+        ),
+        Rule(
             "leave-cluster",
             "If a change removes the leader from the cluster, the leader keeps its role until this change "
             "is committed. A server whose removal is committed starts no elections.",

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 
 from raftviz.raft import rules
-from raftviz.raft.leader import become_leader, note_durable
+from raftviz.raft.leader import become_leader, forget_match_index, note_durable
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Leader, Persistent, Server, Snapshot, server_after_restart
 from raftviz.raft.transition import must_wait
@@ -73,6 +73,14 @@ PERSISTENT = Chapter(
             "disk. If this data is damaged, the server does not start.",
             (server_after_restart, rules.recovered),
             section="§5.5, Figure 2",
+        ),
+        Rule(
+            "stable-storage",
+            "Raft assumes that a disk keeps all written data. If a disk is wiped or replaced by a backup, the "
+            "leader sends the lost entries again. But until then, the server can vote twice or help to elect a "
+            "leader that lacks committed entries.",
+            (forget_match_index,),
+            section="dissertation §3.8",
         ),
     ),
 )

@@ -21,6 +21,7 @@ Target = Annotated[int | str, "server"]
 """The number of a server, a role such as ``leader``, or a name that a scenario defines."""
 
 Targets = Annotated[tuple[Target, ...], "servers"]
+Learners = Annotated[tuple[Target, ...], "servers, or none"]
 Groups = Annotated[tuple[tuple[Target, ...], ...], "sides of a partition"]
 Link = Annotated[tuple[Target, Target], "link"]
 Duration = Annotated[int, "µs"]

@@ -11,6 +11,7 @@ from raftviz.sim import fault_reasons as faults
 from raftviz.sim.actions.action import (
     Action,
     ActionContext,
+    Learners,
     NoEffect,
     OptionName,
     OptionValue,
@@ -51,6 +52,29 @@ class ChangeMembers(Action):
         """Ask the leader."""
         voters = tuple(resolve(world, voter) for voter in self.voters)
         world.deliver_input(Acted(self), -1, _leader(world), inputs.ChangeMembers(voters))
+
+
+@value
+class SetLearners(Action):
+    """Ask the leader to make exactly these servers learners, which receive the log but have no vote.
+
+    They stay learners until “members” names them. “learners none” removes all learners.
+    """
+
+    learners: Learners
+
+    word = "learners"
+    phrase = "set the learners to {learners}"
+    activity = "change the learners"
+
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if the cluster has no leader."""
+        _leader(scene)
+
+    def perform(self, world: World) -> None:
+        """Ask the leader."""
+        learners = tuple(resolve(world, learner) for learner in self.learners)
+        world.deliver_input(Acted(self), -1, _leader(world), inputs.ChangeLearners(learners))
 
 
 @value

@@ -1,15 +1,19 @@
 """The actions on disks, logs and state machines, such as damaging or filling a disk."""
 
+from typing import ClassVar
+
 import attrs
 
 from raftviz.raft.addresses import name
 from raftviz.raft.immutable import value
 from raftviz.raft.inputs import Compact as CompactInput
+from raftviz.raft.reasons import Reason, explain
+from raftviz.raft.server import Persistent
 from raftviz.sim import disk_image as platter
 from raftviz.sim import fault_reasons as faults
 from raftviz.sim.actions.servers import ServerAction, resume_writes
 from raftviz.sim.events import Acted
-from raftviz.sim.host import Host, Status, host_after_crash
+from raftviz.sim.host import Disk, Host, Status, host_after_crash
 from raftviz.sim.world import World
 
 NO_SPACE = "the disk of {} is full"
@@ -70,6 +74,93 @@ class Damage(ServerAction):
     def _change(self, world: World, host: Host) -> None:
         bit = world.draw_bit(host.id) % (len(platter.image_of(host.disk)) * 8)
         self._record(world, host.with_disk(bad_bits=(*host.disk.bad_bits, bit)), faults.DAMAGE)
+
+
+@value
+class Backup(ServerAction):
+    """Copy the data on a server's disk. The copy replaces the previous backup of this server."""
+
+    word = "backup"
+    phrase = "back up the disk of {target}"
+    activity = "back up disks"
+    statuses = _ANY
+
+    def _obstacle(self, host: Host) -> str:
+        if host.disk.bad_bits:
+            return f"the disk of {name(host.id)} is damaged, so its data cannot be copied"
+        return ""
+
+    def _change(self, world: World, host: Host) -> None:
+        durable = host.disk.durable
+        because = explain(faults.BACKUP, host.id, **_summary(durable))
+        world.record(Acted(self), -1, host.id, host.with_disk(backup=durable), because)
+
+
+@value
+class _ReplaceData(ServerAction):
+    """An action that replaces all data on the disk of a crashed server."""
+
+    statuses = _ANY
+    reason: ClassVar[Reason]
+
+    def _data(self, host: Host) -> Persistent:
+        """Return the data that is on the disk after the action."""
+        raise NotImplementedError
+
+    def _obstacle(self, host: Host) -> str:
+        if host.status is Status.CRASHED:
+            return ""
+        me, state = name(host.id), "running" if host.is_up else "only paused"
+        return f"{me} is {state} and still uses its disk, so you must crash {me} first"
+
+    def _change(self, world: World, host: Host) -> None:
+        old, data = host.disk, self._data(host)
+        is_same = data == old.durable
+        disk = Disk(
+            old.durable if is_same else data,
+            backup=old.backup,
+            lost_by=old.lost_by if is_same else self.word,
+        )
+        after = host_after_crash(attrs.evolve(host, disk=disk), world.settings.options.blank)
+        because = explain(self.reason, host.id, exception=is_same, **_summary(data))
+        world.record(Acted(self), -1, host.id, after, because)
+        world.update_rules()
+
+
+@value
+class Wipe(_ReplaceData):
+    """Empty the disk of a crashed server. Raft assumes that this never happens."""
+
+    word = "wipe"
+    phrase = "wipe the disk of {target}"
+    activity = "wipe disks"
+    reason = faults.WIPE
+
+    def _data(self, host: Host) -> Persistent:  # noqa: ARG002 - used by another action
+        return Persistent()
+
+
+@value
+class RestoreBackup(_ReplaceData):
+    """Replace the data on the disk of a crashed server with its backup. All newer data is lost."""
+
+    word = "restore-backup"
+    phrase = "restore the backup of {target}"
+    activity = "restore backups"
+    reason = faults.RESTORE_BACKUP
+
+    def _obstacle(self, host: Host) -> str:
+        if host.disk.backup is None:
+            return f"{name(host.id)} has no backup, so you must back up its disk first"
+        return super()._obstacle(host)
+
+    def _data(self, host: Host) -> Persistent:
+        assert host.disk.backup is not None
+        return host.disk.backup
+
+
+def _summary(data: Persistent) -> dict[str, int]:
+    return {"term": data.current_term, "last_index": data.log.last_index}
 
 
 @value

@@ -15,7 +15,7 @@ from raftviz.sim import fault_reasons as faults
 from raftviz.sim.actions.action import Action, ActionContext, NoEffect, Target
 from raftviz.sim.actions.targets import resolve
 from raftviz.sim.events import Acted
-from raftviz.sim.host import Disk, Host, Status, Write, host_after_crash
+from raftviz.sim.host import Host, Status, Write, host_after_crash
 from raftviz.sim.units import NEVER
 from raftviz.sim.world import World
 
@@ -103,7 +103,7 @@ class Restart(ServerAction):
             after = attrs.evolve(
                 host,
                 server=server_after_restart(host.id, recovered, world.settings.options.blank),
-                disk=Disk(recovered, full=host.disk.full),
+                disk=attrs.evolve(host.disk, durable=recovered, torn=b"", bad_bits=()),
                 status=Status.UP,
                 refuses="",
                 timer_us=world.time_us + world.timeouts.draw(host.id, world.time_us),

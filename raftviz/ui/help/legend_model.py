@@ -111,7 +111,7 @@ cell:uncommitted | Uncommitted entry | A dashed border: the entry is not committ
     the entry's term and command.
 cell:committed | Committed entry | A solid border: the entry is committed.
 cell:members | New members | An entry that changes the members of the cluster. A filled dot is a
-    member that can vote. A ring is a learner, which cannot vote yet. During joint consensus, the
+    member that can vote. A ring is a learner, which cannot vote. During joint consensus, the
     upper row shows the old members, and the lower row shows the new members.
 cell:unknown | Committed, but not known yet | A solid border and a pale color: this server does not
     know yet that the entry is committed.
@@ -147,7 +147,7 @@ band:candidate | Candidate | A hatched band: the server is a candidate.
 band:leader | Leader | A thick band: the server is a leader.
 band:pre_candidate | Pre-candidate | A dotted band: the server asks whether it could win an
     election.
-band:learner | Learner | A thick dashed line: the server is a learner, which does not vote yet.
+band:learner | Learner | A thick dashed line: the server is a learner, which does not vote.
 band:not_a_member | Not a member | A thin dashed line: the server does not belong to the cluster.
 band:crashed | Crashed | A dotted line: the server has crashed.
 band:paused | Paused | An empty band: the server is paused.

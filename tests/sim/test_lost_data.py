@@ -1,0 +1,101 @@
+"""Tests of disks that lose written data: the actions wipe, backup and restore-backup."""
+
+import pytest
+
+from raftviz.checks import properties
+from raftviz.checks.lost_data import BROKEN_ASSUMPTION, NOT_THE_ALGORITHM
+from raftviz.raft.cluster import Options
+from raftviz.raft.server import Persistent
+from raftviz.sim.world import World
+from tests.checks.forged_records import watched_with_leader
+from tests.recordings.recording_builder import assert_same_histories, read_history, write_recording
+from tests.sim.worlds import do, led_by, note_of, run, wait
+
+LOSSES = ("wipe S3", "restore-backup S3")
+
+
+def lose_a_committed_entry(loss, *more):
+    it = watched_with_leader(3)
+    do(it.world, "backup S3", "crash S2", "request y=2 to S1")
+    wait(it.world, "committed y=2")
+    do(it.world, "crash S1", "crash S3", loss, "restart S2", "restart S3", *more)
+    wait(it.world, "leader == S2 or leader == S3")
+    return it
+
+
+@pytest.mark.parametrize("loss", LOSSES)
+@pytest.mark.parametrize("before", ["heal", "pause S3"])
+def test_only_the_disk_of_a_crashed_server_can_be_replaced(loss, before):
+    world = led_by(1, 3)
+    do(world, "backup S3", before)
+    host = world.hosts[3]
+    assert "S3" in note_of(do(world, loss))
+    assert world.hosts[3] is host
+
+
+def test_a_backup_must_exist_to_be_restored():
+    world = led_by(1, 3)
+    assert "S3" in note_of(do(world, "crash S3", "restore-backup S3"))
+    assert not world.hosts[3].disk.lost_by
+
+
+def test_a_server_with_a_damaged_disk_starts_again_after_a_wipe():
+    world = led_by(1, 3)
+    do(world, "crash S3", "damage S3", "restart S3", "wipe S3", "restart S3")
+    assert world.hosts[3].is_up
+    assert world.hosts[3].server.persistent == Persistent()
+
+
+def test_a_backup_survives_crashes_restarts_and_a_wipe():
+    world = watched_with_leader(3).world
+    saved = world.hosts[3].disk.durable
+    do(world, "backup S3", "crash S3", "restart S3", "crash S3", "wipe S3", "restore-backup S3")
+    assert world.hosts[3].server.persistent == saved
+
+
+def test_a_branch_from_before_the_backup_has_no_backup():
+    world = led_by(1, 3)
+    count = len(world.branch)
+    do(world, "backup S3")
+    assert World.at(world.history, count=count).hosts[3].disk.backup is None
+
+
+def test_restoring_a_current_backup_loses_no_data():
+    world = led_by(1, 3)
+    do(world, "crash S3", "backup S3", "restore-backup S3")
+    assert not world.hosts[3].disk.lost_by
+
+
+@pytest.mark.parametrize("loss", LOSSES)
+@pytest.mark.parametrize(
+    "options", [Options(), Options(skip_terms=False), Options(snapshot_every=2, pipeline=4)]
+)
+def test_the_leader_repairs_a_follower_without_any_violation(loss, options):
+    it = watched_with_leader(3, options=options)
+    do(it.world, "backup S3", "request y=2 to S1", "request z=3 to S1")
+    run(it.world, 200)
+    do(it.world, "crash S3", loss, "restart S3")
+    run(it.world, 700)
+    assert it.world.hosts[3].server.replica == it.world.hosts[1].server.replica
+    assert it.world.hosts[1].server.current_term == 1
+    assert not it.checker.violations
+
+
+@pytest.mark.parametrize("loss", LOSSES)
+def test_a_leader_without_a_committed_entry_is_blamed_on_the_disk(loss):
+    violation = lose_a_committed_entry(loss, "timeout S2").checker.violations[0]
+    assert violation.property is properties.LEADER_COMPLETENESS
+    assert BROKEN_ASSUMPTION + NOT_THE_ALGORITHM in violation.explanation
+    assert loss in violation.explanation
+
+
+def test_the_algorithm_is_not_excused_while_a_bug_is_enabled():
+    it = lose_a_committed_entry("wipe S3", "variant-on commit_any_term", "timeout S2")
+    assert BROKEN_ASSUMPTION in it.checker.violations[0].explanation
+    assert NOT_THE_ALGORITHM not in it.checker.violations[0].explanation
+
+
+@pytest.mark.parametrize("loss", LOSSES)
+def test_a_recording_contains_the_backup_and_the_loss(loss):
+    history = lose_a_committed_entry(loss, "timeout S2").world.history
+    assert_same_histories(read_history(write_recording(history)), history)
