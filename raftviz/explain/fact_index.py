@@ -8,7 +8,7 @@ the index of its parent branch.
 
 from array import array
 from bisect import bisect_left
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterator, MutableSequence
 from typing import Self
 
 from raftviz.raft.extensions.leader_tasks import NO_TASKS
@@ -30,7 +30,7 @@ class FactIndex:
     def __init__(self, parent: "FactIndex | None" = None, fork: int = 0) -> None:
         self._parent = parent
         self._fork = fork
-        self._own: dict[Key, tuple[array[int], array[int]]] = {}
+        self._own: dict[Key, tuple[array[int], MutableSequence[int]]] = {}
 
     def note(self, key: Key, event: int, value: int) -> None:
         """Store that ``key`` has a new value since event number ``event``.
@@ -41,7 +41,10 @@ class FactIndex:
         if track is None:
             track = self._own[key] = (array("q"), array("q"))
         track[0].append(event)
-        track[1].append(value)
+        try:
+            track[1].append(value)
+        except OverflowError:  # a term can need more than 63 bits
+            self._own[key] = track[0], [*track[1], value]
 
     def backwards(self, key: Key, before: int) -> Iterator[tuple[int, int]]:
         """Yield all values of a key before event number ``before``, the latest first.

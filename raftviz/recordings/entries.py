@@ -103,7 +103,7 @@ class Entries:
                 "client, serial number]"
             )
         index = _at(fields, 0, lambda it: valid.integer(it, 1))
-        term = _at(fields, 1, valid.integer)
+        term = _at(fields, 1, valid.term)
         known = self._known.get((index, term))
         entry = self._read(fields, index, term)
         # A client can also send the command “?”, which is the text of UNKNOWN_COMMAND. So compare

@@ -59,6 +59,9 @@ def plain(
     return Converter(lambda value, _, __: read(value), lambda value, _, __: write(value))
 
 
+TERM = plain(valid.term)
+
+
 def when(time_us: int) -> Json:
     """Convert a time to JSON data: a number of µs, or ``"never"``."""
     return "never" if time_us >= NEVER else time_us
@@ -157,7 +160,7 @@ def table_of(kind: type, **own: Converter | None) -> Table:
     not stored.
     """
     return {
-        it.name: own.get(it.name) or converter_of(it.type)
+        it.name: own.get(it.name) or (TERM if it.name.endswith("term") else converter_of(it.type))
         for it in attrs.fields(kind)
         if it.init and own.get(it.name, True)
     }

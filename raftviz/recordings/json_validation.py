@@ -9,7 +9,7 @@ import json
 from collections.abc import Callable, Mapping
 from typing import Any, TypeVar
 
-from raftviz.recordings.schema import MAX_NUMBER, MAX_SENTENCE, MAX_TIME_US
+from raftviz.recordings.schema import MAX_NUMBER, MAX_SENTENCE, MAX_TERM, MAX_TIME_US
 from raftviz.scenario.errors import did_you_mean
 from raftviz.scenario.typed_text import known_word
 from raftviz.sim.units import NEVER
@@ -71,6 +71,11 @@ def integer(value: Json, low: int = 0, high: int = MAX_NUMBER) -> int:
     if not low <= value <= high:
         raise InvalidValue(f"expected a number from {low:,} to {high:,}, but found {shown(value)}")
     return value
+
+
+def term(value: Json) -> int:
+    """Return the value if it is a valid term. Otherwise raise InvalidValue."""
+    return integer(value, 0, MAX_TERM)
 
 
 def duration(value: Json) -> int:

@@ -105,7 +105,7 @@ def decode_log_changes(old: ReadLog | None, value: Json, entries: Entries) -> Re
         found = _spliced(old, told, entries)
     if "snapshot_index" in told:
         index = need(told, "snapshot_index", valid.integer)
-        found = _compacted(found, index, get(told, "snapshot_term", valid.integer, None))
+        found = _compacted(found, index, get(told, "snapshot_term", valid.term, None))
     if found is None:
         raise InvalidValue("the field “entries” is missing")
     if "configuration" in told:
@@ -141,7 +141,7 @@ def _spliced(old: ReadLog | None, told: Mapping[str, Json], entries: Entries) ->
     if first == 1:
         log = Log() if old is None or old.log.snapshot_index else old.log.truncate_from(1)
         return ReadLog(log.append(added), hidden=False)
-    before_term = get(told, "before_term", valid.integer, None)
+    before_term = get(told, "before_term", valid.term, None)
     if (
         old is not None
         and old.log.snapshot_index < first <= last + 1

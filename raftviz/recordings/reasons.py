@@ -14,6 +14,7 @@ from raftviz.raft.reasons import Explanation, Reason
 from raftviz.recordings import json_validation as valid
 from raftviz.recordings.field_converters import Told
 from raftviz.recordings.json_validation import InvalidValue, Json, get, need
+from raftviz.recordings.schema import MAX_TERM
 from raftviz.resources import asset_path
 from raftviz.sim.all_reasons import ALL_REASONS
 
@@ -129,7 +130,7 @@ def _values(value: Json) -> dict[str, object]:
     found: dict[str, object] = {}
     for key, item in valid.mapping(value).items():
         if type(item) is int:
-            found[key] = valid.integer(item, -(1 << 62), 1 << 62)
+            found[key] = valid.integer(item, -MAX_TERM, MAX_TERM)
         elif isinstance(item, list):
             found[key] = frozenset(
                 valid.integer(number, -(1 << 31), 1 << 31) for number in valid.items(item)

@@ -33,6 +33,9 @@ MAX_BRANCHES = 10_000
 MAX_SENTENCE = 10_000
 """The maximum number of characters in an explanation. Qt would need seconds to show a longer one."""
 
+MAX_TERM = 1 << 65
+"""The highest term. Programs store terms in up to 64 bits, and a simulation can count on from there."""
+
 MAX_NUMBER = 1 << 53
 """The highest value of numbers that have no other limit.
 

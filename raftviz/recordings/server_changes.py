@@ -170,6 +170,7 @@ def _read_window(value: Json, old: roles.ReplicationWindow | None, context: Deco
 # The table of all fields
 
 _CONVERTERS = {
+    "current_term": convert.TERM,
     "voted_for": convert.SERVER_OR_NOBODY,
     "leader": convert.SERVER_OR_NOBODY,
     "flow": convert.by_server(Converter(_read_window, _WINDOW.write)),
@@ -337,7 +338,7 @@ def _check_end_of_log(draft: HostBuilder, told: Mapping[str, Json]) -> None:
             raise InvalidValue("the field “last_log_index” is missing")
         return
     index = need(told, "last_log_index", valid.integer)
-    term = need(told, "last_log_term", valid.integer) if index else 0
+    term = need(told, "last_log_term", valid.term) if index else 0
     log = draft.log
     if "log" not in draft.unknown and (log.last_index, log.last_term) == (index, term):
         return

@@ -108,7 +108,7 @@ def read_snapshot(value: Json, _: object, draft: HostBuilder) -> Snapshot | None
     told = valid.mapping(value)
     valid.known_keys(told, _SNAPSHOT)
     index = need(told, "last_included_index", valid.integer)
-    term = need(told, "last_included_term", valid.integer)
+    term = need(told, "last_included_term", valid.term)
     names = draft.context.names
     members = get(told, "configuration", lambda it: decode_configuration(it, names), None)
     if told.get("machine") == "same":
@@ -189,7 +189,7 @@ def _read_persistent(draft: HostBuilder, value: Json) -> Persistent:
     kept = ReadLog(log.truncate_from(same + 1) if same else log, hidden=False)
     read = get(told, "log", lambda it: decode_log_changes(kept, it, draft.context.entries), kept)
     saved = get(told, "snapshot", lambda it: read_snapshot(it, None, draft), draft.snapshot)
-    term = need(told, "current_term", valid.integer)
+    term = need(told, "current_term", valid.term)
     vote = need(told, "voted_for", draft.context.names.server_or_nobody)
     return Persistent(term, vote, read.log, saved)
 

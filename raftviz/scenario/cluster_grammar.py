@@ -22,7 +22,7 @@ from raftviz.scenario.typed_text import keyword
 from raftviz.sim.settings import MAX_SERVERS, Settings
 from raftviz.sim.units import duration_text
 
-_MAX_TERM = 1_000_000
+_MAX_TERM = 2**64 - 1
 
 _LONGEST_LOG = 1_500
 """If a ``server`` line has more characters than this, the log continues in another line."""

@@ -20,12 +20,14 @@ class Columns:
 
     If you know how many rows the table will have, set ``room``. Otherwise, the table copies all rows
     each time it needs more room.
+
+    If a value needs more than 63 bits, as a term can, its column becomes an array of Python integers.
     """
 
     def __init__(self, *fields: str, room: int = _FIRST_ROOM) -> None:
         self.fields = fields
         self._at = {field: at for at, field in enumerate(fields)}
-        self._data: Ints = np.empty((len(fields), max(room, _FIRST_ROOM)), dtype=np.int64)
+        self._data: list[Ints] = [np.empty(max(room, _FIRST_ROOM), dtype=np.int64) for _ in fields]
         self._size = 0
         self._new: list[tuple[int, ...]] = []
         self._changes: dict[str, tuple[list[int], list[int]]] = {}
@@ -54,7 +56,7 @@ class Columns:
         """
         if self._new or self._changes:
             self._settle()
-        return self._data[self._at[field], : self._size]
+        return self._data[self._at[field]][: self._size]
 
     def value(self, row: int, field: str) -> int:
         """Return one value of a row."""
@@ -64,22 +66,33 @@ class Columns:
         """Return a copy of the table with the first ``size`` rows."""
         self._settle()
         part = Columns(*self.fields)
-        part._data = self._data[:, : max(size, 1)].copy()
+        part._data = [column[: max(size, 1)].copy() for column in self._data]
         part._size = min(size, self._size)
         return part
 
     def _settle(self) -> None:
         if self._new:
-            block = np.array(self._new, dtype=np.int64).T
-            size = self._size + block.shape[1]
-            if size > self._data.shape[1]:
-                roomier = np.empty((len(self.fields), 2 * size), dtype=np.int64)
-                roomier[:, : self._size] = self._data[:, : self._size]
-                self._data = roomier
-            self._data[:, self._size : size] = block
+            size = self._size + len(self._new)
+            for at, values in enumerate(_columns_of(self._new)):
+                column = self._data[at]
+                kind = np.result_type(column, values)
+                if size > len(column) or kind != column.dtype:
+                    self._data[at] = np.empty(2 * size, dtype=kind)
+                    self._data[at][: self._size] = column[: self._size]
+                self._data[at][self._size : size] = values
             self._size = size
             self._new = []
         if self._changes:
             for field, (rows, values) in self._changes.items():
-                self._data[self._at[field], rows] = values
+                self._data[self._at[field]][rows] = values
             self._changes = {}
+
+
+def _columns_of(rows: list[tuple[int, ...]]) -> list[Ints]:
+    try:
+        return list(np.array(rows, dtype=np.int64).T)
+    except OverflowError:
+        return [
+            np.array(values, dtype=np.int64 if max(values) < 1 << 63 else object)
+            for values in zip(*rows, strict=True)
+        ]

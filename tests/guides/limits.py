@@ -71,7 +71,8 @@ LIMITS = {
         ),
         "maximum length of an explanation": ("recordings.schema.MAX_SENTENCE", "characters"),
         "maximum duration": ("recordings.schema.MAX_TIME_US", "days"),
-        "highest number, such as a term or the index of a log entry": (
+        "highest term": ("recordings.schema.MAX_TERM", ""),
+        "highest other number, such as the index of a log entry": (
             "recordings.schema.MAX_NUMBER",
             "",
         ),

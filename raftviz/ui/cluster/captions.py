@@ -18,6 +18,7 @@ from raftviz.ui.cluster.message_data import Caption, CaptionFace, CaptionSign, M
 from raftviz.ui.cluster.symbol_data import TIMER_REACH
 from raftviz.ui.common.geometry import Box, Line, text_width
 from raftviz.ui.common.message_symbols import Shape
+from raftviz.ui.common.short_terms import short_terms
 
 MOST_CAPTIONS = 10
 """The maximum number of messages with a caption. More captions would hide the links."""
@@ -70,7 +71,7 @@ def caption_face(
 
 def tag_lines(term: int, ends: str) -> list[str]:
     """Return the small lines at the beginning of a caption. Messages of clients have no term."""
-    return [line for line in (ends, f"t{term}" if term else "") if line]
+    return [line for line in (ends, short_terms(f"t{term}") if term else "") if line]
 
 
 @lru_cache(maxsize=256)

@@ -14,6 +14,7 @@ from raftviz.ui.cluster import symbol_data
 from raftviz.ui.cluster.badges import MARK
 from raftviz.ui.common import chart_style
 from raftviz.ui.common.chart_style import LEFT, colored, paint_not_durable, write
+from raftviz.ui.common.short_terms import short_terms
 from raftviz.ui.common.theme import TermColor, Theme
 
 CENTER = QPointF(0, 0)
@@ -116,7 +117,7 @@ def server(p: QPainter, face: symbol_data.ServerFace, theme: Theme, family: str)
         role = font_of(family, 0.31 * radius, bold=face.role_words != "follower")
         words(p, face.role_words, 0, 0.17 * radius, role, ink, most=1.76 * radius)
     size, term = (0.5, face.term_words.replace("term ", "t")) if small else (0.28, face.term_words)
-    font = font_of(family, size * radius)
+    font, term = font_of(family, size * radius), short_terms(term)
     words(p, term, 0, (_TERM_Y - 0.1 * small) * radius, font, ink, most=1.3 * radius)
     if face.role == "leader":
         # On small servers, the crown is on the outline.

@@ -7,6 +7,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.quorum import Configuration
 from raftviz.system.text_rules import for_display
 from raftviz.ui.common.chart_style import CENTER, LEFT, colored, pen, write
+from raftviz.ui.common.short_terms import short_terms
 from raftviz.ui.common.theme import Theme, blend, contrast
 
 _SMALLEST_PX = 9
@@ -64,7 +65,7 @@ def paint_tile(
 
 def _write_entry(painter: QPainter, room: QRectF, entry: Entry, family: str, ink: str) -> None:
     x, y, wide, high = room.x(), room.y(), room.width(), room.height()
-    term, members = f"t{entry.term}", entry.configuration
+    term, members = short_terms(f"t{entry.term}"), entry.configuration
     words = for_display(entry.text[:80])
     if members is not None:
         words = "joint" if members.outgoing else "config"

@@ -20,6 +20,7 @@ from raftviz.ui.plots.data_series import (
     Measures,
     bin_for,
     columns_for,
+    origin_of,
     stairs,
     whole_us,
     words_at,
@@ -111,12 +112,14 @@ class PlotGrid(pg.GraphicsLayoutWidget):
             if plot.measure and plot.measure not in measures.told:
                 panel.clear()
             elif plot.measure:
-                panel.draw("high", *stairs(measures.extreme("high", plot.measure), until))
-                panel.draw("low", *stairs(measures.extreme("low", plot.measure), until))
+                high = measures.extreme("high", plot.measure)
+                origin = origin_of(high)
+                panel.set_origin(origin)
+                panel.draw("high", *stairs(high, until, origin))
+                panel.draw("low", *stairs(measures.extreme("low", plot.measure), until, origin))
                 if self._server in measures.servers:
-                    panel.draw(
-                        "one", *stairs(measures.of_server(self._server, plot.measure), until)
-                    )
+                    own = measures.of_server(self._server, plot.measure)
+                    panel.draw("one", *stairs(own, until, origin))
                 else:
                     panel.drop("one")
             elif plot.id == "flying":
@@ -326,6 +329,8 @@ class _Axis(pg.AxisItem):
     def __init__(self, box: pg.ViewBox, *, whole: bool) -> None:
         super().__init__("left", linkView=box)
         self._whole = whole
+        self.origin = 0
+        """The number that was subtracted from all plotted values."""
         self.setWidth(_AXIS_PX)
         self.enableAutoSIPrefix(enable=False)
 
@@ -342,9 +347,14 @@ class _Axis(pg.AxisItem):
 
     @guarded(default=_NO_WORDS)
     def tickStrings(self, values: list[float], scale: float, spacing: float) -> list[str]:
-        """Return the labels of the ticks. Of high log indexes, show only the last digits."""
-        if max(values, default=0) >= _HIGH and spacing < 1_000:
-            return [f"…{round(value) % 1_000:03}" for value in values]
+        """Return the labels of the ticks. Of high terms and log indexes, show only the last digits."""
+        if max(values, default=0) + self.origin >= _HIGH:
+            if spacing < 1_000:
+                return [f"…{round(value) % 1_000:03}" for value in values]
+            return [
+                f"{value + self.origin:.2g}".replace("e+0", "e").replace("e+", "e")
+                for value in values
+            ]
         labels: list[str] = super().tickStrings(values, scale, spacing)
         return labels
 
@@ -407,6 +417,10 @@ class Panel:
             self._dress_line(name, line)
             self.box.addItem(line)
         line.setData(x, y)
+
+    def set_origin(self, origin: int) -> None:
+        """Set the number that was subtracted from all plotted values."""
+        self._axis.origin = origin
 
     def drop(self, name: str) -> None:
         """Remove a line from the plot."""

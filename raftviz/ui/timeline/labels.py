@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Literal
 from raftviz.raft.immutable import value
 from raftviz.ui.common.event_codes import ROLE_WORDS, RoleCode, StatusCode
 from raftviz.ui.common.geometry import Box
+from raftviz.ui.common.short_terms import short_terms
 from raftviz.ui.common.time_axis import Lanes, TimeScale
 from raftviz.ui.timeline.branches_and_bookmarks import Measure
 
@@ -255,7 +256,7 @@ def _pill(
     if band.x0 >= 0 and band.event in acted:
         left += 7 * unit
     room = right - left - 4 * unit
-    for text in _texts(band):
+    for text in map(short_terms, _texts(band)):
         wide = sizes.measure(text) + 8 * unit
         if wide <= room:
             high = min(sizes.height * 0.98, max(lanes.pitch - 2, 11 * unit))
