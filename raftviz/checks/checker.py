@@ -120,7 +120,7 @@ class Checker:
 
     def _explanation(self, broken: Breach, facts: BranchFacts, number: int) -> str:
         history = self.history
-        has_bug = bool(history.own_rules or history.network_at(facts.branch, number).variants)
+        has_bug = bool(history.own_rules or history.network_at(facts.branch, number).all_variants)
         hosts = facts.hosts.values()
         return with_disk_blame(broken.explanation, hosts, history.naming, has_bug=has_bug)
 

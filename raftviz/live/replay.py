@@ -20,6 +20,7 @@ from raftviz.live.actions import input_of
 from raftviz.live.event_file import DiskState, EventError, EventReader, fingerprint
 from raftviz.live.settings import live_snapshot_is_due
 from raftviz.raft.addresses import Address, name
+from raftviz.raft.cluster import Options
 from raftviz.raft.extensions.reads import without_lease
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Command
@@ -107,7 +108,12 @@ class _RecordedDisks(DiskWriter):
 
     started_writes = 0  # A real server does nothing else after it has started a write.
 
-    def split_messages(self, transition: Transition, disk: Disk) -> tuple[Outgoing, Outgoing]:
+    def split_messages(
+        self,
+        transition: Transition,
+        disk: Disk,
+        options: Options,  # noqa: ARG002 - same signature as in DiskWriter
+    ) -> tuple[Outgoing, Outgoing]:
         """Return the same messages as in the real server, which sends new entries while it stores them."""
         receivers = (target for write in disk.writes for target, _ in write.messages)
         return split_messages(transition.server, transition.messages, disk.durable, receivers)

@@ -49,6 +49,9 @@ class Options:
       many sessions, the session that has not been used for the longest time expires. A new limit applies as
       soon as a client opens the next session. By default, sessions never expire.
     - ``campaign``: With “off”, a server votes, but never starts an election.
+    - ``parallel_write``: A leader sends an entry to its followers while it writes the entry to its own disk.
+      So it can commit the entry with the disks of the others, even if its own disk is slow (dissertation
+      §10.2.1).
     """
 
     no_op: bool = True
@@ -65,6 +68,7 @@ class Options:
     clock_drift: float = 0.1
     sessions: int = 0
     campaign: bool = True
+    parallel_write: bool = False
 
     blank: Replica = attrs.field(init=False, eq=False, repr=False)
     """The state machine before the first command. All servers share this object to save memory."""

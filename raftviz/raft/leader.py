@@ -353,6 +353,8 @@ def advance_commit_index(
         if is_wrong := entry_term != term or not is_quorum(holders, configuration):
             values["entry_term"] = entry_term
         because += explain(why.LEADER_COMMITS, server.id, exception=is_wrong, **values)
+        if cluster.options.parallel_write and role.match_index[server.id] < commit_index:
+            because += explain(why.COMMIT_WITHOUT_OWN_COPY, server.id, index=commit_index)
     elif commit_index < known:  # Only a wrong rule decreases the commit index.
         server, _ = apply_committed(cluster, server, commit_index)
     elif replicated > known:

@@ -236,6 +236,13 @@ LEADER_COMMITS = Reason(
     fact="{me} committed {up_to}.",
     alone="{me} committed {up_to}. It is the only server, so its own copy of an entry is enough.",
 )
+COMMIT_WITHOUT_OWN_COPY = Reason(
+    "committed_without_own_copy",
+    "dissertation §10.2.1",
+    "Entry {index} is not on the disk of {me} yet, so {me} counted only the disks of the other servers. It had "
+    "sent the entry without waiting for its own disk.",
+    rule="parallel-write",
+)
 HOLD_COMMIT = Reason(
     "earlier_term_not_committed",
     "§5.4.2",

@@ -86,8 +86,8 @@ def split_messages(
 def split_new_entries(transition: Transition, durable: Persistent) -> tuple[Outgoing, Outgoing]:
     """Return the messages without and with entries that the leader has not stored on its disk yet.
 
-    Simulated leaders store an entry before they send it, as many real leaders do. So a leader whose disk
-    hangs commits nothing. But its heartbeats continue, so it remains the leader.
+    Without the option ``parallel_write``, a leader stores an entry before it sends it, as many real leaders
+    do. So a leader whose disk hangs commits nothing. But its heartbeats continue, so it remains the leader.
     """
     stored = durable.log.last_index
     old: list[tuple[Address, Message]] = []
@@ -128,7 +128,7 @@ def must_wait(server: Server, target: Address, message: Message, durable: Persis
     - entries or a snapshot. Leaders count these copies, so committed entries could be lost.
 
     All other messages can be sent during a disk write. For example, a leader may send new entries while
-    it writes them to its own disk (dissertation §10.2.1), although simulated leaders wait. A response to a
+    it writes them to its own disk (dissertation §10.2.1; see ``split_new_entries``). A response to a
     client is about committed entries, which a majority already has on disk. A pre-vote is not binding.
     """
     if isinstance(message, _WITHOUT_TERM) or (

@@ -23,7 +23,15 @@ _OPTIONS = convert.table_of(
     Options, machine=convert.plain(one_of(*MACHINES)), reads=convert.plain(one_of(*READS))
 )
 _CHANGEABLE = {name: _OPTIONS[name] for name in CHANGEABLE}
-_RARE = ("pre_vote", "check_quorum", "reads", "clock_drift", "sessions", "campaign")
+_RARE = (
+    "pre_vote",
+    "check_quorum",
+    "reads",
+    "clock_drift",
+    "sessions",
+    "campaign",
+    "parallel_write",
+)
 """Options that a recording contains only if they differ from the default value."""
 
 

@@ -282,6 +282,13 @@ GLOSSARY: tuple[Entry, ...] = (
         "§8",
     ),
     Entry(
+        "parallel write",
+        "With this option, the [leader] sends new [entries] while it writes them to its own disk. So a slow "
+        "disk of the leader does not delay commits, if a [majority] of other servers is faster.",
+        "§10.2.1 of the dissertation",
+        ("parallel writes",),
+    ),
+    Entry(
         "partition",
         "A network failure that divides the servers into groups that cannot reach each other. "
         "Only a group with a [majority] can elect a [leader] and commit [entries].",

@@ -136,6 +136,7 @@ SETTINGS = (
     Setting("clock_drift", "clock_drift", TokenStream.probability, percent_text, of_options=True),
     Setting("sessions", "sessions", TokenStream.count_or_off, _number_or_off, of_options=True),
     Setting("campaign", "campaign", _switch, _on_or_off, of_options=True),
+    Setting("parallel_write", "parallel_write", _switch, _on_or_off, of_options=True),
 )  # fmt: skip
 """The settings that a ``cluster`` line can contain.
 

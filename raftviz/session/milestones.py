@@ -311,7 +311,15 @@ def _of_new_entries(
     holders = tuple([host.id for host in hosts if host.server.log.term_at(index) == term])
     members, others = history.settings.cluster.configuration_of(new), {*holders} - {new.id}
     kind = Topic.FIRST_COPY if len(others) == 1 else Topic.COPY
-    if is_quorum(holders, members) and not is_quorum(others, members):
+    # With parallel writes, the leader can still lack the entry on its disk. Then its copy does not count.
+    writing = {
+        host.id
+        for host in hosts
+        if type(host.server.role) is Leader
+        and host.disk.writes
+        and host.disk.durable.log.last_index < index
+    }
+    if is_quorum({*holders} - writing, members) and not is_quorum(others - writing, members):
         kind = Topic.MAJORITY
     elif kind is Topic.COPY and request is None:
         return None

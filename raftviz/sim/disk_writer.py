@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import step
-from raftviz.raft.cluster import Cluster
+from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.immutable import replace
 from raftviz.raft.inputs import Persisted
 from raftviz.raft.messages import AppendEntriesRequest, Outgoing
@@ -53,7 +53,7 @@ class DiskWriter:
         at_once = not disk.writes and self._latency_us[host.server.id][1] == 0
         if persist is not None and at_once and host.can_write and not disk.fails:
             return write_at_once(host, transition, persist, cluster, send)
-        now, messages = self.split_messages(transition, disk)
+        now, messages = self.split_messages(transition, disk, cluster.options)
         send(host.id, now)
         if persist is None or len(disk.writes) > self.started_writes:
             if persist is None and not messages:
@@ -76,10 +76,16 @@ class DiskWriter:
         later = tuple(attrs.evolve(w, done_us=w.done_us + takes_us) for w in waiting)
         return host.with_disk(writes=(again, *later), fails=False)
 
-    def split_messages(self, transition: Transition, disk: Disk) -> tuple[Outgoing, Outgoing]:
+    def split_messages(
+        self, transition: Transition, disk: Disk, options: Options
+    ) -> tuple[Outgoing, Outgoing]:
         """Return the messages that a server can send now, and the messages that must wait for its disk."""
         waiting = [addressed for write in disk.writes for addressed in write.messages]
-        old, new = split_new_entries(transition, disk.durable)
+        old, new = (
+            (transition.messages, ())
+            if options.parallel_write
+            else split_new_entries(transition, disk.durable)
+        )
         # Heartbeats can overtake new entries, because a follower accepts them in any order.
         behind = (to for to, message in waiting if not isinstance(message, AppendEntriesRequest))
         now, later = split_messages(transition.server, old, disk.durable, behind)

@@ -12,6 +12,7 @@ PANIC = Reason(
     "",
     "{me} stopped because of a bug: {why}. This cannot happen if all servers follow the rules of Raft.",
     notable=True,
+    exception="{me} stopped with an error: {why}. This cannot happen if all disks keep their data.",
 )
 OWN_RULE = Reason(
     "own_rule_differs",

@@ -7,6 +7,8 @@ configurations. The functions in this module return the configuration that the l
 from collections.abc import Collection
 from typing import Literal, cast
 
+import attrs
+
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.extensions.rules import lease_is_valid
 from raftviz.raft.immutable import value
@@ -14,7 +16,7 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Follower, Leader, role_name
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.history import Moment, hosts_at
-from raftviz.sim.host import Host, Status
+from raftviz.sim.host import Host, Status, servers_with_lost_data
 from raftviz.sim.server_cluster import with_settings
 
 ClusterRole = Literal["follower", "pre-candidate", "candidate", "leader", "learner", "not a member"]
@@ -58,7 +60,9 @@ def members_of(hosts: Collection[Host], initial: Configuration) -> Members:
 def cluster_at(moment: Moment, server: int = 0) -> Cluster:
     """Return the initial members, and the options and timers of a server or of all servers (0) at a moment."""
     settings = moment.history.settings
-    return with_settings(settings.cluster, settings, moment.network, server)
+    cluster = with_settings(settings.cluster, settings, moment.network, server)
+    lost_data = servers_with_lost_data(hosts_at(moment).values())
+    return attrs.evolve(cluster, lost_data=lost_data) if lost_data else cluster
 
 
 def members_at(moment: Moment) -> Members:

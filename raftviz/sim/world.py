@@ -14,7 +14,7 @@ from raftviz.raft.cluster import Cluster
 from raftviz.raft.immutable import replace
 from raftviz.raft.inputs import ApplyDue, BatchDue, Input, TimerFired
 from raftviz.raft.messages import VOTE_REQUESTS, Message, Outgoing
-from raftviz.raft.reasons import Explanation
+from raftviz.raft.reasons import Explanation, explain
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Persistent, server_after_restart
 from raftviz.raft.transition import FOLLOW, HEARTBEAT, KEEP, SAME, Transition
@@ -36,7 +36,7 @@ from raftviz.sim.history import (
     Record,
     State,
 )
-from raftviz.sim.host import CRASHED, UP, Disk, Host, host_after_crash
+from raftviz.sim.host import CRASHED, UP, Disk, Host, host_after_crash, servers_with_lost_data
 from raftviz.sim.keyed_random import KeyedRandom, Purpose
 from raftviz.sim.network import Flight, Link, Network
 from raftviz.sim.own_rules import OwnRules
@@ -161,9 +161,12 @@ class World(ClientSimulator):
     def update_rules(self) -> None:
         """Update ``cluster`` after a change of the rules, of the enabled bugs or of the settings."""
         network, own = self.network, self._own_rules.compared(self.history.own_rules, RULES)
+        whole = self._whole
+        if lost_data := servers_with_lost_data(self.hosts.values()):
+            whole = attrs.evolve(whole, lost_data=lost_data)
         self._odd_clusters = {
             server: with_rules(
-                with_settings(self._whole, self.settings, network, server),
+                with_settings(whole, self.settings, network, server),
                 network.variants_of(server),
                 own,
             )
@@ -360,11 +363,12 @@ class World(ClientSimulator):
     def panic(self, event: Event, cause: int, host: Host, error: Exception) -> Record:
         """Crash a server, because a deliberate bug or a rule of the user caused an error.
 
-        If all rules are correct, the error is a mistake in raftviz itself. Then raise ``error`` again.
+        A disk that has lost data can also cause an error. Without any of these causes, the error is a
+        mistake in raftviz itself. Then raise ``error`` again.
         """
-        if not self._has_wrong_rules:
+        if not self._has_wrong_rules and not self.cluster.lost_data:
             raise error
-        because = Explanation(PANIC, {"me": host.id, "why": str(error)})
+        (because,) = explain(PANIC, host.id, why=str(error), exception=not self._has_wrong_rules)
         after = host_after_crash(host, self.settings.options.blank)
         return self.record(event, cause, host.id, after, (because,))
 

@@ -139,6 +139,12 @@ ONE_OF_EACH: dict[str, Transition] = {
         THREE, leader(4, (4, 4), match={2: 2}, next_index={2: 3}), 2, append_refusal(4, 1)
     ),
     "LEADER_COMMITS": receive(THREE, leader(4, (4,)), 2, append_success(4, 1)),
+    "COMMIT_WITHOUT_OWN_COPY": receive(
+        Cluster.of_size(3, Options(parallel_write=True)),
+        leader(4, (4,), match={1: 0, 3: 1}),
+        2,
+        append_success(4, 1),
+    ),
     "HOLD_COMMIT": receive(THREE, leader(4, (3,)), 2, append_success(4, 1)),
     "BACK_OFF": receive(THREE, leader(4, (3,)), 2, append_refusal(4, 1)),
     "LEADER_APPENDS": receive(THREE, leader(4), -1, request()),

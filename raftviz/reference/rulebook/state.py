@@ -6,7 +6,7 @@ from raftviz.raft import rules
 from raftviz.raft.leader import become_leader, forget_match_index, note_durable
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Leader, Persistent, Server, Snapshot, server_after_restart
-from raftviz.raft.transition import must_wait
+from raftviz.raft.transition import must_wait, split_new_entries
 from raftviz.reference.rulebook.rule import Chapter, Rule, changes
 
 
@@ -66,6 +66,14 @@ PERSISTENT = Chapter(
             "vote, and a leader does not count its own copy of an entry.",
             (rules.must_persist, must_wait, note_durable),
             section="Figure 2",
+        ),
+        Rule(
+            "parallel-write",
+            "A leader writes a new entry to its disk before it sends the entry. With parallel writes, it does "
+            "both at the same time. It can then commit the entry before its own write ends, if a majority has "
+            "the entry on disk.",
+            (split_new_entries, note_durable),
+            section="dissertation §10.2.1",
         ),
         Rule(
             "restart",

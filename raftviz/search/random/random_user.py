@@ -189,7 +189,9 @@ def _read(rng: RandomSource, world: World) -> Action:
 
 
 def _option(rng: RandomSource, _: World) -> tuple[str, OptionValue]:
-    name = rng.one_of([name for name in acts.CHANGEABLE if name != "campaign"])
+    name = rng.one_of(
+        [name for name in acts.CHANGEABLE if name not in ("campaign", "parallel_write")]
+    )
     return name, rng.one_of(acts.CHANGEABLE[name])
 
 
@@ -241,6 +243,7 @@ KINDS: Kinds = (
         for kind in acts.ACTIONS
         if not issubclass(kind, acts.VariantAction | acts.TimingAction | acts.FinishApply)
         and kind not in (acts.Reseed, acts.RedrawTimer)
+        and kind not in (acts.Backup, acts.Wipe, acts.RestoreBackup, acts.SetLearners)
     ),
     *(acts.Request, acts.Crash, acts.Timeout, acts.Partition, acts.Partition),
     *(acts.Drop, acts.Hold, acts.ChangeMembers, acts.TransferLeadership),

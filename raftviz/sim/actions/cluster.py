@@ -103,6 +103,7 @@ CHANGEABLE: dict[str, tuple[bool | int | str, ...]] = {
     "reads": READS,
     "sessions": (0, 1, 4),
     "campaign": (False, True),
+    "parallel_write": (False, True),
 }
 """The options that users can change during a simulation, with the possible values.
 
@@ -114,8 +115,8 @@ CHANGEABLE: dict[str, tuple[bool | int | str, ...]] = {
 class SetOption(Action):
     """Change an option, for all servers or for one server.
 
-    The options are pre_vote, check_quorum and campaign (on or off), reads (log, index, lease or local),
-    and sessions (a number or off).
+    The options are pre_vote, check_quorum, campaign and parallel_write (on or off), reads (log, index,
+    lease or local), and sessions (a number or off).
     """
 
     name: OptionName
