@@ -33,6 +33,7 @@ from raftviz.session.session import RECORDING, Session
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.branch_statistics import BranchStatisticsCache
 from raftviz.sim.history import hosts_at
+from raftviz.sim.server_settings import heartbeat_warning
 from raftviz.sim.units import in_ms
 
 # Many programs need no files and no sentences, so these modules are imported when they are used.
@@ -58,6 +59,8 @@ class Simulation:
         **settings: SettingValue,
     ) -> None:
         cluster = arguments.settings_of(servers, variants, settings)
+        if warning := heartbeat_warning(cluster, cluster.network):
+            warnings.warn(warning, stacklevel=2)
         self._use(Session.of_settings(cluster, arguments.text_of(title, "a title")))
 
     def _use(self, session: Session) -> None:
@@ -156,6 +159,8 @@ class Simulation:
         for name, note in runner.bookmark_notes.items():
             mark = Bookmark(session.branch, session.count, session.time_us, name, note)
             session.bookmarks += (mark,)
+        for warning in runner.warnings:
+            warnings.warn(warning.sentence, stacklevel=3)
         for ineffective in runner.notes:
             warnings.warn(f"the action had no effect: {ineffective.sentence}", stacklevel=3)
         if runner.failures:

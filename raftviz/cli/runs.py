@@ -181,7 +181,7 @@ def session_of(
         except ScriptError as error:
             raise UnreadableError(f"{source.name}: {error}") from error
         problems = [f"line {one.line}: {one.sentence}" for one in runner.failures]
-        problems += [f"line {one.line}: {one.sentence}" for one in runner.scenario.warnings]
+        problems += [f"line {one.line}: {one.sentence}" for one in runner.warnings]
         for problem in filter(None, (*problems, runner.replay_difference)):
             warn(f"{source.name}: {problem}")
         session = Session.of_player(runner, checker)

@@ -19,7 +19,7 @@ from raftviz.raft.server import Role, Server
 from raftviz.sim.actions.messages import without_message_id
 from raftviz.sim.events import Acted, Delivered, Event, Lost
 from raftviz.sim.history import Record
-from raftviz.sim.host import Write
+from raftviz.sim.host import PendingApply, Write
 from raftviz.sim.network import Flight
 
 
@@ -181,6 +181,11 @@ def flights_without_ids(flights: tuple[Flight, ...]) -> tuple[object, ...]:
     return tuple((f.source, f.sent_us, f.message) for f in flights)
 
 
+def applies_without_ids(applies: tuple[PendingApply, ...]) -> tuple[tuple[int, int], ...]:
+    """Return the commits that wait for a slow state machine, without the numbers of their events."""
+    return tuple((one.index, one.due_us) for one in applies)
+
+
 def writes_without_ids(writes: tuple[Write, ...]) -> tuple[object, ...]:
     """Return unfinished disk writes in a form that can be compared between branches."""
     return tuple(map(_write, writes))
@@ -207,6 +212,7 @@ _TESTS: dict[str, _Test] = {
     **dict.fromkeys(("tasks", "disk", "durable"), _same_in_fields),
     "backlog": _same_without_ids(flights_without_ids),
     "writes": _same_without_ids(writes_without_ids),
+    "applies": _same_without_ids(applies_without_ids),
 }
 """The tests for fields that two events can change in the same way although the old values differ."""
 

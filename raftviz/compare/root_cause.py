@@ -10,11 +10,11 @@ from enum import Enum
 
 from raftviz.compare.event_differences import Comparison, Side
 from raftviz.compare.event_equality import are_counterpart_flights
-from raftviz.compare.state_differences import RULES, StateField, differing_fields, value_of
+from raftviz.compare.state_differences import SETTINGS, StateField, differing_fields, value_of
 from raftviz.raft.addresses import Address
 from raftviz.raft.immutable import value
 from raftviz.sim.actions.types import MessageAction
-from raftviz.sim.events import Acted, Delivered, Lost, TimedOut, Woke, Wrote
+from raftviz.sim.events import Acted, Applied, Delivered, Lost, TimedOut, Woke, Wrote
 from raftviz.sim.history import FLIGHTS_PER_EVENT, NETWORK, Part, Record
 from raftviz.sim.network import Flight
 
@@ -187,8 +187,8 @@ def _cause_of_ending(
     if StateField("status") in differing_fields(*receiver):
         return cause_of_field(comparison, index, flight.target, StateField("status"))
     for field in differing_fields(*_states_before(comparison, first, side, NETWORK)):
-        if field == RULES:
-            continue  # a bug changes how servers behave, but not how messages travel
+        if field in SETTINGS:
+            continue
         link = cause_of_field(comparison, begin, NETWORK, field)
         return CauseLink(CauseKind.LINK, link.to, NETWORK, field)
     sender = _sending(comparison, index, side, flight)
@@ -251,8 +251,9 @@ def _cause_in_state(comparison: Comparison, index: int) -> CauseLink:
             if fields:
                 field = _most_relevant_field(record, fields)
                 return cause_of_field(comparison, index, record.part, field)
-    if RULES in differing_fields(*_states_before(comparison, counts, Side.LEFT, NETWORK)):
-        return cause_of_field(comparison, index, NETWORK, RULES)
+    for field in differing_fields(*_states_before(comparison, counts, Side.LEFT, NETWORK)):
+        if field in SETTINGS:
+            return cause_of_field(comparison, index, NETWORK, field)
     if comparison.left.history is not comparison.right.history and not index:
         return CauseLink(CauseKind.START)
     return _cause_in_any_state(comparison, index)
@@ -272,6 +273,7 @@ _FIRST: dict[type, tuple[str, ...]] = {
     TimedOut: ("status", "timer"),
     Wrote: ("status", "writes", "disk_full"),
     Woke: ("status", "batch_us"),
+    Applied: ("status", "applies"),
 }
 """For some types of events, the fields of the server or client that usually explain why two events
 differ.

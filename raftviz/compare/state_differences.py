@@ -3,7 +3,11 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from raftviz.compare.event_equality import flights_without_ids, writes_without_ids
+from raftviz.compare.event_equality import (
+    applies_without_ids,
+    flights_without_ids,
+    writes_without_ids,
+)
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Leader
@@ -32,6 +36,12 @@ OPTIONS = StateField("options")
 
 RULES = StateField("variants")
 """The field of the network that contains the enabled bugs in the Raft algorithm."""
+
+TIMERS = StateField("timing")
+"""The field of the network that contains the changed timers, disks and clocks of all servers."""
+
+SETTINGS = (RULES, StateField("server_variants"), StateField("overrides"), TIMERS, OPTIONS)
+"""The fields of the network that determine how the servers work, and not how messages travel."""
 
 
 def value_of(part: Part | None, field: StateField) -> object:
@@ -100,6 +110,7 @@ _REPEATED = ("last_log_index", "last_log_term", "snapshot_index", "durable", "ta
 
 _COMPARED: dict[str, Callable[[Host], object]] = {
     "writes": lambda host: writes_without_ids(host.disk.writes),
+    "applies": lambda host: applies_without_ids(host.applies),
     "backlog": lambda host: flights_without_ids(host.backlog),
 }
 """The fields of a server that contain ids, with functions that return a value without these ids."""

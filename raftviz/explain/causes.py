@@ -18,7 +18,7 @@ from raftviz.explain.event_text import message_words, timer_words
 from raftviz.explain.fact_index import EventFacts
 from raftviz.explain.outcomes import join_clauses, outcome
 from raftviz.raft.reasons import Reason
-from raftviz.sim.events import Acted, Delivered, Lost, TimedOut, Woke, Wrote
+from raftviz.sim.events import Acted, Applied, Delivered, Lost, TimedOut, Woke, Wrote
 from raftviz.sim.history import Record
 from raftviz.sim.host import Host
 
@@ -99,7 +99,7 @@ def _causes_of_reasons(lookup: CauseLookup) -> Iterator[Cause]:
         yield from replication.late_application(lookup, record.before.server, record.after.server)
 
 
-def _direct_cause(lookup: CauseLookup) -> Cause | None:
+def _direct_cause(lookup: CauseLookup) -> Cause | None:  # noqa: PLR0911 - one return for each type
     """Return the direct cause of the event, such as the event that sent the message."""
     record = lookup.record
     event, cause = record.event, record.cause
@@ -123,6 +123,10 @@ def _direct_cause(lookup: CauseLookup) -> Cause | None:
             if cause < 0:
                 did = f"started its {what} at the start of the simulation"
             return Cause(cause, f"{lookup.naming.name(server)} {did}")
+        case Applied(server=server):
+            return Cause(
+                cause, f"{lookup.naming.name(server)} passed committed entries to its state machine"
+            )
         case Wrote(server=server):
             return Cause(cause, f"{lookup.naming.name(server)} started the write to its disk")
     return Cause(cause, outcome(lookup.past.branch[cause], lookup.naming)) if cause >= 0 else None

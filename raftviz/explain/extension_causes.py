@@ -9,6 +9,7 @@ from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import command_words
 from raftviz.sim.events import Acted
 from raftviz.sim.host import Host
+from raftviz.sim.server_settings import settings_of
 
 
 def count_pre_votes(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
@@ -53,7 +54,9 @@ def lose_quorum(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     me, before = values.me, lookup.record.before
     if not isinstance(before, Host) or not isinstance(before.server.role, Leader):
         return
-    timeout_us = lookup.past.history.settings.election_timeout_us[0]
+    history = lookup.past.history
+    own = settings_of(history.settings, history.network_at(lookup.past.branch, lookup.number), me)
+    timeout_us = own.real_us(own.election_timeout_us[0])
     since = lookup.past.branch.count_at(lookup.record.time_us - timeout_us) - 1
     for other in sorted(before.server.role.next_index):
         stopped = list(lookup.stop_of(other))

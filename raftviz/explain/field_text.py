@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from raftviz.compare.state_differences import ENTRY, OPTIONS, RULES, StateField
+from raftviz.compare.state_differences import ENTRY, OPTIONS, RULES, SETTINGS, TIMERS, StateField
 from raftviz.explain.bug_text import bug_words
 from raftviz.explain.event_text import entry_content
 from raftviz.raft.addresses import Address, Naming
@@ -30,9 +30,11 @@ def part_words(part: Address, naming: Naming) -> str:
 def whose_words(part: Address, field: StateField, naming: Naming) -> str:
     """Return the name of the server or client that a field belongs to.
 
-    The options of the cluster and the enabled bugs belong to all servers.
+    The options, the timers and the enabled bugs are stored with the network, but belong to the servers.
     """
-    return "all servers" if field in (RULES, OPTIONS) else part_words(part, naming)
+    if field in SETTINGS:
+        return "all servers" if field in (RULES, OPTIONS, TIMERS) else "the servers"
+    return part_words(part, naming)
 
 
 def field_words(field: StateField, naming: Naming) -> str:

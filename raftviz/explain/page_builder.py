@@ -178,9 +178,9 @@ def violation_page(
 
 def _enabled_bugs(moment: Moment, violation: Violation) -> Iterator[page.ReasonText]:
     """If the property was violated while bugs were enabled, yield a sentence with the names of these bugs."""
-    on = Moment(moment.history, moment.branch, violation.event, violation.time_us).named_variants
-    if on:
-        yield page.ReasonText(bug_sentence(on))
+    then = Moment(moment.history, moment.branch, violation.event, violation.time_us)
+    if sentence := bug_sentence(then):
+        yield page.ReasonText(sentence)
 
 
 def _contradiction(moment: Moment, violation: Violation) -> Iterator[page.PageLink]:

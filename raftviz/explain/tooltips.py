@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Set
 
-from raftviz.explain.bug_text import title_of
+from raftviz.explain.bug_text import servers_with, title_of
 from raftviz.explain.event_text import (
     is_unused_field,
     lost_words,
@@ -63,6 +63,10 @@ def rules_lines(moment: Moment) -> Iterator[str]:
     on = moment.named_variants
     if moment.hides_bug:
         yield HIDDEN_BUG
+        return
+    if on and moment.network.server_variants:
+        yield "Enabled bugs:"
+        yield from (f"{title_of(one)} (on {servers_with(moment, one)})" for one in on)
         return
     yield "Enabled bugs, on all servers:" if on else "No bug is enabled"
     yield from map(title_of, on)

@@ -132,14 +132,14 @@ class _Excerpt(HistoryTail):
         return tuple(one for one in variants if one not in self._hidden)
 
     def _network(self, network: Network) -> Network:
-        named = self._named(network.variants)
-        return network if named == network.variants else attrs.evolve(network, variants=named)
+        is_named = self._hidden.isdisjoint(network.all_variants)
+        return network if is_named else network.with_variants(self._named)
 
     def _copy_of(self, record: Record) -> Record:
         act = record.event.act if isinstance(record.event, Acted) else None
         if isinstance(act, VariantAction) and act.variant in self._hidden:
             host = self._parts[1]
-            note = Noted(1, "The lesson enabled or disabled a bug on all servers.")
+            note = Noted(1, "The lesson enabled or disabled a bug.")
             return Record(record.time_us, note, -1, 1, host, host, ())
         if isinstance(record.after, Network):
             record = attrs.evolve(record, after=self._network(record.after))

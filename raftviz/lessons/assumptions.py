@@ -109,8 +109,10 @@ class Situation:
         """The bugs, options and remaining faults, without the names of the affected servers."""
         network, disks = self.state.network, [host.disk for host in self.state.hosts.values()]
         return (
-            set(network.variants),
+            set(network.all_variants),
             network.options,
+            network.timing,
+            Counter(frozenset(own.items()) for own in network.overrides.values()),
             {network.quality, *network.links.values()},
             sum(disk.full or bool(disk.bad_bits) for disk in disks),
             sum(isinstance(flight, HeldFlight) for flight in self.state.flights.values()),

@@ -96,7 +96,8 @@ def read_lesson(
         message = "a lesson needs at least one step; begin each step with a “# heading”"
         raise ScriptError(message, len(lines), 1)
     for warning in reader.draft.warnings:
-        reader.add_mistake(warning.sentence, warning.line)
+        if warning.is_mistake:
+            reader.add_mistake(warning.sentence, warning.line)
     _check_ids("step", steps, STEP_ID)
     _check_ids("question", (q for step in steps for q in step.predictions), QUESTION_ID)
     return model.Lesson(

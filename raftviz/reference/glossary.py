@@ -60,7 +60,7 @@ GLOSSARY: tuple[Entry, ...] = (
     ),
     Entry(
         "bug",
-        "In raftviz, a bug is a common mistake in implementations of Raft. If you enable a bug, all servers behave as "
+        "In raftviz, a bug is a common mistake in implementations of Raft. If you enable a bug, all servers, or one server, behave as "
         "if their code had this mistake.",
         "raftviz",
         ("variant", "variants"),

@@ -184,11 +184,6 @@ def read_settings(line: TokenStream, first: Token, usual: Settings) -> Settings:
             f"{counted(settings.members, 'member')}",
             first,
         )
-    if settings.heartbeat_us >= settings.election_timeout_us[0]:
-        raise line.error(
-            "the heartbeat interval must be shorter than the shortest election timeout",
-            first,
-        )
     return settings
 
 

@@ -52,7 +52,7 @@ class ScenarioResult:
             player.notes,
             player.failures,
             player.replay_difference,
-            player.scenario.warnings,
+            player.warnings,
         )
 
     @classmethod

@@ -14,6 +14,7 @@ from raftviz.sim.actions.apply import perform
 from raftviz.sim.actions.targets import resolve
 from raftviz.sim.events import Acted
 from raftviz.sim.history import Branch, History, Moment
+from raftviz.sim.server_settings import heartbeat_warning
 from raftviz.sim.units import duration_text, instant_text
 from raftviz.sim.world import Watcher, World, new_history
 
@@ -89,6 +90,7 @@ class ScenarioRunner:
         self.bookmark_notes: dict[str, str] = {}
         self.failures: list[Failure] = []
         self.notes: list[IneffectiveAction] = []
+        self.warnings = [*scenario.warnings]
         self.replay_difference = ""
         """If a saved session replays differently than when it was saved, a sentence that says so.
 
@@ -214,7 +216,15 @@ class ScenarioRunner:
                 raise ScriptError(
                     f"the name “{do.name}” cannot be given to a server: {reason}"
                 ) from reason
+        network = self.world.network
         record = perform(self.world, act)
+        if isinstance(act, acts.TimingAction):
+            settings = self.history.settings
+            warning = heartbeat_warning(settings, self.world.network)
+            if warning and not heartbeat_warning(settings, network):
+                self.warnings.append(
+                    syntax_tree.ScenarioWarning(placed.line, warning, is_mistake=False)
+                )
         assert isinstance(record.event, Acted)
         if record.event.note:
             self.notes.append(IneffectiveAction(placed.line, record.event.note))

@@ -17,6 +17,7 @@ from raftviz.scenario.condition_parser import Condition, parse_condition
 from raftviz.scenario.errors import did_you_mean
 from raftviz.scenario.tokens import Token, TokenStream
 from raftviz.sim.branch_statistics import BranchStatisticsCache
+from raftviz.sim.server_settings import heartbeat_warning
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import US_PER_S, instant_text
 from raftviz.system.text_rules import name_fault, without_control_characters
@@ -144,6 +145,8 @@ def _cluster(draft: ScenarioDraft, line: TokenStream) -> None:
     """Set the number of servers, and the settings of the servers, the network and the disks."""
     _check_single(draft.settings, line)
     draft.settings = read_cluster(line, line.words[0], draft.defaults)
+    if warning := heartbeat_warning(draft.settings, draft.settings.network):
+        draft.warnings.append(syntax_tree.ScenarioWarning(line.number, warning, is_mistake=False))
 
 
 def _check_single(known: object, line: TokenStream) -> None:

@@ -128,10 +128,14 @@ class NumberedStatement:
 
 @value
 class ScenarioWarning:
-    """A probable mistake in a scenario that can still run: the line number, and a sentence."""
+    """A probable mistake in a scenario that can still run: the line number, and a sentence.
+
+    If ``is_mistake`` is False, the sentence only explains an unusual setting that can be intended.
+    """
 
     line: int
     sentence: str
+    is_mistake: bool = True
 
 
 @value

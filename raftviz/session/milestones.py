@@ -21,6 +21,7 @@ from raftviz.sim.client import OLD_ANSWER, SKIP, Client
 from raftviz.sim.events import Acted, Delivered, Lost
 from raftviz.sim.history import Branch, History, Record
 from raftviz.sim.host import Host
+from raftviz.sim.server_settings import settings_of
 
 
 class Weight(IntEnum):
@@ -296,7 +297,8 @@ def _of_new_entries(
     commit = committed.event_of(entries[0].index, entries[0].term)
     if commit is not None:
         age_us = branch[number].time_us - branch.time_at(commit + 1)
-        if commit < 0 or age_us > history.settings.heartbeat_us:
+        current = settings_of(history.settings, history.network_at(branch, number), new.leader_id)
+        if commit < 0 or age_us > current.heartbeat_us:
             is_pending = committed.last_index_in(new.log) < entries[-1].index
             request = _carried_request(branch, number, branch[number]) if is_pending else None
             return Milestone(number, Topic.CATCH_UP, Weight.STEP, request, entries)

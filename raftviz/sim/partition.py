@@ -7,6 +7,8 @@ sides can therefore use different configurations.
 from collections.abc import Collection, Mapping
 from functools import lru_cache
 
+import attrs
+
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.immutable import value
 from raftviz.raft.quorum import Configuration, is_quorum
@@ -110,7 +112,8 @@ def _can_commit(
     Often, it does not vote for other servers either (``_may_vote``).
     """
     running = [hosts[server].server for server in servers if hosts[server].is_up]
-    heard = _heard_leaders(hosts, network, running, cluster)
+    own = {one: _with_own_options(cluster, network, one) for one in hosts}
+    heard = _heard_leaders(hosts, network, running, own)
     return any(
         can_lead(
             candidate,
@@ -118,13 +121,21 @@ def _can_commit(
                 other
                 for other in running
                 if _is_connected(network, candidate.id, other.id)
-                and _may_vote(cluster, other, heard[other.id] - {candidate.id})
+                and _may_vote(own[other.id], other, heard[other.id] - {candidate.id})
             ],
             cluster.configuration,
         )
         for candidate in running
-        if cluster.configuration_of(candidate).has_vote(candidate.id) and not heard[candidate.id]
+        if cluster.configuration_of(candidate).has_vote(candidate.id)
+        and not heard[candidate.id]
+        and (own[candidate.id].options.campaign or isinstance(candidate.role, Leader))
     )
+
+
+def _with_own_options(cluster: Cluster, network: Network, server: int) -> Cluster:
+    if server not in network.overrides:
+        return cluster
+    return attrs.evolve(cluster, options=network.current_options(cluster.options, server))
 
 
 def _may_vote(cluster: Cluster, server: Server, heard: set[int]) -> bool:
@@ -133,7 +144,10 @@ def _may_vote(cluster: Cluster, server: Server, heard: set[int]) -> bool:
 
 
 def _heard_leaders(
-    hosts: Mapping[int, Host], network: Network, servers: Collection[Server], cluster: Cluster
+    hosts: Mapping[int, Host],
+    network: Network,
+    servers: Collection[Server],
+    own: Mapping[int, Cluster],
 ) -> dict[int, set[int]]:
     """For each of these servers, return the leaders whose heartbeats it receives and accepts.
 
@@ -143,7 +157,9 @@ def _heard_leaders(
     leaders = [
         host.server
         for host in hosts.values()
-        if host.is_up and isinstance(host.server.role, Leader) and not cluster.options.check_quorum
+        if host.is_up
+        and isinstance(host.server.role, Leader)
+        and not own[host.id].options.check_quorum
     ]
     return {
         server.id: {
@@ -151,7 +167,7 @@ def _heard_leaders(
             for leader in leaders
             if leader.id != server.id
             and leader.current_term >= server.current_term
-            and server.id in cluster.configuration_of(leader).members
+            and server.id in own[leader.id].configuration_of(leader).members
             and not network.is_cut(leader.id, server.id)
         }
         for server in servers

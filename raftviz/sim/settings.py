@@ -9,7 +9,7 @@ from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.immutable import value
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Persistent
-from raftviz.sim.network import LinkQuality
+from raftviz.sim.network import LinkQuality, Network
 from raftviz.sim.units import ms
 
 MAX_SERVERS = 51
@@ -37,8 +37,8 @@ class Settings:
     - ``latency_us``: The time that a message needs to reach its receiver.
     - ``election_timeout_us``: The range of election timeouts. Each server chooses a random time in this
       range.
-    - ``heartbeat_us``: The time between two heartbeats of a leader. It must be shorter than the election
-      timeout.
+    - ``heartbeat_us``: The time between two heartbeats of a leader. If it is not shorter than the election
+      timeout, followers start elections although the leader works.
     - ``disk_us``: The time that a server needs to write to its disk.
     - ``loss``: The percentage of messages that are lost.
     - ``duplicate``: The percentage of messages that arrive twice.
@@ -107,3 +107,8 @@ class Settings:
     def quality(self) -> LinkQuality:
         """The initial quality of all links."""
         return LinkQuality(self.latency_us, self.loss, self.duplicate, self.reorder)
+
+    @property
+    def network(self) -> Network:
+        """The network at the start."""
+        return Network(self.quality, variants=self.variants)

@@ -59,7 +59,7 @@ Watcher = Callable[[Branch, int, Sequence[Record]], None]
 
 def new_history(settings: Settings) -> History:
     """Create the history of a new cluster, in which all servers have set their election timers."""
-    network = Network(settings.quality, variants=settings.variants)
+    network = settings.network
     timeouts = Timeouts(settings, KeyedRandom(settings.seed), network)
     hosts = {}
     for server in range(1, settings.servers + 1):

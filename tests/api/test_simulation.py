@@ -63,7 +63,7 @@ def test_python_values_mean_the_same_as_in_a_scenario(keywords, text):
         (lambda _: Simulation(servers=0), "servers"),
         (lambda _: Simulation(seed=1, loss=7), "loss"),
         (lambda _: Simulation(seed="1 loss=50%"), "seed"),
-        (lambda _: Simulation(heartbeat=500), "heartbeat"),
+        (lambda _: Simulation(heartbeat=0), "heartbeat"),
         (lambda _: Simulation(variants=["comit_any_term"]), "commit_any_term"),
         (lambda sim: sim.do("crsh S1"), "crash"),
         (lambda sim: sim.do("crash S9"), "S9"),

@@ -44,6 +44,14 @@ def test_a_saved_session_names_the_bug_after_the_lesson_has_explained_it(session
     assert BUG in written(session)
 
 
+def test_a_hidden_bug_of_one_server_is_not_named() -> None:
+    session = Session.of_scenario(parse_scenario(f"raft 1\ncluster 3\nvariant-on {BUG} for S2"))
+    session.go_to_end()
+    session.history.hidden_variants = frozenset({BUG})
+    assert session.moment.hides_bug
+    assert BUG not in written(session) + "".join(recording_lines(session.history))
+
+
 def test_a_recording_does_not_name_the_bug(session: Session) -> None:
     lines = list(recording_lines(session.history))
     assert BUG not in "".join(lines)

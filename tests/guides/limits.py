@@ -44,6 +44,14 @@ LIMITS = {
             "scenario.tokens.MIN_REQUEST_INTERVAL_US",
             "ms",
         ),
+        "shortest time in `election-timeout` and `heartbeat`": (
+            "sim.server_settings.SHORTEST_TIMER_US",
+            "ms",
+        ),
+        "longest time in `election-timeout`, `heartbeat`, `disk` and `apply`": (
+            "sim.server_settings.LONGEST_SETTING_US",
+            "hours",
+        ),
         "highest number of a client after `from`, such as 9 for C9": (
             "scenario.tokens.MAX_CLIENTS",
             "",

@@ -50,7 +50,6 @@ WRONG = [
     ("raft 1\ncluster 5 latency=99999s", 2, 11),
     ("raft 1\ncluster 5 election_timeout=0", 2, 11),
     ("raft 1\ncluster 5 heartbeat=0ms", 2, 11),
-    ("raft 1\ncluster 5 heartbeat=150ms", 2, 1),
     ("raft 1\ncluster 5 loss=101%", 2, 11),
     ("raft 1\ncluster 5 loss=-1", 2, 11),
     ("raft 1\ncluster 5 loss=nan", 2, 11),

@@ -12,7 +12,7 @@ from raftviz.session.selection import Picked, PickedMessage
 from raftviz.sim.client import Client
 from raftviz.sim.history import Moment
 from raftviz.sim.host import Host, Status
-from raftviz.sim.members import cluster_at, has_lease, role_in_cluster
+from raftviz.sim.members import cluster_at, role_in_cluster
 from raftviz.sim.partition import partition_sides, side_members
 from raftviz.sim.secrecy import Secrecy
 from raftviz.sim.units import NEVER
@@ -120,8 +120,8 @@ def _static_parts(
     members = side_members(state.hosts, network, cluster.configuration)
     sides = partition_sides(state.hosts, network, cluster)
     walls = partition_lines(plan, tuple([frozenset(side.servers) for side in sides]))
-    badge = mark(plan, state.network.variants, is_named=names_bugs)
-    context = LabelContext(cluster, members, broken, moment.naming)
+    badge = mark(plan, state.network.all_variants, is_named=names_bugs)
+    context = LabelContext(cluster, members, broken, moment.naming, state.network)
     space, pips, labels = server_labels(FreeSpace(plan, walls), state, context)
     if plan.has_labels:
         space, names = partition_labels(space, sides, moment.secrecy)
@@ -188,7 +188,7 @@ def _server(host: Host, plan: Layout, context: LabelContext, secrecy: Secrecy) -
         bool(host.disk.writes),
         context.broken.get(host.id, ""),
         voter_sets(host.id, members.configuration),
-        has_lease(host, context.cluster.options),
+        context.has_lease(host),
         role_words(host, context)[0],
     )
     return ServerSign(face, plan.servers[host.id].x, plan.servers[host.id].y)

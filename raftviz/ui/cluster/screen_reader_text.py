@@ -33,8 +33,8 @@ def summary(moment: Moment) -> str:
         if host.is_up and role_name(host.server) == "leader" and "current_term" not in host.unknown
     ]
     parts += _state_words(moment)
-    if on := moment.named_variants:
-        parts.append(bug_sentence(on))
+    if moment.named_variants:
+        parts.append(bug_sentence(moment))
     elif moment.hides_bug:
         parts.append(HIDDEN_BUG)
     return " ".join(parts)

@@ -14,6 +14,7 @@ from raftviz.session.selection import PickedServer
 from raftviz.sim.history import State
 from raftviz.sim.host import Host, Status
 from raftviz.sim.members import Members, has_lease, role_in_cluster
+from raftviz.sim.network import Network
 from raftviz.ui.cluster.free_space import ATTEMPTS, SMALLEST_TEXT, FreeSpace, beside_server
 from raftviz.ui.cluster.layout_types import Layout, line_height
 from raftviz.ui.cluster.symbol_data import Label, Pip, Tone
@@ -50,6 +51,14 @@ class LabelContext:
     members: Mapping[int, Members]
     broken: Mapping[int, str]
     naming: Naming
+    network: Network
+
+    def has_lease(self, host: Host) -> bool:
+        """Return whether a server is a leader with a valid lease, according to its own options."""
+        options = self.cluster.options
+        if host.id in self.network.overrides:
+            options = self.network.current_options(options, host.id)
+        return has_lease(host, options)
 
 
 def is_small(plan: Layout) -> bool:
@@ -125,7 +134,7 @@ def role_words(host: Host, context: LabelContext) -> tuple[str, ...]:
     if host.status is Status.PAUSED:
         waiting = len(host.backlog)
         return "paused", damage, counted(waiting, "message") if waiting else role
-    if has_lease(host, context.cluster.options):
+    if context.has_lease(host):
         return role, damage, "has a lease", *read_words(host.server)
     return role, damage, _vote_words(host, context.cluster), *read_words(host.server)
 

@@ -310,7 +310,7 @@ def _server_rows(host: Host, moment: Moment) -> Iterator[InspectorRow]:
             yield InspectorRow("members", server.log.configuration.text_in(moment.naming))
         yield from _role_rows(host, moment.naming)
         if isinstance(role, Leader):
-            yield from _task_rows(role.tasks, moment)
+            yield from _task_rows(host.id, role.tasks, moment)
     if host.is_up and (host.timer_us < NEVER or "timer" in host.unknown):
         title = "next heartbeat in" if isinstance(role, Leader) else "election timeout in"
         left = f"{in_ms(max(0, host.timer_us - moment.time_us)):.1f} ms"
@@ -366,7 +366,7 @@ def _follower_rows(host: Host, naming: Naming) -> Iterator[FollowerRow]:
         )
 
 
-def _task_rows(tasks: LeaderTasks, moment: Moment) -> Iterator[InspectorRow]:
+def _task_rows(leader: int, tasks: LeaderTasks, moment: Moment) -> Iterator[InspectorRow]:
     """Yield the leader's current tasks besides log replication, such as a membership change."""
     if tasks.transfer is not None:
         yield InspectorRow("leadership transfer", f"to {moment.naming.name(tasks.transfer.target)}")
@@ -375,7 +375,7 @@ def _task_rows(tasks: LeaderTasks, moment: Moment) -> Iterator[InspectorRow]:
             "new members",
             f"{moment.naming.names(tasks.change.voters)} (catch-up round {tasks.change.round})",
         )
-    if cluster_at(moment).options.reads == "lease":
+    if cluster_at(moment, leader).options.reads == "lease":
         beats = max(0, tasks.lease_until - tasks.beats)
         left = f"valid for {counted(beats, 'heartbeat interval')}" if beats else "not valid"
         yield InspectorRow("lease", left)

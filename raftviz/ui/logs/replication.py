@@ -168,7 +168,9 @@ class ReplicationReader:
         self._hides_bug = bool(variants) and moment.hides_bug
         self._concludes = not (self._hides_bug or secrecy.hides_conclusions)
         predicts = self._concludes and not secrecy.hides_later_events and not own_rules
-        self._rules = (rules_at(moment) if variants else RULES) if predicts else None
+        self._rules = {
+            one: rules_at(moment, one) if variants else RULES for one in hosts if predicts
+        }
         self._leaders = [h.id for h in hosts.values() if h.is_up and type(h.server.role) is Leader]
         self._leaders.sort(key=lambda leader: -hosts[leader].server.current_term)
         self._lacks_leader = self._concludes and not any(
@@ -255,7 +257,9 @@ class ReplicationReader:
         elif type(message) is AppendEntriesRequest and message.entries and not flight.unknown:
             host = self._hosts.get(flight.target)
             if host is not None and "log" not in host.unknown and _can_arrive(flight, host):
-                self._arrivals[flight.id] = _arrival(flight, message, host, self._rules)
+                self._arrivals[flight.id] = _arrival(
+                    flight, message, host, self._rules.get(host.id)
+                )
 
     def _note_writes(self, moment: Moment, host: Host) -> None:
         self._writes[host.id] = [
@@ -274,13 +278,14 @@ def _can_arrive(flight: Flight, receiver: Host) -> bool:
     return flight.lost_why != "cut" and receiver.status is not Status.CRASHED
 
 
-def rules_at(moment: Moment) -> Rules:
-    """Return the rules of Raft with the bugs that are enabled at this moment."""
-    if not moment.variants:
+def rules_at(moment: Moment, server: int = 0) -> Rules:
+    """Return the rules of Raft with the bugs that a server, or all servers (0), have at this moment."""
+    on = moment.network.variants_of(server)
+    if not on:
         return RULES
     from raftviz.raft.variants import rules_with  # noqa: PLC0415 - only needed for bugs
 
-    return rules_with(moment.variants)
+    return rules_with(on)
 
 
 def _arrival(

@@ -177,9 +177,9 @@ class RulesView(IndexedView[EventIndex]):
 
     def _show_broken(self, moment: Moment) -> None:
         """Show which bugs the user has turned on, and the code of the selected rule with these bugs."""
+        self.broken.setText(bug_sentence(moment))
         if moment.named_variants != self._broken:
             self._broken = moment.named_variants
-            self.broken.setText(bug_sentence(self._broken))
             self.broken.setVisible(bool(self._broken))
             self._show_code()
 

@@ -37,7 +37,7 @@ class RingChanges:
         """Whether no running server is a leader."""
         self._shown: tuple[Secrecy, Mapping[int, str]] | None = None
         self._votes: dict[int, list[VoteState]] = {}
-        self._options = Options()
+        self._options: dict[int, Options] = {}
         self._depends_on_logs = True
 
     def follow(self, moment: Moment, record: Record | None, broken: Mapping[int, str]) -> bool:
@@ -68,7 +68,7 @@ class RingChanges:
             return False
         if not isinstance(before, Host) or not isinstance(after, Host):
             return True
-        was, now, options = before.server, after.server, self._options
+        was, now, options = before.server, after.server, self._options[after.id]
         return not (
             before.is_up
             and after.is_up
@@ -100,7 +100,11 @@ class RingChanges:
         self._shown = moment.secrecy, {**broken}
         self.writers = frozenset(host.id for host in hosts if host.disk.writes)
         self.lacks_leader = not any(h.is_up and type(h.server.role) is Leader for h in hosts)
-        self._votes, self._options = _votes(state), cluster_at(moment).options
+        self._votes, usual = _votes(state), cluster_at(moment).options
+        self._options = {
+            one: network.current_options(usual, one) if one in network.overrides else usual
+            for one in state.hosts
+        }
         # Servers without a common leader show the members of their most up-to-date log.
         self._depends_on_logs = bool(self.lacks_leader or network.cuts or network.groups) and any(
             host.server.log.configurations for host in hosts

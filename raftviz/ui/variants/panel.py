@@ -11,8 +11,9 @@ from PySide6.QtGui import QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QListWidget, QListWidgetItem
 
 from raftviz.checks.properties import LIVENESS
+from raftviz.explain.bug_text import ALL_SERVERS, servers_with
 from raftviz.explain.tooltips import HIDDEN_BUG
-from raftviz.raft.variants import PROGRESS, Variant
+from raftviz.raft.variants import PROGRESS, VARIANTS, Variant
 from raftviz.reference.source_code import SourceMissingError
 from raftviz.reference.variant_pages import VariantPage, conflicting_variants, groups, page_of
 from raftviz.session.session import Session
@@ -32,7 +33,7 @@ _NO_BUG = (
     "time on. Click its name to read about it."
 )
 _BUGS = (
-    "{} enabled on all servers. Press Shift+H to disable all bugs, or Shift+F to search for a run in "
+    "{} enabled{}. Press Shift+H to disable all bugs, or Shift+F to search for a run in "
     "which a property of Raft is violated."
 )
 
@@ -50,6 +51,8 @@ class VariantsView(View):
         self._open_lesson = open_lesson
         self._theme: Theme = LIGHT
         self._on: tuple[str, ...] = ()
+        self._where: dict[str, str] = {}
+        """The servers that have a bug, for the bugs that not all servers have."""
         self._is_hidden = False
         """Whether a lesson has turned on a bug that the user must find.
 
@@ -107,8 +110,9 @@ class VariantsView(View):
     def show_session(self, session: Session) -> None:
         """Show a check mark for each bug that is turned on at the displayed time."""
         on, is_hidden = session.moment.named_variants, session.moment.hides_bug
-        if (on, is_hidden) != (self._on, self._is_hidden):
-            self._on, self._is_hidden = on, is_hidden
+        where = {one: at for one in on if (at := servers_with(session.moment, one)) != ALL_SERVERS}
+        if (on, where, is_hidden) != (self._on, self._where, self._is_hidden):
+            self._on, self._where, self._is_hidden = on, where, is_hidden
             self._tick()
 
     def set_theme(self, theme: Theme) -> None:
@@ -134,6 +138,8 @@ class VariantsView(View):
         with QSignalBlocker(self.list):
             for name, item in self.items.items():
                 item.setCheckState(_ON if name in self._on else _OFF)
+                where = f" – on {self._where[name]}" if name in self._where else ""
+                item.setText(_title(VARIANTS[name]) + where)
                 _set_bold(item, bold=name in self._on)
         self.list.viewport().update()
         self._say()
@@ -141,7 +147,7 @@ class VariantsView(View):
     def _say(self) -> None:
         count = len(self._on)
         bugs = "1 bug is" if count == 1 else f"{count} bugs are"
-        words = _BUGS.format(bugs) if count else _NO_BUG
+        words = _BUGS.format(bugs, "" if self._where else " on all servers") if count else _NO_BUG
         self.note.setText(_HIDDEN if self._is_hidden else words)
 
     def _show_page(self) -> None:
@@ -246,9 +252,13 @@ def _set_bold(item: QListWidgetItem, *, bold: bool) -> None:
     item.setFont(font)
 
 
-def _row(variant: Variant) -> QListWidgetItem:
+def _title(variant: Variant) -> str:
     cost = " (safety is not violated)" if variant.violates in (PROGRESS, LIVENESS.name) else ""
-    item = QListWidgetItem(f"{variant.title}{cost}")
+    return f"{variant.title}{cost}"
+
+
+def _row(variant: Variant) -> QListWidgetItem:
+    item = QListWidgetItem(_title(variant))
     item.setData(_NAME, variant.name)
     item.setToolTip(variant.name)
     item.setData(Qt.ItemDataRole.AccessibleDescriptionRole, variant.name)
