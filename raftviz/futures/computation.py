@@ -95,7 +95,13 @@ class Futures:
         After the last future or an error, the workers stop.
         """
         before = self.finished
-        self._advance(0 if self._have_workers_begun else slice_s)
+        try:
+            self._advance(0 if self._have_workers_begun else slice_s)
+        except FuturesError:
+            self.stop()
+            raise
+        if self.is_complete:
+            self.stop()
         return self.summary if self.finished > before else None
 
     def complete(self, report: Callable[[int], object] = lambda _: None) -> Summary:
@@ -103,17 +109,20 @@ class Futures:
 
         ``report`` regularly receives the number of finished futures.
         """
-        while not self.is_complete:
-            self._advance(_BLOCKING_SLICE_S)
-            report(self.finished)
+        try:
+            while not self.is_complete:
+                self._advance(_BLOCKING_SLICE_S)
+                report(self.finished)
+        finally:
+            self.stop(wait=True)
         return self.summary
 
-    def stop(self) -> None:
-        """Stop all work without waiting for the workers. The summary remains."""
+    def stop(self, *, wait: bool = False) -> None:
+        """Stop all work. The summary remains. With ``wait``, return only after the workers have ended."""
         pool, self._pool, self._results = self._pool, None, None
         self._jobs, self._needs_pool, self._own = 0, False, iter(())
         if pool is not None:
-            pool.close(wait=False)
+            pool.close(wait=wait)
 
     def _advance(self, slice_s: float) -> None:
         try:
@@ -123,13 +132,7 @@ class Futures:
                 self._results = TaskDispatcher(self._pool, run_batch, self._batches(), 0).results()
             self._collect()
         except WorkerPoolError as error:
-            self.stop()
             raise FuturesError(str(error)) from error
-        except BaseException:
-            self.stop()
-            raise
-        if self.is_complete:
-            self.stop()
 
     # Simulate in this process
 

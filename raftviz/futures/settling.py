@@ -6,7 +6,7 @@ cautious: after any action that they do not list, a future runs for its whole du
 """
 
 from raftviz.raft.quorum import is_quorum
-from raftviz.raft.server import Follower
+from raftviz.raft.server import Candidate, Follower
 from raftviz.sim.actions import types as acts
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.events import Acted
@@ -48,7 +48,7 @@ def longest_silence_us(moment: Moment) -> int | None:
 
 
 def is_settled(world: World, silence_us: int) -> bool:
-    """Return whether all running members follow a leader whose next heartbeat arrives in time."""
+    """Return whether the cluster has a leader whose next heartbeat reaches all running members in time."""
     leader = leader_of(world.hosts)
     if leader is None:
         return False
@@ -58,11 +58,9 @@ def is_settled(world: World, silence_us: int) -> bool:
         if server.current_term > term:
             return False
         if host is not leader and host.is_up and host.id in members.members:
-            follows = type(server.role) is Follower and server.role.leader_id == leader.id
-            if not (
-                follows
-                and server.current_term == term
-                and host.timer_us > world.time_us + silence_us
-            ):
+            # A candidate of the same term cannot win, and steps down at the heartbeat.
+            role = type(server.role)
+            waits = role is Follower or (role is Candidate and server.current_term == term)
+            if not waits or host.timer_us <= world.time_us + silence_us:
                 return False
     return is_quorum([host.id for host in world.hosts.values() if host.is_up], members)

@@ -68,11 +68,12 @@ class FutureStart:
             if record is None:
                 world.run_until(end_us)
                 break
+            first_leader = observer.new_leader
             observer.read(record)
             if self._condition is not None and not has_held:
                 has_held = self._condition.holds(world)
             events += 1
-            if events % _AT_A_TIME == 0:
+            if events % _AT_A_TIME == 0 or observer.new_leader != first_leader:
                 if events > MAX_EVENTS:
                     raise FuturesError(
                         f"a future has more than {MAX_EVENTS:,} events; choose a shorter duration"

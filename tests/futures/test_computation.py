@@ -1,6 +1,7 @@
 """Tests of futures in slices and in other processes."""
 
 import pickle
+import time
 
 import attrs
 import pytest
@@ -34,6 +35,7 @@ def test_the_summary_does_not_depend_on_the_processes():
     futures.use_pool(ProcessPool(2))
     while not futures.is_complete:
         futures.poll(slice_s=0)
+        time.sleep(0.01)
     assert futures.summary == summary_of(session, 12, **SHORT)
 
 

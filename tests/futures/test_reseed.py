@@ -1,5 +1,6 @@
 """Tests of the actions that change the random numbers."""
 
+import raftviz
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.scenario.fingerprint import trace_hash
 from raftviz.sim.actions import types as acts
@@ -57,3 +58,10 @@ def test_a_saved_session_replays_the_other_random_numbers():
     text = SessionWriter(session.history).write(outline_of(session))
     again = session_at_end(text.removeprefix("raft 1\n"))
     assert trace_hash(again.history) == trace_hash(session.history)
+
+
+def test_a_recording_contains_the_other_random_numbers_and_the_new_timers(tmp_path):
+    sim = raftviz.Simulation(servers=3)
+    sim.do("reseed 9 fresh-timers\nrun 400ms")
+    sim.save(tmp_path / "run.jsonl")
+    assert raftviz.open(tmp_path / "run.jsonl").events == sim.events

@@ -4,6 +4,7 @@ import os
 import signal
 import socket
 import sys
+import time
 from collections import deque
 from collections.abc import Iterator
 from itertools import count
@@ -20,6 +21,8 @@ from distributed import LocalCluster
 from distributed.utils import get_mp_context
 
 from raftviz.cli import commands as cli
+from raftviz.futures.computation import Futures
+from raftviz.futures.question import FuturesQuestion
 from raftviz.search import dask_pool as far_away
 from raftviz.search import worker_pools
 from raftviz.search.dask_pool import DaskPool
@@ -28,6 +31,7 @@ from raftviz.search.random.search import search_randomly
 from raftviz.search.run_plan import SearchGoal
 from raftviz.search.worker_pools import TaskDispatcher, WorkerPoolError
 from tests.conftest import use_fork_server
+from tests.futures.moments import CRASH, session_at_end, summary_of
 from tests.search.search_runner import run_to_end, search_for, stopped_clock
 from tests.search.test_worker_pools import killed_once
 
@@ -154,6 +158,16 @@ def test_workers_with_a_different_version_are_rejected(
         WorkerPoolError, match=r"a worker has raftviz .*, but this machine has 9\.9\.9"
     ):
         run_to_end(search_randomly(SearchGoal("none"), pool=pool, clock=stopped_clock))
+
+
+def test_the_workers_count_the_same_futures(cluster: LocalCluster) -> None:
+    session = session_at_end(CRASH)
+    futures = Futures(session.moment, session.checker, FuturesQuestion(8))
+    futures.use_pool(DaskPool(cluster.scheduler_address))
+    while not futures.is_complete:
+        futures.poll(slice_s=0)
+        time.sleep(0.01)
+    assert futures.summary == summary_of(session, 8)
 
 
 def test_a_module_that_is_missing_on_the_workers_is_reported(cluster: LocalCluster) -> None:
