@@ -275,6 +275,10 @@ class Replica:
         """The state of the state machine as names and values, such as the keys and values of a map."""
         return self.machine.values
 
+    def __reduce__(self) -> tuple[object, ...]:
+        """Let pickle omit the cache, which leads to all later states of the state machine."""
+        return Replica, (self.machine, self.sessions, self.fails)
+
     def is_read(self, text: str) -> bool:
         """Return whether this command only reads data. Registering a client changes the list of sessions."""
         return not session_limit(text) and self.machine.is_read(text)

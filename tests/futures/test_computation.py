@@ -29,6 +29,14 @@ def test_a_worker_simulates_the_same_futures(text):
     assert pickle.loads(pickle.dumps(outcomes)) == [start.outcome(n) for n in range(1, 4)]
 
 
+def test_the_task_of_a_worker_does_not_grow_with_the_commands_of_the_past():
+    short, long = (
+        len(packed_past(start_of(session_at_end(f"cluster 1 requests=30ms\nrun {seconds}s"))))
+        for seconds in (1, 3)
+    )
+    assert long < short + 10
+
+
 def test_the_summary_does_not_depend_on_the_processes():
     session = session_at_end(CRASH)
     futures = futures_of(session, 12)
