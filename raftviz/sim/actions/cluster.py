@@ -138,7 +138,7 @@ class SetOption(Action):
         """Change the option."""
         self.check(world)
         server = chosen_server(self, world)
-        after = network_with(world, server, self.name, self.value)
+        after = network_with(world.settings, world.network, server, self.name, self.value)
         if after is None:
             raise NoEffect(f"the option “{self.name}” already has this value")
         because = Explanation(faults.SET_OPTION, {"option": self.name, **for_server(server)})

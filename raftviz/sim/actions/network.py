@@ -9,6 +9,7 @@ from raftviz.raft.reasons import EXCEPTION, Explanation
 from raftviz.sim import fault_reasons as faults
 from raftviz.sim.actions import action
 from raftviz.sim.actions.action import Action, ActionContext, NoEffect, Target
+from raftviz.sim.actions.settings import FOR
 from raftviz.sim.actions.targets import resolve
 from raftviz.sim.events import Acted
 from raftviz.sim.history import NETWORK
@@ -154,10 +155,17 @@ class Restore(NetworkAction):
         return attrs.evolve(scene.network, cuts=left)
 
 
-def _with_quality(scene: ActionContext, link: action.Link | None, **changes: Any) -> Network:
-    """Return the network with another quality of one link, or of all links."""
+def with_quality(
+    scene: ActionContext, link: action.Link | None, server: Target | None, **changes: Any
+) -> Network:
+    """Return the network with another quality of one link, of the links of one server, or of all links."""
     network = scene.network
-    if link is None:
+    if server is not None:
+        me = resolve(scene, server)
+        ends: list[tuple[Target, Target]] = [(me, other) for other in scene.hosts if other != me]
+        changed = {one for pair in (*ends, link) if pair for one in _directions(scene, pair)}
+        quality = network.quality
+    elif link is None:
         changed, quality = {*network.links}, attrs.evolve(network.quality, **changes)
     else:
         changed, quality = _directions(scene, link), network.quality
@@ -167,34 +175,35 @@ def _with_quality(scene: ActionContext, link: action.Link | None, **changes: Any
 
 @value
 class _SetPercentage(NetworkAction):
-    """Set the probability that something happens to a message, on all links or on one link."""
+    """Set the probability that something happens to a message, on all links, one link or the links of a server."""
 
     probability: action.Probability
     link: action.Link | None = attrs.field(default=None, metadata={"after": "on"})
+    server: Target | None = attrs.field(default=None, metadata=FOR)
 
     field: ClassVar[str]
     """The field of ``LinkQuality`` that contains the probability."""
 
     def _network_after(self, scene: ActionContext) -> Network:
-        return _with_quality(scene, self.link, **{self.field: self.probability})
+        return with_quality(scene, self.link, self.server, **{self.field: self.probability})
 
 
 @value
 class SetLoss(_SetPercentage):
-    """Set the percentage of messages that are lost, on all links or on one link."""
+    """Set the percentage of messages that are lost, on all links, one link or the links of a server."""
 
     word = "loss"
-    phrase = "set the share of lost messages{link} to {probability}"
+    phrase = "set the share of lost messages{link} to {probability}{server}"
     activity = "change the message loss"
     field = "loss"
 
 
 @value
 class SetDuplication(_SetPercentage):
-    """Set the percentage of messages that are delivered twice, on all links or on one link."""
+    """Set the percentage of messages that are delivered twice, on all links, one link or the links of a server."""
 
     word = "duplication"
-    phrase = "set the share of duplicated messages{link} to {probability}"
+    phrase = "set the share of duplicated messages{link} to {probability}{server}"
     activity = "change the message duplication"
     field = "duplicate"
 
@@ -204,21 +213,22 @@ class SetReorder(_SetPercentage):
     """Set the percentage of messages that are delayed, so that later messages arrive first."""
 
     word = "reordering"
-    phrase = "set the share of reordered messages{link} to {probability}"
+    phrase = "set the share of reordered messages{link} to {probability}{server}"
     activity = "change the message order"
     field = "reorder"
 
 
 @value
 class SetLatency(NetworkAction):
-    """Set the time that messages need to arrive, on all links or on one link."""
+    """Set the time that messages need to arrive, on all links, one link or the links of a server."""
 
     latency_us: action.LatencyRange
     link: action.Link | None = attrs.field(default=None, metadata={"after": "on"})
+    server: Target | None = attrs.field(default=None, metadata=FOR)
 
     word = "latency"
-    phrase = "set the latency{link} to {latency_us}"
+    phrase = "set the latency{link} to {latency_us}{server}"
     activity = "change the latency"
 
     def _network_after(self, scene: ActionContext) -> Network:
-        return _with_quality(scene, self.link, latency_us=self.latency_us)
+        return with_quality(scene, self.link, self.server, latency_us=self.latency_us)

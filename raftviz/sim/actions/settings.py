@@ -18,6 +18,7 @@ from raftviz.sim.history import NETWORK
 from raftviz.sim.host import Host
 from raftviz.sim.network import TIMING, Network, SettingValue
 from raftviz.sim.server_settings import setting_words, settings_of, timing_warning
+from raftviz.sim.settings import Settings
 from raftviz.sim.world import World
 
 FOR = {"after": "for"}
@@ -34,15 +35,16 @@ def for_server(server: int) -> dict[str, object]:
     return {"me": server, **EXCEPTION} if server else {}
 
 
-def network_with(world: World, server: int, setting: str, new: SettingValue) -> Network | None:
+def network_with(
+    settings: Settings, network: Network, server: int, setting: str, new: SettingValue
+) -> Network | None:
     """Return the network in which a server, or all servers (0), have a new value of a setting or option.
 
     Return None if nothing would change.
     """
-    network = world.network
-    usual = settings_of(world.settings, network)
-    is_usual = new == getattr(usual if setting in TIMING else world.cluster.options, setting)
-    overrides = {one: dict(own) for one, own in network.overrides.items()}
+    usual = settings_of(settings, network)
+    is_usual = new == getattr(usual if setting in TIMING else usual.options, setting)
+    before, overrides = network, {one: dict(own) for one, own in network.overrides.items()}
     for one in (server,) if server else overrides:
         overrides.get(one, {}).pop(setting, None)
     if not is_usual:
@@ -54,7 +56,7 @@ def network_with(world: World, server: int, setting: str, new: SettingValue) -> 
             assert isinstance(new, int | str)
             network = attrs.evolve(network, options={**network.options, setting: new})
     network = attrs.evolve(network, overrides={one: own for one, own in overrides.items() if own})
-    return None if network == world.network else network
+    return None if network == before else network
 
 
 @value
@@ -77,7 +79,7 @@ class TimingAction(Action):
     def perform(self, world: World) -> None:
         """Change the setting, and warn if the cluster can hardly keep a leader with the new value."""
         server, words = chosen_server(self, world), setting_words(self.setting, self.new_value)
-        after = network_with(world, server, self.setting, self.new_value)
+        after = network_with(world.settings, world.network, server, self.setting, self.new_value)
         if after is None:
             who = f"{name(server)} already has" if server else "all servers already have"
             raise NoEffect(f"{who} the setting “{words}”")
