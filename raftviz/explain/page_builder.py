@@ -16,6 +16,7 @@ from raftviz.explain.message_page import message_page
 from raftviz.explain.outcomes import outcome
 from raftviz.explain.request_attempts import attempts_before
 from raftviz.explain.role_text import role_event, role_sentence
+from raftviz.explain.setting_causes import setting_causes
 from raftviz.explain.vote_page import vote_page
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
@@ -107,7 +108,7 @@ def _causes(
     if len(sent) > 1:
         events = {attempt.event for attempt in sent if attempt.event >= 0}
         causes = [*sent, *(cause for cause in causes if cause.event not in events)]
-    for cause in causes:
+    for cause in (*setting_causes(causality, number), *causes):
         yield page.link_to_cause(moment.branch, cause, moment.naming)
 
 

@@ -9,6 +9,7 @@ from raftviz.explain.event_text import (
     message_field_text,
     message_fields,
 )
+from raftviz.explain.setting_text import differences_at
 from raftviz.explain.unknown_values import UNKNOWN, value_or_unknown
 from raftviz.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
 from raftviz.raft import messages
@@ -37,7 +38,8 @@ def item_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
     match picked:
         case selection.PickedServer(id=number) if number in state.hosts:
             members = side_members_at(moment)[number].configuration
-            return "\n".join(server_lines(state.hosts[number], time_us, members, moment.naming))
+            lines = server_lines(state.hosts[number], time_us, members, moment.naming)
+            return "\n".join((*lines, *(one.words for one in differences_at(moment, number))))
         case selection.PickedClient(id=address) if address in state.clients:
             return "\n".join(_client_lines(state.clients[address], moment.naming))
         case selection.PickedMessage(flight_id=number):

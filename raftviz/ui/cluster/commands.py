@@ -112,14 +112,6 @@ def _wake(context: AppContext) -> acts.Action | None:
     return acts.Wake(-address) if address < 0 else None
 
 
-def _ask_load(context: AppContext) -> None:
-    from raftviz.ui.cluster.dialogs import LoadDialog  # noqa: PLC0415 - rarely needed
-
-    dialog = LoadDialog(_moment(context).state, context.window)
-    dialog.acted.connect(context.session.dispatch)
-    context.open_dialog(dialog)
-
-
 def _has_regular_requests(context: AppContext) -> bool:
     return any(client.every_us for client in _moment(context).state.clients.values())
 
@@ -138,7 +130,16 @@ def _remove_member(context: AppContext) -> acts.Action | None:
     server, members = context.session.selected_server, members_at(_moment(context)).configuration
     if server not in members.members or members.voters == (server,):
         return None
+    if server in members.learners:
+        return acts.SetLearners(tuple(one for one in members.learners if one != server))
     return acts.ChangeMembers(tuple(voter for voter in members.voters if voter != server))
+
+
+def _add_learner(context: AppContext) -> acts.Action | None:
+    server, members = context.session.selected_server, members_at(_moment(context)).configuration
+    if server is None or server in members.members:
+        return None
+    return acts.SetLearners((*members.learners, server))
 
 
 def _transfer(context: AppContext) -> acts.Action | None:
@@ -234,12 +235,6 @@ COMMANDS: tuple[Command, ...] = (
         _toggle_requests, checked=_has_regular_requests,
         acts=(acts.SetRequests,), formerly=("Steady requests",),
     ),
-    Command(
-        "load", "Requests and delay…", "Cluster", ("Shift+R",),
-        "Choose how many requests the clients send per second, and how long messages need from one server to "
-        "another.",
-        _ask_load, acts=(acts.SetRequests, acts.SetLatency),
-    ),
     action_command(
         acts.Wake, ("wake", "Send the client's request now", "Message"), "J",
         "Let the selected client send its next request now. If the client is waiting for a "
@@ -284,6 +279,13 @@ COMMANDS: tuple[Command, ...] = (
         "First select a member of the cluster. The cluster must also have a leader.",
         _remove_member,
         says=naming_server("Remove {} from the cluster", "Remove from the cluster"),
+    ),
+    action_command(
+        acts.SetLearners, ("learner", "Add as a learner", "Cluster"), "Alt+Shift+L",
+        "Let the selected server receive the log without a vote. It stays a learner until you add it to "
+        "the cluster.",
+        "First select a server that is not a member. The cluster must also have a leader.",
+        _add_learner, says=naming_server("Add {} as a learner", "Add as a learner"),
     ),
     action_command(
         acts.TransferLeadership, ("transfer", "Make leader", "Cluster"), "Shift+T",
@@ -345,6 +347,21 @@ DISK_COMMANDS: tuple[Command, ...] = (
         "Change one bit on the selected server's disk. The server detects the damage at "
         "its next start.",
         "First select a server whose disk is not damaged.",
+    ),
+    action_command(
+        acts.Backup, ("backup", "Back up the disk", "Disk"), "Alt+Shift+Y",
+        "Copy the data on the selected server's disk, so that you can restore this state later.",
+        "First select a server whose disk is not damaged.",
+    ),
+    action_command(
+        acts.RestoreBackup, ("restore-backup", "Restore the backup", "Disk"), "Alt+Shift+Z",
+        "Replace the data on the selected server's disk with its backup. All newer data is lost.",
+        "First back up the disk of a server. Then crash this server, and select it.",
+    ),
+    action_command(
+        acts.Wipe, ("wipe", "Wipe the disk", "Disk"), "Alt+Shift+J",
+        "Delete all data on the selected server's disk. Raft assumes that this never happens.",
+        "Select a crashed server first.",
     ),
 )  # fmt: skip
 

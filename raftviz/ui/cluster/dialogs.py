@@ -1,22 +1,17 @@
 """The dialog in which the user types an action, such as "crash leader"."""
 
 from PySide6.QtCore import QStringListModel, Qt, Signal
-from PySide6.QtWidgets import QCompleter, QFormLayout, QLineEdit, QWidget
+from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
 
 from raftviz.scenario.action_grammar import act_from_text, usage_of
 from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.tokens import MIN_REQUEST_INTERVAL_US
 from raftviz.scenario.typed_text import keyword
-from raftviz.sim.actions.types import BY_WORD, SetLatency, SetRequests
-from raftviz.sim.history import State
-from raftviz.sim.units import US_PER_MS, US_PER_S
+from raftviz.sim.actions.types import BY_WORD
 from raftviz.system.text_rules import without_control_characters
 from raftviz.ui.common.fonts import mono_font
-from raftviz.ui.widgets.buttons import push_button
 from raftviz.ui.widgets.dialog import ScrollingDialog
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import add_items
-from raftviz.ui.widgets.number_input import SpinBox
 from raftviz.ui.widgets.plain_text import with_full_stop
 
 
@@ -70,44 +65,3 @@ class ActPrompt(ScrollingDialog):
             return
         self.act_wanted.emit(act)
         self.accept()
-
-
-MOST_REQUESTS = US_PER_S // MIN_REQUEST_INTERVAL_US
-MOST_DELAY_MS = 1_000
-
-ABOUT = (
-    "Each client waits for the result before it sends its next request. With a long network delay, the "
-    "clients therefore send fewer requests than you choose here. The panel Plots shows how many entries "
-    "are committed per second."
-)
-
-
-class LoadDialog(ScrollingDialog):
-    """Shows the current load and delay. Each change takes effect at once."""
-
-    acted = Signal(object)
-    """Emitted when the user changes a value. The argument is the action."""
-
-    def __init__(self, state: State, parent: QWidget | None = None) -> None:
-        super().__init__("Requests and delay", parent)
-        every_us = max((client.every_us for client in state.clients.values()), default=0)
-        self.requests = SpinBox(0, MOST_REQUESTS, US_PER_S // every_us if every_us else 0)
-        delay_us = state.network.quality.latency_us[0]
-        self.delay = SpinBox(0, MOST_DELAY_MS, delay_us // US_PER_MS)
-        self.delay.setSuffix(" ms")
-        form = QFormLayout(horizontalSpacing=20)
-        form.addRow("Requests per second", self.requests)
-        form.addRow("Network delay", self.delay)
-        for field in (self.requests, self.delay):
-            field.setKeyboardTracking(False)  # wait until the user has typed the whole number
-        self.requests.valueChanged.connect(self._set_requests)
-        self.delay.valueChanged.connect(self._set_delay)
-        close = push_button("Close", self.accept)
-        self.fill(form, text_label(ABOUT, tone="muted"), foot=(None, close))
-
-    def _set_requests(self, per_second: int) -> None:
-        self.acted.emit(SetRequests(US_PER_S // per_second if per_second else 0))
-
-    def _set_delay(self, delay_ms: int) -> None:
-        delay_us = delay_ms * US_PER_MS
-        self.acted.emit(SetLatency((delay_us, delay_us * 3 // 2)))

@@ -6,6 +6,7 @@ Between two events, only timers and messages change. All other parts are calcula
 from collections.abc import Collection, Iterator, Mapping
 from functools import lru_cache
 
+from raftviz.explain.setting_text import badges_at
 from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import replace
 from raftviz.session.selection import Picked, PickedMessage
@@ -60,7 +61,7 @@ def cluster_picture(
         text_scale,
         tuple(sorted(broken.items())),
         planned,
-        names_bugs=bool(moment.named_variants),
+        hidden_bugs=(moment.history.hidden_variants, moment.history.is_bug_hunt),
     )
     timers = [_timer(host, time_us, reduced_motion=reduced_motion) for host in hosts]
     placed = zip(still.servers, timers, strict=True)
@@ -106,7 +107,7 @@ def _static_parts(
     violations: tuple[tuple[int, str], ...],
     planned: PlannedPartition | None,
     *,
-    names_bugs: bool,
+    hidden_bugs: object,  # noqa: ARG001 - a part of the key of the cache
 ) -> tuple[ClusterPicture, tuple[Host, ...], message_layout.Trajectories]:
     """Return the diagram without the parts that move between two events.
 
@@ -120,8 +121,10 @@ def _static_parts(
     members = side_members(state.hosts, network, cluster.configuration)
     sides = partition_sides(state.hosts, network, cluster)
     walls = partition_lines(plan, tuple([frozenset(side.servers) for side in sides]))
-    badge = mark(plan, state.network.all_variants, is_named=names_bugs)
-    context = LabelContext(cluster, members, broken, moment.naming, state.network)
+    badge = mark(plan, state.network.all_variants, is_named=bool(moment.named_variants))
+    context = LabelContext(
+        cluster, members, broken, moment.naming, state.network, badges_at(moment)
+    )
     space, pips, labels = server_labels(FreeSpace(plan, walls), state, context)
     if plan.has_labels:
         space, names = partition_labels(space, sides, moment.secrecy)

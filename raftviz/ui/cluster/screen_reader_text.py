@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from raftviz.explain.bug_text import bug_sentence
-from raftviz.explain.tooltips import HIDDEN_BUG, item_lines, server_lines
+from raftviz.explain.tooltips import HIDDEN_BUG, item_lines
 from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import message_name
 from raftviz.raft.plurals import counted
@@ -75,12 +75,10 @@ def accessible_things(
         selected = picked == picture.selected
         return Thing(picked, words, box, partial(pick, picked), runs, selected=selected)
 
-    state, sides = moment.state, side_members_at(moment)
+    state = moment.state
     for server in picture.servers:
-        lines = server_lines(
-            state.hosts[server.id], time_us, sides[server.id].configuration, moment.naming
-        )
-        yield thing(server.picked, "\n".join(lines), server.box, _on_server(state, server.id))
+        lines = item_lines(moment, time_us, server.picked)
+        yield thing(server.picked, lines, server.box, _on_server(state, server.id))
     for pip in picture.pips:
         yield thing(
             pip.picked, item_lines(moment, time_us, pip.picked).replace(": ", "\n", 1), pip.box

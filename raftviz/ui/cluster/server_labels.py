@@ -1,4 +1,4 @@
-"""The labels beside servers: their votes, their disks, their reads, and violated properties."""
+"""The labels beside servers: their settings, their votes, their disks, their reads, and violated properties."""
 
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
@@ -17,11 +17,13 @@ from raftviz.sim.members import Members, has_lease, role_in_cluster
 from raftviz.sim.network import Network
 from raftviz.ui.cluster.free_space import ATTEMPTS, SMALLEST_TEXT, FreeSpace, beside_server
 from raftviz.ui.cluster.layout_types import Layout, line_height
-from raftviz.ui.cluster.symbol_data import Label, Pip, Tone
+from raftviz.ui.cluster.symbol_data import BADGE_PADDING, Label, Pip, Tone
 from raftviz.ui.common.geometry import Box, text_width
 
 _SMALL = 31.0
 """A server has no room for its role if its radius is below this number of pixels."""
+
+_MOST_BADGES = 3
 
 DAMAGED_DISK = "disk: damaged"
 READ_INDEX = "read index: #{}"
@@ -37,6 +39,11 @@ class Words(NamedTuple):
     bold: bool = False
     tone: Tone = "text"
 
+    def width(self, font: float) -> float:
+        """Return the width in pixels for a text size."""
+        padding = 2 * BADGE_PADDING * font if self.tone == "accent" else 0.0
+        return text_width(self.text, font, bold=self.bold) + padding
+
 
 @value(eq=False)
 class LabelContext:
@@ -44,7 +51,8 @@ class LabelContext:
 
     ``cluster`` contains the initial members of the cluster and its current options. ``members``
     contains a list of the current members for each server, because the sides of a partition can know
-    different lists. ``broken`` contains the names of violated properties, by server.
+    different lists. ``broken`` contains the names of violated properties, by server. ``badges`` say how
+    each server differs from the others.
     """
 
     cluster: Cluster
@@ -52,6 +60,7 @@ class LabelContext:
     broken: Mapping[int, str]
     naming: Naming
     network: Network
+    badges: Mapping[int, tuple[str, ...]]
 
     def has_lease(self, host: Host) -> bool:
         """Return whether a server is a leader with a valid lease, according to its own options."""
@@ -79,7 +88,7 @@ def server_labels(
         for on_links, part in ATTEMPTS if lines else ():
             font = max(SMALLEST_TEXT, part * plan.font)
             step, pitch = line_height(font), font * (1.3 if len(asked) <= 5 else 1.05)
-            wide = max(len(asked) * pitch, *(text_width(w.text, font, bold=w.bold) for w in lines))
+            wide = max(len(asked) * pitch, *(words.width(font) for words in lines))
             box = beside_server(
                 space, host.id, (wide, (len(lines) + has_pips) * step), on_links=on_links
             )
@@ -99,7 +108,7 @@ def server_labels(
 def _labels(server: int, lines: list[Words], box: Box, font: float) -> Iterator[Label]:
     step = line_height(font)
     for at, words in enumerate(lines):
-        wide = text_width(words.text, font, bold=words.bold)
+        wide = words.width(font)
         line = Box(box.x + (box.w - wide) / 2, box.y + at * step, wide, step)
         yield Label(words.text, line, font, words.bold, 0, words.tone, PickedServer(server))
 
@@ -108,6 +117,10 @@ def _lines(host: Host, context: LabelContext, plan: Layout) -> list[Words]:
     """Return the lines of a server's label. A follower without details has none."""
     role, *details = role_words(host, context)
     lines = [Words(role, bold=True)] if is_small(plan) and role != "follower" else []
+    badges = context.badges.get(host.id, ())
+    if len(badges) > _MOST_BADGES:
+        badges = *badges[: _MOST_BADGES - 1], f"and {len(badges) - _MOST_BADGES + 1} more"
+    lines += [Words(badge, bold=True, tone="accent") for badge in badges]
     if broken := context.broken.get(host.id):
         return lines + [Words(line, bold=True, tone="broken") for line in _two_lines(broken)]
     return lines + [Words(detail, tone="muted") for detail in details if detail]

@@ -161,17 +161,25 @@ def _label(label: symbol_data.Label, family: str) -> Placed:
 
     metrics = QFontMetricsF(font())
     wide, high, ascent = metrics.horizontalAdvance(label.text), metrics.height(), metrics.ascent()
+    is_badge = label.tone == "accent"
+    side = symbol_data.BADGE_PADDING * label.size * is_badge
 
     def draw(p: QPainter, label: symbol_data.Label, theme: Theme, _: str) -> None:
         # In a crowded diagram, links can pass behind a label.
         ground = QRectF(-wide / 2 - 1, -0.55 * label.size, wide + 2, 1.15 * label.size)
-        colored(p, None, theme.surface).drawRoundedRect(ground, 3, 3)
+        if is_badge:
+            pill = QRectF(-wide / 2 - side, -0.62 * label.size, wide + 2 * side, 1.28 * label.size)
+            colored(p, None, theme.accent_soft).drawRoundedRect(
+                pill, pill.height() / 2, pill.height() / 2
+            )
+        else:
+            colored(p, None, theme.surface).drawRoundedRect(ground, 3, 3)
         p.setFont(font())
         p.setPen(QColor(getattr(theme, label.tone)))
         p.drawText(QPointF(-round(wide / 2), ascent - round(high / 2)), label.text)
 
     left = label.box.x + (label.box.w - wide) * (label.align + 1) / 2
-    box = Box(left, label.box.y + (label.box.h - high) / 2, wide, high).grown(1, 1)
+    box = Box(left, label.box.y + (label.box.h - high) / 2, wide, high).grown(1 + side, 1)
     return _placed(box, (label.text, font().pixelSize(), label.bold, label.tone), label, draw)
 
 

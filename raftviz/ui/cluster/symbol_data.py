@@ -14,8 +14,14 @@ from raftviz.sim.host import Status
 from raftviz.sim.members import ClusterRole
 from raftviz.ui.common.geometry import Box, Line
 
-Tone = Literal["text", "muted", "broken", "good"]
-"""What the color of a label means, such as "good". The theme defines a color for each meaning."""
+Tone = Literal["text", "muted", "broken", "good", "accent"]
+"""What the color of a label means, such as "good". The theme defines a color for each meaning.
+
+A label with the tone "accent" is a badge: it says how a server differs from the other servers.
+"""
+
+BADGE_PADDING = 0.45
+"""The space at each side of a badge's text, as a multiple of the text size."""
 
 
 class Sign:

@@ -12,6 +12,7 @@ from PySide6.QtCore import QObject, QPoint, QRect, QRectF
 from PySide6.QtGui import (
     QAccessible,
     QAccessibleActionInterface,
+    QAccessibleAnnouncementEvent,
     QAccessibleEvent,
     QAccessibleInterface,
 )
@@ -229,6 +230,12 @@ def _make(_: str, thing: QObject) -> QAccessibleInterface:
 def install() -> None:
     """Let screen readers read widgets that paint their own objects. A second call has no effect."""
     QAccessible.installFactory(_make)
+
+
+def announce(widget: QWidget, text: str) -> None:
+    """Let screen readers read a text that has appeared in a widget without the focus."""
+    if text and QAccessible.isActive():
+        QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(widget, text))
 
 
 def say_selected(view: QWidget, key: Hashable) -> None:

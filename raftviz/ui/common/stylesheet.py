@@ -131,6 +131,13 @@ QSpinBox::down-button { subcontrol-position: bottom right; }
 QSpinBox::up-arrow, QSpinBox::down-arrow { image: none; width: 0; height: 0; }
 QSpinBox:focus { border: 2px solid $accent; padding: 2px 5px 2px 7px; }
 QLineEdit:focus { border: 2px solid $accent; padding: 5px 9px; }
+QLineEdit[value="true"] { padding: 2px 6px; border-radius: 6px; }
+QLineEdit[value="true"]:focus { padding: 1px 5px; }
+QLineEdit[value="true"][changed="true"] { color: $accent; background: $accent_soft; }
+QLineEdit[value="true"]:disabled, QLabel[value="true"]:disabled { color: $faint; }
+QPushButton[bare="true"] { background: transparent; border: 2px solid transparent; padding: 1px;
+    border-radius: 6px; }
+QPushButton[bare="true"]:hover, QPushButton[bare="true"]:focus { border-color: $accent; }
 QComboBox { background: $raised; color: $text; border: 1px solid $edge; border-radius: 8px;
     padding: 3px 8px; }
 QComboBox:hover { border-color: $muted; }

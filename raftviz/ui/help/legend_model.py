@@ -41,6 +41,8 @@ unwritten | Not on disk yet | A small triangle: the server is still writing data
     server crashed now, this data would be lost.
 broken, tone:broken | Violated property | A red outline and an exclamation mark: the server violates
     a property of Raft. The text beside the server is the name of this property.
+tone:accent | Differs | A badge: the server has a setting that the other servers do not have, such as
+    a slow disk. The inspector lists all its settings.
 selected | Selected | A ring around the server: you have selected this server. The inspector shows
     its state, and actions such as Crash apply to it.
 highlighted | Highlighted | A colored background: the current lesson step, or the event that a panel
@@ -103,7 +105,7 @@ wall, tone:good | Partition | The dashed line separates servers that cannot exch
     label of each side says how many members this side has, and whether it can commit entries.
 
 Bugs
-rules | Enabled bug | All servers run a version of Raft with this bug. Click this label in the
+rules | Enabled bug | Servers run a version of Raft with this bug. Click this label in the
     diagram to enable or disable bugs.
 
 Logs
@@ -241,5 +243,6 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
         "route": picture.routes,
     }
     yield from (kind for kind, signs in symbols.items() if signs)
+    yield from ("tone:accent" for label in picture.labels if label.tone == "accent")
     if picture.rules is not None:
         yield "rules"

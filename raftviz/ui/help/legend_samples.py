@@ -212,6 +212,9 @@ SAMPLES: dict[str, Sample] = {
     **{f"status:{status.value}": _server(status=status) for status in Status},
     "unwritten": _server(unwritten=True, term_words="term 2", radius=1.3 * _RADIUS),
     "broken": _server(broken="Log Matching"),
+    "tone:accent": _cluster(
+        labels=(Label("disk 500 ms", Box(0, _Y - 8, WIDTH, 16), 11, bold=True, tone="accent"),)
+    ),
     "selected": _server(selected=True, radius=0.85 * _RADIUS),
     "highlighted": _server(highlighted=True, radius=0.55 * _RADIUS),
     # Votes, messages and clients

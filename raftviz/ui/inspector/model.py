@@ -1,6 +1,7 @@
 """The texts of the inspector: the fields of the selected item, and its last event."""
 
 from collections.abc import Iterator, Sequence
+from itertools import starmap
 
 from raftviz.compare.state_differences import StateField
 from raftviz.explain.event_text import (
@@ -11,6 +12,7 @@ from raftviz.explain.event_text import (
     message_fields,
 )
 from raftviz.explain.field_text import value_words
+from raftviz.explain.setting_text import setting_rows
 from raftviz.explain.unknown_values import UNKNOWN, value_or_unknown
 from raftviz.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
 from raftviz.raft.addresses import Naming
@@ -276,7 +278,7 @@ def inspect_server(moment: Moment, server_id: int) -> Inspection:
     return Inspection(
         moment.naming.name(server_id),
         _server_subtitle(host, role_in_cluster(host, members)),
-        tuple(_server_rows(host, moment)),
+        (*_server_rows(host, moment), *starmap(InspectorRow, setting_rows(moment, server_id))),
         event_text(moment, last),
         can_join=server_id not in wanted_voters_at(moment),
         is_member=server_id in members_at(moment).configuration.members,

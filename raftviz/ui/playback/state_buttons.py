@@ -252,7 +252,7 @@ def _texts(state: LiveState) -> tuple[str, str]:
         text = f"●  Live, {age} behind"
         tip = (
             "The servers work faster than raftviz can compute their states.\n"
-            "To catch up, reduce the load (Cluster › Requests and delay…)."
+            "To catch up, reduce the load (Cluster › Network and timers…)."
         )
     else:
         text, tip = "●  Live", "You see real servers while they work."

@@ -41,6 +41,7 @@ _ICONS = {
     "partition": "partition",
     "heal": "heal",
     "type-request": "request",
+    "load": "sliders",
     "drop": "crash",
     "hold": "pause",
 }
@@ -72,7 +73,7 @@ class PlaybackToolbar(QFrame):
         self.present = state_buttons.PresentButton()
         self.present.clicked.connect(actions["end"].trigger)
         playback = map(self._button, _PLAYBACK)
-        self.acts = ActionButtons(len(_ACTS[""]))
+        self.acts = ActionButtons(len(_ACTS[""]) + 1)
         state = self.speed, self.time, self.pill, self.present
         parts = *playback, *state, None, self.acts
         row_layout(self, *parts, margins=(GAP, 2, GAP, 4), spacing=_SPACING)
@@ -86,7 +87,8 @@ class PlaybackToolbar(QFrame):
         session, actions = self._context.session, self._context.actions
         is_message = isinstance(session.selected, PickedMessage)
         kind = "message" if is_message else "server" if session.selected_server else ""
-        self.acts.show_first([[actions[command] for command in each] for each in _ACTS[kind]])
+        choices = *_ACTS[kind], ("load",)
+        self.acts.show_first([[actions[command] for command in each] for each in choices])
 
     def _button(self, command: str) -> QToolButton:
         button = action_button(self._context.actions[_PLAYBACK.get(command, command)])

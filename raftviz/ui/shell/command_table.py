@@ -14,6 +14,7 @@ from raftviz.ui.lessons import commands as lessons
 from raftviz.ui.lessons import writing_commands as writing
 from raftviz.ui.live import commands as live
 from raftviz.ui.log_report import commands as log
+from raftviz.ui.network_timers import commands as network_timers
 from raftviz.ui.next_events import commands as adversary
 from raftviz.ui.playback import commands as time
 from raftviz.ui.search import commands as find
@@ -41,6 +42,7 @@ COMMANDS: tuple[Command, ...] = (
     *share.COMMANDS,
     *edit.COMMANDS,
     *cluster.COMMANDS,
+    *network_timers.COMMANDS,
     *live.COMMANDS,
     *find.COMMANDS,
     *cluster.DISK_COMMANDS,

@@ -25,9 +25,14 @@ class ContextMenu:
 _OF_SERVER = ContextMenu(
     ("why", "crash", "pause-server", "timeout", "isolate"),
     (
+        (
+            "Settings",
+            ("load", "campaign", "pre-vote", "check-quorum", "parallel-write", "server-variants"),
+        ),
         ("Requests and log", ("request-to", "send-batch", "compact")),
-        ("Members", ("add-member", "remove-member", "transfer")),
+        ("Members", ("add-member", "learner", "remove-member", "transfer")),
         ("Disk", ("tear", "finish-write", "fill-disk", "fail-write", "fail-apply", "damage")),
+        ("Loss of data", ("backup", "restore-backup", "wipe")),
         _BRANCH,
     ),
 )
@@ -43,7 +48,7 @@ _MENUS: dict[type, ContextMenu] = {
 }
 _OF_CLUSTER = ContextMenu(
     ("why", "request", "partition", "heal", "requests"),
-    (("More", ("partition-one-way", "act")), _BRANCH),
+    (("More", ("load", "partition-one-way", "act")), _BRANCH),
 )
 
 _COUNTERPARTS = {"crash": "restart", "pause-server": "resume-server"}
@@ -56,7 +61,9 @@ If the second command can run, context menus show it instead of the first one.
 def context_actions(context: AppContext, picked: object) -> Iterator[QAction]:
     """Select an object, and yield the entries of its context menu."""
     if isinstance(picked, selection.PickedLink):
+        context.session.select(picked)
         yield from _link_actions(context, picked)
+        yield context.actions["load"]
         return
     if isinstance(picked, selection.Picked):
         context.session.select(picked)

@@ -30,6 +30,7 @@ from raftviz.ui.lessons.students import Students
 from raftviz.ui.live.controller import LiveController
 from raftviz.ui.log_report.controller import LogController
 from raftviz.ui.logs.widget import LogsView
+from raftviz.ui.network_timers.controller import NetworkTimersController
 from raftviz.ui.playback.navigation import Navigation
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.session.controller import SessionController
@@ -94,6 +95,7 @@ class MainWindow(WindowParts):
         self.stepping = register(Navigation(context))
         self.cluster = register(ClusterController(context))
         self.requests = register(RequestController(context, self.canvas))
+        self.network_timers = register(NetworkTimersController(context))
         self.mode_hint = ModeHint(self)
         self.updater = ViewUpdater(self, self.mode_hint)
         context.modes.entered.connect(self.mode_hint.show_mode)

@@ -23,9 +23,9 @@ ENTRIES = {
         ("settings",),
     ),
     "Cluster": (
-        ("type-request", "request", "requests", "load"),
+        ("type-request", "request", "requests"),
         ("crash", "restart", "pause-server", "resume-server", "timeout"),
-        ("partition", "heal"),
+        ("partition", "heal", "load"),
         ("variants", "find"),
         ("act",),
     ),

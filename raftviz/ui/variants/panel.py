@@ -18,18 +18,20 @@ from raftviz.reference.source_code import SourceMissingError
 from raftviz.reference.variant_pages import VariantPage, conflicting_variants, groups, page_of
 from raftviz.session.session import Session
 from raftviz.sim.actions import types as acts
+from raftviz.sim.history import Moment
 from raftviz.ui.common.panel import View
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.widgets.buttons import link_button
 from raftviz.ui.widgets.code_comparison import comparison_html, fits_side_by_side
+from raftviz.ui.widgets.combo_box import ComboBox
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import column_layout, row_layout
 from raftviz.ui.widgets.safe_html import PageBrowser
 
 _HIDDEN = f"{HIDDEN_BUG} Until then, you cannot enable or disable bugs."
 _NO_BUG = (
-    "To enable a bug on all servers, select its check box. The bug has an effect from the displayed "
+    "To enable a bug, select its check box. The bug has an effect from the displayed "
     "time on. Click its name to read about it."
 )
 _BUGS = (
@@ -62,6 +64,10 @@ class VariantsView(View):
         self._wide = False
         self.note = text_label()
         self.note.setContentsMargins(14, 10, 14, 6)
+        self.servers = ComboBox("Servers on which bugs are enabled")
+        """Chooses the server to which the check boxes apply. The index 0 means all servers."""
+        self._moment: Moment | None = None
+        self.servers.activated.connect(self._show_bugs)
         self.list = _List()
         self.list.setAccessibleName("Bugs")
         self.list.setAccessibleDescription("Press Enter to enable or disable a bug.")
@@ -89,13 +95,16 @@ class VariantsView(View):
                 self.list.addItem(item)
         self.turn = link_button("", lambda: self._turn_to(page=self.page.isHidden()))
         foot = row_layout(None, self.turn, None, margins=(8, 2, 8, 2))
-        column_layout(self, self.note, (self.list, 1), (self.page, 1), foot, margins=0, spacing=0)
+        choice = row_layout(None, self.servers, None, margins=(14, 0, 14, 4))
+        column_layout(
+            self, self.note, choice, (self.list, 1), (self.page, 1), foot, margins=0, spacing=0
+        )
         self._turn_to(page=False)
 
     def _turn_to(self, *, page: bool) -> None:
         """Show the page about the selected bug, or the list of bugs."""
         had_focus = self.list.hasFocus() or self.page.hasFocus()
-        for widget in (self.note, self.list):
+        for widget in (self.note, self.servers, self.list):
             widget.setHidden(page)
         self.page.setHidden(not page)
         self.turn.setText("‹ All bugs" if page else "About the selected bug ›")
@@ -109,8 +118,21 @@ class VariantsView(View):
 
     def show_session(self, session: Session) -> None:
         """Show a check mark for each bug that is turned on at the displayed time."""
-        on, is_hidden = session.moment.named_variants, session.moment.hides_bug
-        where = {one: at for one in on if (at := servers_with(session.moment, one)) != ALL_SERVERS}
+        before, moment = self._moment, session.moment
+        self._moment = moment
+        if before is None or before.history is not moment.history:
+            self.servers.clear()
+            names = (f"Only on {moment.naming.name(one)}" for one in moment.history.start.hosts)
+            self.servers.addItems(["On all servers", *names])
+        self._show_bugs()
+
+    def _show_bugs(self) -> None:
+        moment, server = self._moment, self.servers.currentIndex()
+        assert moment is not None
+        on, is_hidden = moment.named_variants, moment.hides_bug
+        where = {one: at for one in on if (at := servers_with(moment, one)) != ALL_SERVERS}
+        if server > 0:
+            on = tuple(one for one in on if one in moment.network.variants_of(server))
         if (on, where, is_hidden) != (self._on, self._where, self._is_hidden):
             self._on, self._where, self._is_hidden = on, where, is_hidden
             self._tick()
@@ -122,7 +144,11 @@ class VariantsView(View):
         self._show_page()
 
     def look_at(self, thing: object) -> None:
-        """Select a bug by its name, such as ``even_majority``."""
+        """Select a bug by its name, such as ``even_majority``, or choose a server by its number."""
+        if isinstance(thing, int) and self._moment is not None:
+            self.servers.setCurrentIndex(thing)
+            self._show_bugs()
+            self._turn_to(page=False)
         item = self.items.get(str(thing))
         if item is not None:
             self.list.setCurrentItem(item)
@@ -178,9 +204,10 @@ class VariantsView(View):
             self._tick()
             return
         self.list.setCurrentItem(item)
+        server = max(0, self.servers.currentIndex()) or None
         for rival in conflicting_variants(name, self._on) if on else ():
-            self.acted.emit(acts.DisableVariant(rival))
-        self.acted.emit(acts.EnableVariant(name) if on else acts.DisableVariant(name))
+            self.acted.emit(acts.DisableVariant(rival, server=server))
+        self.acted.emit((acts.EnableVariant if on else acts.DisableVariant)(name, server=server))
         # If the change was rejected, for example because a recording is open, restore the check
         # mark.
         self._tick()

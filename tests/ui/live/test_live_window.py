@@ -22,7 +22,6 @@ from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import US_PER_S, ms
 from raftviz.ui.branches.controller import ONLY_IN_SIMULATIONS
-from raftviz.ui.cluster.dialogs import LoadDialog
 from raftviz.ui.live.commands import COMMANDS
 from raftviz.ui.live.controller import LiveController
 from raftviz.ui.live.new_cluster_dialog import NewLiveCluster
@@ -272,15 +271,3 @@ def test_the_dialog_asks_for_size_and_delay(qtbot: QtBot, tmp_path: Path) -> Non
     assert settings.servers == 5
     assert settings.latency_us[0] == ms(50)
     assert folder == tmp_path
-
-
-def test_the_load_and_the_delay_change_at_once(qtbot: QtBot) -> None:
-    session = Session.of_settings(Settings(servers=3))
-    dialog = LoadDialog(session.moment.state)
-    qtbot.addWidget(dialog)
-    dialog.acted.connect(session.dispatch)
-    dialog.requests.setValue(50)
-    dialog.delay.setValue(20)
-    state = session.moment.state
-    assert state.clients[-1].every_us == ms(20)
-    assert state.network.quality.latency_us == (ms(20), ms(30))

@@ -12,7 +12,7 @@ def person(shared_window: SharedWindow) -> Person:
     return shared_window.open(quiet_session())
 
 
-def has_button_texts(person: Person, last: str = "type-request") -> bool:
+def has_button_texts(person: Person, last: str = "load") -> bool:
     """Return whether the buttons have texts, up to the one that runs the command ``last``."""
     button = person.window.transport.button(last)
     return button.toolButtonStyle() is Qt.ToolButtonStyle.ToolButtonTextBesideIcon

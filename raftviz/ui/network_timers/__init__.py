@@ -1,0 +1,1 @@
+"""The popover *Network and timers*, and the commands that make one server differ from the others."""
