@@ -47,7 +47,7 @@ class Summary:
 
     - ``leaders``: by the first new leader, ordered by server. The last key is None, for no new leader.
     - ``terms``: the futures with a new leader, by the number of terms that its election has taken.
-    - ``median_us``, ``p95_us`` and ``histogram``: the time without a leader.
+    - ``median_us`` and ``p95_us``: the time without a leader. ``outcomes`` are ordered by this time.
     - ``loses_leader``: the futures in which ``old_leader``, the leader of the moment, steps down or is replaced.
     - ``fates``: by the fate of the followed entry or command. It is empty if nothing is followed.
     - ``violations``: by the name of a property that is violated after the moment.
@@ -62,7 +62,7 @@ class Summary:
     terms: Mapping[int, FutureGroup]
     median_us: int
     p95_us: int
-    histogram: tuple[HistogramBin, ...]
+    outcomes: tuple[Outcome, ...]
     old_leader: int | None
     loses_leader: FutureGroup | None
     fates: Mapping[Fate, FutureGroup]
@@ -84,6 +84,29 @@ class Summary:
         If it is already true at the moment, these are the futures in which it is true at the end.
         """
         return self.condition_at_end if self.is_condition_true else self.condition_ever
+
+    @property
+    def histogram(self) -> tuple[HistogramBin, ...]:
+        """The histogram of the time without a leader."""
+        ends = self.outcomes[:1] + self.outcomes[-1:]
+        return self.histogram_over(*(one.without_leader_us for one in ends)) if ends else ()
+
+    def histogram_over(self, low_us: int, high_us: int) -> tuple[HistogramBin, ...]:
+        """Return a histogram that covers these times. Histograms for the same times have the same bins."""
+        widths = (step * 10**power * US_PER_MS for power in count() for step in (1, 2, 5))
+        width = next(one for one in widths if high_us // one - low_us // one < _BINS)
+        return tuple(
+            HistogramBin(from_us, from_us + width, self._between(from_us, from_us + width))
+            for from_us in range(low_us // width * width, high_us + 1, width)
+        )
+
+    def _between(self, from_us: int, to_us: int) -> FutureGroup:
+        first, end = (
+            bisect_left(self.outcomes, time_us, key=lambda one: one.without_leader_us)
+            for time_us in (from_us, to_us)
+        )
+        typical = self.outcomes[(first + end - 1) // 2] if first < end else None
+        return FutureGroup(Share(end - first, self.runs), typical)
 
     def as_json(self) -> dict[str, Any]:
         """Return the result of ``raftviz futures --json``."""
@@ -166,7 +189,7 @@ class Tally:
             terms=self._table("terms"),
             median_us=self._percentile(50),
             p95_us=self._percentile(95),
-            histogram=self._histogram(),
+            outcomes=tuple([self.outcomes[number] for _, number in self._all]),
             old_leader=self._old_leader,
             loses_leader=self._group("loses leader") if self._old_leader else None,
             fates={fate: self._group("fate", fate) for fate in Fate if question.followed},
@@ -182,33 +205,12 @@ class Tally:
 
     def _group(self, topic: str, key: Hashable = None) -> FutureGroup:
         ranked = self._groups[topic].get(key, [])
-        return self._part_of(ranked, 0, len(ranked))
-
-    def _part_of(self, ranked: _Ranked, first: int, end: int) -> FutureGroup:
-        typical = self.outcomes[ranked[(first + end - 1) // 2][1]] if first < end else None
-        return FutureGroup(Share(end - first, len(self._all)), typical)
+        typical = self.outcomes[ranked[(len(ranked) - 1) // 2][1]] if ranked else None
+        return FutureGroup(Share(len(ranked), len(self._all)), typical)
 
     def _percentile(self, percent: int) -> int:
         """Return the shortest time without a leader that this percentage of the futures does not exceed."""
         return self._all[ceil(len(self._all) * percent / 100) - 1][0] if self._all else 0
-
-    def _histogram(self) -> tuple[HistogramBin, ...]:
-        ranked = self._all
-        if not ranked:
-            return ()
-        low_us, high_us = ranked[0][0], ranked[-1][0]
-        widths = (step * 10**power * US_PER_MS for power in count() for step in (1, 2, 5))
-        width = next(one for one in widths if high_us // one - low_us // one < _BINS)
-        return tuple(
-            HistogramBin(
-                from_us,
-                from_us + width,
-                self._part_of(
-                    ranked, bisect_left(ranked, (from_us,)), bisect_left(ranked, (from_us + width,))
-                ),
-            )
-            for from_us in range(low_us // width * width, high_us + 1, width)
-        )
 
 
 def _keys_of(outcome: Outcome) -> Iterator[tuple[str, Hashable]]:

@@ -19,6 +19,7 @@ PANEL_TITLES: dict[str, tuple[str, ...]] = {
     "variants": ("Bugs", "Variants"),
     "counterexample-search": ("Counterexamples", "Find"),
     "election-timeouts": ("Election timeouts",),
+    "futures": ("Futures",),
     "write-raft": ("Write Raft",),
     "glossary": ("Glossary",),
     "legend": ("Legend",),

@@ -133,7 +133,7 @@ class CompareView(QWidget):
         row.addWidget(self.tabs)
         row.addWidget(self.back)
         row.addStretch(1)
-        for command in ("last-difference", "next-difference", "share"):
+        for command in ("last-difference", "next-difference", "compare-futures", "share"):
             row.addWidget(self._button(actions[command]))
         column.addLayout(row)
         card = QFrame()

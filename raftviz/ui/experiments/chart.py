@@ -3,15 +3,13 @@
 from math import ceil
 
 import pyqtgraph as pg
-from PySide6.QtCore import QEvent, QPointF, QSize, Qt, Signal
-from PySide6.QtGui import QColor, QMouseEvent, QResizeEvent, QWheelEvent
+from PySide6.QtCore import QPointF, QSize
 
 from raftviz.experiments.failover import GRAPHS, Elections, Graph
 from raftviz.experiments.failover_trial import Trial
-from raftviz.ui.common.hover import show_clickable, show_tooltip
 from raftviz.ui.common.qt_guard import guarded
-from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.experiments import model
+from raftviz.ui.widgets.run_chart import RunChart
 
 _REACH_PX = 14
 """A click opens the nearest election if its point is at most this many pixels away."""
@@ -24,54 +22,24 @@ _PERCENTAGES = range(0, 101, 25)
 
 _HEIGHT_RANGE = (-4.0, 104.0)
 
-# Qt deletes the chart together with the window. pyqtgraph must not delete it again at exit.
-pg.setConfigOptions(exitCleanup=False)
 
-
-class FailoverChart(pg.GraphicsLayoutWidget):
+class FailoverChart(RunChart):
     """Shows a curve for each range of election timeouts, and the results in the Raft paper."""
 
-    trial_picked = Signal(object)
-    """Emitted with the ``Trial``, a simulated election, that the user clicked."""
-
     def __init__(self) -> None:
-        super().__init__()
-        self._theme: Theme = LIGHT
+        super().__init__("Percentage of finished elections over time")
         self._graph = GRAPHS[0]
         self._results: list[Elections] = []
         self._curves: list[model.Curve] = []
-        self.setAccessibleName("Percentage of finished elections over time")
-        # Users cannot operate the chart with the keyboard, but they can open the same runs in the
-        # table.
-        self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self.setMouseTracking(True)
-        self.box = pg.ViewBox(enableMenu=False, enableMouse=False)
-        self.box.setDefaultPadding(0)
-        self._heights = pg.AxisItem("left", linkView=self.box)
         self._heights.setTicks([[(part, f"{part} %") for part in _PERCENTAGES]])
-        self._times = pg.AxisItem("bottom", linkView=self.box)
-        self._times.enableAutoSIPrefix(enable=False)
         self._legend = pg.LegendItem(verSpacing=-6, horSpacing=8)
-        self.ci.setSpacing(0)
         self.ci.addItem(self._legend, row=0, col=0, colspan=2)
-        self.ci.setContentsMargins(0, 0, 20, 0)  # Leave room for the last number of the time axis.
-        for item, row, column in (
-            (self._heights, 1, 0),
-            (self.box, 1, 1),
-            (self._times, 2, 1),
-        ):
-            self.ci.addItem(item, row=row, col=column)
 
     def show_results(self, graph: Graph, results: list[Elections]) -> None:
         """Show the results so far. ``graph`` is the graph in the Raft paper that the chart repeats."""
         self._graph, self._results = graph, results
         self._curves = [model.curve_of(one, graph) for one in results if one.trials]
         self.setAccessibleDescription(model.summary(results))
-        self._draw()
-
-    def set_theme(self, theme: Theme) -> None:
-        """Draw in the colors of ``theme``."""
-        self._theme = theme
         self._draw()
 
     def curve_color(self, at: int) -> str:
@@ -90,11 +58,6 @@ class FailoverChart(pg.GraphicsLayoutWidget):
         self._legend.setColumnCount(columns)
         rows = ceil(len(graph.ranges) / columns)
         self.ci.layout.setRowFixedHeight(0, (rows + 0.9) * metrics.lineSpacing())
-        self.setBackground(QColor(theme.surface))
-        for axis in (self._heights, self._times):
-            axis.setPen(pg.mkPen(theme.link))
-            axis.setTextPen(pg.mkPen(theme.muted))
-            axis.setStyle(tickLength=-4, tickTextOffset=4, hideOverlappingLabels=30)
         self._heights.setLabel("Finished elections", color=theme.muted)
         self._times.setTicks([self._time_labels()])
         self._times.setLabel("Time without a leader (ms)", color=theme.muted)
@@ -134,19 +97,11 @@ class FailoverChart(pg.GraphicsLayoutWidget):
 
     def _spot(self, at: QPointF) -> tuple[float, float, tuple[float, float]]:
         """Return a position in the units of the two axes, and the distance at which a click opens an election."""
-        spot = self.box.mapSceneToView(self.mapToScene(at.toPoint()))
+        spot = self._point(at)
         first, last = model.axis_range(self._graph)
         low, high = _HEIGHT_RANGE
         across = _REACH_PX * (last - first) / max(self.box.width(), 1.0)
         return spot.x(), spot.y(), (across, _REACH_PX * (high - low) / max(self.box.height(), 1.0))
-
-    @guarded
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Draw the chart in its new size."""
-        super().resizeEvent(event)
-        # The constructor of pyqtgraph calls this method before the curves exist.
-        if hasattr(self, "_curves"):
-            self._draw()
 
     @guarded(default=QSize(320, 250))
     def sizeHint(self) -> QSize:
@@ -155,7 +110,7 @@ class FailoverChart(pg.GraphicsLayoutWidget):
 
     # Mouse input
 
-    def trial_at(self, at: QPointF) -> Trial | None:
+    def run_at(self, at: QPointF) -> Trial | None:
         """Return the simulated election whose point is near this position, or None."""
         return model.trial_near(self._curves, *self._spot(at))
 
@@ -165,36 +120,10 @@ class FailoverChart(pg.GraphicsLayoutWidget):
         for mark in model.marks_of(self._graph):
             if abs(mark.x - x) < across / 2 and abs(mark.y - y) < up / 2:
                 return mark.text
-        trial = self.trial_at(at)
+        trial = self.run_at(at)
         if trial is None:
             return ""
         return (
             f"With election timeouts of {trial.timeouts.title}, the cluster had no leader for "
             f"{trial.downtime_text}. Click to open this run."
         )
-
-    @guarded
-    def mousePressEvent(self, event: QMouseEvent) -> None:
-        """If the user clicks the point of a simulated election, open this election."""
-        trial = self.trial_at(event.position())
-        if trial is not None and event.button() is Qt.MouseButton.LeftButton:
-            self.trial_picked.emit(trial)
-
-    @guarded
-    def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        """Show a hand as the mouse pointer if a click opens a simulated election."""
-        show_clickable(self.viewport(), self.trial_at(event.position()) is not None)
-
-    @guarded
-    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        """Do nothing. By default, pyqtgraph would move the chart."""
-
-    @guarded
-    def wheelEvent(self, event: QWheelEvent) -> None:
-        """Let the panel scroll. By default, pyqtgraph would zoom the chart."""
-        event.ignore()
-
-    @guarded(default=False)
-    def viewportEvent(self, event: QEvent) -> bool:
-        """Show the tooltip for the mouse position."""
-        return show_tooltip(self, event, self.words_at) or bool(super().viewportEvent(event))

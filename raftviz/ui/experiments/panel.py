@@ -166,8 +166,8 @@ class FailoverView(JobPanel):
         self.trials = ComboBox("Number of elections for each curve", numbers, failover.TRIALS)
         self.chart = FailoverChart()
         self.table = ResultTable()
-        for view in (self.chart, self.table):
-            view.trial_picked.connect(self.open_wanted)
+        self.chart.run_picked.connect(self.open_wanted)
+        self.table.trial_picked.connect(self.open_wanted)
         self._lay_out()
         self._show_state()
         self._show_results()

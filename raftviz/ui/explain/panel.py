@@ -8,6 +8,7 @@ from PySide6.QtGui import QContextMenuEvent, QMouseEvent
 from PySide6.QtWidgets import QToolButton, QWidget
 
 from raftviz.explain.causality_index import CausalityIndex, causality_indexes
+from raftviz.explain.election_start import is_win, win_of
 from raftviz.explain.field_causes import event_of_field
 from raftviz.explain.message_page import flight_of
 from raftviz.explain.navigation import NavigationHistory, breadcrumb_text, subject_at
@@ -30,7 +31,7 @@ from raftviz.ui.common.indexed_panel import IndexedView
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.explain.widgets import Heading, PresentCard, StepList, StepRow, linked_text, say
-from raftviz.ui.widgets.buttons import tool_button
+from raftviz.ui.widgets.buttons import push_button, tool_button
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import PageArea, column_layout, row_layout
 
@@ -74,6 +75,9 @@ class WhyView(IndexedView[CausalityIndex]):
     The arguments are the number of the event, and the position of the menu on the screen.
     """
 
+    likelihood_wanted = Signal(int)
+    """Emitted with the event in which a server won an election, to ask how likely this was."""
+
     def __init__(self, selected: Callable[[], Picked | PickedEvent | None]) -> None:
         super().__init__(causality_indexes)
         self._selected = selected
@@ -87,10 +91,20 @@ class WhyView(IndexedView[CausalityIndex]):
         self.answer = Heading()
         self.answer.word_wanted.connect(self.word_wanted)
         self.answer.setContentsMargins(12, 8, 12, 4)
+        self._win: int | None = None
+        self.how_likely = push_button(
+            "How likely was this?",
+            lambda: self.likelihood_wanted.emit(self._win),
+            tip="Go to the moment before this election, and simulate it many times.",
+        )
+        self.how_likely.setProperty("small", "true")
+        self.how_likely.setAutoDefault(True)  # Enter presses this button while it has the focus.
+        self._offer = QWidget()
+        row_layout(self._offer, self.how_likely, None, margins=(12, 0, 0, 0))
         self.role = StepList(_LED, self)
         self.led, self.caused = StepList(_LED, self), StepList("Effects", self)
         self.present = PresentCard(self)
-        self._pieces = (self.answer, self.role, self.led, self.present, self.caused)
+        self._pieces = (self.answer, self._offer, self.role, self.led, self.present, self.caused)
         self._fill()
         self.present.rule_wanted.connect(self.rule_wanted)
         self.present.word_wanted.connect(self.word_wanted)
@@ -203,6 +217,8 @@ class WhyView(IndexedView[CausalityIndex]):
             piece.setVisible(page is not None)
         if page is not None and self._session is not None:
             self.answer.say(page.answer)
+            self._win = _explained_win(self._session.moment, page.subject)
+            self._offer.setVisible(self._win is not None)
             self.role.show_steps(page.role_causes, self._most, "")
             self.role.setVisible(bool(page.role_causes))
             self.led.show_steps(page.causes, self._most, self._text_without_causes(page))
@@ -383,6 +399,15 @@ def _is_outdated(event: int | None, before: Moment, moment: Moment) -> bool:
         return event >= moment.count
     last = moment.last
     return moment.count > before.count and last is not None and isinstance(last.event, Acted)
+
+
+def _explained_win(moment: Moment, subject: Subject) -> int | None:
+    """If a page is about a leader or its election, return the event in which this leader won."""
+    if not isinstance(subject, PickedEvent) or moment.history.is_recording:
+        return None
+    if is_win(moment.branch[subject.number]):
+        return subject.number
+    return win_of(moment, subject.server) if subject.server else None
 
 
 def _event_of(subject: Subject | None) -> int | None:

@@ -116,7 +116,8 @@ class Inspector(PageArea):
             column.addWidget(table)
         column.addSpacing(6)
         self.member_buttons = [action_button(actions[name]) for name in _MEMBER_COMMANDS]
-        for button in self.member_buttons:
+        self.how_likely = action_button(actions["how-likely"])
+        for button in (self.how_likely, *self.member_buttons):
             column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
         column.addSpacing(6)
         self._last = GlossaryLabel()
@@ -149,6 +150,7 @@ class Inspector(PageArea):
         self._last.say(inspection.last)
         self._last.setVisible(bool(inspection.last))
         self.controls.setVisible(inspection.is_cluster)
+        self.how_likely.setVisible(bool(inspection.followers) and not moment.history.is_recording)
         is_possible = (inspection.can_join, inspection.is_member)
         for is_visible, button in zip(is_possible, self.member_buttons, strict=True):
             button.setVisible(is_visible)

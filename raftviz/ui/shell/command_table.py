@@ -9,6 +9,7 @@ from raftviz.ui.cluster import commands as cluster
 from raftviz.ui.compare import commands as compare
 from raftviz.ui.explain import commands as why
 from raftviz.ui.files import commands as file
+from raftviz.ui.futures import commands as futures
 from raftviz.ui.lab import commands as lab
 from raftviz.ui.lessons import commands as lessons
 from raftviz.ui.lessons import writing_commands as writing
@@ -52,6 +53,7 @@ COMMANDS: tuple[Command, ...] = (
     *branches.COMMANDS,
     *compare.COMMANDS,
     *why.COMMANDS,
+    *futures.COMMANDS,
     *lessons.COMMANDS,
     *classes.COMMANDS,
     *writing.COMMANDS,

@@ -39,6 +39,7 @@ ENTRIES = {
         ("open-branch", "list-branches", "show-branches"),
         ("describe-branch", "delete-branch"),
         ("compare", "compare-file"),
+        ("futures", "how-likely"),
         ("bookmark", "next-bookmark", "last-bookmark"),
     ),
     "Lessons": (

@@ -78,6 +78,7 @@ def _why(context: AppContext) -> View:
     view = WhyView(lambda: context.session.selected_or_important)
     view.highlighted.connect(context.get(Highlights).show_explained)
     view.context_wanted.connect(context.get(BranchController).show_event_menu)
+    view.likelihood_wanted.connect(lambda win: context.open_panel("futures").ask_how_likely(win))
     context.session.selection_changed.connect(view.renew)
     context.session.playback_changed.connect(view.renew)
     return view
@@ -155,6 +156,12 @@ def _election_timeouts(context: AppContext) -> View:
     return view
 
 
+def _futures(context: AppContext) -> View:
+    from raftviz.ui.futures.panel import FuturesView
+
+    return FuturesView(context.session)
+
+
 def _lesson(context: AppContext) -> View:
     from raftviz.ui.lessons.panel import LessonPanel
 
@@ -187,6 +194,7 @@ PANELS = (
     PanelRow("variants", _BESIDE, _variants, is_on_demand=True),
     PanelRow("counterexample-search", _BESIDE, _search, is_on_demand=True),
     PanelRow("election-timeouts", _BESIDE, _election_timeouts, is_on_demand=True, is_wide=True),
+    PanelRow("futures", _BESIDE, _futures, is_on_demand=True, is_wide=True),
     PanelRow("write-raft", _BESIDE, _write_raft, is_on_demand=True),
     PanelRow("glossary", _BESIDE, _glossary, is_on_demand=True),
     PanelRow("legend", _BESIDE, _legend, is_on_demand=True),

@@ -47,12 +47,12 @@ class BackgroundJob(QObject):
     If ``stop`` ends the computation, this signal is not emitted.
     """
 
-    def __init__(self, begin: Begin = SearchProcess) -> None:
+    def __init__(self, begin: Begin = SearchProcess, look_ms: int = LOOK_MS) -> None:
         super().__init__()
         self._begin = begin
         self._running: Computation | None = None
         self._timer = QTimer(self)
-        self._timer.setInterval(LOOK_MS)
+        self._timer.setInterval(look_ms)
         self._timer.timeout.connect(self.look)
 
     @property

@@ -1,0 +1,1 @@
+"""The panel *Futures*: how likely each continuation of a run is."""

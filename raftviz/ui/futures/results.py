@@ -1,0 +1,103 @@
+"""Shows the results of an inquiry: the answer in one sentence, and the groups of futures."""
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QFrame, QWidget
+
+from raftviz.futures.summary import Summary
+from raftviz.ui.common.theme import LIGHT, Theme
+from raftviz.ui.futures import sentences
+from raftviz.ui.futures.bars import SectionView
+from raftviz.ui.futures.groups import Topic, histograms_of, sections_of
+from raftviz.ui.futures.inquiry import Inquiry
+from raftviz.ui.widgets.buttons import link_button
+from raftviz.ui.widgets.labels import text_label
+from raftviz.ui.widgets.layouts import column_layout
+
+if TYPE_CHECKING:
+    from raftviz.ui.futures.histogram import HistogramChart
+
+_LEGEND = (
+    "Click a bar to open a typical run as a branch. The thin line shows the uncertainty, which "
+    "shrinks with more runs."
+)
+
+
+class ResultsView(QWidget):
+    """The answer, the moment to which it belongs, and a section for each question."""
+
+    run_picked = Signal(object)
+    """Emitted with the ``TypicalRun`` of the bar that the user clicked."""
+    origin_wanted = Signal()
+    """Emitted when the user wants to go to the moment at which the futures begin."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._theme = LIGHT
+        self.answer, self.uncertainty = text_label(bold=True, scale=1.1), text_label()
+        self.origin = text_label(tone="muted")
+        self.back = link_button("◂ Go back to this moment", self.origin_wanted.emit)
+        self.back.setStyleSheet("padding: 1px 0;")
+        self.card = QFrame()
+        self.card.setObjectName("present")
+        parts = self.answer, self.uncertainty, self.origin
+        back = self.back, 0, Qt.AlignmentFlag.AlignLeft
+        column_layout(self.card, *parts, back, margins=(10, 6, 8, 6), spacing=1)
+        self.sections = {
+            topic: SectionView(self.run_picked.emit) for topic in Topic if topic is not Topic.TIME
+        }
+        self.time = text_label(tone="muted")
+        self.chart: HistogramChart | None = None
+        """The histogram. It is created for the first result, because this needs pyqtgraph."""
+        heading = text_label("How long is there no leader?", tone="strong")
+        self._time = column_layout(None, heading, self.time, margins=0, spacing=2)
+        self.notes = text_label(tone="muted")
+        self._legend = text_label(_LEGEND, tone="muted")
+        sections = self.sections.values()
+        self._column = column_layout(
+            self, self.card, *sections, self._time, self.notes, margins=0, spacing=8
+        )
+
+    def show_results(self, inquiry: Inquiry, summaries: Sequence[Summary]) -> None:
+        """Show the results so far."""
+        answer, uncertainty = sentences.answer_of(inquiry, summaries)
+        self.answer.setText(answer)
+        self.uncertainty.setText(uncertainty)
+        self.origin.setText(sentences.origin_sentence(inquiry))
+        names = [origin.branch.name for origin in inquiry.origins]
+        sections = sections_of(summaries, inquiry.origins[0].moment, inquiry.winner)
+        for topic, view in self.sections.items():
+            view.setVisible(topic in sections)
+            if topic in sections:
+                view.show_section(sections[topic], names)
+        below_first = self._column.indexOf(self.sections[next(iter(sections))]) + 1
+        if self._column.indexOf(self._legend) != below_first:
+            self._column.removeWidget(self._legend)
+            below_first = self._column.indexOf(self.sections[next(iter(sections))]) + 1
+            self._column.insertWidget(below_first, self._legend)
+        self.time.setText(sentences.time_sentence(inquiry, summaries))
+        self._show_histogram(summaries)
+        self.notes.setText(sentences.notes_of(inquiry, summaries))
+
+    def _show_histogram(self, summaries: Sequence[Summary]) -> None:
+        is_needed = any(one.outcomes[-1].without_leader_us for one in summaries)
+        if self.chart is None and is_needed:
+            from raftviz.ui.futures.histogram import HistogramChart  # noqa: PLC0415 - slow to import
+
+            self.chart = HistogramChart()
+            self.chart.set_theme(self._theme)
+            self.chart.run_picked.connect(self.run_picked)
+            self._time.insertWidget(1, self.chart)
+        if self.chart is not None:
+            self.chart.setVisible(is_needed)
+            self.chart.setAccessibleDescription(self.time.text())
+            self.chart.show_histograms(histograms_of(summaries))
+
+    def set_theme(self, theme: Theme) -> None:
+        """Paint in the colors of ``theme``."""
+        self._theme = theme
+        for view in (*self.sections.values(), self.chart):
+            if view is not None:
+                view.set_theme(theme)
