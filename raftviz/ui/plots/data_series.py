@@ -25,8 +25,10 @@ _ALL = tuple(f"{end}_{measure}" for measure in MEASURES for end in ("low", "high
 _MAX_BINS = 300
 """The maximum number of time intervals in which commits are counted for the plot."""
 
-_EXACT_BELOW = 10**12
-"""pyqtgraph can show a difference of 1 between values below this number."""
+_HIGH_TERM = 1_000_000
+
+FAR_BELOW = -2_000
+"""The height of values that are far below the origin of a plot. The vertical axis does not include them."""
 
 _Values = tuple[int, int, int]
 
@@ -233,16 +235,16 @@ def bin_for(span_us: float) -> int:
 
 
 def origin_of(steps: Steps) -> int:
-    """Return the number to subtract before plotting, because floats cannot distinguish very high terms."""
+    """Return the number to subtract from high terms, so that a plot still shows the step to the next term."""
     highest = int(steps.values.max()) if len(steps.values) else 0
-    return highest // 1_000 * 1_000 if highest >= _EXACT_BELOW else 0
+    return highest // 1_000 * 1_000 if highest >= _HIGH_TERM else 0
 
 
 def stairs(steps: Steps, until_us: float, origin: int = 0) -> tuple[Floats, Floats]:
     """Return the points of the stepped line that plots a value minus ``origin``. The times are in ms."""
     times = np.append(steps.times_us, max(until_us, float(steps.times_us[-1]))) / 1_000.0
     x = np.repeat(times, 2)[1:-1]
-    values = steps.values.astype(object) - origin if origin else steps.values
+    values = np.maximum(steps.values.astype(object) - origin, FAR_BELOW) if origin else steps.values
     y = np.repeat(values.astype(np.float64), 2)
     return x, y
 

@@ -16,6 +16,7 @@ from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.common.time_axis import VisibleTimeRange
 from raftviz.ui.common.time_chart import turn_wheel
 from raftviz.ui.plots.data_series import (
+    FAR_BELOW,
     PLOTS,
     Measures,
     bin_for,
@@ -113,7 +114,7 @@ class PlotGrid(pg.GraphicsLayoutWidget):
                 panel.clear()
             elif plot.measure:
                 high = measures.extreme("high", plot.measure)
-                origin = origin_of(high)
+                origin = origin_of(high) if plot.measure == "term" else 0
                 panel.set_origin(origin)
                 panel.draw("high", *stairs(high, until, origin))
                 panel.draw("low", *stairs(measures.extreme("low", plot.measure), until, origin))
@@ -348,13 +349,8 @@ class _Axis(pg.AxisItem):
     @guarded(default=_NO_WORDS)
     def tickStrings(self, values: list[float], scale: float, spacing: float) -> list[str]:
         """Return the labels of the ticks. Of high terms and log indexes, show only the last digits."""
-        if max(values, default=0) + self.origin >= _HIGH:
-            if spacing < 1_000:
-                return [f"…{round(value) % 1_000:03}" for value in values]
-            return [
-                f"{value + self.origin:.2g}".replace("e+0", "e").replace("e+", "e")
-                for value in values
-            ]
+        if self.origin or (max(values, default=0) >= _HIGH and spacing < 1_000):
+            return [f"…{round(value) % 1_000:03}" for value in values]
         labels: list[str] = super().tickStrings(values, scale, spacing)
         return labels
 
@@ -447,6 +443,7 @@ class Panel:
             seen = y[
                 max(0, int(np.searchsorted(x, first_ms)) - 1) : int(np.searchsorted(x, last_ms)) + 1
             ]
+            seen = seen[seen > FAR_BELOW] if self._axis.origin else seen
             if len(seen):
                 low, high = min(low, float(seen.min())), max(high, float(seen.max()))
         if not np.isfinite(low):
