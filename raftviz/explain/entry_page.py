@@ -31,6 +31,11 @@ _REPLACED = ReasonText(
     "received a request from a leader with a different log.",
     "replace-entries",
 )
+_LOST_WITH_DISK = ReasonText(
+    "At the selected time, this entry is no longer in the log. The disk of the server was wiped or replaced "
+    "by a backup. Raft assumes that this never happens.",
+    "stable-storage",
+)
 _LOST_IN_CRASH = ReasonText(
     "At the selected time, this entry is no longer in the log. The server crashed before it had written "
     "the entry to its disk.",
@@ -252,7 +257,8 @@ class _EntryEvents:
         assert event is not None
         record = self.moment.branch[event]
         if isinstance(record.after, Host) and record.after.status is Status.CRASHED:
-            return _LOST_IN_CRASH
+            was_crashed = isinstance(record.before, Host) and record.before.status is Status.CRASHED
+            return _LOST_WITH_DISK if was_crashed and record.after.disk.lost_by else _LOST_IN_CRASH
         return _REPLACED if isinstance(record.event, Delivered) else _DELETED
 
     def answer(self) -> str:

@@ -15,8 +15,8 @@ from raftviz.sim.actions.servers import unsaved_state_text
 from raftviz.sim.client import Client, Operation
 from raftviz.sim.events import Acted, Delivered
 from raftviz.sim.fault_reasons import RESTART
-from raftviz.sim.history import Moment, Part
-from raftviz.sim.host import Host, Status
+from raftviz.sim.history import Moment, Part, hosts_at
+from raftviz.sim.host import Host, Status, servers_with_lost_data
 from raftviz.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.sim.units import US_PER_MS, ms_words
 from raftviz.system.text_rules import for_display
@@ -148,7 +148,8 @@ class MilestoneText:
         """Whether the servers are known to follow the rules, so that the guarantees of Raft hold."""
         history = self._moment.history
         has_bug = history.network_at(self._moment.branch, self._milestone.number).all_variants
-        return not (has_bug or history.needs_own_rules or history.is_recording)
+        has_lost_data = servers_with_lost_data(hosts_at(self._moment).values())
+        return not (has_bug or has_lost_data or history.needs_own_rules or history.is_recording)
 
     @property
     def _server(self) -> Server:

@@ -194,7 +194,8 @@ def fingerprint(server: Server) -> dict[str, int]:
         (
             entry
             if entry.configuration is None
-            else msgspec.structs.asdict(entry) | {"configuration": _summarized(entry.configuration)}
+            else attrs.asdict(entry, recurse=False)
+            | {"configuration": _summarized(entry.configuration)}
         )
         for entry in log
     ]

@@ -160,9 +160,12 @@ def host_line(host: Host, naming: Naming) -> str:
         for key in ("current_term", "last_log_index", "commit_index", "machine")
     )
     values = ", ".join(f"{k}={v}" for k, v in sorted(host.server.replica.values.items()))
+    role, members = known_role(host), host.server.log.configuration
+    if role == "follower" and members is not None and host.id in members.permanent:
+        role = "learner"
     width = max(map(len, naming.given), default=3)
     return (
-        f"{naming.name(host.id):{width}} {known_role(host) or '?':10} term {term:<4} "
+        f"{naming.name(host.id):{width}} {role or '?':10} term {term:<4} "
         f"log {last:<5} commit_index {commit_index:<5} {replica if replica == '?' else values}"
     )
 

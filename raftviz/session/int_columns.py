@@ -83,8 +83,8 @@ class Columns:
             self._size = size
             self._new = []
         if self._changes:
-            for field, (rows, values) in self._changes.items():
-                self._data[self._at[field]][rows] = values
+            for field, (rows, changed) in self._changes.items():
+                self._data[self._at[field]][rows] = changed
             self._changes = {}
 
 

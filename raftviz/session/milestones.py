@@ -136,6 +136,8 @@ _ROUTINE = frozenset(
 )  # fmt: skip
 """Notable reasons that matter only together with a change of the state, or after an action."""
 
+_DATA_LOSS = (acts.Wipe, acts.RestoreBackup)
+
 _LOG_FIELDS = frozenset({"log", "entries"})
 
 
@@ -149,7 +151,8 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
     if isinstance(after, Client):
         found = _of_client(branch, number, record, after)
     elif isinstance(after, Host) and isinstance(before, Host):
-        if before.status is not after.status and "status" not in before.unknown:
+        has_new_status = before.status is not after.status and "status" not in before.unknown
+        if has_new_status or (type(event) is Acted and type(event.act) in _DATA_LOSS):
             return Milestone(number, Topic.ACTION, Weight.TURN)
         if before.server is not after.server:
             found = _of_server(history, branch, number, before, after)

@@ -2,10 +2,11 @@
 
 import pytest
 
+from raftviz.live.event_file import fingerprint
 from raftviz.raft.cluster import Options
-from raftviz.raft.log import Entry, Log
+from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.quorum import Configuration
-from raftviz.raft.server import Persistent
+from raftviz.raft.server import Persistent, Server
 from raftviz.sim.disk_image import decode_disk, encode_disk
 from raftviz.sim.members import members_of, role_in_cluster
 from tests.checks.forged_records import watched_with_leader
@@ -109,3 +110,9 @@ def test_recordings_contain_permanent_and_promoted_learners():
 def test_disks_contain_permanent_learners():
     data = Persistent(1, 0, Log([Entry(1, 1, None, WITH_LEARNERS)]))
     assert decode_disk(encode_disk(data), Options().blank) == data
+
+
+def test_stored_checksums_of_real_clusters_without_permanent_learners_stay_valid():
+    change = Entry(2, 1, None, Configuration((1, 2), learners=(3,)))
+    server = Server(1, 1, log=Log([Entry(1, 1, Command("x=1")), change]))
+    assert fingerprint(server)["log"] == 900128040

@@ -6,6 +6,7 @@ from raftviz.checks import properties
 from raftviz.checks.lost_data import BROKEN_ASSUMPTION, NOT_THE_ALGORITHM
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Persistent
+from raftviz.session.milestones import Topic, milestone_at
 from raftviz.sim.world import World
 from tests.checks.forged_records import watched_with_leader
 from tests.recordings.recording_builder import assert_same_histories, read_history, write_recording
@@ -99,3 +100,9 @@ def test_the_algorithm_is_not_excused_while_a_bug_is_enabled():
 def test_a_recording_contains_the_backup_and_the_loss(loss):
     history = lose_a_committed_entry(loss, "timeout S2").world.history
     assert_same_histories(read_history(write_recording(history)), history)
+
+
+def test_the_story_tells_the_action_that_deleted_the_entries():
+    world = watched_with_leader(3).world
+    do(world, "crash S3", "wipe S3")
+    assert milestone_at(world.history, world.branch, len(world.branch) - 1).kind is Topic.ACTION

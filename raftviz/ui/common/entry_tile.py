@@ -74,7 +74,10 @@ def _write_entry(painter: QPainter, room: QRectF, entry: Entry, family: str, ink
     elif high + 2 < (_LOWEST if wide >= 38 else _LOWEST - 7):
         font = sized_font(family, max(_SMALLEST_PX, 0.42 * high))
         used = QFontMetricsF(font).horizontalAdvance(term) + 2
-        write(painter, room.adjusted(1, 0, 0, 0), term, font, ink, LEFT)
+        if len(term) > len("t99") and used > wide / 2:
+            used = 0  # The command needs the room, and the color still shows the term.
+        else:
+            write(painter, room.adjusted(1, 0, 0, 0), term, font, ink, LEFT)
         rest = room.adjusted(used, 0, 0, 0)
         write_fitted(painter, rest, words, family, 0.58 * high, ink, bold=True)
     else:
