@@ -12,10 +12,12 @@ from collections.abc import Hashable
 from operator import attrgetter, itemgetter
 from typing import Any
 
+from raftviz.checks.time_limits import busy_until_us
 from raftviz.raft.immutable import frequent_value
 from raftviz.sim.history import Branch, History
 from raftviz.sim.host import Host
 from raftviz.sim.network import Network
+from raftviz.sim.server_settings import ServerSettings, settings_of
 
 
 @frequent_value
@@ -30,7 +32,7 @@ class Fact:
 class BranchFacts:
     """The facts about the events of a branch, and the state of the servers after the last event.
 
-    - ``options`` are the options of the cluster since event number ``options_since``.
+    - ``network`` is the current network. No option of a server has changed since event number ``options_since``.
     - ``recent`` contains temporary data of checks. It is empty when a branch begins.
     """
 
@@ -46,8 +48,9 @@ class BranchFacts:
         self.branch = branch
         self.hosts = hosts
         self.initial_configuration = history.settings.cluster.configuration
-        self.options = network.current_options(history.settings.options)
-        self.options_since = branch.fork if network.options else -1
+        self.network = network
+        self.options_since = branch.fork if network.options or network.overrides else -1
+        self._settings: dict[int, ServerSettings] = {}
         self.recent: dict[Hashable, Any] = {}
         self._parent = parent
         self._facts: dict[Hashable, Fact] = {}
@@ -100,10 +103,33 @@ class BranchFacts:
         self._changes[server, field] = count, changed
         return changed
 
-    def note_options(self, network: Network, event: int) -> None:
-        """Store the new options of the cluster, and the number of the event that changed them."""
-        self.options = network.current_options(self.history.settings.options)
-        self.options_since = event
+    def settings_of(self, server: int) -> ServerSettings:
+        """Return the current settings of a server."""
+        if server not in self._settings:
+            self._settings[server] = settings_of(self.history.settings, self.network, server)
+        return self._settings[server]
+
+    def note_network(self, network: Network, event: int) -> None:
+        """Store the network after an event, and whether the event changed settings of the servers."""
+        before, self.network = self.network, network
+        if network.changed_settings == before.changed_settings:
+            return
+        self._settings.clear()
+        initial = self.history.settings.options
+        servers = (0, *before.overrides, *network.overrides)
+        if any(
+            before.current_options(initial, server) != network.current_options(initial, server)
+            for server in servers
+        ):
+            self.options_since = event
+        if any(before.timing_of(server) != network.timing_of(server) for server in servers):
+            busy_us = busy_until_us(self.hosts.values(), with_elections=False)
+            self.note_latest("settled", max(busy_us, self.branch.time_at(event + 1)), event)
+            self.recent.clear()
+
+    def settled_us(self) -> int:
+        """Return the time after which all heartbeats and disk writes follow the current settings."""
+        return self.latest("settled") or 0
 
     def note_commit(self, index: int, event: int) -> None:
         """Store that event number ``event`` committed the entries up to ``index``."""

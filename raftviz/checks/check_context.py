@@ -6,6 +6,7 @@ import attrs
 import msgspec
 
 from raftviz.checks.branch_facts import BranchFacts, Fact
+from raftviz.checks.properties import BrokenAssumption
 from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Entry, Log
@@ -29,7 +30,8 @@ class Breach:
 
     ``servers`` are the servers that violate the property. ``earlier`` is the number of the earlier
     event that contradicts the checked event, or -1. ``index`` is the log index that the violation
-    is about, or 0. ``key`` distinguishes several violations by the same servers.
+    is about, or 0. ``key`` distinguishes several violations by the same servers. ``assumption`` is
+    the broken assumption that explains the violation, if the check has found one.
     """
 
     explanation: str
@@ -37,6 +39,7 @@ class Breach:
     earlier: int = -1
     index: int = 0
     key: Hashable = 0
+    assumption: BrokenAssumption | None = None
 
 
 Check = Callable[["CheckContext"], Breach | None]

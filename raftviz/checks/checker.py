@@ -8,13 +8,13 @@ import copy
 from bisect import bisect_left
 from collections.abc import Sequence
 
+from raftviz.checks.assumptions import with_blame
 from raftviz.checks.branch_facts import BranchFacts
 from raftviz.checks.check_context import Breach, CheckContext, note_initial_facts
 from raftviz.checks.check_table import CLIENT_CHECKS, checks_for
 from raftviz.checks.client_operations import note_if_checkable
 from raftviz.checks.clients import note_request
 from raftviz.checks.event_changes import note_changes
-from raftviz.checks.lost_data import with_disk_blame
 from raftviz.checks.properties import FIGURE_3, Property, Violation
 from raftviz.sim.client import Client
 from raftviz.sim.events import Delivered
@@ -65,8 +65,8 @@ class Checker:
                             self._report(one, facts, number, record, broken)
             elif isinstance(after, Client):
                 self._check_client(facts, number, record, after)
-            elif isinstance(before, Network) and after.options != before.options:
-                facts.note_options(after, number)
+            elif after is not before and isinstance(after, Network):
+                facts.note_network(after, number)
 
     def on_detached_branch(self, branch: Branch) -> "Checker":
         """Return a checker for a new, temporary branch. This checker does not change.
@@ -105,24 +105,19 @@ class Checker:
             return
         key = ("broken", one.name, broken.servers, broken.index, broken.key)
         if facts.first(key, None, 0, number) is None:
-            self.violations.append(
-                Violation(
-                    one,
-                    facts.branch.number,
-                    number,
-                    record.time_us,
-                    self._explanation(broken, facts, number),
-                    broken.servers,
-                    broken.earlier if broken.earlier < number else -1,
-                    broken.index,
-                )
+            violation = Violation(
+                one,
+                facts.branch.number,
+                number,
+                record.time_us,
+                broken.explanation,
+                broken.servers,
+                broken.earlier if broken.earlier < number else -1,
+                broken.index,
+                broken.assumption,
             )
-
-    def _explanation(self, broken: Breach, facts: BranchFacts, number: int) -> str:
-        history = self.history
-        has_bug = bool(history.own_rules or history.network_at(facts.branch, number).all_variants)
-        hosts = facts.hosts.values()
-        return with_disk_blame(broken.explanation, hosts, history.naming, has_bug=has_bug)
+            hosts = facts.hosts.values()
+            self.violations.append(with_blame(violation, self.history, hosts, facts.network))
 
     def violations_at(self, branch: Branch, count: int) -> list[Violation]:
         """Return the violations among the first ``count`` events of ``branch``."""

@@ -1,7 +1,10 @@
 """Check that the results of client requests are linearizable (§8)."""
 
+import attrs
+
 from raftviz.checks.branch_facts import BranchFacts
 from raftviz.checks.check_context import Breach
+from raftviz.checks.leases import broken_lease
 from raftviz.checks.linearizability import (
     KeyCheck,
     Verdict,
@@ -13,6 +16,7 @@ from raftviz.checks.linearizability import (
     with_return,
 )
 from raftviz.checks.order_search import LONGEST_ORDER, Call, Return
+from raftviz.checks.properties import BrokenAssumption
 from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Command
@@ -79,7 +83,19 @@ def linearizability(facts: BranchFacts, number: int, record: Record) -> Breach |
     if checked is None or checked.verdict is not Verdict.BROKEN:
         return None
     assert isinstance(record.event, Delivered)
-    return _breach(checked.before, checked.end, record.event.flight.source, facts.history.naming)
+    flight = record.event.flight
+    breach = _breach(checked.before, checked.end, flight.source, facts.history.naming)
+    return attrs.evolve(breach, assumption=_broken_lease(facts, flight.cause, checked.before))
+
+
+def _broken_lease(facts: BranchFacts, answer: int, check: KeyCheck) -> BrokenAssumption | None:
+    """Return why a lease was unsafe when a server sent a response in event ``answer``, or another recent one.
+
+    A stale read can fit an order of the operations until an overlapping operation ends.
+    """
+    ends = (facts.branch[step.event].event for step in check.recent if isinstance(step, Return))
+    answers = (answer, *(end.flight.cause for end in ends if isinstance(end, Delivered)))
+    return next(filter(None, (broken_lease(facts, event) for event in answers)), None)
 
 
 def check_operations(facts: BranchFacts, number: int, record: Record) -> CheckedResponse | None:

@@ -9,8 +9,9 @@ before and after the time that a client needs to try all servers. Only then does
 
 from collections.abc import Callable
 
-from raftviz.checks.liveness import max_election_us, send_write, unused_client
-from raftviz.checks.properties import LIVENESS, Violation
+from raftviz.checks.liveness import liveness_violation, send_write, unused_client
+from raftviz.checks.properties import Violation
+from raftviz.checks.time_limits import max_election_us
 from raftviz.raft.addresses import Address
 from raftviz.raft.server import Leader, Server
 from raftviz.sim.actions.targets import leader_of
@@ -55,7 +56,7 @@ def check_client_progress(world: World) -> Violation | None:
         return [client for client in waiting() if _is_reliable(world, client, leader.id)]
 
     # In the first pass, the client's request reaches the leader. The second pass proves that the leader
-    # has committed this request, and leaves time for the response.
+    # has applied this request, and leaves time for the response.
     for _ in range(2):
         if not _commits(world, leader) or _run_until(
             world, lambda: not missing(), _search_us(world)
@@ -63,14 +64,11 @@ def check_client_progress(world: World) -> Violation | None:
             return None
     if not _still_leads(world, leader):
         return None
-    return Violation(
-        LIVENESS,
-        world.branch.number,
-        len(world.branch) - 1,
-        world.time_us,
+    return liveness_violation(
+        world,
         f"{naming.names(missing())} received no response for {duration_text(world.time_us - began_us)}, although "
         f"the leader {naming.name(leader.id)} was reachable and committed other commands.",
-        frozenset({leader.id}),
+        [leader.id],
         began,
     )
 
@@ -84,12 +82,12 @@ def _run_until(world: World, is_done: Callable[[], bool], within_us: int) -> boo
 
 
 def _commits(world: World, leader: Server) -> bool:
-    """Send a command to ``leader``. Return whether it commits a new entry without losing its leadership."""
+    """Send a command to ``leader``. Return whether it applies a new entry without losing its leadership."""
     last_index = world.hosts[leader.id].server.log.last_index
     send_write(world, unused_client(world), leader.id)
     has_committed = _run_until(
         world,
-        lambda: world.hosts[leader.id].server.commit_index > last_index,
+        lambda: world.hosts[leader.id].server.last_applied > last_index,
         _ELECTIONS * max_election_us(world),
     )
     return has_committed and _still_leads(world, leader)

@@ -13,7 +13,9 @@ from raftviz.sim.history import Record
 def note_request(facts: BranchFacts, client: Client, event: int) -> None:
     """If a client sends a new read request, store the highest index that is committed at this time."""
     operation = client.operation
-    if operation is not None and facts.options.blank.is_read(operation.command.text):
+    if operation is not None and facts.history.settings.options.blank.is_read(
+        operation.command.text
+    ):
         facts.first(("read", client.id, client.serial), facts.committed(), client.id, event)
 
 
@@ -69,9 +71,10 @@ def fast_read(facts: BranchFacts, client: int, serial: int) -> Fact | None:
     The value of this fact is the highest index that was committed when the client sent the request.
     """
     known = facts.find(("read", client, serial))
-    if known is None or (facts.options.reads == "log" and facts.options_since < known.event):
-        return None
-    return known
+    if known is None or facts.options_since >= known.event:
+        return known
+    servers = facts.hosts if facts.network.overrides else (0,)
+    return known if any(facts.settings_of(one).options.reads != "log" for one in servers) else None
 
 
 def stays_acknowledged(context: CheckContext) -> Breach | None:

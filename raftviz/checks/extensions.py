@@ -6,11 +6,13 @@ import attrs
 
 from raftviz.checks.check_context import Breach, CheckContext, log_holds
 from raftviz.checks.clients import fast_read
+from raftviz.checks.leases import broken_lease
 from raftviz.raft.messages import ClientResponse, PreVoteResponse, TimeoutNowRequest
 from raftviz.raft.quorum import is_quorum, majorities_overlap
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.sim.events import Delivered
 from raftviz.sim.host import Host
+from raftviz.sim.server_settings import with_timers
 from raftviz.sim.units import whole_ms_text
 
 
@@ -65,7 +67,7 @@ def pre_vote_before_election(context: CheckContext) -> Breach | None:
     """
     old, new = context.old, context.new
     if (
-        not context.facts.options.pre_vote
+        not context.facts.settings_of(new.id).options.pre_vote
         or new.current_term <= old.current_term
         or not isinstance(new.role, Candidate | Leader)
         or not context.runs
@@ -97,22 +99,24 @@ def leader_keeps_a_majority(context: CheckContext) -> Breach | None:
 
     If these responses are missing for two election timeouts, the server must no longer be the
     leader. The two election timeouts begin again if the server becomes the leader or continues
-    after a pause, and if the members or an option change. Real clusters are not checked, because a
+    after a pause, and if the members or a setting change. Real clusters are not checked, because a
     computer can stop a process for some time without recording it.
     """
     facts, leader, now = context.facts, context.new, context.record.time_us
     key = ("majority", leader.id)
     recording = facts.history.recording
+    own = facts.settings_of(leader.id)
     if (
-        not facts.options.check_quorum
+        not own.options.check_quorum
         or facts.recent.get(key, 0) > now
         or (recording and "drift" in recording.untold)
     ):
         return None
     settings = facts.history.settings
-    longest_us = round(2 * settings.quorum_timeout_us * (1 + settings.drift))
+    timeout_us = own.real_us(with_timers(settings, own).quorum_timeout_us)
+    longest_us = round(2 * timeout_us * (1 + settings.drift))
     heard, configuration = {leader.id}, context.configuration_of(leader)
-    if is_quorum(heard, configuration):
+    if is_quorum(heard, configuration) or now - longest_us < facts.settled_us():
         return None
     for number in range(context.number - 1, facts.options_since, -1):
         record = facts.branch[number]
@@ -178,7 +182,7 @@ def current_reads(context: CheckContext) -> Breach | None:
     after the client sent the read, the read is not checked.
     """
     facts, me = context.facts, context.new.id
-    if facts.options.reads in ("log", "local"):
+    if facts.settings_of(me).options.reads in ("log", "local"):
         return None
     for flight in context.flights:
         message = flight.message
@@ -198,5 +202,6 @@ def current_reads(context: CheckContext) -> Breach | None:
                 asked.event,
                 asked.value,
                 key=(flight.target, message.serial),
+                assumption=broken_lease(facts, context.number),
             )
     return None

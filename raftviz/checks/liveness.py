@@ -3,19 +3,31 @@
 A single event can violate a safety property. But liveness is violated if an expected event never
 happens. So ``heal_all`` ends all faults, and ``check_liveness`` continues the simulation and checks
 whether the cluster makes progress.
+
+Settings can prevent progress in many ways. For example, a candidate with a slow disk times out before its
+vote requests leave, and its growing term then removes one leader after another. The check does not predict
+this. It reports a cluster with unusual settings only if usual settings do not help either.
 """
 
+import attrs
+
+from raftviz.checks.assumptions import with_blame
 from raftviz.checks.check_context import same_state
+from raftviz.checks.healing import heal_faults, latency_repairs, restore_settings, setting_repairs
 from raftviz.checks.properties import LIVENESS, Violation
+from raftviz.checks.time_limits import busy_until_us, max_election_us
 from raftviz.raft.addresses import Naming
 from raftviz.raft.plurals import counted
-from raftviz.raft.server import Leader
+from raftviz.raft.rules import RULES, log_is_up_to_date
+from raftviz.raft.server import Leader, Server
 from raftviz.sim.actions import types as acts
 from raftviz.sim.actions.apply import perform
-from raftviz.sim.actions.targets import held_flights, leader_of, selector_of
-from raftviz.sim.actions.types import Action
-from raftviz.sim.host import Host, Status
+from raftviz.sim.actions.targets import leader_of
+from raftviz.sim.history import Branch
+from raftviz.sim.host import Host
 from raftviz.sim.partition import can_lead
+from raftviz.sim.server_settings import settings_of
+from raftviz.sim.units import NEVER
 from raftviz.sim.world import World
 
 MACHINES_DIFFER = "the state machines of {} were different"
@@ -30,62 +42,22 @@ ELECTION_TIMEOUTS = 30
 Two or three elections are usual, and each split vote causes another election.
 """
 
-_TIMELY = 10
-"""The shortest election timeout must be at least this many times as long as the message latency
-(§5.6).
-"""
+_UNUSUAL_EVENTS = 20_000
+"""The most events that the check simulates with unusual settings, which can cause endless elections."""
 
 _WRITES = {"map": "healed=yes", "counter": "+1", "lock": "lock healed"}
 
 
 def heal_all(world: World) -> None:
-    """End all faults, so that the cluster can make progress.
-
-    This function repairs links, frees full disks, resumes paused servers, restarts crashed servers
-    and releases held messages. It reduces latencies that are higher than §5.6 allows. It also stops
-    the regular requests of clients, so that the cluster can become idle. Servers with damaged disks
-    do not start again.
-    """
-    cures = _server_repairs(world) + _network_repairs(world)
-    if any(client.every_us for client in world.clients.values()):
-        cures.append(acts.SetRequests(0))
-    for act in cures:
-        perform(world, act)
-
-
-def _server_repairs(world: World) -> list[Action]:
-    cures: list[Action] = []
-    for host in world.hosts.values():
-        if host.disk.full:
-            cures.append(acts.FreeDisk(host.id))
-        if host.status is Status.PAUSED:
-            cures.append(acts.Resume(host.id))
-        elif host.status is Status.CRASHED:
-            cures.append(acts.Restart(host.id))
-    return cures
-
-
-def _network_repairs(world: World) -> list[Action]:
-    network, quality = world.network, world.network.quality
-    cures: list[Action] = [acts.Release(selector_of(flight)) for flight in held_flights(world)]
-    if network.groups or network.cuts:
-        cures.append(acts.Heal())
-    qualities = (quality, *network.links.values())
-    cures += [
-        cure(0.0)
-        for cure in (acts.SetLoss, acts.SetDuplication, acts.SetReorder)
-        if any(getattr(one, cure.field) for one in qualities)
-    ]
-    fast = world.settings.election_timeout_us[0] // _TIMELY
-    if any(one.latency_us[1] > fast for one in qualities):
-        cures.append(acts.SetLatency((min(quality.latency_us[0], fast), fast)))
-    return cures
+    """End all faults (``heal_faults``), and give all servers usual settings (``restore_settings``)."""
+    heal_faults(world)
+    restore_settings(world)
 
 
 def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> Violation | None:
     """Continue the simulation, and return a violation if the cluster makes no progress.
 
-    Call ``heal_all`` first. Within ``election_timeouts`` times the longest election timeout, the
+    Call ``heal_all`` or ``heal_faults`` first. Within ``election_timeouts`` times the longest election timeout, the
     cluster must reach this state:
 
     - exactly one server is the leader, and all other running members follow it;
@@ -97,42 +69,89 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
     from earlier terms until it receives a command (§5.4.2, §8). In this case, the check sends one
     more command.
 
-    If the disks and the network are slow compared with the election timeouts, split votes are
-    frequent (dissertation §9.2). The time limit is then longer.
+    The time limit follows from the current settings of the servers (``max_election_us``). If no server
+    that could win may start an election, the cluster is not checked.
     """
     running = [host.id for host in world.hosts.values() if host.is_up]
-    if not _has_majority(world, running):
+    began, is_unusual = len(world.branch) - 1, bool(setting_repairs(world))
+    events = _UNUSUAL_EVENTS if is_unusual else NEVER
+    missing = _wait_for_progress(world, running, election_timeouts, events)
+    if missing is None or (
+        is_unusual
+        and _wait_for_progress(_with_usual_settings(world), running, election_timeouts) is None
+    ):
         return None
-    began = len(world.branch) - 1
-    client = unused_client(world)
+    explanation, servers = missing
+    return liveness_violation(
+        world,
+        f"Even after {counted(election_timeouts, 'election timeout')} without faults, {explanation}.",
+        servers,
+        began,
+    )
+
+
+def liveness_violation(world: World, explanation: str, servers: list[int], began: int) -> Violation:
+    """Return a violation of liveness at the end of the branch. The check began after event ``began``."""
+    last, now_us = len(world.branch) - 1, world.time_us
+    violation = Violation(
+        LIVENESS, world.branch.number, last, now_us, explanation, frozenset(servers), began
+    )
+    return with_blame(violation, world.history, world.hosts.values(), world.network)
+
+
+def _wait_for_progress(
+    world: World, running: list[int], election_timeouts: int, events: int = NEVER
+) -> tuple[str, list[int]] | None:
+    """Send a command, and simulate until the time limit or for ``events`` events. Return what is missing."""
+    if not _can_have_leader(world, running):
+        return None
+    client, last_event = unused_client(world), len(world.branch) + events
     send_write(world, client)
-    limit = world.time_us + election_timeouts * max_election_us(world)
+    election_us = max_election_us(world)
+    # Timers and writes that began with earlier settings can take much longer than the current ones.
+    start_us = max(world.time_us, busy_until_us(world.hosts.values()) - 2 * election_us)
+    limit = start_us + election_timeouts * election_us
     missing = _missing_progress(world)
-    while missing is not None and world.time_us < limit:
+    while missing is not None and world.time_us < limit and len(world.branch) < last_event:
         if waits_for_new_command(world):
             send_write(world, client)
         world.run_until(min(limit, world.time_us + world.settings.heartbeat_us))
         missing = _missing_progress(world)
     # In the meantime, the members may have changed, so that the cluster needs a server with a damaged disk.
     # A server that a bug has crashed since then is no excuse, so it still counts as running.
-    if missing is None or not _has_majority(world, running):
-        return None
-    explanation, servers = missing
-    return Violation(
-        LIVENESS,
-        world.branch.number,
-        len(world.branch) - 1,
-        world.time_us,
-        f"Even after {counted(election_timeouts, 'election timeout')} without faults, {explanation}.",
-        frozenset(servers),
-        began,
-    )
+    return missing if _can_have_leader(world, running) else None
 
 
-def _has_majority(world: World, running: list[int]) -> bool:
-    """Return whether the ``running`` servers are enough to elect a leader, with the current members."""
+def _with_usual_settings(world: World) -> World:
+    """Return a copy of the cluster with usual settings, on a branch that is not part of the history."""
+    history, count = world.history, len(world.branch)
+    aside = Branch(len(history.branches), "usual settings", world.branch, count, world.time_us)
+    state = history.state_at(world.branch, count, world.time_us)
+    cluster = attrs.evolve(world.settings.cluster, rules=world.cluster.rules)
+    copy = World(history, aside, state, cluster, None)
+    for act in (*setting_repairs(copy), *latency_repairs(copy)):
+        perform(copy, act)
+    return copy
+
+
+def _can_have_leader(world: World, running: list[int]) -> bool:
+    """Return whether one of the ``running`` servers leads a majority, or can win an election."""
     servers = [world.hosts[server].server for server in running]
-    return any(can_lead(server, servers, world.cluster.configuration) for server in servers)
+    leader = leader_of(world.hosts)
+    return (
+        leader is not None and can_lead(leader.server, servers, world.cluster.configuration)
+    ) or any(_can_win(world, server, servers) for server in servers)
+
+
+def _can_win(world: World, candidate: Server, servers: list[Server]) -> bool:
+    """Return whether ``candidate`` may start an election, and a majority would vote for it (§5.4.1)."""
+    last = candidate.log.last_index, candidate.log.last_term
+    voters = [server for server in servers if log_is_up_to_date(server.log, *last)]
+    return (
+        settings_of(world.settings, world.network, candidate.id).options.campaign
+        and RULES.may_start_election(candidate, world.cluster.configuration_of(candidate))
+        and can_lead(candidate, voters, world.cluster.configuration)
+    )
 
 
 def unused_client(world: World) -> int:
@@ -162,19 +181,6 @@ def waits_for_new_command(world: World) -> bool:
             for client in world.clients.values()
         )
     )
-
-
-def max_election_us(world: World) -> int:
-    """Return how many µs the cluster may need to elect a leader.
-
-    This is the longest election timeout, multiplied by the expected number of elections. If
-    messages and disk writes are slow, split votes are frequent, so more elections are expected.
-    """
-    shortest, longest = world.settings.election_timeout_us
-    latencies = (world.network.quality, *world.network.links.values())
-    latency = max(quality.latency_us[1] for quality in latencies)
-    round_us = 2 * (world.settings.disk_us[1] + latency)
-    return longest * (1 + round_us // max(1, min(shortest, longest - shortest)))
 
 
 def _missing_progress(world: World) -> tuple[str, list[int]] | None:

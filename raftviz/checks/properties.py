@@ -139,7 +139,7 @@ TIMELY_REPLICATION = Property(
     "Timely Replication",
     "§5.3, §7",
     "After a leader commits an entry, its followers soon learn that the entry is committed, unless a "
-    "fault prevents this.",
+    "fault prevents this. Slow disks and clocks only delay it.",
 )
 BOUNDED_MESSAGES = Property(
     "Bounded Messages",
@@ -180,13 +180,14 @@ CURRENT_READS = Property(
     "Current Reads",
     "§8, dissertation §6.4",
     "The result of a read includes all entries that were committed when the client sent the read. Only "
-    "local reads can be older.",
+    "local reads can be older. Reads with a lease assume that clocks are nearly correct.",
 )
 LIVENESS = Property(
     "Liveness",
     "§5.4, §5.6",
     "After all faults end, the servers soon elect one leader, commit new commands and have equal "
-    "logs. A client that can reach a working majority receives its response, even during a fault.",
+    "logs. A client that can reach a working majority receives its response, even during a fault. "
+    "This assumes timeouts that suit the disks and the network, and a server that may start elections.",
 )
 
 PROPERTIES = tuple([one for one in vars().values() if isinstance(one, Property)])
@@ -200,12 +201,21 @@ OVER_TIME = (TIMELY_REPLICATION, BOUNDED_MESSAGES, LIVENESS)
 
 
 @value
+class BrokenAssumption:
+    """Something that Raft assumes, such as “stable storage”, and a clause that says how the run breaks it."""
+
+    name: str
+    cause: str
+
+
+@value
 class Violation:
     """A violation of a property, with its event and its servers.
 
     ``event`` is the number of the event in ``branch`` that violates the property. ``earlier`` is
     the number of an earlier event that contradicts this event, or -1. ``index`` is the log index
-    that the violation is about, or 0.
+    that the violation is about, or 0. If the run broke an assumption of Raft, so that even the correct
+    algorithm can violate the property, ``assumption`` describes it.
     """
 
     property: Property
@@ -216,3 +226,4 @@ class Violation:
     servers: frozenset[int]
     earlier: int = -1
     index: int = 0
+    assumption: BrokenAssumption | None = None

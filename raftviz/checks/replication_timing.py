@@ -35,10 +35,10 @@ def timely_replication(context: CheckContext) -> Breach | None:
     - the leader or the follower crashed, was paused, changed its role or term, or could not write;
     - the follower joined the cluster;
     - a message between the leader and the follower was lost or held;
-    - the network changed.
+    - the network or a setting changed, or a heartbeat or write with the earlier setting still ran.
 
-    The time limit is ``_HEARTBEATS`` heartbeat intervals, plus a round trip for each message that
-    the follower needs, including up to ``_TRANSFERS`` snapshots. Incomplete recordings are not
+    The time limit is ``_HEARTBEATS`` heartbeat intervals of the leader, plus a round trip with the disks of
+    both servers for each message that the follower needs, including up to ``_TRANSFERS`` snapshots. Incomplete recordings are not
     checked, because they may not contain all faults. Real clusters are not checked either, because
     it is unknown how slow their disks and links can be.
     """
@@ -53,7 +53,7 @@ def timely_replication(context: CheckContext) -> Breach | None:
         return None
     # A check at every heartbeat would take too long. So check this leader again only after several
     # heartbeats.
-    recent["looked", leader.id] = now + _HEARTBEATS * context.facts.history.settings.heartbeat_us
+    recent["looked", leader.id] = now + _HEARTBEATS * _heartbeat_us(context)
     for member in context.configuration_of(leader).members:
         host = context.facts.hosts[member]
         if host.server.commit_index < leader.commit_index and host.is_up:
@@ -71,7 +71,7 @@ def _overdue(context: CheckContext, host: Host) -> Breach | None:
     if known is None or recent.get(key, 0) > now:
         return None
     waited_us = now - facts.branch.time_at(known.event + 1)
-    if waited_us <= _HEARTBEATS * facts.history.settings.heartbeat_us:
+    if waited_us <= _HEARTBEATS * _heartbeat_us(context):
         return None
     bound_us = _bound_us(context, host)
     if waited_us <= bound_us:
@@ -92,6 +92,11 @@ def _overdue(context: CheckContext, host: Host) -> Breach | None:
     )
 
 
+def _heartbeat_us(context: CheckContext) -> int:
+    own = context.facts.settings_of(context.new.id)
+    return own.real_us(own.heartbeat_us)
+
+
 def _bound_us(context: CheckContext, host: Host) -> int:
     """Return the longest time that a follower may need to receive all missing entries."""
     history, leader = context.facts.history, context.new
@@ -101,18 +106,24 @@ def _bound_us(context: CheckContext, host: Host) -> int:
     back = network.quality_of(host.id, leader.id).slowest_us
     # On each server, a message may wait for two disk writes: first for the write that is already in
     # progress, and then for the write of its own data.
-    round_us = there + back + 4 * settings.disk_us[1]
+    round_us = (
+        there
+        + back
+        + 2 * sum(context.facts.settings_of(server).disk_us[1] for server in (leader.id, host.id))
+    )
     lacking = leader.log.last_index - host.server.commit_index
     messages = 1 + lacking // options.max_entries + (0 if options.skip_terms else lacking)
     if leader.snapshot is not None:
         messages += _TRANSFERS * (1 + len(leader.snapshot.replica.to_text()) // options.chunk)
-    heartbeat_us = round(settings.heartbeat_us * (1 + settings.drift))
+    heartbeat_us = round(_heartbeat_us(context) * (1 + settings.drift))
     return _HEARTBEATS * heartbeat_us + messages * round_us
 
 
 def _faults(context: CheckContext, follower: int, index: int, since_us: int) -> Iterator[int]:
     """Yield the times of all faults since ``since_us`` that delayed the replication to a follower."""
     branch, pair = context.facts.branch, (context.new.id, follower)
+    if (settled_us := context.facts.settled_us()) and settled_us >= since_us:
+        yield settled_us
     for record in branch.records(branch.count_at(since_us), context.number):
         if record.part == NETWORK:
             if record.after != record.before or any(_between(pair, f) for f in _ended(record)):

@@ -137,7 +137,8 @@ class PlanRunner:
     """Performs the actions of a run and checks all properties.
 
     ``goal`` names the property that the search wants to violate. As soon as this happens,
-    ``violation`` describes the violation.
+    ``violation`` describes the violation. A violation that names a broken assumption of Raft does not
+    count, because it needs no bug.
     """
 
     def __init__(self, settings: Settings, goal: SearchGoal) -> None:
@@ -198,6 +199,7 @@ class PlanRunner:
         self._read_violations()
         if (
             stuck is not None
+            and not stuck.assumption
             and not self.violation
             and self.goal.property_name in (ANY_PROPERTY, LIVENESS.name)
         ):
@@ -207,6 +209,8 @@ class PlanRunner:
         violations = self.checker.violations
         wanted = self.goal.property_name
         for violation in violations[self._seen :]:
+            if violation.assumption:
+                continue
             violated = violation.property
             if self.violation is None and wanted in (ANY_PROPERTY, *violated.all_names):
                 self.violation = violation

@@ -7,7 +7,7 @@ import attrs
 
 from raftviz.raft.cluster import Cluster
 from raftviz.sim.network import Network
-from raftviz.sim.server_settings import settings_of
+from raftviz.sim.server_settings import settings_of, with_timers
 from raftviz.sim.settings import Settings
 
 
@@ -23,12 +23,7 @@ def with_settings(
     if not network.timing_of(server):
         return initial if options is initial.options else attrs.evolve(initial, options=options)
     own = settings_of(settings, network, server)
-    timed = attrs.evolve(
-        settings,
-        election_timeout_us=own.election_timeout_us,
-        heartbeat_us=own.heartbeat_us,
-        disk_us=own.disk_us,
-    ).cluster
+    timed = with_timers(settings, own).cluster
     return attrs.evolve(
         initial,
         options=options,

@@ -63,6 +63,16 @@ def settings_of(settings: Settings, network: Network, server: int = 0) -> Server
     return attrs.evolve(initial, **changes) if changes else initial
 
 
+def with_timers(settings: Settings, own: ServerSettings) -> Settings:
+    """Return the settings of a cluster in which all servers have the timers and the disk of one server."""
+    return attrs.evolve(
+        settings,
+        election_timeout_us=own.election_timeout_us,
+        heartbeat_us=own.heartbeat_us,
+        disk_us=own.disk_us,
+    )
+
+
 # Describe settings
 
 

@@ -23,9 +23,9 @@ class Timeouts:
             for n in range(1, settings.servers + 1)
         }
         self._has_wrong_clock = bool(settings.drift) or any(it.clock != 1 for it in own.values())
-        self.heartbeat_us = {n: self._real_us(n, it.heartbeat_us) for n, it in own.items()}
+        self.heartbeat_us = {n: self.real_us(n, it.heartbeat_us) for n, it in own.items()}
         """The time between two heartbeats of each server, if the server is the leader."""
-        self.shortest_us = {n: self._real_us(n, it.election_timeout_us[0]) for n, it in own.items()}
+        self.shortest_us = {n: self.real_us(n, it.election_timeout_us[0]) for n, it in own.items()}
         """The shortest election timeout of each server."""
         self._election_us = {
             n: chance.series(*it.election_timeout_us, Purpose.ELECTION_TIMEOUT, n, 0)
@@ -39,7 +39,7 @@ class Timeouts:
     def draw(self, server: int, now_us: int) -> int:
         """Return a random election timeout for a timer that ``server`` sets now (§5.2)."""
         drawn = self._election_us[server](now_us, 0)
-        return self._real_us(server, drawn) if self._has_wrong_clock else drawn
+        return self.real_us(server, drawn) if self._has_wrong_clock else drawn
 
     def redraw(self, host: Host, now_us: int) -> int:
         """Return another random end for a running election timer, with the same start.
@@ -48,7 +48,7 @@ class Timeouts:
         """
         server, start_us = host.id, host.timer_from_us
         first_us = max(start_us + self.shortest_us[server], now_us + 1)
-        last_us = start_us + self._real_us(server, self._own[server].election_timeout_us[1])
+        last_us = start_us + self.real_us(server, self._own[server].election_timeout_us[1])
         if first_us > last_us:
             return host.timer_us
         return self._chance.between(first_us, last_us, Purpose.REDRAW, server, 0, now_us)
@@ -57,7 +57,7 @@ class Timeouts:
         """Return whether a working leader set the timer less than the shortest election timeout ago."""
         return host.timer_by_leader and now_us - host.timer_from_us < self.shortest_us[host.id]
 
-    def _real_us(self, server: int, duration_us: int) -> int:
+    def real_us(self, server: int, duration_us: int) -> int:
         """Return how long ``duration_us`` takes if the server measures this time with its own clock."""
         duration_us, drift = self._own[server].real_us(duration_us), self._settings.drift
         if not drift:

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.checks import properties
-from raftviz.checks.lost_data import BROKEN_ASSUMPTION, NOT_THE_ALGORITHM
+from raftviz.checks.assumptions import BROKEN_ASSUMPTION, NOT_THE_ALGORITHM, STABLE_STORAGE
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Persistent
 from raftviz.session.milestones import Topic, milestone_at
@@ -86,7 +86,7 @@ def test_the_leader_repairs_a_follower_without_any_violation(loss, options):
 def test_a_leader_without_a_committed_entry_is_blamed_on_the_disk(loss):
     violation = lose_a_committed_entry(loss, "timeout S2").checker.violations[0]
     assert violation.property is properties.LEADER_COMPLETENESS
-    assert BROKEN_ASSUMPTION + NOT_THE_ALGORITHM in violation.explanation
+    assert f"{BROKEN_ASSUMPTION} ({STABLE_STORAGE}){NOT_THE_ALGORITHM}" in violation.explanation
     assert loss in violation.explanation
 
 

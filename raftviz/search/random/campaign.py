@@ -5,7 +5,8 @@ some kinds of faults, and so reaches unusual situations (swarm testing). At the 
 are repaired. The cluster must then elect a leader and commit an entry.
 
 Two more branches check that clients receive their responses while faults last. One keeps the random faults.
-In the other one, a partition separates the leader from the majority.
+In the other one, a partition separates the leader from the majority. If servers have unusual settings, a
+last branch checks liveness with these settings.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -16,6 +17,7 @@ import attrs
 
 from raftviz.checks.checker import Checker
 from raftviz.checks.client_progress import check_client_progress
+from raftviz.checks.healing import heal_faults, setting_repairs
 from raftviz.checks.liveness import check_liveness, heal_all, send_write, unused_client
 from raftviz.checks.properties import LINEARIZABILITY, Violation
 from raftviz.raft.cluster import Options
@@ -25,6 +27,7 @@ from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.server import Follower
 from raftviz.search.random import random_user
+from raftviz.search.random.odd_servers import OddServerUser
 from raftviz.search.worker_pools import TaskDispatcher, create_pool
 from raftviz.sim.actions import types as acts
 from raftviz.sim.actions.apply import perform
@@ -129,8 +132,9 @@ def run_seed(seed: int, events: int = EVENTS, rules: Rules = RULES) -> CampaignR
     checker = Checker(history)
     cluster = attrs.evolve(settings.cluster, rules=rules)
     world = World.at(history, cluster=cluster, watcher=checker)
-    random_user.RandomUser(world, swarm=True).visit_until(events)
+    OddServerUser(world).visit_until(events)
     faulty_count, faulty_us = len(world.branch), world.time_us
+    has_unusual_settings = bool(setting_repairs(world))
     heal_all(world)
     _return_under_load(world, checker)
     heal_all(world)
@@ -141,7 +145,12 @@ def run_seed(seed: int, events: int = EVENTS, rules: Rules = RULES) -> CampaignR
     parted = fork(time_us=world.time_us, new_branch="the leader is in the minority")
     _cut_off_leader(parted)
     stalls.append(check_client_progress(parted))
-    violations = (*unexpected_violations(checker), *filter(None, stalls))
+    if has_unusual_settings:
+        unusual = fork(count=faulty_count, time_us=faulty_us, new_branch="the settings last")
+        heal_faults(unusual)
+        stalls.append(check_liveness(unusual))
+    unexplained = (stall for stall in stalls if stall and not stall.assumption)
+    violations = (*unexpected_violations(checker), *unexplained)
     return CampaignRun(history, checker, world, violations)
 
 
@@ -165,7 +174,7 @@ def _cut_off_leader(world: World) -> None:
 def expects_stale_reads(history: History) -> bool:
     """Return whether clients can read old values although the algorithm is correct.
 
-    This is possible while each server answers reads from its own state. It is also possible while
+    This is possible while a server answers reads from its own state. It is also possible while
     leaders use leases, if the clocks drift more than the leases allow (dissertation §6.4.1).
     """
     settings = history.settings
@@ -180,10 +189,10 @@ def expects_stale_reads(history: History) -> bool:
 def unexpected_violations(checker: Checker) -> list[Violation]:
     """Return the violations that show a bug in the algorithm.
 
-    With some options, clients can read old values even without a bug. Then leave out violations of
-    linearizability.
+    Leave out those that name a broken assumption of Raft. With local reads, clients can read old values
+    even without a bug. Then leave out violations of linearizability, too.
     """
-    found = checker.violations
+    found = [one for one in checker.violations if not one.assumption]
     others = [one for one in found if one.property is not LINEARIZABILITY]
     return others if len(others) < len(found) and expects_stale_reads(checker.history) else found
 
@@ -199,7 +208,7 @@ def _return_under_load(world: World, checker: Checker) -> None:
     members = world.cluster.configuration_of(leader.server).members if leader else ()
     running = [world.hosts[member] for member in members if world.hosts[member].is_up]
     away = next((host.id for host in running if isinstance(host.server.role, Follower)), None)
-    if away is None:
+    if away is None or any(host.disk.lost_by for host in world.hosts.values()):
         return
     perform(world, acts.Crash(away))
     world.run_until(world.time_us + US_PER_S)

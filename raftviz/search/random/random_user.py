@@ -32,6 +32,8 @@ Kinds = tuple[type[Action], ...]
 LATENCIES_US = ((0, 0), (ms(1), ms(5)), (ms(10), ms(15)), (ms(5), ms(80)), (ms(30), ms(140)))
 PROBABILITIES = (0.0, 0.0, 0.0, 0.02, 0.1, 0.3)
 REQUEST_INTERVALS_US = (0, ms(20), ms(70), ms(200))
+_TIMEOUTS_US = ((ms(40), ms(60)), (ms(100), ms(110)), (ms(150), ms(150)), (ms(500), ms(1000)))
+_DISKS_US = ((0, 0), (ms(1), ms(2)), (ms(20), ms(60)), (ms(5), ms(300)), (ms(500), ms(500)))
 _ATTEMPTS = 20
 """How often the user chooses other values if an action would have no effect."""
 _PAUSES = (0, ms(1), ms(5), ms(20), ms(100), ms(400))
@@ -110,15 +112,16 @@ def random_act(rng: RandomSource, world: World, kinds: Kinds | None = None) -> A
     kind = rng.one_of(kinds or KINDS)
     if kind is acts.Damage and not _can_damage(world):
         kind = acts.FailWrite
-    act = _act_of_kind(kind, rng, world)
+    act = act_of_kind(kind, rng, world)
     for _ in range(_ATTEMPTS):
         if not act.why_not(world):
             break
-        act = _act_of_kind(kind, rng, world)
+        act = act_of_kind(kind, rng, world)
     return act
 
 
-def _act_of_kind(kind: type[Action], rng: RandomSource, world: World) -> Action:
+def act_of_kind(kind: type[Action], rng: RandomSource, world: World) -> Action:
+    """Return an action of this kind with random values. A setting applies to all servers."""
     if kind is acts.Request and world.cluster.options.reads != "log" and rng.happens(30):
         return _read(rng, world)
     if kind is acts.ChangeMembers:
@@ -221,11 +224,11 @@ _VALUES: dict[tuple[object, ...], Callable[[RandomSource, World], Any]] = {
     (acts.MessageSelector,): _choice,
     (fields.Duration,): lambda rng, _: rng.between(0, ms(400)),
     (fields.LatencyRange,): lambda rng, _: rng.one_of(LATENCIES_US),
-    (fields.TimeoutRange,): lambda rng, _: rng.one_of(((ms(100), ms(200)), (ms(150), ms(300)))),
-    (fields.HeartbeatInterval,): lambda rng, _: rng.one_of((ms(20), ms(50), ms(80))),
-    (fields.DiskRange,): lambda rng, _: rng.one_of(((0, 0), (ms(1), ms(2)), (ms(20), ms(60)))),
-    (fields.ApplyDelay,): lambda rng, _: rng.one_of((0, ms(20), ms(200))),
-    (fields.ClockSpeed,): lambda rng, _: rng.one_of((0.8, 1.0, 1.2)),
+    (fields.TimeoutRange,): lambda rng, _: rng.one_of(_TIMEOUTS_US),
+    (fields.HeartbeatInterval,): lambda rng, _: ms(rng.one_of((20, 50, 80, 400))),
+    (fields.DiskRange,): lambda rng, _: rng.one_of(_DISKS_US),
+    (fields.ApplyDelay,): lambda rng, _: ms(rng.one_of((0, 20, 200, 1000))),
+    (fields.ClockSpeed,): lambda rng, _: rng.one_of((0.2, 0.5, 0.9, 1.0, 1.1, 1.2, 3.0)),
     (fields.Interval,): lambda rng, _: rng.one_of(REQUEST_INTERVALS_US),
     (fields.Probability,): lambda rng, _: rng.one_of(PROBABILITIES),
     (fields.SeedNumber, bool): lambda rng, _: (rng.between(1, 1000), False),
@@ -237,15 +240,17 @@ _VALUES: dict[tuple[object, ...], Callable[[RandomSource, World], Any]] = {
 }
 """The functions that choose a random value for each type of field."""
 
+_UNUSUAL_KINDS: Kinds = (
+    *(acts.VariantAction, acts.TimingAction, acts.FinishApply, acts.Reseed, acts.RedrawTimer),
+    *(acts.Backup, acts.Wipe, acts.RestoreBackup, acts.SetLearners),
+)
+
 KINDS: Kinds = (
-    *(
-        kind
-        for kind in acts.ACTIONS
-        if not issubclass(kind, acts.VariantAction | acts.TimingAction | acts.FinishApply)
-        and kind not in (acts.Reseed, acts.RedrawTimer)
-        and kind not in (acts.Backup, acts.Wipe, acts.RestoreBackup, acts.SetLearners)
-    ),
+    *(kind for kind in acts.ACTIONS if not issubclass(kind, _UNUSUAL_KINDS)),
     *(acts.Request, acts.Crash, acts.Timeout, acts.Partition, acts.Partition),
     *(acts.Drop, acts.Hold, acts.ChangeMembers, acts.TransferLeadership),
 )
-"""The kinds of random actions: all except bugs. The user chooses a repeated kind more often."""
+"""The kinds of random actions: all except bugs and those in ``odd_servers``.
+
+The user chooses a repeated kind more often.
+"""

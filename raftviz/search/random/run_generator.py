@@ -19,11 +19,25 @@ from raftviz.search.random.goal_sequences import (
     ExtensionRun,
     extension_run,
 )
+from raftviz.search.random.odd_servers import odd_moves
 from raftviz.search.random.random_user import RandomSource
 from raftviz.search.run_plan import ANY_PROPERTY, Plan, PlanRunner, SearchGoal
 from raftviz.sim.keyed_random import KeyedRandom, mix
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
+
+APART = 1 << 24
+"""The number of seeds that are reserved for each search.
+
+Search 0 uses seeds from 0 on, search 1 uses seeds from ``APART`` on, and so on. So two searches
+never try the same run.
+"""
+
+PLAIN_RUNS = 48
+"""The number of first runs of a search in which all servers are equal.
+
+Most bugs are found in these runs, and their counterexamples are easier to understand.
+"""
 
 _SERVERS = (3,) * 9 + (5,) * 5 + (4,) * 3 + (2, 1)
 _LATENCIES = ((ms(10), ms(10)), (ms(10), ms(15)), (ms(5), ms(40)), (ms(1), ms(60)))
@@ -98,6 +112,7 @@ def generate_run(seed: int, goal: SearchGoal) -> Plan | None:
     runner = PlanRunner(random_cluster(seed, goal), goal)
     extension = _extension(seed, goal)
     extra = extension.moves * _EXTENSION_WEIGHT if extension is not None else ()
+    extra += _odd_moves(seed, goal)
     kinds = (*_moves(rng, goal), *extra)
     _walk(runner, kinds, KeyedRandom(seed), rng.one_of(_LENGTHS))
     turn = since = 0
@@ -109,6 +124,14 @@ def generate_run(seed: int, goal: SearchGoal) -> Plan | None:
         if again.violation or len(again.violated) > len(runner.violated):
             runner, since = again, 0
     return runner.plan if runner.violation else None
+
+
+def _odd_moves(seed: int, goal: SearchGoal) -> tuple[Make, ...]:
+    """Return action sequences with odd servers for some runs. Only the correct algorithm must face lost data."""
+    rng, is_correct = RandomSource(KeyedRandom(seed), -4), not goal.variants
+    if goal.own_rules or seed % APART < PLAIN_RUNS or not rng.happens(40 if is_correct else 10):
+        return ()
+    return odd_moves(rng, may_lose_data=is_correct)
 
 
 def _moves(rng: RandomSource, goal: SearchGoal) -> tuple[Make, ...]:

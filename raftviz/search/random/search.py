@@ -15,7 +15,7 @@ from raftviz.raft.plurals import counted
 from raftviz.raft.variants import VARIANTS
 from raftviz.search.code_version import code_version, version_fault
 from raftviz.search.counterexample_session import finding_of
-from raftviz.search.random.run_generator import generate_run
+from raftviz.search.random.run_generator import APART, generate_run
 from raftviz.search.random.shrinker import Shrinker
 from raftviz.search.results import SHRINKING, Finding, Progress, Search
 from raftviz.search.run_plan import ANY_PROPERTY, Plan, SearchGoal, run_to_violation
@@ -25,13 +25,6 @@ NONE_FOUND = "No violation was found"
 
 LIMIT_S = 60.0
 """The default time limit of a search, in seconds."""
-
-APART = 1 << 24
-"""The number of seeds that are reserved for each search.
-
-Search 0 uses seeds from 0 on, search 1 uses seeds from ``APART`` on, and so on. So two searches
-never try the same run.
-"""
 
 _AT_A_TIME = 16
 """The number of runs in one task for a worker. A task takes some tenths of a second."""

@@ -242,6 +242,8 @@ def _without(act: Action, server: int) -> Action | None:
         act = attrs.evolve(act, groups=tuple(group for group in groups if group))
         if len(act.groups) < 1 + act.one_way:
             return None
+    elif isinstance(act, acts.SetLearners):
+        act = acts.SetLearners(tuple(one for one in act.learners if one != server))
     elif server in act.targets:
         return None
     return act.with_targets(lambda target: _moved_up(target, server))
@@ -296,6 +298,8 @@ def _simpler_acts(act: Action) -> Iterator[Action]:
         yield acts.Crash(act.target)
     elif isinstance(act, acts.Cut) and act.both:
         yield acts.Cut(act.source, act.target)
+    elif isinstance(act, acts.SetDisk) and act.range_us[0] < act.range_us[1]:
+        yield attrs.evolve(act, range_us=(act.range_us[1], act.range_us[1]))
     if isinstance(act, acts.Hold | acts.Delay):
         yield acts.Drop(act.choice)
     if isinstance(act, acts.MessageAction) and act.choice.nth > 1:
