@@ -230,7 +230,7 @@ def _breach(check: KeyCheck, end: Return, server: int, naming: Naming) -> Breach
     ]  # fmt: skip
     if known:
         text += f", although {_confirmed(known[-1], naming)}"
-    text += f". No order of the operations{f' on {key}' if key else ''} explains this response."
+    text += f". No order of the operations{f' on {key}' if key else ''} that respects their times explains this response."
     if order:
         steps = ", ".join(_step(one, naming) for one in order[-LONGEST_ORDER:])
         start = "…, " if len(order) > LONGEST_ORDER else ""

@@ -306,7 +306,7 @@ def rule_options(candidates: Sequence[str], hidden: str, line: int) -> list[Opti
         _option(
             story_of(VARIANTS[name])[0],
             line,
-            f"The program follows the rule that you chose. Without this rule: {_effect(name)}",
+            f"The bug of this program is in another rule. Without the rule that you chose: {_effect(name)}",
             is_right=name == hidden,
         )
         for name in names

@@ -24,7 +24,7 @@ def tag_of(row: LogRow, cell: Cell, doomed: int) -> Tag | None:
         (not cell.durable, ("not on disk", "muted")),
         (cell.conflicts and not cell.committed, (f"≠ {'new ' * row.leads}leader's log", "muted")),
         (cell.known_committed and not cell.applied, ("not applied", "muted")),
-        (is_untold and row.status is Status.UP, ("not told of the commit", "muted")),
+        (is_untold and row.status is Status.UP, ("unaware of the commit", "muted")),
     )
     tag = next((tag for applies, tag in states if applies), None)
     # The muted tags are details that students who do not know terms yet cannot understand either.
