@@ -125,7 +125,7 @@ class EventLookahead:
     @property
     def is_own_step(self) -> bool:
         """Whether the event that was read last is a step of the user's own command."""
-        if self.count > len(self._branch) and self._ahead is not None:
+        if self._ahead is not None and self.count > len(self._branch):
             milestone = milestone_at(self._cursor.history, self._ahead.branch, self.count - 1)
         else:
             milestone = self._cursor.milestones.at(self._branch, self.count - 1)
@@ -198,6 +198,11 @@ class SpeedLimits:
         for start_us in self._elections.values():
             limits += (SpeedLimit(start_us, NEVER, (known_us - start_us) / ELECTION_S),)
         return limits
+
+    @property
+    def valid_until_us(self) -> float:
+        """The time up to which the last result of ``around`` is complete. Unread events are far from it."""
+        return self._time_us + (0 if self._elections else (self._known_us - self._time_us) / 8)
 
     def _read_ahead(self, time_us: float) -> None:
         events = self._events
@@ -311,8 +316,12 @@ def speed_changes(stretches: "Sequence[Stretch]") -> Iterator[tuple[float, float
     """
     limits = [SpeedLimits(stretch.cursor) for stretch in stretches]
     time_us, speed = stretches[0].start.time_us, 0.0
+    near, valid_until_us = list[SpeedLimit](), time_us
     while time_us <= stretches[0].end.time_us:
-        new = min([speed_at(time_us, side.around(time_us)) for side in limits]) / US_PER_S
+        if time_us >= valid_until_us:
+            near = [limit for side in limits for limit in side.around(time_us)]
+            valid_until_us = min(side.valid_until_us for side in limits)
+        new = speed_at(time_us, near) / US_PER_S
         if abs(new - speed) > 0.03 * new:
             speed = new
             yield time_us, speed

@@ -6,12 +6,15 @@ from itertools import pairwise
 import pytest
 
 from raftviz.files.scenario_files import read_scenario
+from raftviz.files.startup_document import open_session
 from raftviz.raft.cluster import Options
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.scenario.fingerprint import trace_hash
+from raftviz.session.auto_speed import SpeedLimits, speed_at, speed_changes
 from raftviz.session.linked_cursors import LinkedCursors
 from raftviz.session.session import Session
+from raftviz.session.stretch import Stretch
 from raftviz.sim.actions import types as acts
 from raftviz.sim.events import Acted, Delivered
 from raftviz.sim.history import Record
@@ -212,3 +215,13 @@ def test_playback_slows_down_for_an_election_on_the_other_side_of_a_comparison()
         start_s = start_s or (viewer.now_s if Candidate in roles else 0.0)
         lead_s = viewer.now_s if start_s and Leader in roles else 0.0
     assert lead_s - start_s >= 3
+
+
+@pytest.mark.parametrize("run", ["lost-entry", "split-vote", "leader-crashes"])
+def test_the_table_of_speeds_equals_the_speeds_of_the_window(run):
+    session = open_session(run)
+    stretch = Stretch.of_times(session, 0, session.end_of(session.branch))
+    changes, limits = [*speed_changes([stretch])], SpeedLimits(session)
+    assert len(changes) > 3
+    for time_us, speed in changes:
+        assert speed * 1e6 == pytest.approx(speed_at(time_us, limits.around(time_us)))

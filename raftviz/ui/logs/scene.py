@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator
 from itertools import groupby
+from operator import attrgetter
 
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Command, Entry
@@ -261,9 +262,10 @@ class LogsScene:
 
     def arriving(self, row: LogRow) -> dict[int, tuple[Entry, int, int]]:
         """Return the visible entries that are on their way, with the times of landing."""
-        (first, last), found = self.columns, dict[int, tuple[Entry, int, int]]()
+        found: dict[int, tuple[Entry, int, int]] = {}
+        first, last = self.columns
         mine = [one for one in self.table.replication.arrivals if one.follower == row.server]
-        for one in sorted(mine, key=lambda one: -one.lands_us):
+        for one in sorted(mine, key=attrgetter("lands_us"), reverse=True):
             start = one.entries[0].index
             for entry in one.entries[max(0, first - start) : max(0, last - start + 1)]:
                 is_stored = row.log.term_at(entry.index) == entry.term
