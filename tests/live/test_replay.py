@@ -13,6 +13,7 @@ from raftviz.raft.log import Command
 from raftviz.raft.reasons import Reason
 from raftviz.recordings.writer import recording_lines
 from raftviz.sim import fault_reasons as faults
+from raftviz.sim.actions import types as acts
 from raftviz.sim.events import Lost
 from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
@@ -196,3 +197,14 @@ def test_a_reader_that_follows_the_servers_computes_the_same_states(
     reader.close()
     assert checker.violations == []
     assert world.checked == len(states)
+
+
+def test_a_real_server_can_stay_a_learner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    settings = Settings(servers=2, members=1)
+    cluster = ManualCluster(settings, tmp_path, 0, monkeypatch, crashes=False)
+    cluster.act(1, "timeout")
+    cluster.act(1, acts.SetLearners((2,)))
+    states = cluster.finish()
+    world, _ = replayed(settings, tmp_path)
+    assert world.hosts[1].server.log.configuration.permanent == (2,)
+    assert world.checked == len(states) > 0

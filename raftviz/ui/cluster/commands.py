@@ -130,8 +130,8 @@ def _remove_member(context: AppContext) -> acts.Action | None:
     server, members = context.session.selected_server, members_at(_moment(context)).configuration
     if server not in members.members or members.voters == (server,):
         return None
-    if server in members.learners:
-        return acts.SetLearners(tuple(one for one in members.learners if one != server))
+    if server in members.permanent and server not in members.promoted:
+        return acts.SetLearners(tuple(one for one in members.permanent if one != server))
     return acts.ChangeMembers(tuple(voter for voter in members.voters if voter != server))
 
 
@@ -139,7 +139,7 @@ def _add_learner(context: AppContext) -> acts.Action | None:
     server, members = context.session.selected_server, members_at(_moment(context)).configuration
     if server is None or server in members.members:
         return None
-    return acts.SetLearners((*members.learners, server))
+    return acts.SetLearners((*members.permanent, server))
 
 
 def _transfer(context: AppContext) -> acts.Action | None:
