@@ -21,6 +21,9 @@ from raftviz.sim.history import Moment
 SLICE_S = 0.004
 """The time for which ``poll`` simulates by default. This is a quarter of a frame."""
 
+_FIRST_SLICES = 3
+"""Until the first result, ``poll`` simulates this many times as long, because the user sees nothing yet."""
+
 _BLOCKING_SLICE_S = 0.01
 
 _START_S = 0.5
@@ -95,6 +98,7 @@ class Futures:
         After the last future or an error, the workers stop.
         """
         before = self.finished
+        slice_s *= 1 if before else _FIRST_SLICES
         try:
             self._advance(0 if self._have_workers_begun else slice_s)
         except FuturesError:

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from raftviz.checks.properties import PROPERTIES
 from raftviz.futures.summary import FutureGroup, Summary
-from raftviz.raft.addresses import name
 from raftviz.raft.plurals import counted
 from raftviz.sim.units import US_PER_MS, ms_words
 
@@ -62,6 +61,7 @@ def report_lines(summary: Summary, block: str = "█") -> Iterator[str]:
 
 
 def _sections(summary: Summary) -> Iterator[tuple[str, dict[str, FutureGroup]]]:
+    name = summary.naming.name
     yield "First new leader", {name(one or 0): group for one, group in summary.leaders.items()}
     if summary.terms:
         shown = list(summary.terms.items())[:_TERMS]

@@ -11,7 +11,7 @@ from raftviz.futures.outcome import Fate, Outcome
 from raftviz.futures.question import FuturesQuestion
 from raftviz.futures.share import Share
 from raftviz.futures.start import FutureStart
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.scenario.action_grammar import act_to_text
 from raftviz.sim.actions.targets import leader_of
@@ -71,6 +71,7 @@ class Summary:
     condition_ever: FutureGroup | None
     condition_at_end: FutureGroup | None
     omitted_actions: int
+    naming: Naming
 
     @property
     def is_complete(self) -> bool:
@@ -110,7 +111,7 @@ class Summary:
 
     def as_json(self) -> dict[str, Any]:
         """Return the result of ``raftviz futures --json``."""
-        leaders = {name(server or 0): group for server, group in self.leaders.items()}
+        leaders = {self.naming.name(server or 0): group for server, group in self.leaders.items()}
         tables: dict[str, Mapping[str, FutureGroup]] = {
             "leaders": leaders,
             "terms": {str(terms): group for terms, group in self.terms.items()},
@@ -198,6 +199,7 @@ class Tally:
             condition_ever=self._group("ever") if has_condition else None,
             condition_at_end=self._group("at end") if has_condition else None,
             omitted_actions=self._omitted,
+            naming=self._start.moment.naming,
         )
 
     def _table(self, topic: str) -> dict[Any, FutureGroup]:

@@ -91,6 +91,14 @@ def test_a_command_that_is_still_in_flight_is_followed(lines, fate):
     assert counts(summary.fates)[fate] == 2
 
 
+def test_a_disk_that_was_wiped_before_the_moment_can_lose_a_committed_command():
+    text = FORGETFUL.replace("variant-on no_log_check", "crash S2\nwipe S2\nrestart S2")
+    summary = summary_of(text, 3, duration_us=900_000, followed=FollowedCommand("x=1"))
+    assert (
+        counts(summary.fates)[Fate.LOST] == counts(summary.violations)["leader_completeness"] == 3
+    )
+
+
 def test_violations_before_the_moment_are_not_counted():
     session = session_at_end(f"{FORGETFUL}timeout S3\nrun 1s\ncrash S2")
     assert session.violations
