@@ -13,35 +13,20 @@ from raftviz.raft.state_machine import ApplyFailed, Replica
 from raftviz.raft.transition import Transition, without_messages
 
 
-def apply_committed(cluster: Cluster, server: Server, commit_index: int) -> tuple[Server, Outgoing]:
+def apply_committed(
+    cluster: Cluster, server: Server, commit_index: int, through: int | None = None
+) -> tuple[Server, Outgoing]:
     """Apply all committed entries to the state machine, in order and each exactly once (§5.3).
 
     If the state machine cannot execute a command, stop before the entry with this command. The
-    server tries again later. With a slow state machine, only store the commit index.
+    server tries again later. A slow state machine applies only the entries up to ``through``.
     """
-    if not cluster.applies_later:
-        return _apply_through(cluster, server, commit_index, commit_index)
-    is_known = commit_index == server.commit_index
-    return server if is_known else replace(server, commit_index=commit_index), ()
-
-
-def apply_waiting(cluster: Cluster, server: Server, through: int) -> Transition:
-    """Apply the committed entries up to ``through``, which have waited for a slow state machine (§5.3)."""
-    index = min(through, server.commit_index)
-    after, answers = _apply_through(cluster, server, index, server.commit_index)
-    has_failed = after.last_applied < through
-    index = after.last_applied + has_failed
-    because = explain(why.APPLY_LATE, server.id, index=index, exception=has_failed)
-    return Transition(after, because, answers)
-
-
-def _apply_through(
-    cluster: Cluster, server: Server, index: int, commit_index: int
-) -> tuple[Server, Outgoing]:
+    if through is None:
+        through = server.last_applied if cluster.applies_later else commit_index
     replica, applied = server.replica, server.last_applied
     answers: list[tuple[Address, ClientResponse]] = []
     leads = type(server.role) is Leader
-    for entry in server.log.slice(applied + 1, index):
+    for entry in server.log.slice(applied + 1, through):
         command = entry.command
         if command is not None:
             try:
@@ -56,6 +41,16 @@ def _apply_through(
     # Only the leader answers clients. Otherwise, each client would receive one response per server.
     after = replace(server, commit_index=commit_index, last_applied=applied, replica=replica)
     return after, tuple(answers)
+
+
+def apply_waiting(cluster: Cluster, server: Server, through: int) -> Transition:
+    """Apply the committed entries up to ``through``, which have waited for a slow state machine (§5.3)."""
+    committed = server.commit_index
+    after, answers = apply_committed(cluster, server, committed, min(through, committed))
+    has_failed = after.last_applied < through
+    index = after.last_applied + has_failed
+    because = explain(why.APPLY_LATE, server.id, index=index, exception=has_failed)
+    return Transition(after, because, answers)
 
 
 def compact(cluster: Cluster, server: Server, through: int | None) -> Transition:

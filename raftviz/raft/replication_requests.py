@@ -16,7 +16,6 @@ repeated request changes nothing (§5.5).
 """
 
 from functools import lru_cache
-from itertools import groupby
 
 import attrs
 
@@ -24,7 +23,7 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.immutable import replace
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, Message, Outgoing
-from raftviz.raft.server import Leader, ReplicationWindow, Server, Snapshot, Transfer
+from raftviz.raft.server import IDLE, Leader, ReplicationWindow, Server, Snapshot, Transfer
 
 
 def send_to(
@@ -39,17 +38,21 @@ def send_to(
     messages: list[tuple[Address, Message]] = []
     next_index, flow = role.next_index, role.flow
     # Usually, all followers are in the same state. Then they share the same requests.
-    groups = groupby(followers, lambda follower: (role.next_index[follower], role.flow[follower]))
-    for (first, under_way), group in groups:
-        requests, new_first, new_under_way = next_requests(
-            cluster, server, role, first, under_way, heartbeat=heartbeat
-        )
-        for follower in group:
-            messages += [(follower, request) for request in requests]
-            if new_first != first:
-                next_index = {**next_index, follower: new_first}
-            if new_under_way is not under_way:
-                flow = {**flow, follower: new_under_way}
+    first: int | None = None
+    under_way, new_first, new_under_way = IDLE, 0, IDLE
+    requests: tuple[Message, ...] = ()
+    for follower in followers:
+        if role.next_index[follower] != first or role.flow[follower] != under_way:
+            first, under_way = role.next_index[follower], role.flow[follower]
+            requests, new_first, new_under_way = next_requests(
+                cluster, server, role, first, under_way, heartbeat=heartbeat
+            )
+        for request in requests:
+            messages.append((follower, request))  # noqa: PERF401 - faster for one request
+        if new_first != first:
+            next_index = {**next_index, follower: new_first}
+        if new_under_way is not under_way:
+            flow = {**flow, follower: new_under_way}
     if next_index is not role.next_index or flow is not role.flow:
         server = replace(server, role=replace(role, next_index=next_index, flow=flow))
     return server, tuple(messages)

@@ -106,7 +106,8 @@ class EventReader:
                 return Wrote(part, get(told, "failed", valid.truth, default=False)), part
             case "note":
                 return Noted(part, get(told, "text", valid.sentence, "")), part
-        return {"timeout": TimedOut, "apply": Applied, "wake": Woke}[kind](part), part
+        event: Event = TimedOut(part) if kind == "timeout" else Woke(part)
+        return (Applied(part) if kind == "apply" else event), part
 
     def _deliver(self, track: Track, told: Told) -> tuple[Event, Address]:
         flight = self._flights.ended(track, told)

@@ -5,6 +5,7 @@ The fields of an action determine its syntax: after the first word, the values o
 same syntax.
 """
 
+import math
 import re
 from collections.abc import Callable, Iterable, Sequence
 from functools import cache, partial
@@ -19,7 +20,6 @@ from raftviz.raft.plurals import ordinal
 from raftviz.raft.state_machine import command_words
 from raftviz.scenario.tokens import (
     COMMAND_ENDS,
-    MAX_INSTANT_US,
     MOST_CLIENTS,
     TokenStream,
     tokenize,
@@ -144,7 +144,7 @@ def _read_times(line: TokenStream, *, what: str, least_us: int) -> tuple[int, in
     line.join_values()
     word = line.take(f"{what}, such as 100ms")
     limits = f"{what} must be from {duration_text(least_us)} to {duration_text(LONGEST_SETTING_US)}"
-    span = None if word.keyword.startswith("-") else line.span(word, MAX_INSTANT_US)
+    span = None if word.keyword.startswith("-") else line.span(word, math.inf)
     if span is None or span[0] < least_us or span[1] > LONGEST_SETTING_US:
         raise line.error(f"{limits}, but it is {word}", word)
     return span

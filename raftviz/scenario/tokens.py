@@ -260,7 +260,7 @@ class TokenStream:
         """Read a time, such as ``900ms``, and return it in µs since the start."""
         return self.duration(self.take("a time, such as 900ms"), MAX_INSTANT_US)
 
-    def duration(self, word: Token | None = None, most_us: int = MAX_DURATION_US) -> int:
+    def duration(self, word: Token | None = None, most_us: float = MAX_DURATION_US) -> int:
         """Read a duration in µs, such as ``200ms``, ``1.5s``, ``250us`` or ``0``."""
         word = word or self.take("a duration, such as 200ms")
         self._check_commas(word)
@@ -271,7 +271,7 @@ class TokenStream:
         if duration is None:
             raise self.error(f"expected a duration, such as 200ms or 1.5s, but found {word}", word)
         if duration > most_us:
-            days = counted(most_us // MAX_DURATION_US, "day")
+            days = counted(int(most_us // MAX_DURATION_US), "day")
             raise self.error(f"{word} is longer than the maximum of {days}", word)
         return duration
 
@@ -290,7 +290,7 @@ class TokenStream:
             numbers = "” or “".join(found)
             raise self.error(f"{word} contains a comma. Write “{numbers}”.", word)
 
-    def span(self, word: Token | None = None, most_us: int = MAX_DURATION_US) -> tuple[int, int]:
+    def span(self, word: Token | None = None, most_us: float = MAX_DURATION_US) -> tuple[int, int]:
         """Read a range of durations in µs, such as ``10..15ms``. ``10ms`` means ``10..10ms``."""
         if word is None:
             self.join_values()

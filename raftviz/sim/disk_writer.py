@@ -49,12 +49,12 @@ class DiskWriter:
 
         If the disk has no latency, write at once. ``cause`` is the number of the current event.
         """
-        disk, persist = host.disk, transition.persist
-        at_once = not disk.writes and self._latency_us[host.server.id][1] == 0
+        disk, persist, server = host.disk, transition.persist, host.server.id
+        at_once = not disk.writes and self._latency_us[server][1] == 0
         if persist is not None and at_once and host.can_write and not disk.fails:
             return write_at_once(host, transition, persist, cluster, send)
         now, messages = self.split_messages(transition, disk, cluster.options)
-        send(host.id, now)
+        send(server, now)
         if persist is None or len(disk.writes) > self.started_writes:
             if persist is None and not messages:
                 return disk, transition
@@ -94,7 +94,9 @@ class DiskWriter:
     def end_of_write(self, host: Host, time_us: int) -> int:
         """Return the time at which the next write of a server will end."""
         writes = host.disk.writes
-        return (writes[-1].done_us if writes else time_us) + self._draw_latency(host.id, time_us)
+        return (writes[-1].done_us if writes else time_us) + self._draw_latency(
+            host.server.id, time_us
+        )
 
     def _draw_latency(self, server: int, time_us: int) -> int:
         low, high = self._latency_us[server]
@@ -110,7 +112,7 @@ def write_at_once(
     host: Host, transition: Transition, persist: Persistent, cluster: Cluster, send: Sender
 ) -> tuple[Disk, Transition]:
     """Write to a disk without latency and send the messages, all in one event."""
-    send(host.id, transition.messages)
+    send(host.server.id, transition.messages)
     while not isinstance(transition.server.role, Follower):
         durable = note_durable(cluster, transition.server, persist)
         if durable.server is transition.server:

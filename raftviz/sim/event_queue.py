@@ -115,7 +115,7 @@ class EventQueue:
     def add_write(self, host: Host) -> None:
         """Add the end of the current disk write of a server."""
         if host.disk.writes and host.disk.writes[0].done_us < NEVER:
-            heappush(self._events, (host.disk.writes[0].done_us, WRITE, host.id))
+            heappush(self._events, (host.disk.writes[0].done_us, WRITE, host.server.id))
 
     def add_batch(self, host: Host) -> None:
         """If a leader is collecting commands, add the time at which the leader sends them."""

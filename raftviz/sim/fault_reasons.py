@@ -261,7 +261,7 @@ SET_TIMING = Reason(
 BAD_TIMING = Reason(
     "timing_requirement_broken",
     "§5.6",
-    "{why}. Elections can then fail or replace a working leader, but no committed entry is lost.",
+    "{why}. Elections can then fail or replace a working leader, but timing alone never loses a committed entry.",
 )
 END_LEASE = Reason(
     "lease_ended_by_timers",

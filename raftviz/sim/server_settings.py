@@ -173,7 +173,7 @@ def timing_warning(settings: Settings, network: Network, server: int = 0) -> str
 
     For the server 0, consider the values for all servers.
     """
-    return heartbeat_warning(settings, network, server) or _broadcast_warning(
+    return heartbeat_warning(settings, network, server) or broadcast_warning(
         settings, network, server
     )
 
@@ -202,7 +202,8 @@ def heartbeat_warning(settings: Settings, network: Network, server: int = 0) -> 
     return ""
 
 
-def _broadcast_warning(settings: Settings, network: Network, server: int) -> str:
+def broadcast_warning(settings: Settings, network: Network, server: int) -> str:
+    """Return a sentence if messages and disk writes take too long for the election timeout, or ""."""
     own = settings_of(settings, network, server)
     links = [quality for link, quality in network.links.items() if server in link]
     latency_us = max(quality.latency_us[1] for quality in (network.quality, *links))

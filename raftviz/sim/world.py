@@ -353,7 +353,7 @@ class World(ClientSimulator):
         If the input is an action of the user and the server rejects it, the action had no effect.
         """
         try:
-            transition = step(self.cluster_of(host.id), host.server, happened)
+            transition = step(self.cluster_of(host.server.id), host.server, happened)
         except VARIANT_ERRORS as error:
             return self.panic(event, cause, host, error)
         if isinstance(event, Acted) and transition == Transition(host.server, transition.because):

@@ -17,7 +17,12 @@ from raftviz.sim.events import Acted, Noted
 from raftviz.sim.history import NETWORK
 from raftviz.sim.host import Host
 from raftviz.sim.network import TIMING, Network, SettingValue
-from raftviz.sim.server_settings import setting_words, settings_of, timing_warning
+from raftviz.sim.server_settings import (
+    broadcast_warning,
+    setting_words,
+    settings_of,
+    timing_warning,
+)
 from raftviz.sim.settings import Settings
 from raftviz.sim.world import World
 
@@ -84,8 +89,8 @@ class TimingAction(Action):
             who = f"{name(server)} already has" if server else "all servers already have"
             raise NoEffect(f"{who} the setting “{words}”")
         because = [Explanation(faults.SET_TIMING, {"why": words, **for_server(server)})]
-        warning = timing_warning(world.settings, after, server)
-        if warning and self.setting != "apply_us":
+        warn = broadcast_warning if self.setting == "disk_us" else timing_warning
+        if self.setting != "apply_us" and (warning := warn(world.settings, after, server)):
             because.append(Explanation(faults.BAD_TIMING, {"why": warning.removesuffix(".")}))
         number = len(world.branch)
         leases = [(host, _lease_timers(world, host)) for host in world.hosts.values()]
