@@ -62,7 +62,7 @@ def _some_server(rng: RandomSource, world: World) -> int | None:
 def _setting(kind: type[acts.TimingAction]) -> Make:
     def make(rng: RandomSource, world: World) -> Move:
         act = act_of_kind(kind, rng, world)
-        return (attrs.evolve(act, server=_some_server(rng, world)),)  # type: ignore[misc]
+        return (attrs.evolve(act, server=_some_server(rng, world)),)  # type: ignore[call-arg]
 
     return make
 
