@@ -40,8 +40,12 @@ class NetworkTimersController:
     def close(self) -> None:
         """Close the popover."""
         if self.popover is not None and self.is_open():
+            had_focus = self.popover.isAncestorOf(
+                self._context.window.focusWidget() or self.popover
+            )
             self.popover.put_away()
-            self._context.show_panel("cluster")
+            if had_focus:
+                self._context.show_panel("cluster")
             self._context.update_actions()
 
     def _rules(self) -> "ChallengeRules | None":

@@ -4,11 +4,21 @@ from collections.abc import Callable
 from functools import partial
 from typing import get_args
 
-from PySide6.QtCore import QEvent, QObject, QPoint, QRect, QSize, Qt, Signal
-from PySide6.QtWidgets import QButtonGroup, QFrame, QGridLayout, QLabel, QVBoxLayout, QWidget
+from PySide6.QtCore import QEvent, QObject, QPoint, QRect, QSize, Qt, QTimer, Signal
+from PySide6.QtWidgets import (
+    QApplication,
+    QButtonGroup,
+    QFrame,
+    QGridLayout,
+    QLabel,
+    QVBoxLayout,
+    QWidget,
+)
 
 from raftviz.lessons.model import ChallengeRules
 from raftviz.sim.actions.types import Request
+from raftviz.ui.cluster.request_text import suggested_target
+from raftviz.ui.cluster.requests import RequestController
 from raftviz.ui.common.accessibility import announce
 from raftviz.ui.common.icons import icon
 from raftviz.ui.common.qt_guard import guarded
@@ -58,8 +68,21 @@ class NetworkTimers(QFrame):
         self._session.playback_changed.connect(self._update)
         self._session.selection_changed.connect(self.follow_selection)
         self._session.session_changed.connect(self._cancel)
-        for watched in (context.window, context.stage_parts["cluster"], self._page):
+        for watched in (
+            context.window,
+            context.stage_parts["cluster"],
+            self._page,
+            *context.docks.values(),
+        ):
             watched.installEventFilter(self)
+        for button in self.findChildren(
+            OptionButton
+        ):  # After a click, Space must still play and pause.
+            button.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        application = QApplication.instance()
+        assert isinstance(application, QApplication)
+        # A panel gets the focus before it has its place.
+        application.focusChanged.connect(self._follow_focus, Qt.ConnectionType.QueuedConnection)
         self._paint_icons()
         self.hide()
 
@@ -109,7 +132,7 @@ class NetworkTimers(QFrame):
         self.send = OptionButton("Send one")
         self.send.setProperty("small", "true")
         self.send.setAccessibleName("Send a request")
-        self.send.setToolTip("Send a request, and start the playback.")
+        self.send.setToolTip("Send a request to the leader, and start the playback.")
         self.send.clicked.connect(self._send)
         self.took, self.leader = ElidedLabel(), ElidedLabel()
         self.took.setToolTip("The time from a request to its response. The latest request is last.")
@@ -148,6 +171,17 @@ class NetworkTimers(QFrame):
         self._cancel()
         self.hide()
 
+    def _follow_focus(self) -> None:
+        """Close the popover if the user has opened a panel behind it, such as *Why*."""
+        focused = self._context.window.focusWidget()
+        if focused is None or self.isHidden():
+            return
+        for dock in self._context.docks.values():
+            if dock.isAncestorOf(focused) and self.geometry().contains(
+                dock.geometry().center().x(), dock.y() + _MARGIN
+            ):
+                self.close_wanted.emit()
+
     def _cancel(self) -> None:
         self.scope = None
         for editor in self.editors.values():
@@ -171,9 +205,15 @@ class NetworkTimers(QFrame):
         self._session.dispatch(model.action_for(row, span, self.scope))
 
     def _send(self) -> None:
+        self._set_scope(
+            self.scope
+        )  # The request must already meet a value that the user is entering.
         if not self._session.session.spoilers.secrecy.awaits_prediction:
             self._session.play()
-        self._context.actions["request"].trigger()
+        # Ask the leader directly. Otherwise, the first response time would include the search for it.
+        moment = self._session.session.moment
+        server = None if moment.history.is_live else suggested_target(moment, None)
+        self._context.get(RequestController).send_suggestion(server)
 
     def _say(self, error: str) -> None:
         self._error = error
@@ -217,7 +257,7 @@ class NetworkTimers(QFrame):
         if obstacle:
             is_all = all(state.obstacle for state in states)
             obstacle = obstacle_text(obstacle) if is_all else f"Gray rows are disabled: {obstacle}."
-        text = self._error or "\n".join(filter(None, (warning, obstacle)))
+        text = self._error or "\n".join(filter(None, (warning and f"Warning: {warning}", obstacle)))
         if text != self.note.text():
             self.note.setText(text)
             set_style_property(self.note, "tone", "broken" if self._error else "")
@@ -245,7 +285,7 @@ class NetworkTimers(QFrame):
         width = min(self._page.sizeHint().width() + frame, max(left, right) - _MARGIN)
         width = max(width, self._page.minimumSizeHint().width() + frame + bar)
         height = max(
-            self._page.heightForWidth(width - frame), self._page.minimumSizeHint().height()
+            self._page.heightForWidth(width - frame - bar), self._page.minimumSizeHint().height()
         )
         x = _MARGIN if left > right and right < width else max(0, window.width() - width - _MARGIN)
         self.setGeometry(QRect(x, top, width, min(height + frame, window.height() - top - _MARGIN)))
@@ -263,6 +303,9 @@ class NetworkTimers(QFrame):
         kinds = (QEvent.Type.LayoutRequest,) if is_page else (QEvent.Type.Resize, QEvent.Type.Move)
         if event.type() in kinds and not self.isHidden():
             self._place()
+        elif event.type() == QEvent.Type.ZOrderChange and not is_page and not self.isHidden():
+            # A selection brings the inspector to the front. Qt shows its tab only if it is there now.
+            QTimer.singleShot(0, self, self.raise_)
         elif is_page and event.type() in (QEvent.Type.PaletteChange, QEvent.Type.FontChange):
             self._paint_icons()
         return False

@@ -110,6 +110,19 @@ def test_actions_go_to_the_servers(person: Person, processes: FakeCluster) -> No
     assert processes.performed == [acts.Crash(2)]
 
 
+def test_the_popover_changes_only_the_requests_and_the_latency(
+    person: Person, processes: FakeCluster
+) -> None:
+    person.window.command_actions["load"].trigger()
+    editors = person.window.network_timers.popover.editors
+    enabled = [editor for editor in editors.values() if editor.slider.isEnabled()]
+    for editor in enabled:
+        editor.field.selectAll()
+        editor.field.insert("20")
+        editor.finish()
+    assert processes.performed == [acts.SetLatency((ms(20), ms(20))), acts.SetRequests(ms(50))]
+
+
 def test_in_the_past_menu_entries_say_why_they_are_disabled(person: Person, qtbot: QtBot) -> None:
     crash = person.window.command_actions["crash"]
     assert crash.isEnabled()

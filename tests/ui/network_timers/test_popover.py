@@ -6,9 +6,12 @@ from PySide6.QtGui import QAccessible
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
+from raftviz.resources import asset_path
 from raftviz.session.selection import PickedLink, PickedServer
+from raftviz.session.session import RECORDING, Session
 from raftviz.sim.actions import types as acts
 from raftviz.sim.server_settings import settings_of
+from raftviz.sim.settings import Settings
 from raftviz.sim.units import ms
 from raftviz.ui.inspector.model import inspect_server
 from raftviz.ui.network_timers.effects import Effects
@@ -244,3 +247,31 @@ def test_a_cluster_with_a_short_election_timeout_hardly_has_a_leader(person, pop
     effects = Effects()
     effects.follow(person.session.moment)
     assert 0 < effects.leader_share(person.session.time_us) < 0.9
+
+
+def test_the_popover_stays_in_front_of_the_inspector(person, popover):
+    person.window.docks["inspector"].raise_()
+    QApplication.processEvents()
+    assert person.window.docks["inspector"].x() > 0
+    assert popover.isAncestorOf(person.window.childAt(popover.geometry().center()))
+
+
+def test_the_popover_closes_if_the_user_opens_a_panel_behind_it(person, popover):
+    person.press("Q")
+    QApplication.processEvents()
+    assert not popover.isVisible()
+
+
+def test_a_recording_disables_all_sliders_and_says_why(person, popover):
+    person.window.filing.let_go()
+    person.window.opener.open_path(str(asset_path("traces", "two-leaders.jsonl")))
+    assert not any(editor.slider.isEnabled() for editor in popover.editors.values())
+    assert RECORDING in popover.note.text()
+
+
+def test_a_server_outside_the_cluster_can_become_a_learner(shared_window):
+    person = shared_window.open(Session.of_settings(Settings(servers=4, members=3)))
+    person.session.advance_to(ms(600))
+    person.window.controller.select(PickedServer(4))
+    person.window.command_actions["learner"].trigger()
+    assert performed(person) == [acts.SetLearners((4,))]
