@@ -1,6 +1,7 @@
 """Find out whether an event happened, or happened at this time, because one server differs from the others."""
 
 from collections.abc import Iterator
+from itertools import islice
 
 from raftviz.explain.cause_lookup import Cause
 from raftviz.explain.decision_replay import replay_decision
@@ -10,13 +11,17 @@ from raftviz.raft import messages
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.server import Leader
+from raftviz.sim.client import DONE
 from raftviz.sim.events import Applied, Delivered, Lost, TimedOut, Wrote
 from raftviz.sim.history import Moment, Record
 from raftviz.sim.host import Host
 from raftviz.sim.server_settings import Difference
 
+_RESULTS = {why.WIN_ELECTION, why.LEADER_COMMITS, DONE}
+"""These events wait for a series of messages and writes. For other events, only the direct cause counts."""
+
 _MOST_STEPS = 10
-"""The number of direct causes that are searched. A request needs fewer events until its response."""
+"""The maximum length of such a series."""
 
 _Suspect = tuple[int, tuple[str, ...], int]
 """A server, the settings that would have influenced an event, and the event in which they applied."""
@@ -59,13 +64,17 @@ def _suspects(past: EventFacts, number: int) -> Iterator[_Suspect]:
             flight = record.event.flight
             yield from ((end, ("loss",), flight.cause) for end in (flight.source, flight.target))
         return
-    for step in _chain(past, number):
-        yield from _delays(past.branch[step])
+    reasons = {because.reason for because in record.because}
+    for step in islice(_chain(past, number), _MOST_STEPS if reasons & _RESULTS else 2):
+        earlier = past.branch[step]
+        # A timer explains who wins an election, but not everything that the leader does afterwards.
+        if step == number or why.WIN_ELECTION in reasons or type(earlier.event) is not TimedOut:
+            yield from _delays(earlier)
 
 
 def _chain(past: EventFacts, number: int) -> Iterator[int]:
     """Yield an event and its direct causes, back to the timer or the request with which they began."""
-    for _ in range(_MOST_STEPS):
+    while True:
         record = past.branch[number]
         yield number
         event = record.event

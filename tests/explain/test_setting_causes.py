@@ -57,6 +57,10 @@ def test_a_difference_without_an_effect_is_no_cause_of_a_response(setting):
     assert not is_cause(setting, ["request x=1 to S1"], DONE)
 
 
+def test_the_timer_that_won_an_election_is_no_cause_of_the_next_commit():
+    assert not is_cause("election-timeout 40..41ms for S2", ["crash S1"], why.LEADER_COMMITS)
+
+
 def test_a_hidden_bug_has_no_badge():
     world = led_by(1)
     do(world, "variant-on commit_any_term for S2")
