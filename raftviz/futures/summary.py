@@ -89,13 +89,17 @@ class Summary:
     @property
     def histogram(self) -> tuple[HistogramBin, ...]:
         """The histogram of the time without a leader."""
-        ends = self.outcomes[:1] + self.outcomes[-1:]
-        return self.histogram_over(*(one.without_leader_us for one in ends)) if ends else ()
+        if not self.outcomes:
+            return ()
+        first, last = self.outcomes[0], self.outcomes[-1]
+        return self.histogram_over(first.without_leader_us, last.without_leader_us)
 
-    def histogram_over(self, low_us: int, high_us: int) -> tuple[HistogramBin, ...]:
-        """Return a histogram that covers these times. Histograms for the same times have the same bins."""
+    def histogram_over(
+        self, low_us: int, high_us: int, bins: int = _BINS
+    ) -> tuple[HistogramBin, ...]:
+        """Return a histogram of at most ``bins`` bars that covers these times. Only they decide its bins."""
         widths = (step * 10**power * US_PER_MS for power in count() for step in (1, 2, 5))
-        width = next(one for one in widths if high_us // one - low_us // one < _BINS)
+        width = next(one for one in widths if high_us // one - low_us // one < bins)
         return tuple(
             HistogramBin(from_us, from_us + width, self._between(from_us, from_us + width))
             for from_us in range(low_us // width * width, high_us + 1, width)

@@ -25,7 +25,7 @@ _UNTIL_LEADER, _UNTIL_LEADER_US = 0, ms(10_000)
 
 
 class QuestionForm(QWidget):
-    """The fields of a question. The panel places ``runs`` and ``duration`` beside its button."""
+    """The fields of a question. The panel places ``runs``, ``duration`` and ``luck`` beside its button."""
 
     changed = Signal()
     """Emitted when the user has chosen another value."""
@@ -35,12 +35,12 @@ class QuestionForm(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self.runs = ComboBox("Number of futures", [(f"{n:,} runs", n) for n in _RUNS], RUNS)
-        lengths = [(seconds_words(time_us), time_us) for time_us in _DURATIONS_US]
-        lengths.append(("Election", _UNTIL_LEADER))
+        lengths = [(f"for {seconds_words(time_us)}", time_us) for time_us in _DURATIONS_US]
+        lengths.append(("until elected", _UNTIL_LEADER))
         self.duration = ComboBox("Duration of each future", lengths, DURATION_US)
         self.duration.setToolTip(
-            "The duration of each future. With “Election”, a future ends as soon as it has a new "
-            f"leader,\nor after {seconds_words(_UNTIL_LEADER_US)}."
+            "The duration of each future. With “until elected”, a future ends\nas soon as it has a new "
+            f"leader, or after {seconds_words(_UNTIL_LEADER_US)}."
         )
         self.luck = CheckBox("Was it luck?")
         self.luck.setToolTip(
@@ -62,7 +62,7 @@ class QuestionForm(QWidget):
             QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon
         )
         self._others: list[tuple[Branch, str]] | None = None
-        parts = self.luck, self.timers, 2, self.condition, self.other
+        parts = self.timers, 2, self.condition, self.other
         column_layout(self, *parts, margins=0, spacing=4)
         for signal in (self.runs.activated, self.duration.activated, self.luck.clicked):
             signal.connect(lambda _: self.changed.emit())

@@ -20,6 +20,9 @@ WON = "won"
 _TERMS = 4
 """The futures whose election takes at least this number of terms are one group."""
 
+_BINS = 24
+"""The highest number of bars that a branch has in the histogram."""
+
 _FATES = {Fate.COMMITTED: "Committed", Fate.UNDECIDED: "Undecided", Fate.LOST: "Lost"}
 
 
@@ -113,7 +116,7 @@ def sections_of(
 def histograms_of(summaries: Sequence[Summary]) -> list[tuple[HistogramBin, ...]]:
     """Return the histogram of each branch. They have the same bins, which begin at 0 ms."""
     longest_us = max(one.outcomes[-1].without_leader_us for one in summaries)
-    return [one.histogram_over(0, longest_us) for one in summaries]
+    return [one.histogram_over(0, longest_us, _BINS) for one in summaries]
 
 
 def histogram_bars(side: int, bins: Sequence[HistogramBin]) -> tuple[Bar, ...]:

@@ -57,7 +57,8 @@ class FuturesView(JobPanel):
         self._show_state()
 
     def _lay_out(self) -> None:
-        row = FlowRow(self.button, self.form.runs, self.form.duration, spacing=4)
+        self._fields = (self.button, self.form.runs, self.form.duration, self.form.luck)
+        row = FlowRow(*self._fields)
         self.button.setProperty("small", "true")
         policy = self.bar.sizePolicy()
         policy.setRetainSizeWhenHidden(True)
@@ -115,7 +116,7 @@ class FuturesView(JobPanel):
         summaries = self.inquiry.summaries if self.inquiry else []
         self.button.setText("Cancel" if runs else "Simulate")
         set_style_property(self.button, "primary", "false" if runs else "true")
-        for widget in (self.button, self.form.runs, self.form.duration):
+        for widget in self._fields:
             widget.setEnabled(not obstacle)
         self._left.setVisible(not obstacle)
         self.bar.setVisible(runs)
@@ -125,7 +126,7 @@ class FuturesView(JobPanel):
         set_style_property(self.told, "tone", "broken" if is_error else "muted")
         self.told.setText(told)
         self.told.setVisible(bool(told))
-        self.results.back.setVisible(not self._is_at_origin)
+        self.results.show_place(is_at_origin=self._is_at_origin)
         self._show_results(summaries)
 
     def _show_results(self, summaries: list[Summary]) -> None:
@@ -241,6 +242,7 @@ class FuturesView(JobPanel):
             return
         self.bar.setRange(0, question.runs * len(origins))
         self.bar.setValue(0)
+        self.area.verticalScrollBar().setValue(0)
         self.job.begin(self.inquiry)
         self._show_state()
 

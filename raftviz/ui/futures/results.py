@@ -1,5 +1,6 @@
 """Shows the results of an inquiry: the answer in one sentence, and the groups of futures."""
 
+import re
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
@@ -12,13 +13,14 @@ from raftviz.ui.futures import sentences
 from raftviz.ui.futures.bars import SectionView
 from raftviz.ui.futures.groups import Topic, histograms_of, sections_of
 from raftviz.ui.futures.inquiry import Inquiry
-from raftviz.ui.widgets.buttons import link_button
+from raftviz.ui.widgets.buttons import push_button
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import column_layout
 
 if TYPE_CHECKING:
     from raftviz.ui.futures.histogram import HistogramChart
 
+_ELSEWHERE = "These results are not about the displayed moment."
 _LEGEND = (
     "Click a bar to open a typical run as a branch. The thin line shows the uncertainty, which "
     "shrinks with more runs."
@@ -38,11 +40,13 @@ class ResultsView(QWidget):
         self._theme = LIGHT
         self.answer, self.uncertainty = text_label(bold=True, scale=1.1), text_label()
         self.origin = text_label(tone="muted")
-        self.back = link_button("◂ Go back to this moment", self.origin_wanted.emit)
-        self.back.setStyleSheet("padding: 1px 0;")
+        self._elsewhere = text_label(_ELSEWHERE, tone="strong")
+        self.back = push_button("Go back to their moment", self.origin_wanted.emit)
+        self.back.setProperty("small", "true")
+        self.back.setAutoDefault(True)  # Enter presses this button while it has the focus.
         self.card = QFrame()
         self.card.setObjectName("present")
-        parts = self.answer, self.uncertainty, self.origin
+        parts = self.answer, self.uncertainty, self.origin, self._elsewhere
         back = self.back, 0, Qt.AlignmentFlag.AlignLeft
         column_layout(self.card, *parts, back, margins=(10, 6, 8, 6), spacing=1)
         self.sections = {
@@ -63,23 +67,31 @@ class ResultsView(QWidget):
     def show_results(self, inquiry: Inquiry, summaries: Sequence[Summary]) -> None:
         """Show the results so far."""
         answer, uncertainty = sentences.answer_of(inquiry, summaries)
-        self.answer.setText(answer)
-        self.uncertainty.setText(uncertainty)
-        self.origin.setText(sentences.origin_sentence(inquiry))
+        self.answer.setText(_unbroken(answer))
+        self.uncertainty.setText(_unbroken(uncertainty))
+        self.origin.setText(_unbroken(sentences.origin_sentence(inquiry)))
         names = [origin.branch.name for origin in inquiry.origins]
         sections = sections_of(summaries, inquiry.origins[0].moment, inquiry.winner)
         for topic, view in self.sections.items():
             view.setVisible(topic in sections)
             if topic in sections:
                 view.show_section(sections[topic], names)
-        below_first = self._column.indexOf(self.sections[next(iter(sections))]) + 1
-        if self._column.indexOf(self._legend) != below_first:
-            self._column.removeWidget(self._legend)
-            below_first = self._column.indexOf(self.sections[next(iter(sections))]) + 1
-            self._column.insertWidget(below_first, self._legend)
-        self.time.setText(sentences.time_sentence(inquiry, summaries))
+        self._place_legend(self.sections[next(iter(sections))])
+        self.time.setText(_unbroken(sentences.time_sentence(inquiry, summaries)))
         self._show_histogram(summaries)
         self.notes.setText(sentences.notes_of(inquiry, summaries))
+
+    def show_place(self, *, is_at_origin: bool) -> None:
+        """Say whether the window shows another moment than the one at which the futures begin."""
+        self._elsewhere.setVisible(not is_at_origin)
+        self.back.setVisible(not is_at_origin)
+
+    def _place_legend(self, first: SectionView) -> None:
+        """Explain the bars below the first section that has some."""
+        column = self._column
+        if column.indexOf(self._legend) != column.indexOf(first) + 1:
+            column.removeWidget(self._legend)
+            column.insertWidget(column.indexOf(first) + 1, self._legend)
 
     def _show_histogram(self, summaries: Sequence[Summary]) -> None:
         is_needed = any(one.outcomes[-1].without_leader_us for one in summaries)
@@ -101,3 +113,8 @@ class ResultsView(QWidget):
         for view in (*self.sections.values(), self.chart):
             if view is not None:
                 view.set_theme(theme)
+
+
+def _unbroken(text: str) -> str:
+    """Keep each number on the same line as its unit."""
+    return re.sub(r"(?<=\d) (?=%|m?s\b)", "\N{NO-BREAK SPACE}", text)

@@ -30,19 +30,25 @@ def answer_of(inquiry: Inquiry, summaries: Sequence[Summary]) -> tuple[str, str]
     """Return the most important result in one sentence, and a sentence about its uncertainty."""
     if len(summaries) > 1:
         return _comparison(inquiry, summaries)
-    (summary,), moment = summaries, inquiry.origins[0].moment
-    asked = None if inquiry.winner else next(_asked(summaries, moment), None)
-    winner = inquiry.winner or max(summary.leaders, key=lambda n: summary.leaders[n].share.count)
-    if asked is not None:
-        share = asked[1][0]
-        words = f"{share.words} futures {asked[0]}."
-    else:
-        group = summary.leaders.get(winner)
-        share = group.share if group else Share(0, summary.runs)
-        words = f"No new leader is elected in {share.words} futures."
-        if winner is not None:
-            words = f"{moment.naming.name(winner)} wins {share.words} futures."
+    words, share = _result(summaries[0], inquiry.origins[0].moment, inquiry.winner)
     return words, f"The true probability is {share.interval_words}, with 95 % confidence."
+
+
+def _result(summary: Summary, moment: Moment, winner: int | None) -> tuple[str, Share]:
+    asked = None if winner else next(_asked([summary], moment), None)
+    if asked is not None:
+        verb, (share,) = asked
+        return f"{share.words} futures {verb}.", share
+    leaders = summary.leaders
+    winner = winner or max(leaders, key=lambda server: leaders[server].share.count)
+    share = leaders[winner].share if winner in leaders else Share(0, summary.runs)
+    if winner is not None:
+        return f"{moment.naming.name(winner)} wins {share.words} futures.", share
+    if summary.old_leader and summary.loses_leader and not summary.median_us:
+        share = Share(summary.runs - summary.loses_leader.share.count, summary.runs)
+        name = moment.naming.name(summary.old_leader)
+        return f"{name} stays the leader in {share.words} futures.", share
+    return f"No leader is elected in {share.words} futures.", share
 
 
 def origin_sentence(inquiry: Inquiry) -> str:
@@ -74,7 +80,7 @@ def time_sentence(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
     for origin, one in zip(inquiry.origins, summaries, strict=True):
         name = f"“{origin.branch.name}”: " if len(summaries) > 1 else ""
         median, p95 = (ms_words(round(time_us, -3)) for time_us in (one.median_us, one.p95_us))
-        sentences.append(f"{name}Median {median}; 95 % take at most {p95}.")
+        sentences.append(f"{name}The median is {median}. In 95 % of the runs, it is at most {p95}.")
     return "\n".join(sentences)
 
 

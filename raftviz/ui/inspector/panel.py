@@ -107,6 +107,9 @@ class Inspector(PageArea):
         head.addWidget(self.why, 0, Qt.AlignmentFlag.AlignTop)
         column.addLayout(head)
         column.addWidget(self._subtitle)
+        self.how_likely = action_button(actions["how-likely"])
+        self.how_likely.setProperty("small", "true")
+        column.addWidget(self.how_likely, 0, Qt.AlignmentFlag.AlignLeft)
         column.addSpacing(10)
         self.values, self.followers = ValueTable(), FollowerTable()
         self.followers.setContentsMargins(0, 8, 0, 0)
@@ -116,8 +119,7 @@ class Inspector(PageArea):
             column.addWidget(table)
         column.addSpacing(6)
         self.member_buttons = [action_button(actions[name]) for name in _MEMBER_COMMANDS]
-        self.how_likely = action_button(actions["how-likely"])
-        for button in (self.how_likely, *self.member_buttons):
+        for button in self.member_buttons:
             column.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
         column.addSpacing(6)
         self._last = GlossaryLabel()
@@ -200,7 +202,7 @@ class ClusterControls(QWidget):
         return box
 
     def _choice(self) -> ComboBox:
-        box = _ReadsBox()
+        box = ComboBox()
         box.setObjectName("reads")
         box.setAccessibleName("Reads")
         for option in READS:
@@ -248,15 +250,6 @@ class ClusterControls(QWidget):
 
 
 _TIP = Qt.ItemDataRole.ToolTipRole
-
-
-class _ReadsBox(ComboBox):
-    """A drop-down list that ignores the mouse wheel, so that the wheel scrolls the page."""
-
-    @guarded
-    def wheelEvent(self, event: QWheelEvent) -> None:
-        """Ignore the mouse wheel, so that Qt scrolls the page."""
-        event.ignore()
 
 
 class _SessionsBox(SpinBox):

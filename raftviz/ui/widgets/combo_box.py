@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QPaintEvent
+from PySide6.QtGui import QPaintEvent, QWheelEvent
 from PySide6.QtWidgets import QComboBox, QStyle, QStyleOptionComboBox, QStylePainter
 
 from raftviz.ui.common.qt_guard import guarded
@@ -24,6 +24,11 @@ class ComboBox(QComboBox):
         for text, value in items:
             self.addItem(text, value)
         self.setCurrentIndex(max(0, self.findData(chosen)))
+
+    @guarded
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        """Ignore the mouse wheel, so that Qt scrolls the page and does not change the value."""
+        event.ignore()
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002

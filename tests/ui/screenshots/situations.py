@@ -189,6 +189,15 @@ def asked_why(window: MainWindow) -> None:
     window.command_actions["why"].trigger()
 
 
+def asked_how_likely(window: MainWindow) -> None:
+    """The futures of the first election, with fewer runs than users get."""
+    view = window.context.open_panel("futures")
+    view.form.runs.setItemData(0, 20)
+    window.command_actions["how-likely"].trigger()
+    while view.job.runs:
+        view.job.look()
+
+
 def taught(window: MainWindow) -> None:
     """A lesson with an open question."""
     window.lessons.open("a-leader-falls")
@@ -217,6 +226,7 @@ SITUATIONS: dict[str, tuple[Callable[[], Session], Callable[[MainWindow], None]]
     "comparison": (two_branches, compared),
     "lesson-question": (quiet, taught),
     "why": (quiet, asked_why),
+    "futures": (quiet, asked_how_likely),
     "nine-servers-200-messages": (crowd, as_it_is),
     "presenter": (quiet, presented),
     "repair-of-a-follower": (repair, with_leader_chosen),
