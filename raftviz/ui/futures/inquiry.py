@@ -21,8 +21,8 @@ from raftviz.sim.history import Branch, Moment
 
 OPEN_QUESTION = "futures would reveal the answer to the lesson's question. Answer it first"
 
-_REPORT_S = 0.1
-"""The time between two reports. More reports would only take time from the frames."""
+_REPORT_S, _REPORT_WHILE_PLAYING_S = 0.15, 0.7
+"""The time between two reports. To show a report, the panel needs most of a frame."""
 
 
 @value(eq=False)
@@ -95,12 +95,12 @@ class Inquiry:
         if obstacle := obstacle_in(origins[0].session):
             raise FuturesError(obstacle)
         self.origins, self.question, self.winner = tuple(origins), question, winner
-        jobs = max(1, (os.cpu_count() or 1) // len(origins))
+        jobs = max(1, ((os.cpu_count() or 1) - 1) // len(origins))  # The window keeps one core.
         self._sides = [
             Futures(origin.moment, origin.session.checker, question, jobs=jobs)
             for origin in origins
         ]
-        self._reported_s = -_REPORT_S
+        self._reported_s = float("-inf")
         self._reported = 0
 
     @property
@@ -128,8 +128,8 @@ class Inquiry:
             return str(error)
         if all(side.is_complete for side in running):
             return ""
-        now_s = time.monotonic()
-        if self.finished == self._reported or now_s - self._reported_s < _REPORT_S:
+        now_s, pause_s = time.monotonic(), _REPORT_WHILE_PLAYING_S if is_playing else _REPORT_S
+        if self.finished == self._reported or now_s - self._reported_s < pause_s:
             return None
         summaries = self.summaries
         if summaries:

@@ -54,7 +54,7 @@ class ResultsView(QWidget):
         }
         self.time = text_label(tone="muted")
         self.chart: HistogramChart | None = None
-        """The histogram. It is created for the first result, because this needs pyqtgraph."""
+        """The histogram. It is created after the first results, which must not wait for pyqtgraph."""
         heading = text_label("How long is there no leader?", tone="strong")
         self._time = column_layout(None, heading, self.time, margins=0, spacing=2)
         self.notes = text_label(tone="muted")
@@ -95,7 +95,8 @@ class ResultsView(QWidget):
 
     def _show_histogram(self, summaries: Sequence[Summary]) -> None:
         is_needed = any(one.outcomes[-1].without_leader_us for one in summaries)
-        if self.chart is None and is_needed:
+        is_first = self.isHidden() and not all(one.is_complete for one in summaries)
+        if self.chart is None and is_needed and not is_first:
             from raftviz.ui.futures.histogram import HistogramChart  # noqa: PLC0415 - slow to import
 
             self.chart = HistogramChart()

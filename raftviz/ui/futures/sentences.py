@@ -143,7 +143,7 @@ def _long_waits(histograms: Sequence[Sequence[HistogramBin]]) -> _Measure:
         ]
 
     edges = range(1, len(histograms[0])) or range(1)
-    first = min(edges, key=lambda at: abs(sum(share.fraction for share in shares(at)) - 1))
+    first = min(edges[::-1], key=lambda at: abs(sum(share.fraction for share in shares(at)) - 1))
     return f"have no leader for {ms_words(histograms[0][first].from_us)} or more", shares(first)
 
 

@@ -20,6 +20,7 @@ _MODULES = (
     "pyqtgraph",
     "raftviz.ui.plots.panel",
     "raftviz.ui.experiments.panel",
+    "raftviz.ui.futures.panel",
 )
 """The modules whose import takes long, in the order in which they need each other."""
 
