@@ -4,9 +4,11 @@ from collections.abc import Sequence
 from math import ceil
 
 import pyqtgraph as pg
-from PySide6.QtCore import QPointF
+from PySide6.QtCore import QPointF, QSize
+from PySide6.QtWidgets import QSizePolicy
 
 from raftviz.futures.summary import HistogramBin
+from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.futures.bars import bar_color
 from raftviz.ui.futures.groups import Bar, TypicalRun, histogram_bars
 from raftviz.ui.widgets.run_chart import RunChart
@@ -25,6 +27,7 @@ class HistogramChart(RunChart):
         super().__init__("Histogram of the time without a leader")
         self.sides: list[tuple[Bar, ...]] = []
         self._bin_ms = 1.0
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self._bars = [pg.BarGraphItem(x0=[0], width=0, height=[0], pen=None) for _ in range(2)]
         for item in self._bars:
             self.box.addItem(item)
@@ -35,10 +38,14 @@ class HistogramChart(RunChart):
         self._bin_ms = histograms[0][0].to_us / 1000
         self._draw()
 
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        """Return a height that follows the text size. By default, pyqtgraph requests 640 × 480 pixels."""
+        return QSize(200, _LINES * self.fontMetrics().lineSpacing())
+
     def _draw(self) -> None:
         sides, width = self.sides, self._bin_ms
         metrics = self.fontMetrics()
-        self.setFixedHeight(_LINES * metrics.lineSpacing())
         if not sides:
             return
         part, bins = width * _FILLED / len(sides), len(sides[0])

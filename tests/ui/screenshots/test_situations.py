@@ -24,6 +24,8 @@ from tests.ui.screenshots.situations import (
     window_of,
 )
 
+pytestmark = pytest.mark.usefixtures("shared_plots")
+
 _BLOCK_PX = 10
 """Images are compared by the mean colours of blocks, which depend little on the font."""
 
