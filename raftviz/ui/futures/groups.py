@@ -139,7 +139,8 @@ class _Row:
 
 
 def _bar(side: int, group: FutureGroup, row: _Row) -> Bar:
-    run = group.typical and TypicalRun(side, group.typical, row.name, row.topic, row.sought)
+    typical = group.typical
+    run = TypicalRun(side, typical, row.name, row.topic, row.sought) if typical else None
     return Bar(group.share, run, row.topic is Topic.VIOLATIONS)
 
 

@@ -49,7 +49,7 @@ class ResultsView(QWidget):
         parts = self.answer, self.uncertainty, self.origin, self._elsewhere
         back = self.back, 0, Qt.AlignmentFlag.AlignLeft
         column_layout(self.card, *parts, back, margins=(10, 6, 8, 6), spacing=1)
-        self.sections = {
+        self.sections: dict[Topic, SectionView] = {
             topic: SectionView(self.run_picked.emit) for topic in Topic if topic is not Topic.TIME
         }
         self.time = text_label(tone="muted")
@@ -61,7 +61,7 @@ class ResultsView(QWidget):
         self._legend = text_label(_LEGEND, tone="muted")
         sections = self.sections.values()
         self._column = column_layout(
-            self, self.card, *sections, self._time, self.notes, margins=0, spacing=8
+            self, self.card, *sections, self._legend, self._time, self.notes, margins=0, spacing=8
         )
 
     def show_results(self, inquiry: Inquiry, summaries: Sequence[Summary]) -> None:
