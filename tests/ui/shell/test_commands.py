@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QApplication, QDialog, QFileDialog
 from pytestqt.qtbot import QtBot
 
 from raftviz.checks.properties import ELECTION_SAFETY, Violation
+from raftviz.explain.election_start import is_win, leader_at
 from raftviz.lessons.catalog import plans_in, shipped_folder
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.raft.cluster import Options
@@ -178,6 +179,8 @@ def selections(person: Person) -> Iterator[None]:
         assert person.session.step_to(lambda record: bool(record.flights))
         controller.select(PickedMessage(max(person.state.flights)))
         yield
+    if leader_at(person.session.moment) is None:  # A command may have removed the leader.
+        assert person.session.step_to(is_win)
     trigger(person, "select-9")
     yield
     trigger(person, "select-1", "crash")
