@@ -95,7 +95,7 @@ SCRIPTS = {
     "snapshots": SNAPSHOTS,
     "members": MEMBERS,
     "reads": READS,
-    "badges": "raft 1\ncluster 3\nrun 20ms\ndisk 50ms for S2\nrun 20ms\nloss 10% for S3\ndisk 1..2ms\nrun 20ms\n",
+    "badges": "cluster 3\nrun 20ms\ndisk 50ms for S2\nrun 20ms\nloss 10% for S3\ndisk 1..2ms\nrun 20ms\n",
     "minority": MINORITY.format("off"),
     "pre-votes": MINORITY.format("on"),
 }

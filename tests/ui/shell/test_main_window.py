@@ -219,11 +219,15 @@ class TestMouse:
     def test_the_toolbar_offers_what_is_possible_with_the_selected_server(
         self, person: Person
     ) -> None:
-        assert offered(person) == ["Partition", "Request"]  # The cluster has no leader yet.
+        assert offered(person) == [
+            "Partition",
+            "Request",
+            "Network and timers",
+        ]  # The cluster has no leader yet.
         play_until_led(person)
-        assert offered(person) == ["Crash leader", "Partition", "Request"]
+        assert offered(person) == ["Crash leader", "Partition", "Request", "Network and timers"]
         person.click_server(4)
-        assert offered(person) == ["Crash S4", "Partition", "Request"]
+        assert offered(person) == ["Crash S4", "Partition", "Request", "Network and timers"]
         person.click_button("crash")
         assert offered(person)[0] == "Restart S4"
         person.click_button("restart")
@@ -263,10 +267,10 @@ class TestMouse:
         where = QPoint(round(sign.x), round(sign.y))
         QTest.mouseClick(person.window.canvas, Qt.MouseButton.LeftButton, pos=where)
         assert isinstance(person.window.controller.selected, PickedMessage)
-        assert offered(person) == ["Drop this message", "Hold", "Request"]
+        assert offered(person) == ["Drop this message", "Hold", "Request", "Network and timers"]
         person.click_button("drop")
         assert person.selected_message() not in person.state.flights
-        assert offered(person) == ["Request"]
+        assert offered(person) == ["Request", "Network and timers"]
 
     def test_dragging_a_line_through_the_cluster_creates_a_partition(self, person: Person) -> None:
         canvas = person.window.canvas
