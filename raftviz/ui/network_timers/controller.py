@@ -2,6 +2,8 @@
 
 from typing import TYPE_CHECKING
 
+from PySide6.QtWidgets import QApplication
+
 from raftviz.ui.lessons.controller import LessonController
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.session.modes import Mode
@@ -40,9 +42,7 @@ class NetworkTimersController:
     def close(self) -> None:
         """Close the popover."""
         if self.popover is not None and self.is_open():
-            had_focus = self.popover.isAncestorOf(
-                self._context.window.focusWidget() or self.popover
-            )
+            had_focus = self.popover.isAncestorOf(QApplication.focusWidget() or self.popover)
             self.popover.put_away()
             if had_focus:
                 self._context.show_panel("cluster")

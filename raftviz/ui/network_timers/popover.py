@@ -173,7 +173,7 @@ class NetworkTimers(QFrame):
 
     def _follow_focus(self) -> None:
         """Close the popover if the user has opened a panel behind it, such as *Why*."""
-        focused = self._context.window.focusWidget()
+        focused = QApplication.focusWidget()
         if focused is None or self.isHidden():
             return
         for dock in self._context.docks.values():
