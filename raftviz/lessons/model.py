@@ -8,6 +8,7 @@ from typing import Literal, TypeVar
 
 import attrs
 
+from raftviz.futures.question import FuturesQuestion
 from raftviz.lessons.outline import LessonIds
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.scenario.condition_parser import Condition
@@ -55,12 +56,24 @@ class Task(Block):
 
 @attrs.frozen
 class MeasurementTask(Task):
-    """A task that is done when the student has measured the graph of election timeouts with this title.
+    """A task that is done when a panel has finished a measurement.
 
-    The measurement does not use the lesson's cluster, so ``condition`` is never true.
+    The measurement does not change the lesson's cluster, so ``condition`` is never true.
     """
 
+
+@attrs.frozen
+class GraphTask(MeasurementTask):
+    """A task to measure the graph of election timeouts with this title."""
+
     graph: str
+
+
+@attrs.frozen
+class FuturesTask(MeasurementTask):
+    """A task to simulate the futures of the moment at which the lesson waits."""
+
+    question: FuturesQuestion
 
 
 @attrs.frozen

@@ -21,6 +21,7 @@ from raftviz.lab.exercises import EXERCISES
 from raftviz.lessons import model
 from raftviz.lessons.challenge import read_rules
 from raftviz.lessons.directive import Directive, heading_mistake, markup_mistakes, read_directive
+from raftviz.lessons.futures_tasks import read_futures_question
 from raftviz.lessons.hidden_variants import read_candidates, with_drawn_name, without_name
 from raftviz.lessons.markdown import block_parser, references
 from raftviz.lessons.outline import (
@@ -265,7 +266,12 @@ class _Reader:
         if graph not in titles:
             raise directive.error(f"unknown graph “{graph}”; write “{'” or “'.join(titles)}”")
         never = self._condition("time < 0", directive.line)
-        return model.MeasurementTask(directive.line, directive.sentence, never, graph)
+        return model.GraphTask(directive.line, directive.sentence, never, graph)
+
+    def futures(self, directive: Directive) -> model.Block:
+        never = self._condition("time < 0", directive.line)
+        question = read_futures_question(directive)
+        return model.FuturesTask(directive.line, directive.sentence, never, question)
 
     def do(self, directive: Directive) -> model.Block:
         word, _, text = directive.rest.partition(" ")
@@ -439,6 +445,7 @@ _DIRECTIVES: dict[str, tuple[Callable[[_Reader, Directive], model.Block], str, s
         "a sentence that tells the student what to do",
         "the title of a graph, such as “More or less randomness”",
     ),
+    "futures": (_Reader.futures, "a sentence that tells the student what to do", ""),
     "predict": (_Reader.predict, "the text of the question", ""),
     "write": (_Reader.write, "the name of a rule, such as “may_vote”", ""),
     "do": (_Reader.do, "", _STATEMENTS),

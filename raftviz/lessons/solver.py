@@ -49,9 +49,7 @@ class StepSolver:
             question := self._progress.current.question
         ) is not None or self._progress.current.open_measurements:
             if question is None:
-                self._observer.accept_measurement(
-                    min(self._progress.current.open_measurements.values())
-                )
+                self._observer.accept_measurements(self._progress.current.open_measurements)
                 yield
                 continue
             correct = self._questions.correct_answer(question)

@@ -3,6 +3,8 @@
 In a challenge, a task counts only on a single branch, and only if the student has followed the rules.
 """
 
+from collections.abc import Collection
+
 from raftviz.lessons.block_runner import BlockRunner
 from raftviz.lessons.challenge import ActionCount, is_in
 from raftviz.lessons.model import ChallengeRules
@@ -96,15 +98,10 @@ class StepObserver:
                 self.challenge_result = self.count_actions(*scene.place)
         return changed
 
-    def accept_measurement(self, graph: str) -> bool:
-        """Finish the current tasks that wait for the graph with this title. Return whether there were any."""
-        tasks = [
-            at for at, title in self._progress.current.open_measurements.items() if title == graph
-        ]
-        if tasks:
-            self._progress.current.done_tasks |= dict.fromkeys(tasks, self._session.cursor)
-            self._blocks.advance()
-        return bool(tasks)
+    def accept_measurements(self, tasks: Collection[int]) -> None:
+        """Finish the measurements with these indexes among the blocks of the step."""
+        self._progress.current.done_tasks |= dict.fromkeys(tasks, self._session.cursor)
+        self._blocks.advance()
 
     # Check the solution of a challenge
 

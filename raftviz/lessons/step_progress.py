@@ -231,10 +231,10 @@ class StepProgress:
         return found
 
     @property
-    def open_measurements(self) -> dict[int, str]:
-        """The titles of the graphs that the student must measure now, by the indexes of their tasks."""
+    def open_measurements(self) -> dict[int, MeasurementTask]:
+        """The measurements that the student must make now, by the indexes of their blocks."""
         return {
-            at: task.graph
+            at: task
             for at, task in self.current_tasks.items()
             if isinstance(task, MeasurementTask) and at not in self.done_tasks
         }

@@ -105,6 +105,12 @@ GLOSSARY: tuple[Entry, ...] = (
         ("commit", "commits", "commitment"),
     ),
     Entry(
+        "confidence interval",
+        "A range that contains an unknown probability with a confidence of 95 %. If something happens in "
+        "30 of 100 [futures], the range is 21–40 %. Four times as many futures halve the range.",
+        "raftviz",
+    ),
+    Entry(
         "conflict",
         "Two [entries] conflict if they have the same [index] but different [terms]. If an entry of a "
         "[follower] conflicts with an entry of the [leader], the follower deletes its own entry and all "
@@ -165,6 +171,13 @@ GLOSSARY: tuple[Entry, ...] = (
         "A server that responds to requests from [leaders] and [candidates]. If its [election "
         "timeout] expires, it becomes a candidate.",
         "§5.1",
+    ),
+    Entry(
+        "future",
+        "One way in which a simulation can continue from a moment, with other random numbers. Many "
+        "futures show how likely an outcome is, such as the winner of an [election].",
+        "raftviz",
+        ("futures",),
     ),
     Entry(
         "heartbeat",

@@ -21,6 +21,7 @@ from raftviz.sim.branch_statistics import BranchStatisticsCache
 from raftviz.sim.host import Host, Status
 from raftviz.sim.members import members_of
 from raftviz.sim.server_fields import SERVER_FIELDS
+from raftviz.sim.server_settings import settings_of
 from raftviz.sim.state_view import Evaluate, StateView, Value
 from raftviz.sim.units import in_ms
 
@@ -345,6 +346,14 @@ def _reaches(scene: StateView, one: Host | None, other: Host | None) -> Value:
     return one is not None and other is not None and not scene.network.is_cut(one.id, other.id)
 
 
+def _disk_time(scene: StateView, host: Host | None) -> Value:
+    return host and in_ms(settings_of(scene.settings, scene.network, host.id).disk_us[1])
+
+
+def _clock_speed(scene: StateView, host: Host | None) -> Value:
+    return host and round(100 * settings_of(scene.settings, scene.network, host.id).clock, 6)
+
+
 def _option(scene: StateView, option: Value) -> Value:
     """Return the current value of an option of the cluster."""
     value: Value = getattr(scene.network.current_options(scene.settings.options), str(option))
@@ -435,6 +444,12 @@ FUNCTIONS: dict[str, Function] = {
     ),
     "durable": Function(
         _durable, "durable(S1): whether the term, vote and log of S1 are on its disk", SWITCH
+    ),
+    "disk_time": Function(
+        _disk_time, "disk_time(S1): the longest time in ms that a write takes on the disk of S1"
+    ),
+    "clock_speed": Function(
+        _clock_speed, "clock_speed(S1): the speed of the clock of S1 in percent, without its drift"
     ),
     "overwritten": Function(
         _overwritten,

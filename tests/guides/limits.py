@@ -134,6 +134,7 @@ LIMITS = {
             "",
         ),
         "maximum number of lessons in a folder": ("lessons.catalog.MAX_FILES", ""),
+        "maximum number of runs in `{futures}`": ("lessons.futures_tasks.MOST_RUNS", ""),
         "longest wait for the end of a slide": ("lessons.moments.LONGEST_US", "s"),
         "maximum size of a class plan": ("lessons.class_plan.MAX_SIZE", "bytes"),
         "maximum number of parts of a class plan": ("lessons.class_plan.MAX_SLIDES", ""),

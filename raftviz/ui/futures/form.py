@@ -103,6 +103,17 @@ class QuestionForm(QWidget):
             self.other.setVisible(bool(others))
             self.compare_with(chosen)
 
+    def show_question(self, question: FuturesQuestion) -> None:
+        """Fill the fields. If they do not offer a number or a duration, choose the next higher one."""
+        runs = next((one for one in _RUNS if one >= question.runs), _RUNS[-1])
+        enough = (one for one in _DURATIONS_US if one >= question.duration_us)
+        duration_us = _UNTIL_LEADER if question.until_leader else next(enough, _DURATIONS_US[-1])
+        self.runs.setCurrentIndex(self.runs.findData(runs))
+        self.duration.setCurrentIndex(self.duration.findData(duration_us))
+        self.luck.setChecked(question.fresh_timers)
+        self.condition.setText(question.condition)
+        self.compare_with(None)
+
     def ask_about_luck(self, election_us: int) -> None:
         """Draw the timers again, and make the futures much longer than an election that took this time."""
         self.luck.setChecked(True)

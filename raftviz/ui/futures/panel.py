@@ -1,13 +1,15 @@
 """The panel *Futures*: simulates many continuations of a moment, and groups them by their outcomes."""
 
 import attrs
-from PySide6.QtCore import QSize
+from PySide6.QtCore import QSize, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QWidget
 
+from raftviz.checks.check_context import log_holds
 from raftviz.explain.election_start import election_start
-from raftviz.futures.question import FuturesError, FuturesQuestion
+from raftviz.futures.question import FollowedEntry, FuturesError, FuturesQuestion
 from raftviz.futures.summary import Summary
+from raftviz.session.selection import PickedEntry
 from raftviz.session.session import Session
 from raftviz.sim.history import Branch
 from raftviz.ui.common.qt_guard import guarded
@@ -39,6 +41,9 @@ _FORM_LETTERS, _WIDE_LETTERS = 32, 72
 
 class FuturesView(JobPanel):
     """Asks for a question, and shows its results while they arrive."""
+
+    measured = Signal(object, object)
+    """Emitted with the moment and the question when all its futures have been simulated."""
 
     def __init__(self, controller: SessionController) -> None:
         super().__init__(BackgroundJob(lambda inquiry: inquiry, FRAME_MS), "Simulated futures")
@@ -147,6 +152,8 @@ class FuturesView(JobPanel):
         else:
             self._show_state()
             self.said.emit(self.results.answer.text())
+            if self.inquiry is not None:
+                self.measured.emit(self.inquiry.origins[0].moment, self.inquiry.question)
 
     def _fail(self, error: str) -> None:
         self._forget()
@@ -182,6 +189,18 @@ class FuturesView(JobPanel):
         followed = followed_in(session.moment, self._controller.selected)
         question = attrs.evolve(self.form.question, followed=followed)
         self._ask(Origin(session, session.moment), question)
+
+    def ask(self, question: FuturesQuestion) -> None:
+        """Put a question into the form, and simulate it for the displayed moment."""
+        session = self._controller.session
+        self.form.show_question(question)
+        if isinstance(entry := question.followed, FollowedEntry):
+            hosts = sorted(session.moment.state.hosts.values(), key=lambda host: not host.is_up)
+            holders = (h.id for h in hosts if log_holds(h.server.log, entry.index, entry.term))
+            if server := next(holders, None):
+                self._controller.select(PickedEntry(server, entry.index, entry.term))
+        asked = attrs.evolve(self.form.question, followed=question.followed)
+        self._ask(Origin(session, session.moment), asked)
 
     def cancel(self) -> None:
         """Stop the simulation, but keep its results."""

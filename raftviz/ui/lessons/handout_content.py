@@ -296,7 +296,7 @@ def _block_html(block: model.Block, lesson: model.Lesson) -> str:
     match block:
         case model.Prose():
             return _text(_on_paper(block.text), lesson.pictures)
-        case model.MeasurementTask():
+        case model.GraphTask():
             return f"<p>☐ &nbsp;In raftviz, measure the election timeouts: “{escape(block.graph)}”.</p>"
         case model.Task():
             sentence = _on_paper(block.sentence)

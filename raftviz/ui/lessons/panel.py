@@ -254,7 +254,8 @@ class LessonPanel(View):
     def _widgets(self, run: LessonRun) -> list[QWidget]:
         """Return the widgets of the current step.
 
-        Stop after the first question whose correct answer is still hidden.
+        Stop after the first question whose correct answer is still hidden, or after an
+        unfinished task for futures, because the text after it can name their result.
         """
         step, widgets = run.current, list[QWidget]()
         for at, block in enumerate(step.step.blocks):
@@ -267,6 +268,8 @@ class LessonPanel(View):
             else:
                 widgets += self._cards(block, at, run)
             if isinstance(block, model.Question) and not step.is_revealed(at):
+                break
+            if isinstance(block, model.FuturesTask) and at not in step.done_tasks:
                 break
         for hint in step.step.hints[: step.hints]:
             self._hint = cards.StepCard("Hint", self._prose(hint.text, run))

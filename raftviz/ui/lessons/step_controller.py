@@ -14,8 +14,11 @@ from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.plain_text import with_full_stop
 
 if TYPE_CHECKING:
+    from raftviz.futures.question import FuturesQuestion
+    from raftviz.lessons.model import MeasurementTask
     from raftviz.lessons.runner import LessonRun
     from raftviz.lessons.step_progress import Poll
+    from raftviz.sim.history import Moment
 
 
 class StepController(QObject):
@@ -96,13 +99,24 @@ class StepController(QObject):
 
         If the step waits for a measurement, start this measurement instead.
         """
-        if self._run is not None and (graphs := self._run.current.open_measurements):
-            self._context.open_panel("election-timeouts").measure(graphs[min(graphs)])
+        if self._run is not None and (tasks := self._run.current.open_measurements):
+            self._measure(self._run, tasks[min(tasks)])
             return
         self._try(lambda run: run.show_solution())
         if self._run is not None and not self._run.current.is_done:
             self._controller.play()
             self._controller.hold(ACTION_S)
+
+    def _measure(self, run: "LessonRun", task: "MeasurementTask") -> None:
+        from raftviz.lessons.model import FuturesTask, GraphTask  # noqa: PLC0415 - slow to import
+
+        if isinstance(task, GraphTask):
+            self._context.open_panel("election-timeouts").measure(task.graph)
+        elif isinstance(task, FuturesTask):
+            position = run.current.position
+            self._controller.pause()
+            self._controller.go(position.branch, position.count, position.time_us)
+            self._context.open_panel("futures").ask(task.question)
 
     def _try(self, move: "Callable[[LessonRun], None]") -> None:
         if self._run is None:
@@ -139,6 +153,24 @@ class StepController(QObject):
 
     def accept_measurement(self, graph: str) -> None:
         """Finish the tasks that wait for the graph of election timeouts with this title."""
-        if self._run is not None and self._run.observer.accept_measurement(graph):
+        from raftviz.lessons.model import GraphTask  # noqa: PLC0415 - slow to import
+
+        tasks = self._run.current.open_measurements if self._run else {}
+        self._accept(
+            [at for at, t in tasks.items() if isinstance(t, GraphTask) and t.graph == graph]
+        )
+
+    def accept_futures(self, moment: "Moment", question: "FuturesQuestion") -> None:
+        """Finish the tasks that wait for these futures. If the tasks wait for others, say why."""
+        from raftviz.lessons.futures_tasks import obstacles  # noqa: PLC0415 - slow to import
+
+        found = obstacles(self._run.current, moment, question) if self._run else {}
+        if found and all(found.values()):
+            self._controller.show_status(found[min(found)])
+        self._accept([at for at, obstacle in found.items() if not obstacle])
+
+    def _accept(self, tasks: list[int]) -> None:
+        if self._run is not None and tasks:
+            self._run.observer.accept_measurements(tasks)
             self._active.update()
             self._controller.refresh()

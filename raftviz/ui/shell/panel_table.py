@@ -159,7 +159,9 @@ def _election_timeouts(context: AppContext) -> View:
 def _futures(context: AppContext) -> View:
     from raftviz.ui.futures.panel import FuturesView
 
-    return FuturesView(context.session)
+    view = FuturesView(context.session)
+    view.measured.connect(context.get(LessonController).steps.accept_futures)
+    return view
 
 
 def _lesson(context: AppContext) -> View:
