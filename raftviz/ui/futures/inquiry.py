@@ -6,11 +6,11 @@ from collections.abc import Sequence
 
 from raftviz.futures.computation import SLICE_S, Futures
 from raftviz.futures.question import (
+    OF_REAL_CLUSTER,
     FollowedCommand,
     FollowedEntry,
     FuturesError,
     FuturesQuestion,
-    why_no_futures,
 )
 from raftviz.futures.summary import Summary
 from raftviz.raft.immutable import value
@@ -19,6 +19,7 @@ from raftviz.session.selection import Picked, PickedClient, PickedEntry, PickedM
 from raftviz.session.session import Session
 from raftviz.sim.history import Branch, Moment
 
+OF_FILE = "recordings and logs have no futures, because only a simulated cluster can continue"
 OPEN_QUESTION = "futures would reveal the answer to the lesson's question. Answer it first"
 
 _REPORT_S, _REPORT_WHILE_PLAYING_S = 0.15, 0.7
@@ -51,8 +52,9 @@ class Origin:
 
 def obstacle_in(session: Session) -> str:
     """Return why the futures of a session cannot be shown now, or an empty text."""
-    is_secret = session.spoilers.secrecy.hides_conclusions
-    return why_no_futures(session.history) or (OPEN_QUESTION if is_secret else "")
+    if session.is_recording:
+        return OF_REAL_CLUSTER if session.is_real_cluster or session.history.is_live else OF_FILE
+    return OPEN_QUESTION if session.spoilers.secrecy.hides_conclusions else ""
 
 
 def origin_beside(session: Session, branch: Branch, time_us: int) -> Origin:

@@ -100,7 +100,7 @@ class FuturesView(JobPanel):
         inquiry, obstacle = self.inquiry, obstacle_in(session)
         sessions = (session, self._compared_session)
         origins = inquiry.origins if inquiry else ()
-        if (inquiry and obstacle) or not all(o.session in sessions and o.exists for o in origins):
+        if obstacle or not all(o.session in sessions and o.exists for o in origins):
             self._forget()
         elif self._seen and self._seen[0] is not session.history:
             self._message = ""
@@ -157,7 +157,10 @@ class FuturesView(JobPanel):
 
     def _fail(self, error: str) -> None:
         self._forget()
-        self._message = as_sentence(error)
+        if error != obstacle_in(
+            self._controller.session
+        ):  # An obstacle is shown only while it lasts.
+            self._message = as_sentence(error)
         self._show_state()
 
     def _forget(self) -> None:
@@ -293,5 +296,9 @@ class FuturesView(JobPanel):
         def move() -> None:
             self._opened[run] = open_run(inquiry, run, known)
 
+        before = self.results.top_of_groups()
         controller.travel(move)
+        # The parts above the bars can grow. The bars must stay below the mouse pointer.
+        grown, bar = self.results.top_of_groups() - before, self.area.verticalScrollBar()
+        bar.setValue(bar.value() + grown)
         self.said.emit(f"The branch “{controller.session.branch.name}” shows a typical run.")

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QCoreApplication, QEvent, Qt, Signal
 from PySide6.QtWidgets import QFrame, QWidget
 
 from raftviz.futures.summary import Summary
@@ -19,6 +19,8 @@ from raftviz.ui.widgets.layouts import column_layout
 
 if TYPE_CHECKING:
     from raftviz.ui.futures.histogram import HistogramChart
+
+_NESTED_LAYOUTS = 4
 
 _ELSEWHERE = "These results are not about the displayed moment."
 _LEGEND = (
@@ -85,6 +87,12 @@ class ResultsView(QWidget):
         """Say whether the window shows another moment than the one at which the futures begin."""
         self._elsewhere.setVisible(not is_at_origin)
         self.back.setVisible(not is_at_origin)
+
+    def top_of_groups(self) -> int:
+        """Update the layout, and return the position of the lower edge of the answer on the page."""
+        for _ in range(_NESTED_LAYOUTS):
+            QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest.value)
+        return self.y() + self.card.geometry().bottom()
 
     def _place_legend(self, first: SectionView) -> None:
         """Explain the bars below the first section that has some."""

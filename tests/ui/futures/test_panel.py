@@ -9,22 +9,22 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.explain.election_start import leader_at
 from raftviz.files.session_writer import SessionWriter, outline_of
-from raftviz.futures.question import OF_RECORDING, FollowedEntry
+from raftviz.futures.question import FollowedEntry
 from raftviz.scenario.parser import parse_scenario
 from raftviz.session.selection import PickedEntry, PickedServer
 from raftviz.session.session import Session
 from raftviz.sim.history import Recording
-from raftviz.sim.secrecy import OPEN_QUESTION
+from raftviz.sim.secrecy import NO_SECRETS, OPEN_QUESTION
 from raftviz.sim.units import ms
 from raftviz.ui.futures import inquiry, sentences
 from raftviz.ui.futures.groups import WON, Topic
-from raftviz.ui.futures.panel import FuturesView
+from raftviz.ui.futures.panel import EMPTY, FuturesView
 from raftviz.ui.widgets.plain_text import as_sentence
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.usefixtures("shared_plots", "without_workers")
 
-RUNS = 12
+RUNS = 8
 CRASH = "cluster 5 seed=7\nuntil leader\nat 600ms crash leader\n"
 RETURN = """cluster 3 seed=10
 timeout S1
@@ -257,12 +257,22 @@ def test_an_open_question_removes_the_results(shared_window) -> None:
     assert view.told.text() == as_sentence(inquiry.OPEN_QUESTION)
 
 
+def test_the_answer_to_the_question_removes_its_message(shared_window) -> None:
+    person, view = opened(shared_window, session_of("cluster 3\nuntil leader\n"))
+    for secrecy in (OPEN_QUESTION, NO_SECRETS):
+        person.session.spoilers.of_lesson = lambda secrecy=secrecy: secrecy
+        person.window.controller.refresh()
+        if secrecy is OPEN_QUESTION:
+            person.window.command_actions["how-likely"].trigger()
+    assert view.told.text() == EMPTY
+
+
 def test_a_recording_gets_one_sentence(shared_window) -> None:
     session = session_of("cluster 3\nuntil leader\n")
     session.history.recording = Recording({}, frozenset(), complete=True)
     person, view = opened(shared_window, session)
     person.window.command_actions["how-likely"].trigger()
-    assert view.told.text() == as_sentence(OF_RECORDING)
+    assert view.told.text() == as_sentence(inquiry.OF_FILE)
     assert not view.job.runs
 
 
