@@ -173,9 +173,8 @@ def timing_warning(settings: Settings, network: Network, server: int = 0) -> str
 
     For the server 0, consider the values for all servers.
     """
-    return heartbeat_warning(settings, network, server) or broadcast_warning(
-        settings, network, server
-    )
+    warnings = (one(settings, network, server) for one in (broadcast_warning, heartbeat_warning))
+    return next(filter(None, warnings), "")
 
 
 def heartbeat_warning(settings: Settings, network: Network, server: int = 0) -> str:

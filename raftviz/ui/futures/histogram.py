@@ -64,7 +64,8 @@ class HistogramChart(RunChart):
         self._heights.setTicks([[(most, f"{most:,}")]])
         self._heights.setWidth(metrics.horizontalAdvance(f"{most:,}") + 12)
         room = metrics.horizontalAdvance(f"{bins * width:,g} ms  ")
-        every = ceil(bins / max(1, (self.width() - 50) // room))
+        self.ci.setContentsMargins(0, 0, room / 2, 0)  # The last number is centered on the end.
+        every = ceil(bins / max(1, (self.width() - 30 - room // 2) // room))
         times = [at * width for at in range(0, bins + 1, every)]
         self._times.setTicks([[(time, f"{time:,g} ms" if time else "0") for time in times]])
 

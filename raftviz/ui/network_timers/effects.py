@@ -68,7 +68,7 @@ class Effects:
         clients = moment.state.clients.values()
         if sent := [client.operation.invoked_us for client in clients if client.operation]:
             waited = duration_words(max(0, moment.time_us - min(sent)))
-            parts = [*parts[1 - _REQUESTS :], f"{waited} so far"]
+            parts = [*parts[1 - _REQUESTS :], f"waiting for {waited}"]
         return ", ".join(parts) or "no request yet"
 
     def leader_text(self, moment: Moment) -> str:
