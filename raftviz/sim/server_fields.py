@@ -250,5 +250,6 @@ NETWORK_FIELDS = _by_name(
     PartField("options", "changed options"),
     PartField("timing", "changed timers", _settings_text),
     PartField("overrides", "settings of single servers", _overrides_text),
+    PartField("reseed", "number of the last “reseed”"),
 )
 """The fields of the network, by name."""

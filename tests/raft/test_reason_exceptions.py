@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.inputs import TimerFired
+from raftviz.raft.inputs import ApplyDue, TimerFired
 from raftviz.raft.transition import Transition
 from raftviz.raft.variants import variant_rules
 from tests.raft.builders import (
@@ -51,6 +51,7 @@ EXCEPTIONS: dict[str, Transition] = {
     "LEADER_COMMITS": receive(
         with_bug("commit_any_term"), leader(4, (3,)), 2, append_success(4, 1)
     ),
+    "APPLY_LATE": step(THREE, server(4, (4,), commit=1), ApplyDue(2)),
     "COMPACT": compact(with_bug("compact_uncommitted"), server(4, (1, 2))),
 }
 

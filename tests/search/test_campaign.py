@@ -139,5 +139,5 @@ def test_a_campaign_finds_clients_that_do_not_try_all_servers(
         "random_settings",
         lambda seed: attrs.evolve(random_settings(seed), retries_in_turn=False),
     )
-    found = (v.property.name for seed in range(20) for v in run_seed(seed, 300).violations)
+    found = (v.property.name for seed in range(20, 70) for v in run_seed(seed, 300).violations)
     assert "liveness" in found

@@ -11,7 +11,7 @@ from raftviz.ui.branches.controller import BranchController
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.session.command_type import obstacle_text
 
-_BRANCH = ("Branch", ("open-branch", "bookmark", "futures", "how-likely"))
+_BRANCH = ("Branch", ("futures", "how-likely", "open-branch", "bookmark"))
 
 
 @value
