@@ -9,8 +9,8 @@ from operator import attrgetter
 from typing import Any
 
 from raftviz.imports.clocks import VOTE_FACTS, Votes, clock_offsets
+from raftviz.imports.log_facts import IDENTITY, SERVERS, role_in
 from raftviz.imports.log_file import LogFile
-from raftviz.imports.log_pattern import IDENTITY, SERVERS, role_in
 from raftviz.imports.observations import Sight
 from raftviz.imports.server_names import ServerNames, members_in, writer_key
 from raftviz.scenario.errors import ScriptError

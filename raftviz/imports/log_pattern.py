@@ -8,80 +8,45 @@ import re
 import tomllib
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import accumulate, groupby
 from operator import itemgetter
 from pathlib import Path
-from typing import Any
+from typing import Any, AnyStr
 
 import attrs
 import regex
 
-from raftviz.recordings.schema import ROLES
+from raftviz.imports.fact_values import (
+    hexadecimal,
+    other_names,
+    own_names,
+    plain_duration,
+    plain_facts,
+    plain_number,
+    short_error,
+)
+from raftviz.imports.log_facts import CONSTANTS, FACTS, IDENTITY, NUMBERS, SERVERS
 from raftviz.resources import asset_path
 from raftviz.scenario.errors import ScriptError, did_you_mean
 from raftviz.scenario.text_file import decode_text
 
-FACTS: Mapping[str, str] = {
-    "time": "when the line was written",
-    "server": "the server that the line is about; without this group, the server that wrote the file",
-    "name": "another name of this server, which people prefer, such as its host name",
-    "id": "another name of this server: its id",
-    "address": "another name of this server: its network address",
-    "cluster": "the id of the cluster; raftviz refuses files of different clusters",
-    "event": "“start” if the server started, “stop” if it ends, “timeout” if its election timer expired, "
-    "“pre-vote” if a candidate won the pre-vote, or “no-majority” if a leader steps down because it cannot "
-    "reach a majority",
-    "role": "the role of the server: follower, pre-candidate, candidate or leader, or only the first letters",
-    "term": "the current term of the server",
-    "voted_for": "the server for which this server votes in its current term",
-    "leader": "the server that this server follows",
-    "elected": "a leader whose election this server has just noticed",
-    "voter": "a server that voted for this candidate",
-    "refuser": "a server that refused to vote for this candidate",
-    "refused": "a candidate that this server refused to vote for",
-    "index": "the index of the last entry in the server's log",
-    "log_term": "the term of the last entry in the server's log",
-    "commit": "the index of the last entry that the server knows to be committed",
-    "election_timeout": "the election timeout of the server, such as 300ms or 1s",
-    "message": "the type of a message that this server sent or received, such as RequestVote",
-    "message_term": "the term in the message; without this group, the term of the server",
-    "to": "the server to which this server sent the message",
-    "from": "the server from which this server received the message",
-    "alive": "another server that was running at this time",
-    "gone": "another server whose process ended at this time",
-    "members": "all voting members of the cluster, separated by spaces or commas",
-}
-"""What a line of a log can say: the names of groups in patterns, with their meaning."""
+_LISTS = ("members", "other_name")
+"""If the group of such a fact matches several times, all its texts count."""
 
-IDENTITY = ("server", "name", "id", "address")
-"""The facts that are names of the server that a line is about."""
+LARGEST_PATTERN = 1_000_000
+"""The limit for the characters of a pattern file."""
 
-SERVERS = (
-    "voted_for",
-    "leader",
-    "elected",
-    "voter",
-    "refuser",
-    "refused",
-    "to",
-    "from",
-    "alive",
-    "gone",
-)
-"""The facts that are names of other servers."""
+MOST_LINE_PATTERNS = 1_000
+"""The limit for the tables ``[[line]]`` of a pattern file."""
 
-CONSTANTS = ("event", "role", "message")
-"""The facts that a pattern can state for all its lines, because their words are not in the line."""
+LONGEST_EXPRESSION = 10_000
+"""The limit for the characters of an expression."""
 
-
-def role_in(text: str) -> str:
-    """Return the role that a word means, such as “leader” for “StateLeader” or “L”. Otherwise, return ""."""
-    word = re.sub(r"[^a-z]|^state", "", text.lower())
-    return next((role for role in ROLES if word and role.replace("-", "").startswith(word)), "")
-
+MOST_REPETITIONS = 100_000
+"""The limit for an expression in which repetitions such as ``{4}`` are written out, as the compiler does."""
 
 PATTERN_TIME_S = 0.1
 """The time limit for one regular expression of a user and one line. Checking it takes several µs."""
@@ -107,6 +72,12 @@ class LinePattern:
     """Whether the expression can match several times in a line, such as once for each server."""
     limit_s: float | None
     """The time limit for each line."""
+    fields: tuple[tuple[str, re.Pattern[str]], ...]
+    """Facts, each with an expression that finds its value after a key anywhere in the line."""
+    forms: Mapping[str, Callable[[str], str]]
+    """For some facts, the function that brings their values into the usual form."""
+    also: "tuple[LinePattern, ...]"
+    """What else a recognized line can say about its server."""
 
     def facts(self, text: str) -> list[Mapping[str, str]]:
         """Return what a line says. Raises SlowPatternError."""
@@ -116,12 +87,33 @@ class LinePattern:
             else:
                 first = self.expression.search(text, timeout=self.limit_s)
                 found = [first] if first else []
-            return [
-                self.constants | {key: value for key, value in one.groupdict().items() if value}
-                for one in found
-            ]
         except TimeoutError:
             raise SlowPatternError(self.expression.pattern) from None
+        told: list[Mapping[str, str]] = [self._facts_of(one) for one in found]
+        if told and self.also:
+            names = {key: told[0][key] for key in IDENTITY if key in told[0]}
+            told += [{**names, **facts} for other in self.also for facts in other.facts(text)]
+            return [facts for facts in told if facts]
+        return told
+
+    def _facts_of(self, found: regex.Match[str]) -> Mapping[str, str]:
+        facts = self.constants | {key: value for key, value in found.groupdict().items() if value}
+        for key in _LISTS:
+            if key in facts:
+                facts[key] = " ".join(found.captures(key)).replace(" :", ":")  # a host and its port
+        for key, field in self.fields:
+            if (pair := field.search(found.string)) and (value := pair[1] or pair[2]):
+                is_another_name = key in facts and key in SERVERS
+                facts[key] = f"{facts[key]} {value}" if is_another_name else value
+        return plain_facts(facts, self.forms)
+
+
+def _field(key: str) -> re.Pattern[str]:
+    """Return an expression for the value in ``key=value``, ``key="value"`` and ``"key": "value"``."""
+    key = re.escape(key)
+    return re.compile(
+        rf"""{key}(?:(?<="{key})": ?|(?<!\S{key})=)(?:\[?"((?:[^"\\]|\\.)*+)"|([^\s,{{}}"]*))"""
+    )
 
 
 @attrs.frozen
@@ -141,6 +133,16 @@ class LogPattern:
     """
     limit_s: float | None
     """The time limit for each line and expression."""
+    trust: str = "exact"
+    """“exact” if the expressions were written for this program, “free-text” if they only guess."""
+    vote_can_move: bool = False
+    """Whether a server may move its vote within a term, so that a term can have several leaders in turn."""
+    candidate_may_pre_vote: bool = False
+    """Whether the role “candidate” can mean only a pre-vote. Its ``term`` is then only the proposed one."""
+    replays_members: bool = False
+    """Whether a server repeats old ``added``, ``removed`` and ``members`` between “start” and “ready”."""
+    hiding_level: str = ""
+    """The most detailed level of the log that hides elections, such as “warn”."""
 
     def facts_in(self, lines: Sequence[bytes]) -> Iterator[tuple[int, list[Mapping[str, str]]]]:
         """Yield the numbers of the recognized lines, and what they say. Raises SlowPatternError."""
@@ -178,7 +180,7 @@ class LogPattern:
         try:
             for line in lines:
                 found = search(line, 0, _HEAD, timeout=limit_s)
-                times.append(read_time(found["time"], unit_us) if found else None)
+                times.append(read_time(found["time"], unit_us) if found and found["time"] else None)
         except TimeoutError:
             raise SlowPatternError(self.time.pattern.decode(), len(times)) from None
         return times
@@ -230,32 +232,42 @@ def read_time(text: bytes, unit_us: float = 1_000_000) -> int | None:
 
 def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -> LogPattern:
     """Read a pattern file. Raises ScriptError with the line of the mistake."""
+    if len(text) > LARGEST_PATTERN:
+        raise ScriptError(f"a pattern file can have at most {LARGEST_PATTERN:,} characters")
     try:
         told = tomllib.loads(text)
-    except tomllib.TOMLDecodeError as error:
+    except ValueError as error:
         raise ScriptError(f"this is not a valid TOML file: {error}") from error
+    except RecursionError:
+        raise ScriptError("the brackets in this pattern file are nested too deeply") from None
     reader = _Reader(text, limit_s)
-    reader.known(told, ("title", "time", "unit", "line"))
+    reader.known(told, ("title", "time", "unit", "line", "trust", "hiding_level", *_RULES))
     unit = reader.text(told, "unit", "s")
     if unit not in _UNITS:
         raise reader.error(f"unknown unit “{unit}”. Write one of these: {', '.join(_UNITS)}", unit)
     time = reader.text(told, "time", "")
-    lines = told.get("line", [])
-    if not isinstance(lines, list) or not lines or not all(isinstance(one, dict) for one in lines):
+    lines = reader.tables(told, "line")
+    if not lines:
         raise reader.error("a pattern file needs at least one “[[line]]” with an “expression”")
     if time and "time" not in reader.expression(time, ("time",)).groupindex:
         raise reader.error("the expression needs a group “(?P<time>…)”", time)
     return LogPattern(
         name,
         reader.text(told, "title", name),
-        regex.compile(time.encode()) if time else None,
+        reader.compiled(time.encode(), time) if time else None,
         _UNITS[unit],
         tuple(
             (text.encode(), tuple(map(reader.line, group)))
             for text, group in groupby(lines, lambda line: reader.text(line, "contains", ""))
         ),
         limit_s,
+        trust=reader.choice(told, "trust", ("exact", "free-text")),
+        hiding_level=reader.text(told, "hiding_level", ""),
+        **{rule: reader.switch(told, rule) for rule in _RULES},
     )
+
+
+_RULES = ("vote_can_move", "candidate_may_pre_vote", "replays_members")
 
 
 @attrs.frozen
@@ -281,29 +293,99 @@ class _Reader:
             raise self.error(f"“{key}” must be a text in quotation marks", key)
         return value
 
-    def expression(self, text: str, groups: tuple[str, ...]) -> regex.Pattern[str]:
+    def choice(self, told: Mapping[str, Any], key: str, choices: tuple[str, ...]) -> str:
+        """Return one of some texts. The first one is the default."""
+        value = self.text(told, key, choices[0])
+        if value not in choices:
+            raise self.error(f"“{key}” must be one of these: {', '.join(choices)}", key)
+        return value
+
+    def switch(self, told: Mapping[str, Any], key: str) -> bool:
+        value = told.get(key, False)
+        if not isinstance(value, bool):
+            raise self.error(f"“{key}” must be true or false", key)
+        return value
+
+    def tables(self, told: Mapping[str, Any], key: str) -> list[dict[str, Any]]:
+        tables = told.get(key, [])
+        if not isinstance(tables, list) or not all(isinstance(one, dict) for one in tables):
+            raise self.error(f"each “{key}” must be a table such as “[[line]]”", key)
+        if len(tables) > MOST_LINE_PATTERNS:
+            raise self.error(f"a pattern file can have at most {MOST_LINE_PATTERNS:,} “[[{key}]]”")
+        return tables
+
+    def compiled(self, expression: AnyStr, text: str) -> regex.Pattern[AnyStr]:
+        if len(text) > LONGEST_EXPRESSION:
+            message = f"an expression can have at most {LONGEST_EXPRESSION:,} characters"
+            raise self.error(message, text)
+        if _written_out(text) > MOST_REPETITIONS:
+            message = f"an expression can repeat its parts at most {MOST_REPETITIONS:,} times"
+            raise self.error(message, text)
         try:
-            expression = regex.compile(text)
-        except regex.error as error:
+            return regex.compile(expression)
+        except RecursionError:
+            raise self.error("the groups of this expression are nested too deeply", text) from None
+        except (regex.error, ValueError, KeyError, OverflowError) as error:
             raise self.error(f"the expression “{text}” is not valid: {error}", text) from error
+
+    def expression(self, text: str, groups: tuple[str, ...]) -> regex.Pattern[str]:
+        expression = self.compiled(text, text)
         for group in expression.groupindex:
             if group not in groups:
                 message = f"unknown group “{group}”{did_you_mean(group, groups)}"
                 raise self.error(message, f"<{group}>")
         return expression
 
-    def line(self, told: dict[str, Any]) -> LinePattern:
-        self.known(told, ("expression", "contains", "repeated", *CONSTANTS))
+    def fields(self, told: Mapping[str, Any]) -> tuple[tuple[str, re.Pattern[str]], ...]:
+        fields = told.get("fields", {})
+        if not isinstance(fields, dict):
+            raise self.error('write “fields” like this: fields = { term = "term" }', "fields")
+        self.known(fields, tuple(FACTS))
+        return tuple(
+            (fact, _field(key)) for fact in fields for key in self.text(fields, fact, "").split()
+        )
+
+    def line(self, told: dict[str, Any], *, is_inner: bool = False) -> LinePattern:
+        keys = ("expression", "repeated", "fields", "decimal", "duration_unit", *CONSTANTS)
+        self.known(told, keys if is_inner else (*keys, "contains", "also"))
         text = self.text(told, "expression", "")
-        if not text:
+        if not text and not is_inner and not self.text(told, "contains", ""):
             raise self.error("a “[[line]]” needs an “expression”", "[[line]]")
-        constants = {key: self.text(told, key, "") for key in CONSTANTS if key in told}
+        expression, fields = self.expression(text, tuple(FACTS)), self.fields(told)
+        unit = self.choice(told, "duration_unit", ("ms", "s", "us", "ns"))
+        forms: dict[str, Callable[[str], str]] = {
+            **dict.fromkeys(IDENTITY, own_names),
+            **dict.fromkeys(SERVERS, other_names),
+            **dict.fromkeys(NUMBERS, plain_number),
+            **dict.fromkeys(("duration", "election_timeout"), partial(plain_duration, unit=unit)),
+            "error": short_error,
+        }
+        if self.switch(told, "decimal"):
+            forms["members"] = hexadecimal
+        used = {*expression.groupindex, *(fact for fact, _ in fields)}
         return LinePattern(
-            self.expression(text, tuple(FACTS)),
-            constants,
+            expression,
+            {key: self.text(told, key, "") for key in CONSTANTS if key in told},
             bool(told.get("repeated", False)),
             self.limit_s,
+            fields,
+            {fact: form for fact, form in forms.items() if fact in used},
+            tuple(self.line(one, is_inner=True) for one in self.tables(told, "also")),
         )
+
+
+def _written_out(expression: str) -> int:
+    """Return the number of parts of an expression if repetitions such as ``{4}`` are written out."""
+    sizes, last = [0], 0
+    for part in re.finditer(r"\\.|\{(\d{1,12})[,\d]*\}|.", expression, re.DOTALL):
+        if part[0] == "(":
+            sizes.append(0)
+        elif part[1]:
+            sizes[-1] += last * max(int(part[1]) - 1, 0)
+        else:
+            last = sizes.pop() if part[0] == ")" and len(sizes) > 1 else 1
+            sizes[-1] += last
+    return sum(sizes)
 
 
 def shipped_patterns() -> list[LogPattern]:

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 import attrs
 
-from raftviz.imports.log_pattern import IDENTITY, SERVERS
+from raftviz.imports.log_facts import IDENTITY, SERVERS
 
 
 @attrs.frozen

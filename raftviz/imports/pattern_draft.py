@@ -5,7 +5,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from raftviz.imports.log_pattern import FACTS, PATTERN_TIME_S, LogPattern, SlowPatternError
+from raftviz.imports.log_facts import FACTS
+from raftviz.imports.log_pattern import PATTERN_TIME_S, LogPattern, SlowPatternError
 
 _DATE_TIME = r"\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?"
 _TIMES = (_DATE_TIME, r"\d\d:\d\d:\d\d(?:[.,]\d+)?", r"^\W*(?P<time>\d+(?:\.\d+)?)")

@@ -8,8 +8,8 @@ import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
+from raftviz.imports.log_facts import IDENTITY, SERVERS
 from raftviz.imports.log_file import LogFile
-from raftviz.imports.log_pattern import IDENTITY, SERVERS
 from raftviz.imports.observations import Observation
 from raftviz.recordings.address_map import is_reserved
 from raftviz.recordings.schema import NOBODY

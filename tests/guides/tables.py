@@ -13,7 +13,7 @@ import click
 from raftviz.cli.commands import main as command_line
 from raftviz.cli.scenario_language import LANGUAGE
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
-from raftviz.imports.log_pattern import FACTS
+from raftviz.imports.log_facts import EVENTS, FACTS
 from raftviz.reference.panel_titles import PANEL_TITLES, panel_title
 from raftviz.reference.rulebook import RULES
 from raftviz.sim.server_fields import SERVER_FIELDS
@@ -90,6 +90,10 @@ def table(name: str) -> str:
             "Scenarios": (
                 "scenario, title",
                 [(code(one), read_scenario(one).title) for one in shipped_scenarios()],
+            ),
+            "Events in patterns": (
+                "event, meaning",
+                [(code(one), text) for one, text in EVENTS.items()],
             ),
             "Groups in patterns": (
                 "group, meaning",

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.imports.log_pattern import role_in
+from raftviz.imports.log_facts import role_in
 from raftviz.sim.host import Status
 from tests.imports.sample_logs import etcd_lines, opened, report, write_etcd_logs
 

@@ -9,15 +9,9 @@ from PySide6.QtCore import QTimer
 from PySide6.QtGui import QColor, QTextCharFormat, QTextCursor
 from PySide6.QtWidgets import QFileDialog, QPlainTextEdit, QSplitter, QWidget
 
+from raftviz.imports.log_facts import FACTS, role_in
 from raftviz.imports.log_file import possible_patterns, read_log, some_lines
-from raftviz.imports.log_pattern import (
-    FACTS,
-    LogPattern,
-    SlowPatternError,
-    read_pattern,
-    role_in,
-    shipped_patterns,
-)
+from raftviz.imports.log_pattern import LogPattern, SlowPatternError, read_pattern, shipped_patterns
 from raftviz.imports.log_report import names_text
 from raftviz.imports.pattern_draft import draft_pattern, expression_for, recognized_parts
 from raftviz.raft.plurals import counted
