@@ -37,12 +37,9 @@ class CheckRow:
     needs: frozenset[str]
 
 
-_BY_NAME = {one.name: one for one in properties.PROPERTIES}
-
-
 def _row(check: Check, on: int, needs: str = "", of: Property | None = None) -> CheckRow:
     """Return the row for a check. Without ``of``, it checks the property that has its name."""
-    return CheckRow(of or _BY_NAME[check.__name__], check, on, frozenset(needs.split()))
+    return CheckRow(of or properties.BY_NAME[check.__name__], check, on, frozenset(needs.split()))
 
 
 CHECK_TABLE = (

@@ -15,9 +15,9 @@ from raftviz.checks.check_table import CLIENT_CHECKS, checks_for
 from raftviz.checks.client_operations import note_if_checkable
 from raftviz.checks.clients import note_request
 from raftviz.checks.event_changes import note_changes
-from raftviz.checks.properties import FIGURE_3, Property, Violation
+from raftviz.checks.properties import BY_NAME, FIGURE_3, Property, Violation
 from raftviz.sim.client import Client
-from raftviz.sim.events import Delivered
+from raftviz.sim.events import Delivered, Noted
 from raftviz.sim.history import Branch, History, Record
 from raftviz.sim.host import Host
 from raftviz.sim.network import Network
@@ -26,11 +26,13 @@ from raftviz.sim.network import Network
 class Checker:
     """Check each new event of a simulation, and collect the ``violations``.
 
-    Events that happened before the checker was created are not checked.
+    Events that happened before the checker was created are not checked. In a history from logs, the state can
+    change between two events. So it proves nothing, and only the violations that the events name count.
     """
 
     def __init__(self, history: History) -> None:
         self.history = history
+        self._is_from_logs = history.is_from_logs
         self.violations: list[Violation] = []
         self._by_branch: dict[int, list[Violation]] = {}
         self._events: dict[tuple[int, str], list[int]] = {}
@@ -47,6 +49,12 @@ class Checker:
 
     def __call__(self, branch: Branch, first: int, records: Sequence[Record]) -> None:
         """Check the newest events of ``branch``. The first of the ``records`` has the number ``first``."""
+        if self._is_from_logs:
+            self._collect_named(branch, first, records)
+        else:
+            self._check(branch, first, records)
+
+    def _check(self, branch: Branch, first: int, records: Sequence[Record]) -> None:
         facts = self._facts
         if facts.branch is not branch:
             facts = self._facts = self._facts_of(branch, first)
@@ -67,6 +75,17 @@ class Checker:
                 self._check_client(facts, number, record, after)
             elif after is not before and isinstance(after, Network):
                 facts.note_network(after, number)
+
+    def _collect_named(self, branch: Branch, first: int, records: Sequence[Record]) -> None:
+        for number, record in enumerate(records, first):
+            event, earlier = record.event, record.cause
+            if isinstance(event, Noted) and event.violates and record.part > 0:
+                other = branch[earlier].part if earlier >= 0 else 0
+                servers = frozenset(part for part in (record.part, other) if part > 0)
+                place = branch.number, number, record.time_us
+                self.violations.append(
+                    Violation(BY_NAME[event.violates], *place, event.text, servers, earlier)
+                )
 
     def on_detached_branch(self, branch: Branch) -> "Checker":
         """Return a checker for a new, temporary branch. This checker does not change.

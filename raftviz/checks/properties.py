@@ -193,6 +193,8 @@ LIVENESS = Property(
 PROPERTIES = tuple([one for one in vars().values() if isinstance(one, Property)])
 """All properties, in the order in which the window lists them."""
 
+BY_NAME = {one.name: one for one in PROPERTIES}
+
 FIGURE_3 = PROPERTIES[:5]
 """The five properties from Figure 3 of the paper, in the same order."""
 

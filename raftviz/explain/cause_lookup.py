@@ -125,7 +125,9 @@ class CauseLookup:
         """
         fact = self.past.facts.last(("status", server), self.number)
         if fact is not None and STATUSES[fact[1]] is not Status.UP:
-            did = "crashed" if STATUSES[fact[1]] is Status.CRASHED else "was paused"
+            host = self.past.branch[fact[0]].after
+            assert isinstance(host, Host)
+            did = host.status_word if host.status is Status.CRASHED else "was paused"
             yield Cause(fact[0], f"{self.naming.name(server)}{title} {did}")
 
     def index_reached_at(self, mark: str, server: int, index: int, before: int) -> int:

@@ -117,13 +117,13 @@ class _EntryEvents:
             sent = attempts_before(self.causality, branch[appended]) if appended >= 0 else []
             until = self.stored if self.stored >= 0 else self.end
             for one in sent or attempts(self.causality, command.client, command.serial, until):
-                yield link_to_cause(branch, one, self.moment.naming)
+                yield link_to_cause(branch, one, self.moment.history)
         if appended >= 0:
             words = f"{self.moment.naming.name(self.leader)} appended the entry as the leader of term {entry.term}"
-            yield link_to_event(branch, appended, words, naming=self.moment.naming)
+            yield link_to_event(branch, appended, words, history=self.moment.history)
         if self.stored >= 0 and self.stored != appended:
             words = f"{self.moment.naming.name(self.picked.server)} stored the entry"
-            yield link_to_event(branch, self.stored, words, naming=self.moment.naming)
+            yield link_to_event(branch, self.stored, words, history=self.moment.history)
         elif self.stored < 0:
             yield PageLink(
                 f"{self.moment.naming.name(self.picked.server)} has had this entry since the start of the simulation"
@@ -151,7 +151,7 @@ class _EntryEvents:
         for event, clauses in seen.items():
             words = join_clauses(clauses)
             yield link_to_event(
-                self.moment.branch, event, words, self.moment.count, naming=self.moment.naming
+                self.moment.branch, event, words, self.moment.count, history=self.moment.history
             )
 
     def _later_events(self) -> Iterator[tuple[int, str]]:

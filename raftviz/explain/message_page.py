@@ -202,11 +202,11 @@ def _content(flight: Flight, naming: Naming) -> str:
 def _causes(causality: CausalityIndex, moment: Moment, flight: Flight) -> Iterator[page.PageLink]:
     branch = moment.branch
     sent = f"{moment.naming.name(flight.source)} sent {message_words(flight.message)}"
-    yield page.link_to_event(branch, flight.cause, sent, naming=moment.naming)
+    yield page.link_to_event(branch, flight.cause, sent, history=moment.history)
     changes = list(causality.facts.backwards(("changed in flight", flight.id), len(branch)))
     for event, _ in reversed(changes):
         yield page.link_to_event(
-            branch, event, act_words(branch[event], flight, moment.naming), naming=moment.naming
+            branch, event, act_words(branch[event], flight, moment.naming), history=moment.history
         )
 
 
@@ -221,8 +221,8 @@ def links_from(
     if not endings:
         yield page.PageLink(if_none)
     for event in endings:
-        yield page.link_to_event(branch, event, "", moment.count, naming=moment.naming)
+        yield page.link_to_event(branch, event, "", moment.count, history=moment.history)
     for event in endings:
         for further in causality.effects(event):
             if not page.is_only_action(branch[further], moment.naming):
-                yield page.link_to_event(branch, further, "", moment.count, naming=moment.naming)
+                yield page.link_to_event(branch, further, "", moment.count, history=moment.history)

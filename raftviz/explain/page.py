@@ -10,8 +10,8 @@ from raftviz.raft.reasons import Explanation
 from raftviz.reference.rulebook import RULES
 from raftviz.session.selection import Picked, PickedClient, PickedEvent, PickedServer, Subject
 from raftviz.sim.events import Acted
-from raftviz.sim.history import Branch, Record
-from raftviz.sim.units import ms_text
+from raftviz.sim.history import Branch, History, Record
+from raftviz.sim.time_display import TimeDisplay
 
 MAX_LINKS_SHOWN = 12
 """The maximum number of causes or effects that a page shows at first. The user can show the others.
@@ -92,33 +92,33 @@ def part_picked(part: Address) -> Picked:
     return PickedServer(part) if part > 0 else PickedClient(part)
 
 
-def event_position_text(number: int, record: Record) -> str:
+def event_position_text(number: int, record: Record, times: TimeDisplay) -> str:
     """Return the number and the time of an event: ``Event 412 at 1,284.20 ms``."""
-    return f"Event {number + 1:,} at {ms_text(record.time_us)} ms"
+    return f"Event {number + 1:,}{times.when('at', record.time_us)}"
 
 
-def link_to_cause(branch: Branch, cause: Cause, naming: Naming) -> PageLink:
+def link_to_cause(branch: Branch, cause: Cause, history: History) -> PageLink:
     """Return a link to the page of a cause. If the cause is no event, return only its text."""
     if cause.event < 0:
-        return PageLink(capitalized(cause.words, naming))
-    return link_to_event(branch, cause.event, cause.words, naming=naming)
+        return PageLink(capitalized(cause.words, history.naming))
+    return link_to_event(branch, cause.event, cause.words, history=history)
 
 
 def link_to_event(
-    branch: Branch, number: int, words: str = "", count: int | None = None, *, naming: Naming
+    branch: Branch, number: int, words: str = "", count: int | None = None, *, history: History
 ) -> PageLink:
     """Return a link to the page of an event. Without ``words``, the text is the result of the event.
 
     ``count`` is the position of the selected time. Events from this position on are marked as
     later.
     """
-    record = branch[number]
+    record, naming = branch[number], history.naming
     came = outcome(record, naming)
     words = words or came
     is_repeated = words.replace(" had ", " ", 1) == came
     told = event_sentence(record, naming).rstrip(".") if is_repeated else came
     later = count is not None and number >= count
-    about = event_position_text(number, record)
+    about = event_position_text(number, record, history.times)
     if later:
         about = f"Later: {about[0].lower()}{about[1:]}"
     if told != words:

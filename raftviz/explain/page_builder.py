@@ -26,7 +26,6 @@ from raftviz.sim import fault_reasons as faults
 from raftviz.sim.events import Delivered, Lost
 from raftviz.sim.history import Moment, Record
 from raftviz.sim.host import Host
-from raftviz.sim.units import ms_text
 
 
 def build_page(
@@ -64,7 +63,7 @@ def _event_page(
     record = moment.branch[number]
     sentence = event_sentence(record, moment.naming)
     came = outcome(record, moment.naming)
-    about = page.event_position_text(number, record)
+    about = page.event_position_text(number, record, moment.history.times)
     if came != sentence.rstrip("."):
         about = f"{about} · {sentence}"
     violated = list(_violations_at(moment, number, violations))
@@ -95,7 +94,7 @@ def _with_role(
     causes: tuple[page.PageLink, ...] = ()
     if since is not None and since != subject.number:
         causes = tuple(_causes(causality, moment, since, branch[since]))
-        causes = causes or (page.link_to_event(branch, since, naming=moment.naming),)
+        causes = causes or (page.link_to_event(branch, since, history=moment.history),)
     answer = role_sentence(causality, moment, subject.server)
     return attrs.evolve(explained, subject=subject, role_causes=causes, answer=answer)
 
@@ -109,7 +108,7 @@ def _causes(
         events = {attempt.event for attempt in sent if attempt.event >= 0}
         causes = [*sent, *(cause for cause in causes if cause.event not in events)]
     for cause in (*setting_causes(causality, number), *causes):
-        yield page.link_to_cause(moment.branch, cause, moment.naming)
+        yield page.link_to_cause(moment.branch, cause, moment.history)
 
 
 def _violations_at(
@@ -131,7 +130,7 @@ def _effects(
     for event in causality.effects(number):
         ended.add(moment.branch[event].ended)
         if not page.is_only_action(moment.branch[event], moment.naming):
-            yield page.link_to_event(moment.branch, event, "", moment.count, naming=moment.naming)
+            yield page.link_to_event(moment.branch, event, "", moment.count, history=moment.history)
     for flight in record.flights:
         if flight.id not in ended:
             later = number >= moment.count
@@ -163,7 +162,7 @@ def violation_page(
     return page.ExplanationPage(
         picked,
         f"{kind.title} is violated",
-        f"Violated at {ms_text(violation.time_us)} ms",
+        f"Violated{moment.history.times.when('at', violation.time_us)}",
         (
             page.ReasonText(violation.explanation),
             page.ReasonText(kind.statement, sections=sections),
@@ -187,11 +186,13 @@ def _enabled_bugs(moment: Moment, violation: Violation) -> Iterator[page.ReasonT
 def _contradiction(moment: Moment, violation: Violation) -> Iterator[page.PageLink]:
     branch = moment.branch
     if 0 <= violation.earlier < len(branch):
-        yield page.link_to_event(branch, violation.earlier, "", moment.count, naming=moment.naming)
+        yield page.link_to_event(
+            branch, violation.earlier, "", moment.count, history=moment.history
+        )
     else:
         yield page.PageLink("The event contradicts the initial state of the cluster")
     if violation.event < len(branch):
-        yield page.link_to_event(branch, violation.event, "", moment.count, naming=moment.naming)
+        yield page.link_to_event(branch, violation.event, "", moment.count, history=moment.history)
 
 
 # A follower can lose entries that it has confirmed, for example if its disk was replaced. Then the leader

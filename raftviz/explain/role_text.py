@@ -94,7 +94,7 @@ def _why_follower(moment: Moment, host: Host, cause: str) -> str:
             cause = cause or "every server starts as a follower"
         return _because(follower, cause)
     if not leader.is_up:
-        did = "has crashed" if leader.status is Status.CRASHED else "is paused"
+        did = f"has {leader.status_word}" if leader.status is Status.CRASHED else "is paused"
         return f"still a follower, because it waits for a heartbeat from {moment.naming.name(leader.id)}, which {did}"
     lead = leader.server
     leads = isinstance(lead.role, Leader) and lead.current_term == server.current_term

@@ -35,7 +35,7 @@ _UNLISTED = frozenset({Topic.VOTE, Topic.DETOUR, Topic.COPY, Topic.REPAIR})
 _ON_THE_WAY = frozenset(
     {Topic.REQUEST, Topic.RETRY, Topic.APPEND, Topic.FIRST_COPY, Topic.MAJORITY}
 )
-_STATUS_WORDS = {Status.CRASHED: "crashed", Status.PAUSED: "was paused"}
+_STATUS_WORDS = {"crashed": "crashed", "stopped": "was shut down", "paused": "was paused"}
 
 
 @value
@@ -143,7 +143,8 @@ class Story:
             self._commits.add(request)
         if isinstance(record.after, Host):
             self._follow_term(milestone, record.after)
-            note = self._follow_leaders(record, record.after)
+            if not self.milestones.history.is_from_logs:  # a leader can be missing in logs
+                note = self._follow_leaders(record, record.after)
         if kind in _UNLISTED or (kind in _ON_THE_WAY and request is None):
             return
         key, items = _key(milestone, record), self._chapter.items
@@ -223,8 +224,10 @@ class Story:
             and isinstance(after, Host)
             and before.status is not after.status
         ):
+            if "status" in after.unknown:
+                return f"The state of {naming.name(after.id)} is unknown from here on."
             started = "restarted" if before.status is Status.CRASHED else "was resumed"
-            return f"{naming.name(after.id)} {_STATUS_WORDS.get(after.status, started)}."
+            return f"{naming.name(after.id)} {_STATUS_WORDS.get(after.status_word, started)}."
         if isinstance(event, Acted) and not isinstance(after, Host):
             return act_sentence(event, record.part, naming=naming)
         return headline(record, naming).sentence

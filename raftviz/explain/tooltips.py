@@ -113,7 +113,7 @@ def server_lines(
 def _partly_known(host: Host, naming: Naming) -> Iterator[str]:
     """Yield what a recording contains about a server, and which fields are unknown."""
     server, unknown = host.server, host.unknown
-    standing = "" if host.is_up else f", {host.status.value}"
+    standing = "" if host.is_up else f", {host.status_word}"
     yield f"{naming.name(host.id)}, {value_or_unknown(host, 'role', role_name(server))}{standing}"
     told = {
         "current_term": f"term {server.current_term}",

@@ -67,9 +67,9 @@ def _own_vote(
         f"{vote_title(vote, moment.naming)} in term {vote.term}",
         f"A {'server' if vote.is_pre_vote else 'candidate'} always votes for itself.",
         tuple(ReasonText.of(because) for because in record.because),
-        (link_to_event(moment.branch, began, naming=moment.naming),),
+        (link_to_event(moment.branch, began, history=moment.history),),
         tuple(
-            link_to_event(moment.branch, event, "", moment.count, naming=moment.naming)
+            link_to_event(moment.branch, event, "", moment.count, history=moment.history)
             for event in causality.effects(began)
             if moment.branch[event].part == vote.voter
         ),
@@ -158,16 +158,16 @@ class _VoteEvents:
             branch,
             self.began,
             f"{self.moment.naming.name(self.vote.candidate)} {did}",
-            naming=self.moment.naming,
+            history=self.moment.history,
         )
         if decided is not None:
             for link in causes_of(self.causality, decided, branch[decided]):
                 if link.event >= 0 and link.event not in (self.began, self.asked[0].cause):
-                    yield link_to_event(branch, link.event, link.words, naming=self.moment.naming)
+                    yield link_to_event(branch, link.event, link.words, history=self.moment.history)
             received = f"{self.moment.naming.name(self.vote.voter)} received the {self.request}"
-            yield link_to_event(branch, decided, received, count, naming=self.moment.naming)
+            yield link_to_event(branch, decided, received, count, history=self.moment.history)
         for event in sorted({*self.ends(self.asked)} - {decided}):
-            yield link_to_event(branch, event, "", count, naming=self.moment.naming)
+            yield link_to_event(branch, event, "", count, history=self.moment.history)
 
     def effects(self) -> Iterator[PageLink]:
         """Yield links to the arrival of the response and its effects."""

@@ -6,6 +6,7 @@ server or client, and the messages that it sends.
 
 import attrs
 
+from raftviz.checks.properties import BY_NAME
 from raftviz.raft.addresses import Address
 from raftviz.raft.reasons import Explanation
 from raftviz.recordings import json_validation as valid
@@ -41,13 +42,15 @@ _KINDS: dict[str, tuple[type[Event], tuple[str, ...]]] = {
     "apply": (Applied, ()),
     "wake": (Woke, ()),
     "act": (Acted, ("act", "in_vain", "message")),
-    "note": (Noted, ("text",)),
+    "note": (Noted, ("text", "violates")),
 }
 """The kinds of events in a recording, with the type of the event and the fields that only this kind has."""
 
 _ALL = ("kind", "number", "branch", "time_us", "part", "cause", "state", "sends", "reasons")
 EVENTS = {kind: frozenset((*_ALL, *own)) for kind, (_, own) in _KINDS.items()}
 """The kinds of events in a recording, and the fields that an event of each kind can contain."""
+
+_property_name = valid.one_of(*BY_NAME)
 
 _KIND_OF = {event: kind for kind, (event, _) in _KINDS.items()}
 
@@ -105,7 +108,8 @@ class EventReader:
             case "write":
                 return Wrote(part, get(told, "failed", valid.truth, default=False)), part
             case "note":
-                return Noted(part, get(told, "text", valid.sentence, "")), part
+                text = get(told, "text", valid.sentence, "")
+                return Noted(part, text, get(told, "violates", _property_name, "")), part
         event: Event = TimedOut(part) if kind == "timeout" else Woke(part)
         return (Applied(part) if kind == "apply" else event), part
 
@@ -209,8 +213,8 @@ def _own_fields(event: Event, context: DecodeContext) -> Told:
             if isinstance(act, MessageAction) and act.choice.id is not None:
                 said["message"] = {"id": act.choice.id}
             return {**said, "in_vain": note} if note else said
-        case Noted(text=text) if text:
-            return {"text": text}
+        case Noted(text=text, violates=violates):
+            return {key: one for key, one in (("text", text), ("violates", violates)) if one}
     return {}
 
 

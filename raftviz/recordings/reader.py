@@ -24,7 +24,7 @@ from raftviz.recordings.json_lines import error_at, objects, part_count
 from raftviz.recordings.json_validation import Clock, InvalidValue, Json, get, inside, need
 from raftviz.recordings.prescan import PrescanIndex
 from raftviz.recordings.server_builder import DecodeContext, unknown_host
-from raftviz.recordings.settings import SETTINGS, decode_settings
+from raftviz.recordings.settings import SETTINGS, decode_log_times, decode_settings
 from raftviz.scenario.errors import ScriptError
 from raftviz.sim.client import Client
 from raftviz.sim.history import NETWORK, Branch, BranchLabel, History, Part, Recording, State
@@ -44,7 +44,7 @@ _COUNTED = 10_000
 """The number of lines to count before the window can respond again. This takes a few milliseconds."""
 
 _HEADER = frozenset(
-    {"schema", "version", "title", "servers", "events", "settings", "origin_us", "complete"}
+    {"schema", "version", "title", "servers", "events", "settings", "origin_us", "complete", "logs"}
 )
 _read_kind = valid.one_of("start", "branch", *EVENTS, any_case=False)
 _START = frozenset({"kind", "part", "state"})
@@ -170,7 +170,9 @@ class RecordingReader:
         size = len(names.servers)
         read = get(told, "settings", lambda it: decode_settings(it, size), None)
         settings, untold = read or (Settings(servers=size), SETTINGS)
-        self._settings, self._recording = settings, Recording(names.custom, untold, complete)
+        times = get(told, "logs", decode_log_times, None)
+        self._settings = settings
+        self._recording = Recording(names.custom, untold, complete, log_times=times)
         entries = Entries(names, self._prescan.entries, all_told=complete)
         blank = settings.options.blank
         context = self._context = DecodeContext(names, entries, blank, self._clock)

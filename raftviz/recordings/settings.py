@@ -11,10 +11,20 @@ import attrs
 from raftviz.raft.cluster import READS, Options
 from raftviz.raft.state_machine import MACHINES
 from raftviz.recordings import field_converters as convert
-from raftviz.recordings.json_validation import InvalidValue, Json, integer, mapping, one_of
+from raftviz.recordings.json_validation import (
+    InvalidValue,
+    Json,
+    get,
+    integer,
+    known_keys,
+    mapping,
+    one_of,
+    truth,
+)
 from raftviz.sim.actions.types import CHANGEABLE
 from raftviz.sim.server_settings import CLOCK_SPEEDS
 from raftviz.sim.settings import Settings
+from raftviz.sim.time_display import DAY_US, TimeDisplay
 
 _NO_CONTEXT: Any = None
 """Settings and options contain no servers and no times, so their converters need no context."""
@@ -106,6 +116,21 @@ SETTINGS = frozenset(_SETTINGS)
 ``members`` is not one of these settings. If a recording does not contain ``members``, all servers
 vote.
 """
+
+
+def encode_log_times(times: TimeDisplay) -> dict[str, Json]:
+    """Return the field ``logs`` of a header."""
+    if not times.is_known:
+        return {"times_known": False}
+    return {} if times.day_us is None else {"time_of_day_us": times.day_us}
+
+
+def decode_log_times(value: Json) -> TimeDisplay:
+    """Read the field ``logs`` of a header."""
+    told = mapping(value)
+    known_keys(told, frozenset({"time_of_day_us", "times_known"}))
+    day_us = get(told, "time_of_day_us", lambda it: integer(it, 0, DAY_US - 1), None)
+    return TimeDisplay(day_us, get(told, "times_known", truth, default=True))
 
 
 def encode_settings(settings: Settings, untold: Iterable[str] = ()) -> dict[str, Json]:

@@ -12,7 +12,7 @@ from raftviz.recordings.events import encode_event, encode_part
 from raftviz.recordings.field_converters import Told
 from raftviz.recordings.json_lines import check_line, check_size, part_count
 from raftviz.recordings.server_builder import DecodeContext, unknown_host
-from raftviz.recordings.settings import encode_settings
+from raftviz.recordings.settings import encode_log_times, encode_settings
 from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.variant_codes import with_codes
 from raftviz.sim.history import Branch, History
@@ -123,6 +123,8 @@ class _Writer:
             told["complete"] = True
         if self.history.start.time_us:
             told["origin_us"] = self.history.start.time_us
+        if self.history.is_from_logs:
+            told["logs"] = encode_log_times(self.history.times)
         settings = encode_settings(self.history.settings, untold)
         if settings:
             told["settings"] = settings

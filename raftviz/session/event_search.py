@@ -22,6 +22,7 @@ from raftviz.sim.actions import types as acts
 from raftviz.sim.events import Acted, Delivered, Lost
 from raftviz.sim.history import Record
 from raftviz.sim.host import Host
+from raftviz.sim.time_display import DAY_US, SINCE_START, TimeDisplay
 from raftviz.sim.units import US_PER_S
 
 if TYPE_CHECKING:
@@ -147,6 +148,8 @@ _AT_ONCE = 500
 """The number of positions to check before the window can respond again. This takes less than 0.1 s."""
 
 
+_TIME_OF_DAY = re.compile(r"([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d(?:\.\d{1,9})?))?")
+
 _EVENT = re.compile(r"(?:#|event)\s*(.*)")
 
 LONGEST_US = 24 * 3600 * US_PER_S
@@ -167,11 +170,16 @@ class TimePosition:
     time_us: int
 
 
-def parse_position(text: str) -> EventPosition | TimePosition:
+def parse_position(text: str, times: TimeDisplay = SINCE_START) -> EventPosition | TimePosition:
     """Parse a position such as ``1284.2ms``, ``0,9 s``, ``1284.2`` (ms) or ``#412``.
 
-    Raises TypedTextError for any other text. Its message says how to write a position.
+    If ``times`` are times of day, the text can also be one, such as ``01:33:47.7``. Raises TypedTextError for any
+    other text. Its message says how to write a position.
     """
+    if times.day_us is not None and (clock := _TIME_OF_DAY.fullmatch(text.strip())):
+        minutes, seconds = int(clock[1]) * 60 + int(clock[2]), float(clock[3] or 0)
+        after_us = (round((minutes * 60 + seconds) * US_PER_S) - times.day_us) % DAY_US
+        return TimePosition(0 if after_us > DAY_US - 3_600 * US_PER_S else after_us)
     event = _EVENT.fullmatch(keyword(text))
     found = whole_number(event[1]) if event else duration_us(text, "ms")
     if found is None:

@@ -73,11 +73,13 @@ class Acted:
 class Noted:
     """A server or client changed, but not because of a message, a timer or its disk.
 
-    For example, a recording does not name the cause. ``text`` describes the change, or is empty.
+    For example, a recording does not name the cause. ``text`` describes the change, or is empty. In a history
+    from logs, ``violates`` is the name of a property if this event and its cause prove a violation.
     """
 
     address: Address
     text: str = ""
+    violates: str = ""
 
 
 Event = Delivered | Lost | TimedOut | Wrote | Applied | Woke | Acted | Noted

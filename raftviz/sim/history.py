@@ -27,6 +27,7 @@ from raftviz.sim.host import Host
 from raftviz.sim.network import Flight, Network
 from raftviz.sim.secrecy import NO_SECRETS, Secrecy
 from raftviz.sim.settings import Settings
+from raftviz.sim.time_display import SINCE_START, TimeDisplay
 
 Part = Host | Client | Network
 """A part of the cluster that one event can change: a host, a client or the network."""
@@ -351,12 +352,14 @@ class Recording:
     - ``untold`` are the settings that the recording does not contain. They have default values.
     - ``complete`` says whether the recording contains all events, according to its header.
     - ``is_live`` says whether the cluster is still running. Then its servers add more events.
+    - ``log_times`` is not None if the events are lines of logs. It says how their times are shown.
     """
 
     names: Mapping[int, str]
     untold: frozenset[str]
     complete: bool
     is_live: bool = False
+    log_times: TimeDisplay | None = None
     naming: Naming = attrs.field(
         init=False, default=attrs.Factory(lambda self: Naming.of(self.names), takes_self=True)
     )
@@ -417,6 +420,16 @@ class History:
     def is_recording(self) -> bool:
         """Whether raftviz cannot simulate more events, because this is a recording or a real cluster."""
         return self.recording is not None
+
+    @property
+    def is_from_logs(self) -> bool:
+        """Whether the events are lines of logs. Then the state can change between two events."""
+        return self.recording is not None and self.recording.log_times is not None
+
+    @property
+    def times(self) -> TimeDisplay:
+        """How the times of this history are shown."""
+        return (self.recording.log_times if self.recording else None) or SINCE_START
 
     @property
     def is_live(self) -> bool:

@@ -24,6 +24,8 @@ class Status(Enum):
 # Reading a module variable is faster than reading an enum member.
 UP, CRASHED, PAUSED = Status.UP, Status.CRASHED, Status.PAUSED
 
+SHUT_DOWN = "The server was shut down."
+
 
 @frequent_value
 class Write:
@@ -76,7 +78,7 @@ class Host:
       the current leader, or sent heartbeats as the leader. Recordings do not contain this field.
     - ``backlog``: the messages that have arrived while the server is paused.
     - ``batch_us``: the time at which a leader sends its new log entries to the followers.
-    - ``refuses``: why a crashed server did not start again, or "".
+    - ``refuses``: why a crashed server did not start again, or "". Logs can say ``SHUT_DOWN``.
     - ``applies``: the committed entries that wait for a slow state machine, oldest first.
     """
 
@@ -103,6 +105,11 @@ class Host:
 
     unknown = NOTHING
     """The names of fields whose values are unknown: none, because this server is simulated."""
+
+    @property
+    def status_word(self) -> str:
+        """The status for people. Raft does not distinguish a planned end from a crash, but they do."""
+        return "stopped" if self.refuses == SHUT_DOWN else str(self.status.value)
 
     @property
     def can_write(self) -> bool:

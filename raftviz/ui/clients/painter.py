@@ -6,6 +6,7 @@ from PySide6.QtGui import QBrush, QColor, QFontMetricsF, QPainter
 from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
+from raftviz.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.ui.clients.layout import Bar, Chart, Crowd
 from raftviz.ui.clients.model import Operation
 from raftviz.ui.clients.words import WAITS_PX, placed_words
@@ -25,6 +26,7 @@ class Rows:
     scale: TimeScale
     height: float
     scroll: float
+    times: TimeDisplay = SINCE_START
 
     @property
     def lanes(self) -> Lanes:
@@ -35,7 +37,7 @@ class Rows:
     @property
     def ticks(self) -> tuple[Tick, ...]:
         """The labeled times on the axis."""
-        return ticks(self.scale, 84 * self.style.unit)
+        return ticks(self.scale, 84 * self.style.unit, self.times)
 
     @property
     def pitch(self) -> float:

@@ -10,6 +10,7 @@ from raftviz.checks.linearizability import Verdict
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.session.branch_index import Indexes
 from raftviz.sim.history import Moment
+from raftviz.sim.time_display import SINCE_START
 from raftviz.ui.clients.layout import Chart, bar_at, chart, next_operation, operation_words, steps
 from raftviz.ui.clients.model import Operation, Operations, verdict_words
 from raftviz.ui.clients.painter import Rows, paint_chart
@@ -96,7 +97,8 @@ class ClientsChart(TimeChart):
 
     def _rows(self) -> Rows:
         scroll = self.verticalScrollBar().value()
-        return Rows(self._style, self._window.scale, self.viewport().height(), scroll)
+        times = self._moment.history.times if self._moment else SINCE_START
+        return Rows(self._style, self._window.scale, self.viewport().height(), scroll, times)
 
     def _fit_rows(self) -> None:
         count = len(self._operations.clients) if self._operations is not None else 0

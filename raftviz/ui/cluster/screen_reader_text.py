@@ -45,7 +45,8 @@ def _state_words(moment: Moment) -> Iterator[str]:
     hosts, sides = moment.state.hosts, side_members_at(moment)
     members = {server: side.configuration for server, side in sides.items()}
     for those, singular, plural in (
-        ([s for s in hosts if hosts[s].status is Status.CRASHED], "has crashed", "have crashed"),
+        ([s for s in hosts if hosts[s].status_word == "crashed"], "has crashed", "have crashed"),
+        ([s for s in hosts if hosts[s].status_word == "stopped"], "has stopped", "have stopped"),
         ([s for s in hosts if hosts[s].status is Status.PAUSED], "is paused", "are paused"),
         ([s for s in members if s in members[s].learners], "is a learner", "are learners"),
         ([s for s in members if s not in members[s].members], "is not a member", "are not members"),

@@ -143,7 +143,7 @@ def role_words(host: Host, context: LabelContext) -> tuple[str, ...]:
     damage = DAMAGED_DISK if host.disk.bad_bits else ""
     if host.status is Status.CRASHED:
         entries = counted(host.disk.durable.log.last_index, "entry")
-        return "crashed", damage or f"disk: {'unknown' if 'durable' in unknown else entries}"
+        return host.status_word, damage or f"disk: {'unknown' if 'durable' in unknown else entries}"
     if host.status is Status.PAUSED:
         waiting = len(host.backlog)
         return "paused", damage, counted(waiting, "message") if waiting else role

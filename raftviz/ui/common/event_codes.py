@@ -80,3 +80,8 @@ class StatusCode(IntEnum):
     CRASHED = 1
     PAUSED = 2
     UNKNOWN = 3
+    STOPPED = 4
+
+
+DOWN = (StatusCode.CRASHED, StatusCode.STOPPED)
+"""The status of a server whose process has ended."""

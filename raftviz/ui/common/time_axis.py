@@ -5,9 +5,11 @@ from math import ceil, floor
 import attrs
 
 from raftviz.raft.immutable import value
-from raftviz.sim.units import ms_text
+from raftviz.sim.time_display import DAY_US, SINCE_START, TimeDisplay, time_of_day_text
+from raftviz.sim.units import US_PER_MS, US_PER_S, ms_text
 
 _NICE = (1, 2, 5)
+_NICE_S = (15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200)
 _CLOSEST_US_PER_PX = 0.5
 _FOLLOWED_AT = 0.7
 """While the chart scrolls, the time cursor stays here: 0 is the left edge, 1 the right edge."""
@@ -141,7 +143,7 @@ class Lanes:
 
 @value
 class Tick:
-    """A position on the time axis, with its label in ms."""
+    """A position on the time axis, with its label."""
 
     time_us: int
     label: str
@@ -161,13 +163,35 @@ def tick_step_us(us_per_px: float, apart_px: float) -> int:
         power *= 10
 
 
-def ticks(scale: TimeScale, apart_px: float) -> tuple[Tick, ...]:
+def ticks(scale: TimeScale, apart_px: float, times: TimeDisplay = SINCE_START) -> tuple[Tick, ...]:
     """Return the visible labels of the time axis, at least ``apart_px`` pixels apart."""
+    if not times.is_known:
+        return ()
+    if times.day_us is not None:
+        return _ticks_of_day(scale, apart_px, times.day_us)
     step = tick_step_us(scale.us_per_px, apart_px)
     first = max(0, ceil(scale.start_us / step))
     last = floor(scale.end_us / step)
     decimals = 0 if step >= 1000 else 1 if step >= 100 else 2 if step >= 10 else 3
     return tuple(Tick(n * step, ms_text(n * step, decimals)) for n in range(first, last + 1))
+
+
+def _ticks_of_day(scale: TimeScale, apart_px: float, day_us: int) -> tuple[Tick, ...]:
+    """Return labels at round times of day. The history begins ``day_us`` after midnight."""
+    step = tick_step_us(scale.us_per_px, apart_px)
+    if step < US_PER_MS:  # the labels are longer
+        step = tick_step_us(scale.us_per_px, 1.25 * apart_px)
+    elif step > 10 * US_PER_S:
+        least = scale.us_per_px * apart_px
+        steps = (seconds * US_PER_S for seconds in _NICE_S)
+        step = next((one for one in steps if one >= least), ceil(least / DAY_US) * DAY_US)
+    decimals = 0 if step >= US_PER_S else 3 if step >= US_PER_MS else 6
+    first = ceil((max(0, scale.start_us) + day_us) / step)
+    last = floor((scale.end_us + day_us) / step)
+    return tuple(
+        Tick(n * step - day_us, time_of_day_text(n * step, decimals))
+        for n in range(first, last + 1)
+    )
 
 
 FIRST_US_PER_PX = 1_000.0

@@ -354,7 +354,7 @@ def mark_words(table: LogsTable, row: LogRow, index: int) -> str:
 def row_words(row: LogRow) -> str:
     """Describe a server in one line: its status, its term, and how much of its log is committed."""
     standing = {
-        Status.CRASHED: "crashed (this row shows the log on its disk)",
+        Status.CRASHED: f"{row.role or 'crashed'} (this row shows the log on its disk)",
         Status.PAUSED: "paused",
     }
     what = standing.get(row.status, row.role or ("leader" if row.leads else "running"))

@@ -342,7 +342,7 @@ def _row(
 
 def _role(host: Host, members: Mapping[int, Members] | None) -> str:
     if host.status is not Status.UP and "status" not in host.unknown:
-        return str(host.status.value)
+        return host.status_word
     if host.unknown & {"status", "role"}:
         return ""
     if members is None:

@@ -12,6 +12,7 @@ from raftviz.scenario.condition_parser import MAX_CONDITION, parse_condition
 from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.typed_text import TypedTextError
 from raftviz.session.event_search import EventPosition, TimePosition, parse_position
+from raftviz.sim.time_display import TimeDisplay
 from raftviz.ui.common.fonts import mono_font
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.widgets.buttons import push_button
@@ -55,18 +56,25 @@ class GoTo(_Asks):
     """Asks for a time or an event number, and calls ``go`` with it."""
 
     def __init__(
-        self, go: Callable[[TimePosition | EventPosition], object], parent: QWidget
+        self,
+        go: Callable[[TimePosition | EventPosition], object],
+        times: TimeDisplay,
+        parent: QWidget,
     ) -> None:
         about = "Enter a time, such as 1284.2ms or 1.2 s, or an event number, such as #412."
-        super().__init__("Go to", about, "1284.2ms", parent)
-        self._go_to = go
+        example = "1284.2ms"
+        if times.day_us is not None:
+            example = times.text(0)
+            about = f"Enter a time of day, such as {example}, or an event number, such as #412."
+        super().__init__("Go to", about, example, parent)
+        self._go_to, self._times = go, times
         self.go = push_button("Go", self._go)
         self.go.setDefault(True)
         self.foot.addWidget(self.go)
 
     def _go(self) -> None:
         try:
-            place = parse_position(self.line.text())
+            place = parse_position(self.line.text(), self._times)
         except TypedTextError as error:
             self.error.setText(str(error))
             return

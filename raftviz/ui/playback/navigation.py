@@ -77,7 +77,8 @@ class Navigation(QObject):
         """Ask the user for a time or an event number, and go to this time or event."""
         from raftviz.ui.playback.goto_dialogs import GoTo  # noqa: PLC0415 - rarely needed
 
-        self._context.open_dialog(GoTo(self.to_place, self._context.window))
+        times = self._controller.session.history.times
+        self._context.open_dialog(GoTo(self.to_place, times, self._context.window))
 
     def ask_condition(self) -> None:
         """Ask the user for a condition, and go to the time at which the condition becomes true."""

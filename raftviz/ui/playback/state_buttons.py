@@ -12,7 +12,7 @@ from raftviz.session.event_search import EVENT_FILTERS, EventFilter
 from raftviz.session.history_cursor import SimultaneousEvents
 from raftviz.session.playback import SPEEDS, Playback, speed_text
 from raftviz.session.session import LiveState, Session
-from raftviz.sim.units import US_PER_S, ms_text
+from raftviz.sim.units import US_PER_S
 from raftviz.ui.common.fonts import mono_font
 from raftviz.ui.common.icons import branch_icon
 from raftviz.ui.common.qt_guard import guarded
@@ -130,7 +130,7 @@ class TimeButton(_StateButton):
 
     def show_session(self, session: Session) -> None:
         """Show the current time on the button, and the current event's number in the tooltip."""
-        self.show_time(session.time_us)
+        self.show_time(session)
         events = f"Event {session.count:,} of {session.moment.known_count:,}"
         words = f"{events}{instant_words(session.at_this_instant)}"
         if words != self.accessibleDescription():
@@ -138,9 +138,9 @@ class TimeButton(_StateButton):
             self.setToolTip(f"Go to another time   Ctrl+G\n{words}{order}")
             self.setAccessibleDescription(words)
 
-    def show_time(self, time_us: int) -> None:
-        """Show a time in µs on the button."""
-        text = f"{ms_text(time_us)} ms"
+    def show_time(self, session: Session) -> None:
+        """Show the current time on the button."""
+        text = session.history.times.text(session.time_us)
         self.setText(text)
         if len(text) > len(self._longest):
             self._longest = text

@@ -136,7 +136,7 @@ class PlaybackToolbar(QFrame):
 
     def show_time(self, session: Session) -> None:
         """Show the current time, while no event happens."""
-        self.time.show_time(session.time_us)
+        self.time.show_time(session)
         self.present.show_session(session)
 
     def _choose_kind(self, kind: EventFilter) -> None:

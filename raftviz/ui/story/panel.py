@@ -13,7 +13,7 @@ from PySide6.QtWidgets import (
 from raftviz.explain.story import EARLIER, Story, StoryLine
 from raftviz.session.milestone_index import moment_after
 from raftviz.session.session import Session
-from raftviz.sim.units import ms_text
+from raftviz.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.ui.common.fonts import changed_font
 from raftviz.ui.common.panel import View
 from raftviz.ui.common.qt_guard import guarded
@@ -88,7 +88,7 @@ class _LineDelegate(QStyledItemDelegate):
             painter.setFont(view.time_font)
             place = QRect(_BAR + _GAP, text.top(), view.time_width, view.fontMetrics().height())
             align = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
-            painter.drawText(place, align, ms_text(line.time_us, 0))
+            painter.drawText(place, align, view.times.number(line.time_us, 0))
         painter.restore()
 
 
@@ -100,6 +100,7 @@ class StoryList(QListWidget):
         self.lines: list[StoryLine] = []
         self.present_row = -1
         self.theme = LIGHT
+        self.times = SINCE_START
         self.setAccessibleName("Story")
         self.setStyleSheet("QListView { border: none; outline: none; }")
         self.setItemDelegate(_LineDelegate(self))
@@ -118,7 +119,7 @@ class StoryList(QListWidget):
     @property
     def time_width(self) -> int:
         """The width of the column with the times, in pixels."""
-        digits = len(ms_text(self.lines[-1].time_us, 0)) if self.lines else 0
+        digits = len(self.times.number(self.lines[-1].time_us, 0)) if self.lines else 0
         return QFontMetrics(self.time_font, self).horizontalAdvance("0" * max(3, digits))
 
     def show_lines(self, lines: list[StoryLine], count: int) -> None:
@@ -134,21 +135,20 @@ class StoryList(QListWidget):
         self.lines, self.present_row = lines, present
         for row, line in enumerate(lines):
             if row >= len(old):
-                self.addItem(_spoken(line))
+                self.addItem(_spoken(line, self.times))
             elif line != old[row]:
-                self.item(row).setText(_spoken(line))
+                self.item(row).setText(_spoken(line, self.times))
         self.scheduleDelayedItemsLayout()
         if follows and present >= 0:
             self.scrollToItem(self.item(present))
 
 
-def _spoken(line: StoryLine) -> str:
+def _spoken(line: StoryLine, times: TimeDisplay) -> str:
     """Return a line for screen readers."""
-    return (
-        line.text
-        if line.is_heading
-        else f"{ms_text(line.time_us, 0)} ms: {line.text} {line.note}".strip()
-    )
+    if line.is_heading or not times.is_known:
+        return line.text
+    time = f"{times.number(line.time_us, 0)} {times.unit}".strip()
+    return f"{time}: {line.text} {line.note}".strip()
 
 
 class StoryView(View):
@@ -192,6 +192,7 @@ class StoryView(View):
         self.empty.setText(EMPTY if is_read else READING)
         self.empty.setVisible(not lines)
         self.list.setVisible(bool(lines))
+        self.list.times = moment.history.times
         self.list.show_lines(lines, moment.count)
 
     def _show_options(self) -> None:

@@ -14,7 +14,7 @@ from raftviz.sim.history import Record
 from raftviz.sim.host import Host
 from raftviz.sim.network import Flight
 from raftviz.sim.units import ms_text
-from raftviz.ui.common.event_codes import ROLE_WORDS, Fate, RoleCode, StatusCode
+from raftviz.ui.common.event_codes import DOWN, ROLE_WORDS, Fate, RoleCode, StatusCode
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.common.time_axis import Lanes, TimeScale
 from raftviz.ui.timeline.index import TimelineIndex
@@ -106,25 +106,26 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> str:
     flight = flight_of(index, row)
     ended = index.legs.value(row, "ended")
     fate = Fate(index.legs.value(row, "fate"))
-    lines = [message_title(flight, index.history.naming), f"Sent at {ms_text(flight.sent_us)} ms"]
-    end = ms_text(index.legs.value(row, "end"))
+    when = index.history.times.when
+    lines = [message_title(flight, index.history.naming)]
+    if "sent_us" not in flight.unknown:
+        lines.append(f"Sent{when('at', flight.sent_us)}")
+    end = when("at", index.legs.value(row, "end"))
     receiver = index.history.naming.name(flight.target)
     match fate:
         case Fate.ARRIVED:
-            lines.append(f"Received at {end} ms")
+            lines.append(f"Received{end}")
         case Fate.WAITS:
-            lines.append(
-                f"Arrived at {end} ms. {receiver} is paused and has not read the message yet."
-            )
+            lines.append(f"Arrived{end}. {receiver} is paused and has not read the message yet.")
         case Fate.LOST:
-            lines.append(f"Lost at {end} ms: {_why_lost(index.branch[ended], receiver)}")
+            lines.append(f"Lost{end}: {_why_lost(index.branch[ended], receiver)}")
         case Fate.UNTOLD:
             lines.append("The recording does not show whether the message arrived.")
         case Fate.SENT_ON:
             lines.append(_sent_on(index, row))
         case Fate.FLYING:
             state = "Still held" if index.legs.value(row, "held") else "Not delivered yet"
-            lines.append(f"{state} at {ms_text(head_us)} ms")
+            lines.append(f"{state}{when('at', head_us)}")
     return "\n".join(lines)
 
 
@@ -193,20 +194,19 @@ def _host_of(index: TimelineIndex, band: Band) -> Host:
 
 def band_words(index: TimelineIndex, band: Band) -> str:
     """Describe a part of a server's line: the server's role, term and status, and why this part begins."""
-    who, since = index.history.naming.name(band.lane), f"since {ms_text(band.start_us)} ms"
+    who, times = index.history.naming.name(band.lane), index.history.times
+    since, at = times.when("since", band.start_us), times.when("at", band.start_us)
     host = _host_of(index, band)
-    if band.status == StatusCode.CRASHED and "durable" in host.unknown:
-        return f"{who}: crashed at {ms_text(band.start_us)} ms"
-    if band.status == StatusCode.CRASHED:
-        return (
-            f"{who}: crashed at {ms_text(band.start_us)} ms. The term on its disk is {band.term}."
-        )
+    if band.status in DOWN and "durable" in host.unknown:
+        return f"{who}: {host.status_word}{since if index.history.is_from_logs else at}"
+    if band.status in DOWN:
+        return f"{who}: {host.status_word}{at}. The term on its disk is {band.term}."
     if band.status == StatusCode.UNKNOWN:
-        return f"{who}: no data in the recording {since}"
+        return f"{who}: no data in the recording{since}"
     role = ROLE_WORDS[RoleCode(band.role)]
     paused = ", paused" if band.status == StatusCode.PAUSED else ""
     term = value_or_unknown(host, "current_term", band.term)
-    title = f"{who}: {role}, term {term}{paused}, {since}"
+    title = f"{who}: {role}, term {term}{paused}{',' * bool(since)}{since}"
     if band.event < 0:
         return title
     reasons = (because.sentence for because in index.branch[band.event].because)

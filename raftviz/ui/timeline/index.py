@@ -17,7 +17,7 @@ from raftviz.session.int_columns import Columns, Floats
 from raftviz.sim.actions.types import Drop
 from raftviz.sim.events import Acted, Delivered, Lost
 from raftviz.sim.history import Branch, History, Record
-from raftviz.sim.host import Host, Status
+from raftviz.sim.host import SHUT_DOWN, Host, Status
 from raftviz.sim.members import members_of, role_in_cluster
 from raftviz.sim.network import Flight, HeldFlight
 from raftviz.sim.units import NEVER
@@ -220,6 +220,7 @@ class TimelineIndex(BranchIndex):
         if host.unknown:
             role = RoleCode.UNKNOWN if "role" in host.unknown else role
             status = StatusCode.UNKNOWN if "status" in host.unknown else status
+            status = StatusCode.STOPPED if host.refuses == SHUT_DOWN else status
         self.spans[server].append(start_us, host.server.current_term, role, status, number)
 
     def _launch(self, flight: Flight, number: int, record: Record) -> None:

@@ -270,6 +270,10 @@ def _texts(band: "Band") -> Iterator[str]:
     """Yield the possible texts of a label, the longest first."""
     if band.status == StatusCode.CRASHED:
         yield "crashed"
+    elif band.status == StatusCode.STOPPED:
+        yield "stopped"
+    elif band.status == StatusCode.UNKNOWN:
+        yield "state unknown"
     elif band.status == StatusCode.PAUSED:
         yield "‖ paused"
         yield "‖"

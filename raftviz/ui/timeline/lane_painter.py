@@ -11,7 +11,7 @@ from PySide6.QtGui import QBrush, QColor, QImage, QPainter, QPen
 
 from raftviz.raft.immutable import value
 from raftviz.ui.common.chart_style import Style, colored, pen
-from raftviz.ui.common.event_codes import Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.common.event_codes import DOWN, Fate, Kind, RoleCode, StatusCode
 from raftviz.ui.timeline.marker_painter import crosses, paint_clearly
 from raftviz.ui.timeline.scene import DENSE_ABOVE, Arrows, Band, Density, TimelinePicture
 
@@ -178,7 +178,9 @@ class _Chart:
         if right <= left:
             return
         self.smooth(on=True)
-        if band.status == StatusCode.CRASHED:
+        if band.status == StatusCode.UNKNOWN:
+            return
+        if band.status in DOWN:
             dots = pen(theme.muted, 1.6 * style.unit, 1.5, 2.5)
         elif band.role in _DASHES and band.status == StatusCode.UP:
             width, dashes = _DASHES[RoleCode(band.role)]

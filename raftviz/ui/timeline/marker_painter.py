@@ -9,7 +9,7 @@ from PySide6.QtGui import QColor, QFontMetricsF, QPainter, QPainterPath
 
 from raftviz.raft.addresses import Naming
 from raftviz.raft.immutable import value
-from raftviz.sim.units import ms_text
+from raftviz.sim.time_display import TimeDisplay
 from raftviz.ui.common.chart_style import LEFT, RIGHT, Style, colored, pen, write
 from raftviz.ui.common.geometry import Box
 from raftviz.ui.common.icons import paint_flag, paint_shape
@@ -152,6 +152,10 @@ class OverTime(Protocol):
     def ticks(self) -> tuple[Tick, ...]:
         """The labeled times on the axis."""
 
+    @property
+    def times(self) -> TimeDisplay:
+        """How times are shown."""
+
 
 def paint_axis(
     painter: QPainter,
@@ -214,7 +218,7 @@ def cursor_plate(picture: OverTime, style: Style, cursor_us: int, *, grip: bool)
     scale, x = picture.scale, picture.scale.x(cursor_us)
     if not 0 <= x <= scale.width:
         return None
-    text = f"{ms_text(cursor_us)} ms"
+    text = picture.times.text(cursor_us)
     half = QFontMetricsF(style.bold).horizontalAdvance(text) / 2 + 7 * style.unit
     wide = 21 * style.unit if grip else 0.0
     middle = min(max(x, half + 1), scale.width - half - wide - 1)
@@ -260,7 +264,7 @@ def paint_names(
             box = name.box.adjusted(-2, -height, 0, height)
             write(painter, box, name.text, name.font, theme.text, RIGHT)
     unit = QRectF(0, lanes.foot + 4, right, style.axis - 5)
-    write(painter, unit, "ms", style.small, theme.muted, RIGHT)
+    write(painter, unit, picture.times.unit, style.small, theme.muted, RIGHT)
     if clients:
         box = QRectF(0, lanes.y(0) - height / 2, right, height)
         write(painter, box, "clients", style.small, theme.muted, RIGHT)
@@ -359,7 +363,10 @@ def paint_pull(painter: QPainter, picture: "TimelinePicture", style: Style, pull
     path.quadTo(x, low, x + 8 * unit, low)
     path.lineTo(x + 46 * unit, low)
     colored(painter, pen(theme.accent, 3.0 * unit)).drawPath(path)
-    words, metrics = f"New branch at {ms_text(pull.time_us)} ms", QFontMetricsF(style.bold)
+    words, metrics = (
+        f"New branch{picture.times.when('at', pull.time_us)}",
+        QFontMetricsF(style.bold),
+    )
     wide = metrics.horizontalAdvance(words) + 14 * unit
     high = metrics.height() + 4 * unit
     left = min(max(x + 12 * unit, 2.0), picture.scale.width - wide - 2)

@@ -10,6 +10,7 @@ import numpy as np
 from raftviz.raft.immutable import value
 from raftviz.session.int_columns import Floats, Ints
 from raftviz.sim.history import History
+from raftviz.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.sim.units import NEVER
 from raftviz.ui.common.event_codes import Fate
 from raftviz.ui.common.geometry import text_width
@@ -130,6 +131,7 @@ class TimelinePicture:
     end_note: str = ""
     begins_later: bool = False
     """Whether the history does not contain the first events, because they were deleted."""
+    times: TimeDisplay = SINCE_START
 
 
 def _estimated(text: str) -> float:
@@ -172,9 +174,10 @@ def timeline_picture(
         _forks(context, scale),
         branches_and_bookmarks.side_tracks(context.others, scale, lanes, measure),
         branches_and_bookmarks.flag_row(context, scale, lanes, measure),
-        ticks(scale, tick_px),
+        ticks(scale, tick_px, index.history.times),
         end_note(index.history),
         begins_later=index.branch.begins_us > 0,
+        times=index.history.times,
     )
 
 
@@ -182,6 +185,8 @@ def end_note(history: History) -> str:
     """Return the text in the empty part of the timeline after the last event."""
     if history.is_live:
         return "Not happened yet"
+    if history.is_from_logs:
+        return "End of the logs"
     return "End of the recording" if history.is_recording else "Not simulated yet"
 
 

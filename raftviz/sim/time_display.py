@@ -1,0 +1,52 @@
+"""Write the times of a history for people: as ms since its start, or as the time of day in logs."""
+
+from raftviz.raft.immutable import value
+from raftviz.sim.units import US_PER_S, ms_text
+
+DAY_US = 86_400 * US_PER_S
+
+UNKNOWN_TIME = "time unknown"
+
+
+def time_of_day_text(time_us: int, decimals: int = 3) -> str:
+    """Return a time since a midnight as text, such as ``01:33:47.738``."""
+    seconds, part = divmod(time_us % DAY_US, US_PER_S)
+    text = f"{seconds // 3_600:02}:{seconds // 60 % 60:02}:{seconds % 60:02}"
+    return f"{text}.{part:06}"[: len(text) + 1 + decimals] if decimals else text
+
+
+@value
+class TimeDisplay:
+    """How the times of a history are shown.
+
+    If ``day_us`` is not None, the history begins this long after midnight. If the times are not known, they only
+    give the order of the events.
+    """
+
+    day_us: int | None = None
+    is_known: bool = True
+
+    @property
+    def unit(self) -> str:
+        """The unit of ``number``, or ""."""
+        return "ms" if self.is_known and self.day_us is None else ""
+
+    def number(self, time_us: float, decimals: int = 2) -> str:
+        """Return a time without a unit, or "" if it is unknown. ``decimals`` are those of the milliseconds."""
+        if not self.is_known:
+            return ""
+        if self.day_us is None:
+            return ms_text(time_us, decimals)
+        return time_of_day_text(self.day_us + int(time_us))
+
+    def text(self, time_us: float) -> str:
+        """Return a time, such as ``1,284.20 ms`` or ``01:33:47.738``."""
+        return f"{self.number(time_us)} {self.unit}".strip() or UNKNOWN_TIME
+
+    def when(self, word: str, time_us: float) -> str:
+        """Return words such as “ at 1,284.20 ms” for the end of a sentence, or "" if the time is unknown."""
+        return f" {word} {self.text(time_us)}" if self.is_known else ""
+
+
+SINCE_START = TimeDisplay()
+"""The times of a simulation."""
