@@ -65,7 +65,8 @@ class _MainGroup(option_types.TypedGroup):
             # Accept the name of any lesson file, because the command ``open`` also searches the lessons
             # that come with raftviz.
             is_lesson = kind_of_file(first) is DocumentKind.LESSON
-            if not (path_exists(first) or shipped or is_lesson or lesson_named(first)):
+            is_input = first == "-" or path_exists(first)
+            if not (is_input or shipped or is_lesson or lesson_named(first)):
                 visible = [name for name, command in self.commands.items() if not command.hidden]
                 visible += CLUSTER_COMMANDS
                 output.exit_with_error(
@@ -116,7 +117,8 @@ def open_command(files: tuple[str, ...], *, in_window: bool) -> None:
 
     FILES is the file of a scenario, a session, a recording, a shared page, a lesson or a class plan, or the
     name of a scenario or lesson that comes with raftviz. It can also be the logs of the servers of a real
-    cluster, such as n1.log n2.log n3.log. Without FILES, the window shows a new cluster.
+    cluster, such as n1.log n2.log n3.log, or a folder or an archive with logs. “-” is the standard input.
+    Without FILES, the window shows a new cluster.
     """
     if len(files) == 1 and not path_exists(str(path_of(files[0]))):
         lesson = lesson_named(files[0])

@@ -13,9 +13,14 @@ if TYPE_CHECKING:
     from raftviz.files.output_file import OutputFile
 
 
+def print_warning(sentence: str) -> None:
+    """Print a message that is not a part of the result."""
+    sys.stderr.write(f"raftviz: {sentence}\n")
+
+
 def exit_with_error(sentence: str) -> NoReturn:
     """Print an error message and exit with the code for invalid input."""
-    sys.stderr.write(f"raftviz: {sentence}\n")
+    print_warning(sentence)
     sys.exit(BAD_INPUT)
 
 

@@ -105,9 +105,9 @@ def screenshot(
     need_libraries()
     from raftviz.ui.screenshot import ScreenshotOptions, render_screenshot
 
-    shown: str | Session | None = source.name if source else None
+    shown: str | Session | None = source.file if source else None
     if source and source.kind is DocumentKind.LESSON:
-        shown, lesson = None, source.name
+        shown, lesson = None, source.file
     elif source and source.kind in (DocumentKind.LOG, DocumentKind.CLASS_PLAN):
         shown, lesson = attrs.evolve(source, step=step).session(), None
     still = ScreenshotOptions(shown, lesson, step, at_ms, THEMES.get(theme or ""), size, layout)

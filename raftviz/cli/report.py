@@ -1,6 +1,7 @@
 """The command ``raftviz report``, which says what happened in a cluster, according to its logs."""
 
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 
 import click
@@ -9,9 +10,10 @@ from raftviz.cli.option_types import FILE, json_option
 from raftviz.cli.output import exit_on, print_json
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.log_files import LogOpening
-from raftviz.files.scenario_files import UnreadableError
+from raftviz.files.scenario_files import UnreadableError, with_pipes_copied
 from raftviz.imports.log_pattern import pattern_in
 from raftviz.scenario.errors import ScriptError
+from raftviz.system.input_copy import InputName
 from raftviz.system.progress_bar import run_with_progress
 from raftviz.system.terminal_command import terminal_command
 from raftviz.system.text_rules import without_control_characters
@@ -20,7 +22,7 @@ pattern_option = click.option(
     "--pattern",
     type=FILE,
     help="A file with patterns for the lines of your logs. Without this option, raftviz recognizes the logs of "
-    "etcd, hashicorp/raft (such as Consul) and openraft.",
+    "etcd, hashicorp/raft (such as Consul), openraft, NATS and Kafka.",
 )
 
 
@@ -32,9 +34,9 @@ pattern_option = click.option(
 def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> None:  # noqa: FBT001 - a flag of the command
     """Say what happened in a Raft cluster, according to its logs.
 
-    FILES are the logs of one cluster: one file for each server, or one file for all of them. The report lists
-    the elections with their causes, the times without a leader, and violations of Raft. If Raft was violated,
-    the exit code is 1.
+    FILES are the logs of a cluster: one file for each server, one file for all of them, a folder, or a zip or
+    tar archive. “-” is the standard input. The report says whether there is a leader, and lists the elections,
+    the times without a leader and their causes. If the logs prove that Raft was violated, the exit code is 1.
     """
     for name in files:
         kind = kind_of_file(name)
@@ -44,7 +46,7 @@ def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> N
             raise UnreadableError(
                 f"{name} is {kind.about}, not a log. For its result, run: {command}"
             )
-    opening = open_logs(files, pattern)
+    opening = open_logs(with_pipes_copied(files), pattern)
     if json_wanted:
         print_json(opening.report.as_json())
     else:
@@ -55,7 +57,7 @@ def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> N
 
 
 def open_logs(
-    files: tuple[str, ...], pattern: Path | None = None, *, has_events: bool = False
+    files: Sequence[InputName], pattern: Path | None = None, *, has_events: bool = False
 ) -> LogOpening:
     """Read logs. If this takes long, show a progress bar in the terminal. Raises UnreadableError."""
     try:

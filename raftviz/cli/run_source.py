@@ -1,7 +1,8 @@
 """Open the run that a command takes: a scenario, session, recording, page, lesson, class plan or logs."""
 
 import contextlib
-from collections.abc import Iterator, Sequence
+import os
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -9,6 +10,7 @@ import attrs
 import click
 
 from raftviz.cli.option_types import IntRange
+from raftviz.cli.output import print_warning
 from raftviz.cli.report import open_logs
 from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
 from raftviz.files.page_file import PageOpening
@@ -18,6 +20,7 @@ from raftviz.files.scenario_files import (
     path_of,
     read_text,
     shipped_scenarios,
+    with_pipes_copied,
 )
 from raftviz.files.startup_document import open_session
 from raftviz.lessons import catalog
@@ -29,7 +32,7 @@ from raftviz.lessons.shared_run import SharedRun, shared_step
 from raftviz.lessons.slides import PreparedSlide, SharedSlides, SlideError, preparing
 from raftviz.lessons.source import GeneratedLesson, LessonNotFoundError, LessonSource
 from raftviz.scenario.errors import ScriptError, did_you_mean
-from raftviz.system.terminal_command import terminal_command
+from raftviz.system.input_copy import InputName
 
 if TYPE_CHECKING:
     from raftviz.session.session import Session
@@ -50,7 +53,7 @@ class RunSource:
     """
 
     kind: DocumentKind
-    names: tuple[str, ...]
+    names: tuple[InputName, ...]
     pattern: Path | None = None
     step: int | None = None
     generated: GeneratedLesson | None = None
@@ -61,22 +64,21 @@ class RunSource:
         cls, names: Sequence[str], pattern: Path | None = None, step: int | None = None
     ) -> "RunSource":
         """Find the run that the user has named. Scenarios and lessons of raftviz can be named without a path."""
-        name = names[0]
-        if len(names) == 1 and path_exists(name) and path_of(name).is_dir():
-            if not (lesson := lesson_named(name)):
-                raise UnreadableError(_folder_fault(name))
-            return cls.of_lesson(lesson, step)
+        inputs = with_pipes_copied(names)
+        name = inputs[0]
         if pattern or len(names) > 1:
-            if fault := several_files_fault(names):
+            if fault := several_files_fault(inputs):
                 raise UnreadableError(fault)
-        elif not path_exists(name) and (step or not path_exists(str(path_of(name)))):
-            if lesson := lesson_named(name):
+        elif isinstance(name, str):
+            is_folder = path_exists(name) and Path(name).is_dir()
+            is_missing = not path_exists(name) and (step or not path_exists(str(path_of(name))))
+            if (is_folder or is_missing) and (lesson := lesson_named(name)):
                 return cls.of_lesson(lesson, step)
-            name = _scenario_named(name)
-        kind = kind_of_file(name)
+            name = _scenario_named(name) if is_missing else name
+        kind = DocumentKind.LOG if pattern or len(names) > 1 else kind_of_file(name)
         if step and kind not in LESSONS:
             raise UnreadableError(f"{name} is {kind.about}, which has no steps; remove --step")
-        return cls(kind, (name, *names[1:]), pattern, step)
+        return cls(kind, (name, *inputs[1:]), pattern, step)
 
     @classmethod
     def of_lesson(cls, source: LessonSource, step: int | None = None) -> "RunSource":
@@ -88,14 +90,19 @@ class RunSource:
     @property
     def name(self) -> str:
         """The name of the first file."""
-        return self.names[0]
+        return str(self.names[0])
+
+    @property
+    def file(self) -> str:
+        """The name under which the first file can be read. For a pipe, it is the name of a copy."""
+        return os.fspath(self.names[0])
 
     @property
     def files(self) -> list[Path]:
         """All files that raftviz reads for this run."""
         if self.generated:
             return []
-        found = [*map(path_of, self.names), *filter(None, [self.pattern])]
+        found = [*(path_of(os.fspath(name)) for name in self.names), *filter(None, [self.pattern])]
         lessons = found[:1] if self.kind is DocumentKind.LESSON else []
         if self.kind is DocumentKind.CLASS_PLAN:
             links = {slide.lesson.partition("#") for slide in self._plan().slides}
@@ -110,18 +117,24 @@ class RunSource:
     def scenario_text(self) -> str | None:
         """Return the scenario or session that simulates the run, or None if the run has no such text."""
         if self.kind is DocumentKind.PAGE:
-            text, shown = PageOpening(self.name).read_runs()[0]
+            text, shown = PageOpening(self.file).read_runs()[0]
             return None if shown else text
         has_text = self.kind not in (DocumentKind.RECORDING, DocumentKind.LOG, *LESSONS)
-        return read_text(self.name) if has_text else None
+        return read_text(self.file) if has_text else None
 
-    def session(self) -> "Session":
-        """Return the run. A lesson does its own tasks, until the end of the chosen step or of its last step."""
+    def session(self, warn: Callable[[str], object] = print_warning) -> "Session":
+        """Return the run. A lesson does its own tasks, until the end of the chosen step or of its last step.
+
+        ``warn`` receives sentences about logs that were skipped or are incomplete.
+        """
         if self.kind is DocumentKind.LOG:
-            return open_logs(self.names, self.pattern, has_events=True).session
+            opening = open_logs(self.names, self.pattern, has_events=True)
+            for note in opening.notes:
+                warn(note)
+            return opening.session
         if self.kind not in LESSONS:
-            return open_session(self.name)
-        path = Path(self.name)
+            return open_session(self.file)
+        path = Path(self.file)
         with _as_unreadable(path):
             if self.kind is DocumentKind.CLASS_PLAN:
                 return self._slide_session()
@@ -135,7 +148,7 @@ class RunSource:
 
     def shared_steps(self) -> tuple[str, list[SharedRun]]:
         """Return the title and the slides of a page for all steps, or for the chosen step."""
-        path = Path(self.name)
+        path = Path(self.file)
         with _as_unreadable(path):
             if self.kind is DocumentKind.LESSON:
                 lesson = catalog.read_with_pictures(self.generated or path)
@@ -161,11 +174,11 @@ class RunSource:
         return range(self.step - 1, self.step)
 
     def _plan(self) -> ClassPlan:
-        with _as_unreadable(Path(self.name)):
-            return read_plan(read_plan_bytes(Path(self.name)))
+        with _as_unreadable(Path(self.file)):
+            return read_plan(read_plan_bytes(Path(self.file)))
 
     def _prepared(self, slide: Slide) -> PreparedSlide | None:
-        steps = preparing(slide, Path(self.name).parent, ())
+        steps = preparing(slide, Path(self.file).parent, ())
         try:
             while True:
                 next(steps)
@@ -207,19 +220,6 @@ def _scenario_named(name: str) -> str:
             f"file, scenario or lesson “{name}” not found{did_you_mean(name, known)}"
         )
     return name
-
-
-def _folder_fault(name: str) -> str:
-    from raftviz.live.folder import FolderError, open_folder  # noqa: PLC0415 - rarely needed
-
-    try:
-        open_folder(Path(name))
-    except FolderError:
-        return f"{name} is a folder; name the files in it, as in {Path(name, '*.log')}"
-    return (
-        f"{name} contains the data of a real cluster, but no events. To record events, start the cluster in "
-        f"the window and export a recording. To see its state, run: {terminal_command('status', '--dir', name)}"
-    )
 
 
 @contextlib.contextmanager

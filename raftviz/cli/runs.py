@@ -186,7 +186,7 @@ def session_of(
             warn(f"{source.name}: {problem}")
         session = Session.of_player(runner, checker)
     elif seed is None:
-        session = source.session()
+        session = source.session(warn)
     else:
         raise UnreadableError(f"{source.name} contains no scenario, so a seed has no effect")
     if branch is not None:

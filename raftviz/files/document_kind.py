@@ -1,26 +1,38 @@
 """Find out from its content what a file is, because the ending of its name can be missing or wrong."""
 
+import os
 import re
 from collections.abc import Sequence
+from contextlib import suppress
 from enum import Enum
 from pathlib import Path
 
 from raftviz.scenario.text_file import RTF, encoding_of
 from raftviz.scenario.typed_text import list_item, plain
+from raftviz.system.input_copy import InputName
+from raftviz.system.packed_files import packing_of
 
 _HEAD = 1 << 16
 """The number of bytes at the beginning of a file that show what the file is."""
 
+_FIRST_RECORD = 1 << 13
+
 _SCENARIO = re.compile(r"(?:\s*#.*\n)*\s*raft\s+\d", re.IGNORECASE)
+
+_SCENARIO_LINE = re.compile(
+    r"^\W{0,8}(?:raft|cluster) +\d+(?![\w./:-])", re.IGNORECASE | re.MULTILINE
+)
 
 _JSON = re.compile(r"\{|\[\s*(?:[\[\]{\"]|$)")
 
-_JSON_LOG = re.compile(r'\{.*"(?:@?level|@?timestamp|ts|time)"\s*:')
+_JSON_LOG = re.compile(
+    r'''"(?:@?level|@?timestamp|ts|time|__CURSOR|MESSAGE)"\s*:|"(?:log|line|msg|@?message|textPayload)"\s*:\s*"'''
+)
+"""Keys that logs have, and recordings do not have."""
+
+_SCHEMA = "raftviz-trace"
 
 _PAGE = re.compile(r"<!doctype html|<html|<!-- saved from", re.IGNORECASE)
-
-_COMPRESSED = (b"\x1f\x8b", b"BZh", b"\xfd7zXZ")
-"""The beginnings of compressed files. Only logs can be compressed."""
 
 
 class DocumentKind(Enum):
@@ -43,47 +55,76 @@ LESSONS = (DocumentKind.LESSON, DocumentKind.CLASS_PLAN)
 """The files that the panel *Lessons* opens."""
 
 
-def kind_of_file(name: str | Path) -> DocumentKind:
+def kind_of_file(name: InputName | Path) -> DocumentKind:
     """Return what a file is. If it does not exist or its content is not clear, its ending decides.
 
-    Any other text is a log, because programs write logs in many forms.
+    Any other text is a log, because programs write logs in many forms. So are folders and archives.
     """
-    otherwise = DocumentKind.SCENARIO
-    try:
-        # Read only regular files, because reading from a named pipe could take forever.
-        if Path(name).is_file():
-            with Path(name).open("rb") as file:
-                head = file.read(_HEAD)
-            if found := _kind_of(head):
-                return found
-            if head.strip() and b"\0" not in head and not head.startswith(RTF):
-                otherwise = DocumentKind.LOG
-    except (OSError, ValueError):
-        pass  # the function that opens the file reports the error
+    if os.path.isdir(name):  # noqa: PTH112 - Path raises errors for invalid names
+        return DocumentKind.LOG
+    head = _head_of(name)
+    if found := _kind_of(head):
+        return found
+    is_text = _is_text(head) and not head.startswith(RTF)
+    otherwise = DocumentKind.LOG if is_text else DocumentKind.SCENARIO
     lower = str(name).lower()
     kinds = (kind for kind in DocumentKind if lower.endswith(kind.ending))
     return next(kinds, otherwise)
 
 
-def several_files_fault(names: Sequence[str]) -> str:
-    """Return why several files cannot be opened together, or an empty text if all are logs."""
+def several_files_fault(names: Sequence[InputName]) -> str:
+    """Return why files cannot be opened as logs, or an empty text. Unrelated files among logs are skipped."""
     for name in names:
-        if not Path(name).is_file():
+        if not os.path.exists(name):  # noqa: PTH110 - Path raises errors for invalid names
             return f"file “{name}” not found"
-        if (kind := kind_of_file(name)) is not DocumentKind.LOG:
+    kinds = [kind_of_file(name) for name in names]
+    # JSON that is not clearly a recording can be a log.
+    has_log = not {DocumentKind.LOG, DocumentKind.RECORDING}.isdisjoint(kinds)
+    for name, kind in zip(names, kinds, strict=True):
+        if not has_log or is_own_document(_head_of(name)):
             return f"{name} contains {kind.about}, and you can open only logs together. Open this file alone"
     return ""
+
+
+def _head_of(name: InputName | Path) -> bytes:
+    """Return the beginning of a regular file. Reading from a named pipe could take forever."""
+    with suppress(OSError, ValueError):  # the function that opens the file reports the error
+        if Path(name).is_file():
+            with Path(name).open("rb") as file:
+                return file.read(_HEAD)
+    return b""
+
+
+def is_own_document(head: bytes) -> bool:
+    """Return whether a file with this beginning is a scenario, a recording or a page."""
+    kind = _kind_of(head)
+    if kind is DocumentKind.RECORDING:
+        return _SCHEMA.encode() in head
+    return kind in (DocumentKind.SCENARIO, DocumentKind.PAGE)
+
+
+def is_pasted_log(text: str) -> bool:
+    """Return whether text from the clipboard can be a log. All other text is read as a session."""
+    return not _SCENARIO_LINE.search(text[:_HEAD]) and not is_own_document(
+        text[:_HEAD].encode(errors="replace")
+    )
+
+
+def _is_text(head: bytes) -> bool:
+    text = head.decode(encoding_of(head), "replace")
+    return bool(text.strip()) and "\0" not in text
 
 
 def _kind_of(head: bytes) -> DocumentKind | None:
     """Return what a file with this beginning is. If this is not clear, return None."""
     if head.startswith(b"SQLite format 3\0"):
         return DocumentKind.PROGRESS
-    if head.startswith(_COMPRESSED):
+    if packing_of(head):
         return DocumentKind.LOG
     text = head.decode(encoding_of(head), "replace").strip()
     if _JSON.match(text) and not head.startswith(RTF):
-        return DocumentKind.LOG if _JSON_LOG.match(text) else DocumentKind.RECORDING
+        is_log = _SCHEMA not in text[:_FIRST_RECORD] and _JSON_LOG.search(text, 0, _FIRST_RECORD)
+        return DocumentKind.LOG if is_log else DocumentKind.RECORDING
     if _PAGE.match(text) or _SCENARIO.match(text):
         return DocumentKind.PAGE if _PAGE.match(text) else DocumentKind.SCENARIO
     lines = (plain(line).strip() for line in text.splitlines() if line.strip())

@@ -1,21 +1,24 @@
 """Open the logs of other Raft implementations as a session, and report what happened in the cluster."""
 
 from collections.abc import Generator, Sequence
-from pathlib import Path
 
 from raftviz.checks.checker import Checker
+from raftviz.files.log_choice import LogChoice, UnknownLogsError
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.imports.cluster_log import ClusterLog
-from raftviz.imports.log_file import LogFile, UnknownLogError, find_pattern
+from raftviz.imports.log_file import LogFile
 from raftviz.imports.log_pattern import LogPattern
 from raftviz.imports.log_reader import read_logs
 from raftviz.imports.log_recording import recording_of
-from raftviz.imports.log_report import LogReport, names_text
+from raftviz.imports.log_report import LogReport
+from raftviz.imports.source_names import inputs_title
+from raftviz.imports.source_search import unreadable_text
 from raftviz.imports.story import Story
 from raftviz.recordings.reader import RecordingReader
 from raftviz.scenario.errors import ScriptError
 from raftviz.session.session import Session
 from raftviz.sim.history import History
+from raftviz.system.input_copy import InputName
 
 MAX_SHOWN = 100_000
 """If logs contain more lines about Raft, only the report is created, because a history needs much memory."""
@@ -30,18 +33,24 @@ class LogOpening:
     report: LogReport
     session: Session
     """The session. If the logs are too long for the window, it contains no events."""
-    unknown: UnknownLogError | None = None
-    """The error if no pattern recognizes one of the files. The user can then write a pattern."""
+    unknown: UnknownLogsError | None = None
+    """The error if no pattern recognizes any of the files. The user can then write a pattern."""
 
     def __init__(
-        self, names: Sequence[str], pattern: LogPattern | None = None, *, has_events: bool = False
+        self,
+        names: Sequence[InputName],
+        pattern: LogPattern | None = None,
+        *,
+        has_events: bool = False,
     ) -> None:
-        """Open these files. Without ``pattern``, raftviz finds the pattern that fits each file.
+        """Open these files, folders or archives. Without ``pattern``, raftviz finds the pattern that fits.
 
         With ``has_events``, the session also contains the events if there are too many for the window.
         """
         self._has_events = has_events
-        self.paths = [Path(name) for name in names]
+        self.names, self.title = names, inputs_title(names)
+        self.notes: list[str] = []
+        """Sentences about files that were skipped, or whose end is missing."""
         self._pattern = pattern
         self.progress = 0.0
         """How much of the work is already done, from 0 to 1."""
@@ -54,30 +63,26 @@ class LogOpening:
             yield from story.reading()
             is_shown = self._has_events or len(story.log) <= MAX_SHOWN
             checker = yield from self._create_session(story, is_shown=is_shown)
-            self.report = LogReport(story, checker.violations if is_shown else None)
+            self.report = LogReport(story, checker.violations if is_shown else None, self.notes)
         except ScriptError as error:
-            self.unknown = error if isinstance(error, UnknownLogError) else None
+            self.unknown = error if isinstance(error, UnknownLogsError) else None
             raise UnreadableError(str(error)) from error
         except OSError as error:
-            reason = error.strerror or str(error)
-            raise UnreadableError(f"{error.filename} cannot be read: {reason}") from error
+            raise UnreadableError(unreadable_text(error)) from error
         self.progress = 1.0
 
     def _read(self) -> Generator[None, None, list[LogFile]]:
-        patterns: list[LogPattern] = []
-        for path in self.paths:
-            patterns += [self._pattern or (yield from find_pattern(path))]
-        total = sum(path.stat().st_size for path in self.paths) or 1
-        reading = read_logs(self.paths, patterns)
+        choice = LogChoice(self.names, self._pattern)
+        patterns = yield from choice.patterns()
+        total = sum(source.size for source in patterns) or 1
+        reading = read_logs(patterns)
         try:
             while True:
                 self.progress = _READING * min(1, next(reading) / total)
                 yield
         except StopIteration as end:
-            files: list[LogFile] = end.value
-            for file in files:
-                if not file.recognized:
-                    raise UnknownLogError(file.path) from None
+            files = choice.useful(end.value)
+            self.notes = choice.notes()
             return files
         finally:
             reading.close()
@@ -89,12 +94,11 @@ class LogOpening:
             checkers.append(Checker(history))
             return checkers[0]
 
-        title = names_text([path.name for path in self.paths])
-        lines = [line.encode() for line in recording_of(story, title, has_events=is_shown)]
+        lines = [line.encode() for line in recording_of(story, self.title, has_events=is_shown)]
         size = sum(map(len, lines))
         reader = RecordingReader(lambda: lines, watch)
         for read in reader.read():
             self.progress = _READING + (1 - _READING) * min(0.99, read / (reader.looks * size))
             yield
-        self.session = Session(reader.history, checkers[0], title)
+        self.session = Session(reader.history, checkers[0], self.title)
         return checkers[0]

@@ -144,11 +144,12 @@ def _size_to_read(kind: OutputKind) -> int:
 def _is_plain_text(path: Path) -> bool:
     """Return whether a file is a .txt file, and neither a document of raftviz nor a log about Raft."""
     from raftviz.imports.log_file import UnknownLogError, find_pattern  # noqa: PLC0415 - rarely needed
+    from raftviz.imports.log_source import LogSource  # noqa: PLC0415
 
     if path.resolve().suffix.lower() != ".txt" or kind_of_file(path) is not DocumentKind.LOG:
         return False
     try:
-        for _ in find_pattern(path):
+        for _ in find_pattern(LogSource.of(path)):
             pass
     except ScriptError as error:
         return isinstance(error, UnknownLogError)

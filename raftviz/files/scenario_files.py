@@ -1,5 +1,6 @@
 """Find and read scenario files, including the scenarios that come with raftviz."""
 
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -7,6 +8,7 @@ from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.resources import asset_path
 from raftviz.scenario.errors import ScriptError, did_you_mean
 from raftviz.scenario.text_file import MAX_SIZE, decode_text
+from raftviz.system.input_copy import InputName, copied_if_stream
 from raftviz.system.terminal_command import terminal_command
 from raftviz.system.text_rules import words_in
 
@@ -35,6 +37,17 @@ def path_exists(name: str) -> bool:
         return Path(name).exists()
     except (OSError, ValueError):
         return False
+
+
+def with_pipes_copied(names: Sequence[str]) -> list[InputName]:
+    """Replace the names of pipes by copies of their data. “-” is the standard input. Raises UnreadableError."""
+    inputs = []
+    for name in names:
+        try:
+            inputs.append(copied_if_stream(name))
+        except OSError as error:
+            raise UnreadableError(f"{name} cannot be read: {error.strerror or error}") from error
+    return inputs
 
 
 def is_bundled(path: Path) -> bool:

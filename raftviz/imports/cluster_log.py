@@ -125,18 +125,13 @@ def _check_clusters(files: Sequence[LogFile]) -> None:
     """Raise ScriptError if two files say that they are from different clusters."""
     first: tuple[str, LogFile] | None = None
     for file in files:
-        if file.pattern.name != files[0].pattern.name:
-            raise file.error(
-                f"this is a log of {file.pattern.title}, but {files[0].path.name} is a log of "
-                f"{files[0].pattern.title}. Open only the logs of one cluster."
-            )
         for one, line in file.observations.names.items():
             cluster = one.facts.get("cluster")
             if cluster is None:
                 continue
             if first is not None and first[0] != cluster:
                 raise file.error(
-                    f"this server is in the cluster {cluster}, but {first[1].path.name} is from the "
+                    f"this server is in the cluster {cluster}, but {first[1].source.name} is from the "
                     f"cluster {first[0]}. Open only the logs of one cluster.",
                     line,
                 )
@@ -154,12 +149,8 @@ def _check_servers(files: Sequence[LogFile], names: ServerNames) -> None:
             server, first, last = names.of(key), min(times), max(times)
             for start, end, other in seen[server]:
                 if first < end and start < last:
-                    paths = (other.path, file.path)
-                    one, two = (
-                        paths if other.path.name == file.path.name else (p.name for p in paths)
-                    )
                     raise ScriptError(
-                        f"{one} and {two} are both logs of "
+                        f"{other.source.name} and {file.source.name} are both logs of "
                         f"{names.shown[server - 1]}, from the same time. Leave out one of them."
                     )
             seen[server].append((first, last, file))

@@ -1,43 +1,19 @@
-"""Read a log file line by line: open it, remove prefixes of other programs, and apply a pattern."""
+"""Read a log file line by line: remove prefixes of other programs, and apply a pattern."""
 
-import bz2
-import codecs
-import gzip
-import io
-import lzma
 import re
 from array import array
-from collections.abc import Callable, Generator, Iterator, Sequence
-from contextlib import closing
+from collections.abc import Generator, Iterator, Sequence
 from itertools import islice
-from pathlib import Path
-from typing import IO, Any
+from typing import IO
 
 import attrs
 
 from raftviz.imports.log_pattern import LogPattern, SlowPatternError, read_time, shipped_patterns
+from raftviz.imports.log_source import LogSource
 from raftviz.imports.observations import Observations
 from raftviz.imports.shiviz_log import shiviz_events
 from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.text_file import encoding_of
 from raftviz.sim.units import US_PER_S
-
-DAMAGED_FILE = "{} is damaged or incomplete: {}"
-
-BINARY_FILE = "{} is not a text file, so it is not a log"
-
-EMPTY_FILE = "{} is empty"
-
-_COMPRESSED: dict[bytes, Callable[[Path], Any]] = {
-    b"\x1f\x8b": gzip.GzipFile,
-    b"BZh": bz2.BZ2File,
-    b"\xfd7zXZ": lzma.LZMAFile,
-}
-
-_NOT_TEXT = re.compile(rb"[\0-\x08\x0e-\x1a]")
-
-_MOST_CONTROL = 0.02
-"""The highest share of control characters in a text."""
 
 _COLORS = re.compile(rb"\x1b\[[\d;]*m")
 
@@ -58,7 +34,7 @@ _PREFIXES = tuple(
 """What other programs write before each line of a log."""
 
 _SAMPLE = 1 << 16
-"""The number of bytes that show whether a file is text, and which prefix its lines have."""
+"""The number of bytes that show which prefix the lines of a log have."""
 
 _ENOUGH = 50
 """After this number of recognized lines, it is clear which pattern fits a file."""
@@ -75,18 +51,15 @@ _FEW = 10
 class UnknownLogError(ScriptError):
     """No pattern recognizes a line of a log."""
 
-    def __init__(self, path: Path) -> None:
-        super().__init__(
-            f"{path.name} contains no line about Raft that raftviz recognizes. If it is a log of your own "
-            "program, write a pattern for its lines: File › Import a log…"
-        )
+    def __init__(self, name: str) -> None:
+        super().__init__(f"{name} contains no line about Raft that raftviz recognizes")
 
 
 @attrs.define
 class LogFile:
     """The relevant lines of a log file."""
 
-    path: Path
+    source: LogSource
     pattern: LogPattern
     observations: Observations = attrs.Factory(Observations)
     alive: "dict[str, array[int]]" = attrs.Factory(dict)
@@ -111,43 +84,7 @@ class LogFile:
 
     def error(self, message: str, line: int = 0) -> ScriptError:
         """Return an error that names the file and the line."""
-        return ScriptError(f"{self.path.name}{f', line {line}' if line else ''}: {message}")
-
-
-def open_log(path: Path) -> IO[bytes]:
-    """Open a log that can be compressed. Raises OSError, or ScriptError if the file is not text."""
-    with path.open("rb") as file:
-        start = file.read(8)
-    unpack = next((read for magic, read in _COMPRESSED.items() if start.startswith(magic)), None)
-    log: IO[bytes] = unpack(path) if unpack else path.open("rb")
-    try:
-        sample = log.read(_SAMPLE)
-        log.seek(0)
-    except (EOFError, lzma.LZMAError, OSError) as error:
-        log.close()
-        raise ScriptError(DAMAGED_FILE.format(path.name, error)) from error
-    encoding = encoding_of(sample)
-    if encoding != "utf-8-sig":
-        text = io.TextIOWrapper(log, encoding, "replace")
-        return _Encoded(text)
-    # After a crash of the computer, some zero bytes can stand between the lines.
-    if len(_NOT_TEXT.findall(sample)) > len(sample) * _MOST_CONTROL:
-        log.close()
-        raise ScriptError(BINARY_FILE.format(path.name))
-    if not sample:
-        log.close()
-        raise ScriptError(EMPTY_FILE.format(path.name))
-    if sample.startswith(codecs.BOM_UTF8):
-        log.seek(len(codecs.BOM_UTF8))
-    return log
-
-
-class _Encoded(io.BytesIO):
-    """A text in another encoding as UTF-8, such as a log that PowerShell has saved."""
-
-    def __init__(self, text: io.TextIOWrapper) -> None:
-        with closing(text):
-            super().__init__(text.read().encode())
+        return ScriptError(f"{self.source.name}{f', line {line}' if line else ''}: {message}")
 
 
 def prefix_of(sample: bytes) -> re.Pattern[bytes] | None:
@@ -209,22 +146,22 @@ def _plain_lines(log: IO[bytes], prefix: re.Pattern[bytes] | None) -> Iterator[_
         yield writer, time, line
 
 
-def possible_patterns(path: Path) -> list[LogPattern]:
+def possible_patterns(source: LogSource) -> list[LogPattern]:
     """Return the shipped patterns that can fit a log. The one for ShiViz would recognize all lines."""
-    with open_log(path) as log:
+    with source.open() as log:
         has_events = is_shiviz(log.read(_SAMPLE))
     return [one for one in shipped_patterns() if (one.name == "shiviz") == has_events]
 
 
-def find_pattern(path: Path) -> Generator[None, None, LogPattern]:
+def find_pattern(source: LogSource) -> Generator[None, None, LogPattern]:
     """Return the shipped pattern that recognizes the most lines at the beginning of a log.
 
     Work in small steps, because a large log can begin with many lines that are not about Raft. Raises
     UnknownLogError if no pattern recognizes a line.
     """
-    patterns = possible_patterns(path)
+    patterns = possible_patterns(source)
     counts = dict.fromkeys((pattern.name for pattern in patterns), 0)
-    with open_log(path) as log:
+    with source.open() as log:
         lines = _lines(log)
         while max(counts.values()) < _ENOUGH and (batch := list(islice(lines, _ENOUGH))):
             for pattern in patterns:
@@ -234,14 +171,14 @@ def find_pattern(path: Path) -> Generator[None, None, LogPattern]:
             yield
     best = max(patterns, key=lambda pattern: counts[pattern.name])
     if not counts[best.name]:
-        raise UnknownLogError(path)
+        raise UnknownLogError(source.name)
     return best
 
 
-def read_log(path: Path, pattern: LogPattern) -> Iterator[LogFile]:
+def read_log(source: LogSource, pattern: LogPattern) -> Iterator[LogFile]:
     """Read a log. Regularly yield the part that has been read so far, to show the progress."""
-    found = LogFile(path, pattern)
-    with open_log(path) as log:
+    found = LogFile(source, pattern)
+    with source.open() as log:
         lines = _lines(log)
         reader = _LineReader(found)
         # Expressions of users can be slow. So search only a few lines before the window can respond again.
@@ -311,7 +248,7 @@ def quoted_lines(file: LogFile) -> dict[int, str]:
     They are read again, because the text of a large log would need too much memory.
     """
     wanted = file.observations.numbers()
-    with open_log(file.path) as log:
+    with file.source.open() as log:
         return {
             number: line.decode("utf-8", "replace").strip()
             for number, (_, _, line) in enumerate(_lines(log), 1)
@@ -319,7 +256,7 @@ def quoted_lines(file: LogFile) -> dict[int, str]:
         }
 
 
-def some_lines(path: Path, first: int, count: int) -> list[bytes]:
+def some_lines(source: LogSource, first: int, count: int) -> list[bytes]:
     """Return the text of some lines, without the prefixes of other programs. The first line is line 0."""
-    with open_log(path) as log:
+    with source.open() as log:
         return [line for _, _, line in islice(_lines(log), first, first + count)]

@@ -2,13 +2,13 @@
 
 import os
 import signal
-from collections.abc import Generator, Sequence
+from collections.abc import Generator, Mapping, Sequence
 from multiprocessing.connection import Connection, wait
 from multiprocessing.context import SpawnProcess
-from pathlib import Path
 
 from raftviz.imports.log_file import LogFile, read_log
 from raftviz.imports.log_pattern import LogPattern
+from raftviz.imports.log_source import LogSource
 from raftviz.scenario.errors import ScriptError
 from raftviz.system.garbage_collection import relax_gc
 from raftviz.system.process_context import process_context
@@ -23,33 +23,37 @@ _MOMENT_S = 0.02
 
 
 def read_logs(
-    paths: Sequence[Path], patterns: Sequence[LogPattern]
+    patterns: Mapping[LogSource, LogPattern],
 ) -> Generator[int, None, list[LogFile]]:
     """Read logs. Regularly yield the number of bytes that have been read. Raises ScriptError or OSError."""
-    if len(paths) > 1 and sum(path.stat().st_size for path in paths) > _LARGE:
-        return (yield from _read_in_processes(paths, patterns))
-    files: list[LogFile] = []
-    for path, pattern in zip(paths, patterns, strict=True):
-        done = sum(file.size for file in files)
-        for file in read_log(path, pattern):
-            yield done + file.size
-        files.append(file)
-    return files
+    large = [source for source in patterns if source.size > _STEP]
+    files: dict[LogSource, LogFile] = {}
+    if len(large) > 1 and sum(source.size for source in large) > _LARGE:
+        read = yield from _read_in_processes(large, [patterns[source] for source in large])
+        files.update(zip(large, read, strict=True))
+    done = sum(file.size for file in files.values())
+    for source, pattern in patterns.items():
+        if source not in files:
+            for file in read_log(source, pattern):
+                yield done + file.size
+            files[source] = file
+            done += file.size
+    return [files[source] for source in patterns]
 
 
 def _read_in_processes(
-    paths: Sequence[Path], patterns: Sequence[LogPattern]
+    sources: Sequence[LogSource], patterns: Sequence[LogPattern]
 ) -> Generator[int, None, list[LogFile]]:
     running: dict[Connection, tuple[int, SpawnProcess]] = {}
     files: dict[int, LogFile] = {}
-    sizes, begun = [0] * len(paths), 0
+    sizes, begun = [0] * len(sources), 0
     context = process_context()
     try:
-        while len(files) < len(paths):
-            while begun < len(paths) and len(running) <= (os.cpu_count() or 1):
+        while len(files) < len(sources):
+            while begun < len(sources) and len(running) <= (os.cpu_count() or 1):
                 news, theirs = context.Pipe(duplex=False)
                 process = context.Process(
-                    target=_report, args=(theirs, paths[begun], patterns[begun]), daemon=True
+                    target=_report, args=(theirs, sources[begun], patterns[begun]), daemon=True
                 )
                 process.start()
                 theirs.close()
@@ -58,11 +62,12 @@ def _read_in_processes(
             ready = wait(list(running), _MOMENT_S)
             for news in [one for one in running if one in ready]:
                 at, _ = running[news]
-                match _receive(news, paths[at]):
+                match _receive(news, sources[at]):
                     case int(size):
                         sizes[at] = size
                     case LogFile() as file:
-                        files[at] = file
+                        sources[at].is_cut = file.source.is_cut
+                        file.source, files[at] = sources[at], file
                         running.pop(news)[1].join()
                         news.close()
             yield sum(sizes)
@@ -70,29 +75,29 @@ def _read_in_processes(
         for news, (_, process) in running.items():
             process.kill()
             news.close()
-    return [files[at] for at in range(len(paths))]
+    return [files[at] for at in range(len(sources))]
 
 
-def _receive(news: Connection, path: Path) -> int | LogFile:
+def _receive(news: Connection, source: LogSource) -> int | LogFile:
     """Return the next report of a process. Raises the exception that ended the process."""
     try:
         told: int | LogFile | Exception = news.recv()
     except EOFError:
         raise ScriptError(
-            f"{path.name} could not be read, perhaps because there was too little memory"
+            f"{source.name} could not be read, perhaps because there was too little memory"
         ) from None
     if isinstance(told, Exception):
         raise told
     return told
 
 
-def _report(news: Connection, path: Path, pattern: LogPattern) -> None:
+def _report(news: Connection, source: LogSource, pattern: LogPattern) -> None:
     """Read a log and send reports. This function runs in the new process."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the first process handles Ctrl+C
     relax_gc()
     sent = 0
     try:
-        for file in read_log(path, pattern):
+        for file in read_log(source, pattern):
             if file.size - sent > _STEP:
                 sent = file.size
                 news.send(sent)

@@ -98,7 +98,7 @@ class _EventWriter:
             "part": self._name(sight.server),
             "time_us": sight.time_us - self._story.zero_us,
         }
-        file = self._story.log.files[sight.file].path.name
+        file = self._story.log.files[sight.file].source.name
         reasons = [_reason(f"{file}, line {sight.line}: “{for_display(text)}”")]
         if message := self._messages.received(sight):
             told |= {"kind": "deliver", "message": self._message(message, sight)}

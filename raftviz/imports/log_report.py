@@ -66,9 +66,12 @@ def _without_leader(one: Election) -> str:
 class LogReport:
     """A report about the logs of a cluster."""
 
-    def __init__(self, story: Story, violations: Sequence[Violation] | None = None) -> None:
+    def __init__(
+        self, story: Story, violations: Sequence[Violation] | None = None, notes: Sequence[str] = ()
+    ) -> None:
         """Create a report. Without ``violations``, only the roles of the servers are checked."""
         self.story = self._story = story
+        self.notes = notes
         self.violations = (
             self._leaders_of_one_term()
             if violations is None
@@ -128,10 +131,10 @@ class LogReport:
             if offset:
                 direction = "ahead of" if offset > 0 else "behind"
                 found.append(
-                    f"The clock of {file.path.name} is {span_text(abs(offset))} {direction} the other clocks. "
+                    f"The clock of {file.source.name} is {span_text(abs(offset))} {direction} the other clocks. "
                     "All times here are corrected."
                 )
-        return found
+        return [*found, *self.notes]
 
     def headlines(self) -> list[Sentence]:
         """Return the most important sentences: violations of Raft, and the longest times without a leader."""
@@ -292,10 +295,11 @@ class LogReport:
                 for one in self.violations
             ],
             "clocks": {
-                file.path.name: offset / US_PER_MS
+                file.source.name: offset / US_PER_MS
                 for file, offset in zip(files, story.log.offsets_us, strict=True)
                 if offset
             },
+            "notes": list(self.notes),
             "lines": {"read": read, "recognised": recognized, "ignored": read - recognized},
         }
 

@@ -32,7 +32,7 @@ class ServerNames:
         self._parents: dict[str, str] = {}
         self._ranks: dict[str, int] = {}
         self._known: dict[str, int] = {}
-        labels = _file_labels(files)
+        labels = [file.source.stem or "server" for file in files]
         self.writers = {
             writer
             for file, label in zip(files, labels, strict=True)
@@ -46,7 +46,7 @@ class ServerNames:
         """Return the number of the server with this name. If there is no such server, return 0."""
         number = self._known.get(name)
         if number is None:
-            plain = _plain(name.split(maxsplit=1)[0])
+            plain = name if "\0" in name else _plain(name.split(maxsplit=1)[0])
             number = self._known[name] = self._numbers.get(self._find(plain), 0)
         return number
 
@@ -140,7 +140,7 @@ class ServerNames:
 
 def writer_key(file: LogFile, writer: str) -> str:
     """Return a unique name for the program that wrote a log, or its lines with the prefix ``writer``."""
-    return f"{file.path}\0{writer}"
+    return f"{file.source.name}\0{writer}"
 
 
 def members_in(text: str) -> list[str]:
@@ -153,18 +153,6 @@ def _plain(name: str) -> str:
     name = name.strip("'\"").removeprefix("http://").removeprefix("https://").rstrip("/")
     # etcd writes ids as hexadecimal numbers, except in the list of the members.
     return f"{int(name):x}" if len(name) > 15 and name.isdecimal() else name
-
-
-def _file_labels(files: Sequence[LogFile]) -> list[str]:
-    """Return names for the files: “n1” for n1.log and n1.log.2.gz, and “a” for a/raft.log and b/raft.log."""
-    stems = [file.path.name.split(".")[0] for file in files]
-    folders: dict[str, set[str]] = defaultdict(set)
-    for file, stem in zip(files, stems, strict=True):
-        folders[stem].add(str(file.path.parent))
-    return [
-        file.path.parent.name if len(folders[stem]) > 1 else stem
-        for file, stem in zip(files, stems, strict=True)
-    ]
 
 
 def _allowed(name: str) -> str:

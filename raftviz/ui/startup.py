@@ -1,5 +1,6 @@
 """Opens the main window at startup. Without a screen, runs the simulation and saves a screenshot."""
 
+import os
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -8,12 +9,13 @@ from PySide6.QtCore import QSettings, QTimer
 from PySide6.QtWidgets import QApplication
 
 from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
-from raftviz.files.scenario_files import UnreadableError, is_bundled, path_of
+from raftviz.files.scenario_files import UnreadableError, is_bundled, path_of, with_pipes_copied
 from raftviz.files.startup_document import FIRST_CLUSTER, open_document
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.raft.plurals import counted
 from raftviz.session.session import Session
 from raftviz.sim.units import ms
+from raftviz.system.input_copy import InputName
 from raftviz.system.text_rules import without_control_characters
 from raftviz.ui.common.preferences import Preferences
 from raftviz.ui.common.theme import LIGHT
@@ -55,24 +57,27 @@ def show(scenario: str | None, *others: str, in_window: bool = False) -> int:
     Raises UnreadableError if the file cannot be read, the display cannot be used or the screenshot
     cannot be saved.
     """
-    if others and (fault := several_files_fault([str(scenario), *others])):
+    if scenario is None:
+        return show_session(open_document(None)[0], play=True, welcome=True)
+    files = with_pipes_copied([scenario, *others])
+    if others and (fault := several_files_fault(files)):
         raise UnreadableError(fault)
-    if scenario is not None:
-        is_log = kind_of_file(scenario) is DocumentKind.LOG
-        if is_log and not has_screen():
-            return _print_report(scenario, *others)
-        if is_log or in_window:
-            files = [scenario, *others]
-            return show_session(Session.of_settings(FIRST_CLUSTER), play=False, files=files)
-    if scenario is not None and kind_of_file(scenario) in LESSONS:
-        return show_lesson(scenario)
-    session, opening = open_document(scenario)
-    if scenario is None or opening is None:
-        return show_session(session, play=True, welcome=scenario is None)
+    name, is_file = os.fspath(files[0]), isinstance(files[0], str)
+    kind = DocumentKind.LOG if others else kind_of_file(files[0])
+    if kind is DocumentKind.LOG and not has_screen():
+        return _print_report(files)
+    if kind is DocumentKind.LOG or (in_window and is_file):
+        return show_session(Session.of_settings(FIRST_CLUSTER), play=False, files=files)
+    if kind in LESSONS:
+        return show_lesson(name)
+    session, opening = open_document(name)
+    if opening is None:
+        return show_session(session, play=True)
     from raftviz.files.session_file import SessionFile
 
-    path = path_of(scenario)
-    filed = None if is_bundled(path) else SessionFile(opening.session, opening, path.absolute())
+    path = path_of(name)
+    is_saved = is_file and not is_bundled(path)
+    filed = SessionFile(opening.session, opening, path.absolute()) if is_saved else None
     return show_session(
         opening.session, play=not opening.has_cursor, filed=filed, words=opening.notice
     )
@@ -85,7 +90,7 @@ def show_session(
     filed: "SessionFile | None" = None,
     words: str = "",
     welcome: bool = False,
-    files: Sequence[str] = (),
+    files: Sequence[InputName] = (),
 ) -> int:
     """Open the window with a session, wait until it is closed, and return the exit status."""
     if not has_screen():
@@ -230,7 +235,7 @@ def _show_without_screen(session: Session) -> int:
     return 1 if session.checker.violations else 0
 
 
-def _print_report(*names: str) -> int:
+def _print_report(names: Sequence[InputName]) -> int:
     from raftviz.files.log_files import LogOpening
 
     opening = LogOpening(names)

@@ -90,6 +90,7 @@ def inputs(tmp_path_factory: pytest.TempPathFactory, qapp) -> Path:
     (folder / "download").write_bytes((folder / "a.html").read_bytes())
     session = PageOpening(str(folder / "a.html")).read_runs()[0][0]
     (folder / "session.raft").write_text(session, encoding="utf-8")
+    (folder / "empty").mkdir()
     create_or_open(folder / "cluster", live_settings(1))
     return folder
 
@@ -124,7 +125,7 @@ def test_a_command_takes_a_run(command: str, run: str, tmp_path: Path) -> None:
     ("run", "hint"),
     [
         ("cluster", "status --dir cluster"),
-        (".", "*.log"),
+        ("empty", "empty"),
         ("a-leader-fals", "“a-leader-falls”"),
         ("a.plan.md --step 9", "1 to 3"),
     ],

@@ -5,6 +5,7 @@ import importlib
 UNITS = {
     "GiB": 1 << 30,
     "MiB": 1 << 20,
+    "GB": 10**9,
     "MB": 10**6,
     "million": 10**6,
     "days": 24 * 3600 * 10**6,
@@ -57,6 +58,29 @@ LIMITS = {
             "",
         ),
         "highest term in a `server` line": ("scenario.cluster_grammar._MAX_TERM", ""),
+    },
+    "Limits of logs": {
+        "maximum number of files, including those in folders and archives": (
+            "imports.source_search.MAX_FILES",
+            "",
+        ),
+        "maximum size of all files": ("imports.log_source.MAX_BYTES", "GB"),
+        "maximum size of the data from a pipe": ("system.input_copy.MAX_COPY", "GB"),
+        "maximum size of all archives after unpacking": ("imports.log_archives.MAX_UNPACKED", "GB"),
+        "how many times as large data can become when it is unpacked": (
+            "imports.log_source.MAX_RATIO",
+            "",
+        ),
+        "unpacked size up to which this ratio does not matter": (
+            "imports.log_source.ANY_RATIO",
+            "MB",
+        ),
+        "levels of archives within archives": ("imports.source_search.MAX_DEPTH", ""),
+        "how often one file can be compressed": ("imports.log_source.MAX_COMPRESSIONS", ""),
+        "maximum number of lines about Raft that the window shows as events": (
+            "files.log_files.MAX_SHOWN",
+            "",
+        ),
     },
     "Limits of recordings": {
         "maximum size of a file": ("recordings.schema.MAX_SIZE", "GiB"),

@@ -7,8 +7,8 @@ import pytest
 
 from raftviz.files.log_files import LogOpening
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.imports.log_file import BINARY_FILE, DAMAGED_FILE, EMPTY_FILE
 from raftviz.imports.log_pattern import LogPattern, read_pattern
+from raftviz.imports.log_source import BINARY_FILE, DAMAGED_FILE, EMPTY_FILE
 from raftviz.scenario.errors import ScriptError
 from tests.imports.sample_logs import write_etcd_logs
 

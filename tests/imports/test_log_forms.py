@@ -10,6 +10,7 @@ import pytest
 
 from raftviz.imports.log_file import read_log
 from raftviz.imports.log_pattern import read_time, shipped_patterns
+from raftviz.imports.log_source import LogSource
 from tests.imports.sample_logs import etcd_lines, report, write_etcd_logs
 from tests.work_counter import work_of
 
@@ -135,7 +136,7 @@ def test_the_work_grows_linearly_with_the_length_of_a_word(tmp_path: Path) -> No
 def test_a_log_without_recognized_lines_is_read_in_small_steps(tmp_path: Path) -> None:
     path = write(tmp_path, "x.log", "GET / 200\n" * 10_000)
     (etcd,) = (one for one in shipped_patterns() if one.name == "etcd")
-    assert sum(1 for _ in read_log(path, etcd)) >= 5
+    assert sum(1 for _ in read_log(LogSource.of(path), etcd)) >= 5
 
 
 def test_a_time_does_not_depend_on_the_times_that_were_read_before() -> None:

@@ -48,6 +48,11 @@ COMMANDS: tuple[Command, ...] = (
         lambda c: c.get(SessionOpener).open(),
     ),
     Command(
+        "open-folder", "Open a folder of logs…", "File", ("Alt+Shift+D",),
+        "Open the logs of a Raft cluster in a folder and its subfolders. Other files are skipped.",
+        lambda c: c.get(SessionOpener).open_folder(),
+    ),
+    Command(
         "recent", "Recent files", "File", ("Ctrl+Shift+O",),
         "Open one of the files that you used recently.",
         lambda c: c.get(RecentMenu).open(), formerly=("Open recent",),
@@ -69,9 +74,9 @@ COMMANDS: tuple[Command, ...] = (
         lambda c: c.get(DocumentController).copy(), _can_be_copied,
     ),
     Command(
-        "paste-session", "Paste session", "Edit", ("Ctrl+V",),
-        "Open a session that was copied to the clipboard as text.",
-        lambda c: c.get(SessionOpener).paste(),
+        "paste-session", "Paste session or log", "Edit", ("Ctrl+V",),
+        "Open a session or the lines of a log that were copied to the clipboard as text.",
+        lambda c: c.get(SessionOpener).paste(), formerly=("Paste session",),
     ),
     Command(
         "export", "Export recording…", "File", ("Ctrl+E",),

@@ -9,10 +9,17 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QFileDialog
 
 from raftviz.files import scenario_files as files
-from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
+from raftviz.files.document_kind import (
+    LESSONS,
+    DocumentKind,
+    is_pasted_log,
+    kind_of_file,
+    several_files_fault,
+)
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.scenario.errors import ScriptError
 from raftviz.session.session import Session
+from raftviz.system.input_copy import InputCopy, InputName
 from raftviz.ui.files.controller import DocumentController, Then, nothing
 from raftviz.ui.session.app_context import AppContext
 from raftviz.ui.widgets.plain_text import with_full_stop
@@ -30,9 +37,12 @@ if TYPE_CHECKING:
 # ruff: noqa: PLC0415
 
 _FILE_TYPES = (
-    f"Sessions, scenarios, recordings, pages, lessons and logs (*{files.SUFFIX} *.jsonl *.html *{files.LESSON_SUFFIX} *.log *.gz);;"
+    f"Sessions, scenarios, recordings, pages, lessons and logs (*{files.SUFFIX} *.jsonl *.html *{files.LESSON_SUFFIX} *.log *.log.* *.gz *.tgz *.bz2 *.xz *.zip *.tar);;"
     "All files (*)"
 )
+
+PASTED = "pasted text"
+"""The name of a log from the clipboard."""
 
 # Reasons why a session was not opened
 NO_TEXT = "the clipboard contains no text"
@@ -48,7 +58,7 @@ class SessionOpener(QObject):
     lesson_wanted = Signal(str)
     """Emitted when the user opens a lesson, with the name of its file."""
 
-    logs_wanted = Signal(list)
+    logs_wanted = Signal(object)
     """Emitted when the user opens logs of a Raft cluster, with the names of their files."""
 
     def __init__(self, context: AppContext, filing: DocumentController) -> None:
@@ -86,9 +96,17 @@ class SessionOpener(QObject):
         self._controller.pause()
         self._context.open_dialog(dialog)
 
-    def open_paths(self, paths: Sequence[str]) -> None:
+    def open_folder(self) -> None:
+        """Ask for a folder, and open the logs in it."""
+        dialog = QFileDialog(self._window, "Open a folder of logs", self._filing.folder)
+        dialog.setFileMode(QFileDialog.FileMode.Directory)
+        dialog.fileSelected.connect(self.open_path)
+        self._controller.pause()
+        self._context.open_dialog(dialog)
+
+    def open_paths(self, paths: Sequence[InputName]) -> None:
         """Open a file, or several logs of one cluster."""
-        if len(paths) == 1:
+        if len(paths) == 1 and isinstance(paths[0], str):
             self.open_path(paths[0])
         elif fault := several_files_fault(paths):
             self._show_error(fault)
@@ -101,9 +119,9 @@ class SessionOpener(QObject):
 
     def _open_file(self, name: str) -> None:
         path = files.path_of(name)
-        # Reject everything except regular files, because reading from a named pipe could take
+        # Reject everything except regular files and folders, because reading from a named pipe could take
         # forever.
-        if files.path_exists(str(path)) and not path.is_file():
+        if files.path_exists(str(path)) and not (path.is_file() or path.is_dir()):
             self._show_error(f"{name} is not a regular file")
             return
         kind = kind_of_file(path)
@@ -136,12 +154,19 @@ class SessionOpener(QObject):
         self.read(opening, name, lambda: self._filing.take(SessionFile(opening.session)))
 
     def paste(self) -> None:
-        """Open the session that was copied to the clipboard as text."""
+        """Open the session or the log that was copied to the clipboard as text."""
         text = QGuiApplication.clipboard().text()
         if not text.strip():
             self._show_error(NO_TEXT)
-            return
-        self.open_text(text, "the clipboard")
+        elif not is_pasted_log(text):
+            self.open_text(text, "the clipboard")
+        else:
+            try:
+                log = InputCopy(PASTED, [text.encode(errors="replace")])
+            except OSError as error:
+                self._show_error(f"the text cannot be stored: {error.strerror or error}")
+                return
+            self._filing.keep_before(lambda: self.logs_wanted.emit([log]))
 
     def open_text(self, text: str, name: str, then: Then = nothing) -> None:
         """Open a session from its text, and then call ``then``. Error messages contain ``name``."""

@@ -1,6 +1,7 @@
 """Opens the logs of a cluster, and reads them again while they grow."""
 
 from collections.abc import Sequence
+from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -9,6 +10,7 @@ from PySide6.QtCore import QObject, QTimer
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.session.selection import PickedServer
 from raftviz.session.session import Session
+from raftviz.system.input_copy import InputName
 from raftviz.ui.files.controller import DocumentController
 from raftviz.ui.files.session_opener import SessionOpener
 from raftviz.ui.session.app_context import AppContext
@@ -40,7 +42,7 @@ class LogController(QObject):
         self._sizes: list[int] = []
         """The sizes of the files when they were last read."""
         self._next: LogOpening | None = None
-        self._texts: dict[tuple[str, ...], str] = {}
+        self._texts: dict[tuple[InputName, ...], str] = {}
         """The patterns that the user has written, by the names of the files."""
         self._timer = QTimer(self, interval=_LOOK_MS)
         self._timer.timeout.connect(self._look)
@@ -53,13 +55,12 @@ class LogController(QObject):
         opened = self._opened
         return opened.report if opened is not None and opened.session is session else None
 
-    def open(self, names: Sequence[str], pattern: "LogPattern | None" = None) -> None:
+    def open(self, names: Sequence[InputName], pattern: "LogPattern | None" = None) -> None:
         """Open logs as one run. If no pattern fits, let the user write a pattern."""
         from raftviz.files.log_files import LogOpening
-        from raftviz.imports.log_report import names_text
 
         opening = LogOpening(names, pattern)
-        sizes = _sizes(opening.paths)
+        sizes = _sizes(names)
 
         def done() -> None:
             self.follow(follows=False)
@@ -70,17 +71,15 @@ class LogController(QObject):
 
         def otherwise() -> None:
             if opening.unknown is not None:
-                self._session.show_status("")
                 self.ask_for_pattern(names)
 
-        title = names_text([path.name for path in opening.paths])
-        self._opener.read(opening, title, done, otherwise)
+        self._opener.read(opening, opening.title, done, otherwise)
 
-    def ask_for_pattern(self, names: Sequence[str] = ()) -> None:
+    def ask_for_pattern(self, names: Sequence[InputName] = ()) -> None:
         """Open the dialog in which the user describes the lines of a log."""
         from raftviz.ui.log_report.import_dialog import ImportDialog
 
-        def go_on(names: Sequence[str], pattern: "LogPattern") -> None:
+        def go_on(names: Sequence[InputName], pattern: "LogPattern") -> None:
             self._filing.keep_before(lambda: self.open(names, pattern))
 
         self._session.pause()
@@ -90,7 +89,7 @@ class LogController(QObject):
 
     def change_pattern(self) -> None:
         """Show which lines of the open logs are recognized, and let the user change the pattern."""
-        self.ask_for_pattern([str(path) for path in self._opened.paths] if self._opened else ())
+        self.ask_for_pattern(self._opened.names if self._opened else ())
 
     # Follow growing files
 
@@ -115,9 +114,9 @@ class LogController(QObject):
         opened = self._opened
         if opened is None or opened.session is not self._session.session:
             self._timer.stop()
-        elif not self._reading.isActive() and self._sizes != (sizes := _sizes(opened.paths)):
+        elif not self._reading.isActive() and self._sizes != (sizes := _sizes(opened.names)):
             self._sizes = sizes
-            self._next = LogOpening([str(path) for path in opened.paths], self._pattern)
+            self._next = LogOpening(opened.names, self._pattern)
             self._reading.begin(self._next.working())
 
     def _replace(self, error: Exception | None) -> None:
@@ -137,6 +136,15 @@ class LogController(QObject):
             self._session.select(selected)
 
 
-def _sizes(paths: Sequence[Path]) -> list[int]:
-    """Return the sizes of the files. A missing file has the size -1."""
-    return [path.stat().st_size if path.exists() else -1 for path in paths]
+def _sizes(names: Sequence[InputName]) -> list[int]:
+    """Return the sizes of the files, also of those in folders. If one is missing, return no sizes."""
+    from raftviz.imports.source_search import MAX_FILES, entries_in
+
+    try:
+        return [
+            file.lstat().st_size if path.is_dir() else file.stat().st_size
+            for path in map(Path, names)
+            for file in (islice(entries_in(path), MAX_FILES) if path.is_dir() else [path])
+        ]
+    except OSError:
+        return []

@@ -12,13 +12,16 @@ from PySide6.QtWidgets import QFileDialog, QPlainTextEdit, QSplitter, QWidget
 from raftviz.imports.log_facts import FACTS, role_in
 from raftviz.imports.log_file import possible_patterns, read_log, some_lines
 from raftviz.imports.log_pattern import LogPattern, SlowPatternError, read_pattern, shipped_patterns
-from raftviz.imports.log_report import names_text
+from raftviz.imports.log_source import LogSource
 from raftviz.imports.pattern_draft import draft_pattern, expression_for, recognized_parts
+from raftviz.imports.source_names import inputs_title
+from raftviz.imports.source_search import SourceSearch
 from raftviz.raft.plurals import counted
 from raftviz.resources import asset_path
 from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.text_file import decode_text
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_copy import InputName
 from raftviz.system.text_rules import for_display
 from raftviz.ui.common.fonts import CODE_POINTS, mono_font
 from raftviz.ui.common.theme import LIGHT, THEMES
@@ -72,9 +75,9 @@ class ImportDialog(Dialog):
         self,
         context: AppContext,
         folder: str,
-        names: Sequence[str],
-        texts: dict[tuple[str, ...], str],
-        open_logs: Callable[[Sequence[str], LogPattern], object],
+        names: Sequence[InputName],
+        texts: dict[tuple[InputName, ...], str],
+        open_logs: Callable[[Sequence[InputName], LogPattern], object],
     ) -> None:
         """Create the dialog. ``texts`` contains the text of the last pattern for each choice of files."""
         super().__init__("Import a log", context.window, width=1180, height=660)
@@ -84,7 +87,8 @@ class ImportDialog(Dialog):
         self._colors = {
             fact: theme.term(number) for number, facts in enumerate(_COLORED, 1) for fact in facts
         }
-        self.names: tuple[str, ...] = ()
+        self.names: tuple[InputName, ...] = ()
+        self._sources: list[LogSource] = []
         self.pattern: LogPattern | None = None
         """The pattern in the editor, or None if it has a mistake."""
         self._shown = 0
@@ -96,6 +100,7 @@ class ImportDialog(Dialog):
         self._counting = BackgroundSteps(
             self, context.session.clock, self._finish_count, _ERRORS, self._show_count
         )
+        self._searching = BackgroundSteps(self, context.session.clock, self._finish_search, _ERRORS)
         self._typing = QTimer(self, singleShot=True, interval=_TYPING_MS)
         self._typing.timeout.connect(self.check)
         self._create_widgets()
@@ -163,17 +168,25 @@ class ImportDialog(Dialog):
         dialog.filesSelected.connect(self.choose)
         dialog.open()
 
-    def choose(self, names: Sequence[str]) -> None:
-        """Show the first lines of these files, with the pattern that fits them best."""
+    def choose(self, names: Sequence[InputName]) -> None:
+        """Show the first lines of these files, folders or archives, with the pattern that fits them best."""
         self._keep_text()
-        try:
-            lines = some_lines(Path(names[0]), 0, _AT_ONCE)
-            patterns = possible_patterns(Path(names[0]))
-        except (ScriptError, OSError) as error:
-            self._show_fault(str(error))
-            return
-        self.names = tuple(names)
-        self.files.setText(names_text([Path(name).name for name in names]))
+        self._searching.begin_now(self._search(names))
+
+    def _finish_search(self, error: Exception | None) -> None:
+        if error is not None:
+            self._show_fault(fault_text(error))
+
+    def _search(self, names: Sequence[InputName]) -> Generator[None, None, None]:
+        search = SourceSearch(names)
+        yield from search.working()
+        if not search.places:
+            raise (search.skipped or [ScriptError(f"no log was found in {inputs_title(names)}")])[0]
+        sources = sorted(search.places, key=lambda source: ".log" not in source.name)
+        lines = some_lines(sources[0], 0, _AT_ONCE)
+        patterns = possible_patterns(sources[0])
+        self.names, self._sources = tuple(names), sources
+        self.files.setText(inputs_title(names))
         counts = {one.name: sum(1 for _ in one.facts_in(lines)) for one in patterns}
         best = max(counts, key=counts.__getitem__)
         self.kinds.setCurrentIndex(self.kinds.findData(best if counts[best] else ""))
@@ -191,7 +204,7 @@ class ImportDialog(Dialog):
             file = asset_path("log-patterns") / f"{name}.toml"
             self._set_text(file.read_text(encoding="utf-8"))
         elif self.names:
-            lines = some_lines(Path(self.names[0]), 0, _AT_ONCE)
+            lines = some_lines(self._sources[0], 0, _AT_ONCE)
             self._set_text(draft_pattern([line.decode("utf-8", "replace") for line in lines]))
 
     def _set_text(self, text: str) -> None:
@@ -241,9 +254,9 @@ class ImportDialog(Dialog):
         self._lines = self._recognized = 0
         self._facts.clear()
         self._unknown_roles.clear()
-        for name in self.names:
+        for source in self._sources:
             lines, recognized, seen = self._lines, self._recognized, 0
-            for file in read_log(Path(name), pattern):
+            for file in read_log(source, pattern):
                 self._lines = lines + file.line_count
                 self._recognized = recognized + file.recognized
                 for one in file.observations.chosen(seen):
@@ -291,7 +304,7 @@ class ImportDialog(Dialog):
     def _add_lines(self, count: int) -> None:
         if not self.names or self.pattern is None:
             return
-        lines = some_lines(Path(self.names[0]), self._shown, count)
+        lines = some_lines(self._sources[0], self._shown, count)
         cursor = QTextCursor(self.lines.document())
         cursor.beginEditBlock()
         for line in lines:

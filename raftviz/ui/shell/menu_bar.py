@@ -11,7 +11,7 @@ from raftviz.ui.session.app_context import AppContext
 
 ENTRIES = {
     "File": (
-        ("new", "new-live", "open", "recent", "import-log"),
+        ("new", "new-live", "open", "recent", "open-folder", "import-log"),
         ("save", "save-as"),
         ("share", "export", "export-animation", "picture"),
         ("quit",),

@@ -13,7 +13,7 @@ from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.ui.log_report.panel import TOO_LONG, LogReportView
 from raftviz.ui.widgets.row_list import ROW
-from tests.imports.sample_logs import write_etcd_logs
+from tests.imports.sample_logs import etcd_lines, write_etcd_logs
 from tests.ui.user import Person, SharedWindow
 
 
@@ -113,6 +113,18 @@ def test_a_compressed_log_is_opened(person: Person, tmp_path: Path) -> None:
     packed.write_bytes(gzip.compress(path.read_bytes()))
     assert person.drop(packed)
     assert row_with(person, "n1 became the leader")
+
+
+def test_a_dropped_folder_is_opened(person: Person, tmp_path: Path) -> None:
+    write_etcd_logs(tmp_path)
+    assert person.drop(tmp_path)
+    assert len(person.session.moment.state.hosts) == 3
+
+
+def test_pasted_lines_are_opened(person: Person) -> None:
+    QApplication.clipboard().setText(etcd_lines("n1"))
+    person.press("Ctrl+V")
+    assert person.window.cluster_logs.report_of(person.session)
 
 
 class TestFollowing:

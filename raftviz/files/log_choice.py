@@ -1,0 +1,130 @@
+"""Choose the logs of a cluster among the files that the user has named, and say why others are skipped."""
+
+from collections.abc import Generator, Sequence
+
+from raftviz.files.document_kind import is_own_document
+from raftviz.imports.log_file import LogFile, UnknownLogError, find_pattern
+from raftviz.imports.log_pattern import LogPattern, shipped_patterns
+from raftviz.imports.log_source import DAMAGED_FILE, DamageError, LogSource
+from raftviz.imports.source_names import inputs_title, set_stems, some_names
+from raftviz.imports.source_search import SourceSearch
+from raftviz.scenario.errors import ScriptError
+from raftviz.system.input_copy import InputName
+
+CUT_FILE = "The end of {} is missing. The report uses only the lines before it."
+SKIPPED_FILE = "A file was skipped: {}."
+QUIET_FILES = "Skipped, because no line about Raft was recognized: {}."
+OTHER_PROGRAMS = "{} is a log of {}, but {} is a log of {}. Open only the logs of one cluster"
+
+_MOST_REASONS = 5
+
+_VAGUE = ("lab", "shiviz")
+"""These patterns also fit some texts that are not logs."""
+
+
+class UnknownLogsError(ScriptError):
+    """No pattern recognizes a line of any file."""
+
+
+class LogChoice:
+    """Decides which files are logs of a cluster. All methods raise ScriptError if none is left."""
+
+    def __init__(self, names: Sequence[InputName], pattern: LogPattern | None) -> None:
+        self._names, self._pattern = names, pattern
+        self._search = SourceSearch(names)
+        self._quiet: list[LogSource] = []
+
+    def patterns(self) -> Generator[None, None, dict[LogSource, LogPattern]]:
+        """Return the files that are worth reading, with their patterns. Also raises OSError."""
+        yield from self._search.working()
+        found: dict[LogSource, LogPattern] = {}
+        for source in self._search.places:
+            try:
+                if len(self._search.places) > 1 and _is_own(source):
+                    self._quiet.append(source)
+                else:
+                    found[source] = self._pattern or (yield from find_pattern(source))
+            except UnknownLogError:
+                self._quiet.append(source)
+            except DamageError as error:
+                self._search.skipped.append(error)
+        if sure := {source: one for source, one in found.items() if one.name not in _VAGUE}:
+            self._quiet += [source for source in found if source not in sure]
+            found = sure
+        if not found:
+            raise self._no_log()
+        first, pattern = next(iter(found.items()))
+        for source, other in found.items():
+            if other.name != pattern.name:
+                raise ScriptError(
+                    OTHER_PROGRAMS.format(source.name, other.title, first.name, pattern.title)
+                )
+        return found
+
+    def useful(self, files: Sequence[LogFile]) -> list[LogFile]:
+        """Return the files in which lines were recognized."""
+        self._quiet += [file.source for file in files if not file.recognized]
+        files = [file for file in files if file.recognized]
+        if not files:
+            raise self._no_log()
+        set_stems({file.source: self._search.places[file.source] for file in files})
+        return files
+
+    def notes(self) -> list[str]:
+        """Return sentences about the files that were skipped, or whose end is missing."""
+        notes = [CUT_FILE.format(name) for name in self._cut()]
+        reasons = self._reasons()
+        notes += [SKIPPED_FILE.format(reason) for reason in reasons[:_MOST_REASONS]]
+        if len(reasons) > _MOST_REASONS:
+            notes.append(
+                f"In all, {len(reasons):,} files were skipped because they cannot be read."
+            )
+        if self._quiet:
+            notes.append(QUIET_FILES.format(some_names([one.name for one in self._quiet])))
+        return notes
+
+    def _cut(self) -> list[str]:
+        return [*self._search.cut, *(one.name for one in self._search.places if one.is_cut)]
+
+    def _reasons(self) -> list[str]:
+        """Return why files cannot be read. Damaged files come first, because they can be logs."""
+        skipped = self._search.skipped
+        return [
+            str(one)
+            for one in sorted(skipped, key=lambda one: (not isinstance(one, DamageError), str(one)))
+        ]
+
+    def _no_log(self) -> ScriptError:
+        damaged = [one for one in self._search.skipped if isinstance(one, DamageError)]
+        if damaged:
+            return damaged[0]
+        if cut := self._cut():
+            return ScriptError(DAMAGED_FILE.format(cut[0], "it ends before any line about Raft"))
+        if self._quiet:
+            return UnknownLogsError(self._unknown_text())
+        reasons = self._reasons()
+        if len(reasons) == 1:
+            return ScriptError(reasons[0])
+        example = f". For example, {reasons[0]}" if reasons else ""
+        return ScriptError(f"no log was found in {inputs_title(self._names)}{example}")
+
+    def _unknown_text(self) -> str:
+        names = some_names([one.name for one in self._quiet])
+        start = f"{names} {'contains' if len(self._quiet) == 1 else 'contain'} no line"
+        if self._pattern is not None:
+            return (
+                f"{start} that the pattern “{self._pattern.title}” recognizes. In the window, File › Import "
+                "a log… shows the lines while you change the pattern"
+            )
+        known = "; ".join(one.title for one in shipped_patterns())
+        return (
+            f"{start} about Raft that raftviz recognizes. It knows these logs: {known}. For another "
+            "program, describe its lines in a pattern: use the option --pattern, or File › Import a log… "
+            "in the window"
+        )
+
+
+def _is_own(source: LogSource) -> bool:
+    """Return whether a file is from raftviz. Recordings and pages quote the lines of logs."""
+    with source.open() as file:
+        return is_own_document(file.read(1 << 12))
