@@ -6,7 +6,7 @@ from raftviz.checks.checker import Checker
 from raftviz.files.log_choice import LogChoice, UnknownLogsError
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.imports.cluster_log import ClusterLog
-from raftviz.imports.log_file import LogFile
+from raftviz.imports.log_file import LogFile, align_days
 from raftviz.imports.log_pattern import LogPattern
 from raftviz.imports.log_reader import read_logs
 from raftviz.imports.log_recording import recording_of
@@ -82,6 +82,7 @@ class LogOpening:
                 yield
         except StopIteration as end:
             files = choice.useful(end.value)
+            align_days(files)
             self.notes = choice.notes()
             return files
         finally:

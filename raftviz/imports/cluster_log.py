@@ -50,9 +50,9 @@ class ClusterLog:
         self.offsets_us = clock_offsets(votes, len(self.files), self.precision_us)
         names = self._names
         for at, (file, offset) in enumerate(zip(self.files, self.offsets_us, strict=True)):
-            if any(writer_key(file, writer) in names.writers for writer in file.alive):
-                for writer, times in file.alive.items():
-                    self._alive[names.of(writer_key(file, writer))].append((times, offset))
+            if any(writer_key(file, one.name) in names.writers for one, _ in file.alive):
+                for (writer, _), (times, _) in file.alive.items():
+                    self._alive[names.of(writer_key(file, writer.name))].append((times, offset))
             else:
                 own: dict[int, array[int]] = defaultdict(lambda: array("q"))
                 for one in self._sights_in(at):
@@ -79,10 +79,15 @@ class ClusterLog:
 
     def _sights_in(self, file: int, keys: frozenset[str] | None = None) -> Iterator[Sight]:
         log, names, offset_us = self.files[file], self._names, self.offsets_us[file]
-        for one in log.observations.chosen(0, keys):
+        for one in log.observations.chosen(None, keys):
             if server := names.about(one, log):
                 yield Sight(
-                    one.time_us - offset_us, server, file, one.line, _facts(one.facts, names)
+                    one.time_us - offset_us,
+                    server,
+                    file,
+                    one.line,
+                    _facts(one.facts, names),
+                    one.is_timed,
                 )
 
     def next_line_after(self, server: int, time_us: int) -> int | None:
@@ -142,8 +147,8 @@ def _check_servers(files: Sequence[LogFile], names: ServerNames) -> None:
     """Raise ScriptError if two files contain the same time of the same server."""
     seen: dict[int, list[tuple[int, int, LogFile]]] = defaultdict(list)
     for file in files:
-        for writer, times in file.alive.items():
-            key = writer_key(file, writer)
+        for (writer, _), (times, _) in file.alive.items():
+            key = writer_key(file, writer.name)
             if key not in names.writers or not times:
                 continue
             server, first, last = names.of(key), min(times), max(times)

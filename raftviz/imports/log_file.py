@@ -1,51 +1,49 @@
-"""Read a log file line by line: remove prefixes of other programs, and apply a pattern."""
+"""Read a log file with a pattern, and find the pattern that fits a file."""
 
-import re
 from array import array
-from collections.abc import Generator, Iterator, Sequence
-from itertools import islice
-from typing import IO
+from collections.abc import Generator, Iterable, Iterator, Sequence
+from itertools import chain, islice
+from typing import IO, NamedTuple
 
 import attrs
 
-from raftviz.imports.log_pattern import LogPattern, SlowPatternError, read_time, shipped_patterns
+from raftviz.imports.line_matching import ReadLine, facts_of, plain_text, read_lines
+from raftviz.imports.line_order import CLOCK_WENT_BACK, LineOrder
+from raftviz.imports.line_times import TIMED, LineTimes, in_year
+from raftviz.imports.log_blocks import LONGEST_LINE, blocks_of
+from raftviz.imports.log_lines import LogLines
+from raftviz.imports.log_pattern import LogPattern, SlowPatternError, shipped_patterns
 from raftviz.imports.log_source import LogSource
-from raftviz.imports.observations import Observations
-from raftviz.imports.shiviz_log import shiviz_events
+from raftviz.imports.log_times import DAY_US, TimeKind, day_of
+from raftviz.imports.observations import Observations, Writer
+from raftviz.imports.required_texts import texts_of
+from raftviz.imports.shiviz_log import is_shiviz
 from raftviz.scenario.errors import ScriptError
-from raftviz.sim.units import US_PER_S
 
-_COLORS = re.compile(rb"\x1b\[[\d;]*m")
+NO_TIMES = "raftviz cannot read the times in {file}. So it knows only the order of its lines, and no durations."
 
-_PREFIXES = tuple(
-    re.compile(prefix, re.VERBOSE)
-    for prefix in (
-        # docker compose logs
-        rb"(?P<writer>[\w.-]+)\ +\|\ (?:(?P<time>\d{4}-\d\d-\d\dT\S+Z)\ )?",
-        # kubectl logs --prefix
-        rb"\[pod/(?P<writer>[^/\]]+)/[^\]]+\]\ (?:(?P<time>\d{4}-\d\d-\d\dT\S+Z)\ )?",
-        # journalctl, syslog
-        rb"""(?:<\d+>)?(?P<time>[A-Z][a-z]{2}\ [\d\ ]\d\ \d\d:\d\d:\d\d(?:\.\d+)?|\d{4}-\d\d-\d\dT[\d:.]+[+-]\d\d:?\d\d)
-        \ (?P<writer>[\w.-]+)\ [\w./@-]+(?:\[\d+\])?:\ """,
-        # syslog (RFC 5424)
-        rb"<\d+>1\ (?P<time>\S+)\ (?P<writer>\S+)\ \S+\ \S+\ \S+\ (?:-|\[.*?\])\ ",
-    )
+SOME_TIMES = "raftviz cannot use the time of line {line} in {file}. Lines about Raft without a usable time: {count:,}."
+
+LONG_LINES = f"raftviz skips lines with more than {LONGEST_LINE:,} bytes. In {{file}}, the first one is line {{line}}."
+
+HIDDEN_LINES = (
+    "journalctl wrote “blob data” instead of line {line} of {file}. Run it again with --all."
 )
-"""What other programs write before each line of a log."""
-
-_SAMPLE = 1 << 16
-"""The number of bytes that show which prefix the lines of a log have."""
 
 _ENOUGH = 50
 """After this number of recognized lines, it is clear which pattern fits a file."""
 
-_CLOCK = re.compile(rb"\d\d:\d\d:\d\d([.,]\d)?")
-"""A time of day. Some programs write it without a fraction of a second."""
+_FAR_ENOUGH = 4_000_000
+"""After this number of bytes, a few recognized lines also make it clear."""
 
-_AT_A_TIME = 2_000
-"""The number of lines that are searched together, which is faster than one by one."""
+_MOST_QUOTED = 4_000_000
+"""The number of bytes of recognized lines that are kept, so that most logs are read only once."""
 
-_FEW = 10
+_MOST_WRITERS = 1_000
+"""Other lines than those about Raft do not add more writers than this."""
+
+_MOST_SIGNS = 100_000
+"""After this number of other lines with a time, only a sample of them counts as signs of life."""
 
 
 class UnknownLogError(ScriptError):
@@ -55,6 +53,13 @@ class UnknownLogError(ScriptError):
         super().__init__(f"{name} contains no line about Raft that raftviz recognizes")
 
 
+class SignsOfLife(NamedTuple):
+    """The known times at which a writer wrote lines, in ascending order, and the numbers of these lines."""
+
+    times_us: "array[int]"
+    lines: "array[int]"
+
+
 @attrs.define
 class LogFile:
     """The relevant lines of a log file."""
@@ -62,24 +67,30 @@ class LogFile:
     source: LogSource
     pattern: LogPattern
     observations: Observations = attrs.Factory(Observations)
-    alive: "dict[str, array[int]]" = attrs.Factory(dict)
-    """For each writer, the times in µs at which it wrote lines."""
+    alive: dict[tuple[Writer, int], SignsOfLife] = attrs.Factory(dict)
+    """For each writer and section. In a large file, these are only a sample of the lines."""
+    boundaries: frozenset[int] = frozenset()
+    """The sections that begin with a line that announces another test or cluster."""
+    time_kind: TimeKind = "none"
+    precision_us: int = 0
+    """How much later than its time a line can have been written."""
+    utc_offset_us: int | None = None
+    """The zone of the first line, if the log shows it. Then the times are in UTC."""
+    is_reversed: bool = False
+    """Whether the newest line is first."""
+    notes: list[str] = attrs.Factory(list)
+    """Sentences about what could not be read, or had to be corrected."""
+    quotes: dict[int, bytes] = attrs.Factory(dict)
+    """The first recognized lines, by their numbers."""
     line_count: int = 0
     recognized: int = 0
-    in_seconds: int = 0
-    """The number of recognized lines whose time has no fraction of a second."""
     size: int = 0
-    """The number of bytes that have been read. For a growing file, reading continues there."""
-
-    @property
-    def precision_us(self) -> int:
-        """How much later than its time a line can have been written."""
-        return US_PER_S if 2 * self.in_seconds > self.recognized else 0
+    """The number of bytes that have been read."""
 
     @property
     def span_us(self) -> tuple[int, int]:
         """The times of the first and of the last line."""
-        ends = [end for times in self.alive.values() for end in (times[0], times[-1])]
+        ends = [end for times, _ in self.alive.values() for end in (times[0], times[-1])]
         return min(ends, default=0), max(ends, default=0)
 
     def error(self, message: str, line: int = 0) -> ScriptError:
@@ -87,69 +98,34 @@ class LogFile:
         return ScriptError(f"{self.source.name}{f', line {line}' if line else ''}: {message}")
 
 
-def prefix_of(sample: bytes) -> re.Pattern[bytes] | None:
-    """Return the prefix that most lines of a log have, or None."""
-    lines = [line for line in _COLORS.sub(b"", sample).splitlines() if line.strip()]
-    for prefix in _PREFIXES:
-        if 2 * sum(prefix.match(line) is not None for line in lines) > len(lines):
-            return prefix
-    return None
+def align_days(files: Sequence[LogFile]) -> None:
+    """Move logs without a date or a year to the day or year of the others.
 
-
-_Line = tuple[str, bytes, bytes]
-"""The writer of a line, the time in its prefix, and its text."""
-
-
-def _lines(log: IO[bytes]) -> Iterator[_Line]:
-    """Yield the lines of a log without the prefixes of other programs."""
-    sample = log.read(_SAMPLE)
-    log.seek(0)
-    return _events(log) if is_shiviz(sample) else _plain_lines(log, prefix_of(sample))
-
-
-def is_shiviz(sample: bytes) -> bool:
-    """Return whether a log is one for ShiViz, according to its beginning."""
-    try:
-        return next(shiviz_events(sample.decode("utf-8", "replace")), None) is not None
-    except TimeoutError:
-        return False
-
-
-def _events(log: IO[bytes]) -> Iterator[_Line]:
-    """Yield the texts of the events in a log for ShiViz. The other lines are empty."""
-    line = 1
-    try:
-        for event in shiviz_events(log.read().decode("utf-8", "replace")):
-            time = f"{event.time_us / US_PER_S}".encode()
-            while line < event.line:
-                yield event.host, time, b""
-                line += 1
-            yield event.host, time, event.text.encode()
-            line += 1
-    except TimeoutError:
-        raise ScriptError(
-            "the expression in the first line of this log for ShiViz needs too long. Simplify it."
-        ) from None
-
-
-def _plain_lines(log: IO[bytes], prefix: re.Pattern[bytes] | None) -> Iterator[_Line]:
-    writer, time, writers = "", b"", {b"": ""}
-    for line in log:
-        if b"\x1b" in line:
-            line = _COLORS.sub(b"", line)  # noqa: PLW2901 - the rest needs only the plain text
-        if prefix is not None and (found := prefix.match(line)):
-            name, time = found["writer"], found["time"] or b""
-            if name not in writers:
-                writers[name] = name.decode("utf-8", "replace")
-            writer = writers[name]
-            line = line[found.end() :]  # noqa: PLW2901
-        yield writer, time, line
+    For example, one log can begin before midnight and another one after it.
+    """
+    kinds = ("date", "day without year", "time of day")
+    timed = [file for file in files if file.alive and file.time_kind in kinds]
+    timed.sort(key=lambda file: (kinds.index(file.time_kind), file.span_us[0] - file.span_us[1]))
+    for file in timed[1:]:
+        if file.time_kind == "date":
+            continue
+        apart_us = (sum(timed[0].span_us) - sum(file.span_us)) // 2
+        if file.time_kind == "time of day":
+            shift_us = round(apart_us / DAY_US) * DAY_US
+        else:
+            day = day_of(file.span_us[0])
+            year = day.year + round(apart_us / (365.25 * DAY_US))
+            shift_us = in_year(file.span_us[0], year) - file.span_us[0]
+        if shift_us:
+            file.observations.shift(shift_us)
+            for times, _ in file.alive.values():
+                times[:] = array("q", (one + shift_us for one in times))
 
 
 def possible_patterns(source: LogSource) -> list[LogPattern]:
     """Return the shipped patterns that can fit a log. The one for ShiViz would recognize all lines."""
     with source.open() as log:
-        has_events = is_shiviz(log.read(_SAMPLE))
+        has_events = any(is_shiviz(block.data) for block in islice(blocks_of(log), 1))
     return [one for one in shipped_patterns() if (one.name == "shiviz") == has_events]
 
 
@@ -161,13 +137,15 @@ def find_pattern(source: LogSource) -> Generator[None, None, LogPattern]:
     """
     patterns = possible_patterns(source)
     counts = dict.fromkeys((pattern.name for pattern in patterns), 0)
+    # A pattern without texts fits most lines of its logs, so the sample is enough for it.
+    texts = {text for pattern in patterns for text in texts_of(pattern) if len(text) > 3}
     with source.open() as log:
-        lines = _lines(log)
-        while max(counts.values()) < _ENOUGH and (batch := list(islice(lines, _ENOUGH))):
+        lines = LogLines(log, texts, at_a_time=_ENOUGH)
+        for batch in lines:
             for pattern in patterns:
-                counts[pattern.name] += sum(
-                    1 for _ in pattern.facts_in([line for *_, line in batch])
-                )
+                counts[pattern.name] += len(facts_of(batch, pattern))
+            if max(counts.values()) >= (_ENOUGH if lines.size < _FAR_ENOUGH else 3):
+                break
             yield
     best = max(patterns, key=lambda pattern: counts[pattern.name])
     if not counts[best.name]:
@@ -176,17 +154,31 @@ def find_pattern(source: LogSource) -> Generator[None, None, LogPattern]:
 
 
 def read_log(source: LogSource, pattern: LogPattern) -> Iterator[LogFile]:
-    """Read a log. Regularly yield the part that has been read so far, to show the progress."""
-    found = LogFile(source, pattern)
+    """Read a log. Regularly yield the part that has been read so far. Its times are known only at the end."""
+    file = LogFile(source, pattern)
+    reader = _LineReader(file)
     with source.open() as log:
-        lines = _lines(log)
-        reader = _LineReader(found)
-        # Expressions of users can be slow. So search only a few lines before the window can respond again.
-        count = _AT_A_TIME if pattern.limit_s is None else _FEW
-        while batch := list(islice(lines, count)):
-            reader.read(batch)
-            yield found
-    yield found
+        lines = _lines_for(log, pattern)
+        for batch in lines:
+            try:
+                reader.add(read_lines(batch, pattern))
+            except SlowPatternError as error:
+                message = f"the expression “{error}” needs too long for this line. Simplify it."
+                raise file.error(message, error.at) from error
+            file.line_count, file.size = lines.line_count, lines.size
+            yield file
+    file.line_count = lines.line_count
+    for _ in reader.finish(has_times=not lines.is_shiviz):
+        yield file
+    if lines.first_too_long:
+        reader.note(LONG_LINES, line=lines.first_too_long)
+    yield file
+
+
+def _lines_for(log: IO[bytes], pattern: LogPattern) -> LogLines:
+    # Expressions of users can be slow. So match only a few lines before the window can respond again.
+    at_a_time = 500 if pattern.limit_s is None else 10
+    return LogLines(log, texts_of(pattern), at_a_time=at_a_time)
 
 
 class _LineReader:
@@ -194,69 +186,98 @@ class _LineReader:
 
     def __init__(self, file: LogFile) -> None:
         self._file = file
-        self._last_us = 0
-        self._untimed = 0
-        """The number of the last observations whose time is not known yet."""
+        self._rows = LineTimes()
+        self._rows_of_observations = array("Q")
+        self._others = self._quoted = 0
+        self._first_hidden = 0
 
-    def read(self, batch: Sequence[_Line]) -> None:
-        """Read lines. Each one has the name and the time in its prefix, and its text."""
-        file = self._file
-        texts = [text for _, _, text in batch]
-        try:
-            told = dict(file.pattern.facts_in(texts))
-            times = file.pattern.times_us(texts)
-        except SlowPatternError as error:
-            message = f"the expression “{error}” needs too long for this line. Simplify it."
-            raise file.error(message, file.line_count + error.at + 1) from error
-        for at, (writer, outer, _) in enumerate(batch):
-            number, now = file.line_count + at + 1, times[at]
-            if now is None:
-                now = read_time(outer) if outer else number if file.pattern.time is None else None
-            if now is not None:
-                if now % US_PER_S == 0 and (clock := _CLOCK.search(texts[at])) and not clock[1]:
-                    file.in_seconds += at in told
-                    if now < self._last_us < now + US_PER_S:  # the line before was more precise
-                        now = self._last_us
-                self._note_time(writer, now)
-            for facts in told.get(at, ()):
-                file.observations.add(self._last_us, number, writer, facts)
-                self._untimed += now is None
-        file.recognized += len(told)
-        file.line_count += len(batch)
-        file.size += sum(map(len, texts))
+    def add(self, lines: Iterable[ReadLine]) -> None:
+        """Add the next lines."""
+        file, rows = self._file, self._rows
+        for number, writer, own, outer, text, told in lines:
+            if told:
+                row = rows.add(number, writer, own, outer, told[0])
+                file.recognized += 1
+                if self._quoted < _MOST_QUOTED:
+                    file.quotes[number] = text
+                    self._quoted += len(text)
+                for facts in told:
+                    file.observations.add(number, writer, facts)
+                    self._rows_of_observations.append(row)
+            elif text.endswith(b"B blob data]"):
+                self._first_hidden = self._first_hidden or number
+            elif (own or outer) and self._is_sign_of_life(writer):
+                rows.add(number, writer, own, outer, None)
 
-    def _note_time(self, writer: str, now: int) -> None:
-        if self._untimed:
-            # Programs write their first lines without a time. These lines belong to the next ones.
-            self._file.observations.set_last_times(self._untimed, now)
-            self._untimed = 0
-        self._last_us = now
-        alive = self._file.alive.get(writer)
-        if alive is None:
-            alive = self._file.alive[writer] = array("q")
-        if not alive or now - alive[-1] >= _MOMENT_US:
-            alive.append(now)
+    def _is_sign_of_life(self, writer: Writer) -> bool:
+        self._others += 1
+        known = self._rows.writer_numbers
+        if writer not in known:
+            return len(known) < _MOST_WRITERS
+        return self._others % (1 + self._others // _MOST_SIGNS) ** 2 == 0
 
+    def note(self, form: str, **values: float) -> None:
+        """Add a sentence about the file."""
+        self._file.notes.append(form.format(file=self._file.source.name, **values))
 
-_MOMENT_US = 1_000
-"""The time between two lines that counts as the same moment."""
+    def finish(self, *, has_times: bool) -> Iterator[None]:
+        """Set the times, in steps. Without ``has_times``, the times show only the order."""
+        file, rows, order = self._file, self._rows, LineOrder(self._rows)
+        if has_times:
+            yield from order.working()
+        file.observations.set_times(
+            (
+                (rows.times_us[row], bool(rows.flags[row] & TIMED), order.sections[row])
+                for row in self._rows_of_observations
+            ),
+            is_reversed=order.is_reversed,
+        )
+        yield
+        self._find_signs_of_life(order)
+        file.time_kind, file.precision_us = rows.kind, rows.precision_us
+        file.utc_offset_us, file.is_reversed = rows.utc_offset_us, order.is_reversed
+        file.boundaries = frozenset(order.boundaries)
+        for form, values in order.notes.items():
+            self.note(form, **values)
+        untimed = rows.untimed_states()
+        if file.recognized and not file.alive:
+            self.note(NO_TIMES)
+        elif untimed and CLOCK_WENT_BACK not in order.notes:
+            self.note(SOME_TIMES, count=len(untimed), line=untimed[0])
+        if self._first_hidden:
+            self.note(HIDDEN_LINES, line=self._first_hidden)
+
+    def _find_signs_of_life(self, order: LineOrder) -> None:
+        rows, writers = self._rows, list(self._rows.writer_numbers)
+        for row in range(len(rows))[:: -1 if order.is_reversed else 1]:
+            if rows.flags[row] & TIMED:
+                key, now = (writers[rows.writers[row]], order.sections[row]), rows.times_us[row]
+                if key not in self._file.alive:
+                    self._file.alive[key] = SignsOfLife(array("q"), array("Q"))
+                times, lines = self._file.alive[key]
+                if not times or now > times[-1]:
+                    times.append(now)
+                    lines.append(rows.lines[row])
 
 
 def quoted_lines(file: LogFile) -> dict[int, str]:
     """Return the text of all lines that the pattern recognized, by their numbers.
 
-    They are read again, because the text of a large log would need too much memory.
+    If there are many, they are read again, because they would need too much memory.
     """
+    if len(file.quotes) == file.recognized:
+        return {line: text.decode("utf-8", "replace").strip() for line, text in file.quotes.items()}
     wanted = file.observations.numbers()
     with file.source.open() as log:
         return {
-            number: line.decode("utf-8", "replace").strip()
-            for number, (_, _, line) in enumerate(_lines(log), 1)
-            if number in wanted
+            line.number: line.text.decode("utf-8", "replace").strip()
+            for batch in _lines_for(log, file.pattern)
+            for line in read_lines([one for one in batch if one.number in wanted], file.pattern)
         }
 
 
 def some_lines(source: LogSource, first: int, count: int) -> list[bytes]:
-    """Return the text of some lines, without the prefixes of other programs. The first line is line 0."""
+    """Return the text of some lines, without the wrappers of other programs. The first line is line 0."""
     with source.open() as log:
-        return [line for _, _, line in islice(_lines(log), first, first + count)]
+        lines = chain.from_iterable(LogLines(log, {b""}, at_a_time=count or 1))
+        return [plain_text(line) + b"\n" for line in islice(lines, first, first + count)]

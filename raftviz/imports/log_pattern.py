@@ -9,8 +9,7 @@ import tomllib
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from datetime import UTC, datetime
-from functools import lru_cache, partial
+from functools import partial
 from itertools import accumulate, groupby
 from operator import itemgetter
 from pathlib import Path
@@ -29,6 +28,7 @@ from raftviz.imports.fact_values import (
     short_error,
 )
 from raftviz.imports.log_facts import CONSTANTS, FACTS, IDENTITY, NUMBERS, SERVERS
+from raftviz.imports.log_times import Stamp, read_time
 from raftviz.resources import asset_path
 from raftviz.scenario.errors import ScriptError, did_you_mean
 from raftviz.scenario.text_file import decode_text
@@ -171,63 +171,19 @@ class LogPattern:
                 place = everything.find(part, ends[at])
         return iter(sorted(found.items(), key=itemgetter(0)))
 
-    def times_us(self, lines: Sequence[bytes]) -> list[int | None]:
-        """Return the times in lines in µs. If a line contains no time, it is None. Raises SlowPatternError."""
+    def time_in(self, line: bytes) -> Stamp | None:
+        """Return the time in a line, or None. Raises SlowPatternError."""
         if self.time is None:
-            return [None] * len(lines)
-        search, limit_s, unit_us = self.time.search, self.limit_s, self.unit_us
-        times: list[int | None] = []
+            return None
         try:
-            for line in lines:
-                found = search(line, 0, _HEAD, timeout=limit_s)
-                times.append(read_time(found["time"], unit_us) if found and found["time"] else None)
+            found = self.time.search(line, 0, _HEAD, timeout=self.limit_s)
         except TimeoutError:
-            raise SlowPatternError(self.time.pattern.decode(), len(times)) from None
-        return times
+            raise SlowPatternError(self.time.pattern.decode()) from None
+        return read_time(found["time"], self.unit_us) if found and found["time"] else None
 
 
 _HEAD = 400
 """The time is in this number of bytes at the beginning of a line."""
-
-_MINUTE = re.compile(rb"\d{4}-\d\d-\d\d[T ]\d\d:\d\d:")
-
-
-@lru_cache(maxsize=1024)
-def _minute_us(start: bytes) -> int | None:
-    """Return the time of a minute such as ``2026-03-04T10:00:`` in UTC, or None for any other text.
-
-    The result is cached, because most lines share their minute with others. Raises ValueError.
-    """
-    if not _MINUTE.fullmatch(start):
-        return None
-    return int(datetime.fromisoformat(f"{start.decode()}00Z").timestamp()) * 1_000_000
-
-
-def read_time(text: bytes, unit_us: float = 1_000_000) -> int | None:
-    """Return a time in µs since 1970, or since the start if the log contains plain numbers.
-
-    Return None if the text is not a time.
-    """
-    try:
-        if text[-1:] == b"Z" and (base := _minute_us(text[:17])) is not None:
-            return base + round(float(text[17:-1]) * 1_000_000)
-        return round(float(text) * unit_us)
-    except ValueError:
-        pass
-    words = text.decode("ascii", "replace").replace("/", "-").replace(",", ".")
-    if words[2:3] == ":":  # only the time of day
-        words = f"1970-01-01T{words}"
-    try:
-        moment = datetime.fromisoformat(words)
-    except ValueError:
-        try:  # syslog: “Dec 24 09:49:22”, without a year
-            year = datetime.now(UTC).year
-            moment = datetime.strptime(f"{year} {words[:15]} +0000", "%Y %b %d %H:%M:%S %z")
-        except ValueError:
-            return None
-    if moment.tzinfo is None:
-        moment = moment.replace(tzinfo=UTC)
-    return int(moment.timestamp()) * 1_000_000 + moment.microsecond
 
 
 def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -> LogPattern:

@@ -1,7 +1,8 @@
 """What the lines of a log say. Large logs contain millions of such lines, so they are kept as packed bytes."""
 
 from array import array
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 import attrs
@@ -9,14 +10,38 @@ import attrs
 from raftviz.imports.log_facts import IDENTITY, SERVERS
 
 
+class Writer(NamedTuple):
+    """What the wrappers of a line say about the program that wrote it. Unknown parts are empty."""
+
+    file: str = ""
+    """The name of the file that grep or tail has read."""
+    host: str = ""
+    """The computer, pod or container."""
+    program: str = ""
+    pid: str = ""
+
+    @property
+    def name(self) -> str:
+        """The name that people would give the writer."""
+        return self.host or self.file
+
+
+NO_WRITER = Writer()
+
+
 @attrs.frozen
 class Observation:
-    """What a line of a log says. ``writer`` is the program that wrote the line, if a prefix names it."""
+    """What a line of a log says."""
 
     time_us: int
+    """This time always has the true order of the lines of one writer and section."""
     line: int
-    writer: str
+    writer: Writer
     facts: Mapping[str, str]
+    is_timed: bool = True
+    """Whether the time is known. If not, it is from a neighbor, and must not be shown."""
+    section: int = 0
+    """The part of the file. A part begins if another log or test begins."""
 
 
 @attrs.frozen
@@ -28,6 +53,7 @@ class Sight:
     file: int
     line: int
     facts: Mapping[str, Any]
+    is_timed: bool = True
 
 
 _IDENTITY = frozenset(IDENTITY)
@@ -38,11 +64,12 @@ _NAMES = (*IDENTITY, *SERVERS, "members", "cluster")
 class Names(NamedTuple):
     """The names of servers and of the cluster in a line. Most lines contain the same ones as others."""
 
-    writer: str
+    writer: Writer
     has_state: bool
     """Whether the line says more than names about its server."""
     told: tuple[str | None, ...]
     """The values of ``_NAMES``."""
+    section: int = 0
 
     @property
     def facts(self) -> Mapping[str, str]:
@@ -51,57 +78,91 @@ class Names(NamedTuple):
 
 
 class Observations:
-    """All observations of a log, in the order of time. They are unpacked while you iterate."""
+    """All observations of a log. They are unpacked while you iterate, in the order of time."""
 
     def __init__(self) -> None:
         self._times = array("q")
-        self._is_sorted = True
-        """Whether the lines have the order of time. In a common log of several servers, some are late."""
+        self._are_timed = bytearray()
+        self._sections = array("L")
         self._lines = array("Q")
         self._ends = array("Q")
         self._texts = bytearray()
-        """For each observation, the writer and all values. No line contains a line break."""
+        """For each observation, all values. No line contains a line break."""
         self._kinds = array("L")
         self._keys: dict[tuple[str, ...], int] = {}
         """All combinations of keys, with their numbers in ``_kinds``."""
+        self._named = array("L")
+        self._names: dict[Names, int] = {}
+        """All combinations of names without the section, with their numbers in ``_named``."""
+        self._is_reversed = False
+        self._by_time: Sequence[int] | None = None
         self.names: dict[Names, int] = {}
         """All combinations of names, with their first lines."""
 
     def __len__(self) -> int:
-        return len(self._times)
+        return len(self._lines)
 
     def __iter__(self) -> Iterator[Observation]:
         return self.chosen()
 
-    def chosen(self, first: int = 0, keys: frozenset[str] | None = None) -> Iterator[Observation]:
-        """Yield the observations from the number ``first`` on. With ``keys``: only those with such a fact."""
+    def chosen(
+        self, numbers: Iterable[int] | None = None, keys: frozenset[str] | None = None
+    ) -> Iterator[Observation]:
+        """Yield the observations with these numbers, or all. With ``keys``: only those with such a fact."""
         known = [one if keys is None or not keys.isdisjoint(one) else None for one in self._keys]
-        for at in range(first, len(self)) if self._is_sorted or first else self._in_order():
+        writers = [one.writer for one in self._names]
+        for at in (self._by_time or self.in_order()) if numbers is None else numbers:
             if (names := known[self._kinds[at]]) is not None:
                 text = self._texts[self._ends[at - 1] if at else 0 : self._ends[at]]
-                writer, *words = text.decode().split("\n")
-                facts = dict(zip(names, words, strict=True))
-                yield Observation(self._times[at], self._lines[at], writer, facts)
+                yield Observation(
+                    self._times[at],
+                    self._lines[at],
+                    writers[self._named[at]],
+                    dict(zip(names, text.decode().split("\n"), strict=False)),
+                    bool(self._are_timed[at]),
+                    self._sections[at],
+                )
 
-    def _in_order(self) -> Sequence[int]:
-        """Return the numbers of the observations in the order of time."""
-        return array("Q", sorted(range(len(self)), key=self._times.__getitem__))
+    def in_order(self) -> Sequence[int]:
+        """Return the numbers of all observations in the order in which their lines were written."""
+        numbers = range(len(self))
+        if not self._is_reversed:
+            return numbers
+        return array("Q", sorted(numbers, key=lambda at: -self._lines[at]))
 
-    def add(self, time_us: int, line: int, writer: str, facts: Mapping[str, str]) -> None:
-        """Add what a line says."""
-        self._is_sorted = self._is_sorted and not (self._times and time_us < self._times[-1])
+    def add(self, line: int, writer: Writer, facts: Mapping[str, str]) -> None:
+        """Add what a line says. Its time is unknown until ``set_times``."""
         self._kinds.append(self._keys.setdefault(tuple(facts), len(self._keys)))
-        self._texts += "\n".join((writer, *facts.values())).encode()
-        self._times.append(time_us)
-        self._lines.append(line)
+        self._texts += "\n".join(facts.values()).encode()
         self._ends.append(len(self._texts))
-        has_state = not facts.keys() <= _IDENTITY
-        self.names.setdefault(Names(writer, has_state, tuple(map(facts.get, _NAMES))), line)
+        self._lines.append(line)
+        self._times.append(0)
+        self._are_timed.append(0)
+        self._sections.append(0)
+        names = Names(writer, not facts.keys() <= _IDENTITY, tuple(map(facts.get, _NAMES)))
+        self._named.append(self._names.setdefault(names, len(self._names)))
 
-    def set_last_times(self, count: int, time_us: int) -> None:
-        """Change the times of the last observations."""
-        for at in range(len(self) - count, len(self)):
-            self._times[at] = time_us
+    def set_times(self, times: Iterable[tuple[int, bool, int]], *, is_reversed: bool) -> None:
+        """Give each observation its time, whether this time is known, and its section."""
+        for at, told in enumerate(times):
+            self._times[at], self._are_timed[at], self._sections[at] = told
+        self._is_reversed = is_reversed
+        order, names = self.in_order(), list(self._names)
+        is_sorted = all(self._times[one] <= self._times[two] for one, two in pairwise(order))
+        self._by_time = (
+            order if is_sorted else array("Q", sorted(order, key=self._times.__getitem__))
+        )
+        first: dict[tuple[int, int], int] = {}
+        for at in order:
+            first.setdefault((self._named[at], self._sections[at]), self._lines[at])
+        self.names = {
+            names[number]._replace(section=section): line
+            for (number, section), line in first.items()
+        }
+
+    def shift(self, shift_us: int) -> None:
+        """Move all times."""
+        self._times = array("q", (one + shift_us for one in self._times))
 
     def span_us(self) -> Iterator[tuple[int, int]]:
         """Yield the first and the last time, if there is an observation."""

@@ -160,10 +160,8 @@ class Part(NamedTuple):
 def recognized_parts(pattern: LogPattern, line: bytes) -> list[Part]:
     """Return the parts of a line that a pattern recognizes. Raises SlowPatternError."""
     parts = []
-    # ``times_us`` limits the time of the expression.
-    found = (
-        pattern.time.search(line) if pattern.time and pattern.times_us([line]) != [None] else None
-    )
+    # ``time_in`` limits the time of the expression.
+    found = pattern.time.search(line) if pattern.time and pattern.time_in(line) else None
     if found is not None:
         start, end = (len(line[:at].decode("utf-8", "replace")) for at in found.span("time"))
         parts.append(Part(start, end, "time"))

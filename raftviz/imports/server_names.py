@@ -55,7 +55,7 @@ class ServerNames:
         for key in IDENTITY:
             if name := one.facts.get(key):
                 return self.of(name)
-        return self.of(writer_key(file, one.writer))
+        return self.of(writer_key(file, one.writer.name))
 
     def _find(self, name: str) -> str:
         parents = self._parents
@@ -77,7 +77,7 @@ class ServerNames:
         """Collect the names in a file. Return the programs that wrote lines about themselves."""
         about: dict[str, set[str]] = {}
         for one in file.observations.names:
-            writer, facts = writer_key(file, one.writer), one.facts
+            writer, facts = writer_key(file, one.writer.name), one.facts
             known = self._add_names(facts)
             states = about.setdefault(writer, set())
             if "server" not in facts:

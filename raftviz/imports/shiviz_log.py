@@ -19,6 +19,8 @@ _EVENT = r"^(?<host>\S+) (?<clock>\{.*\})\n(?<event>.*)"
 
 _GROUPS = {"host", "clock", "event"}
 
+_SAMPLE = 1 << 16
+
 
 class ShivizEvent(NamedTuple):
     """An event with the host to which it belongs. ``line`` is the line of its text."""
@@ -27,6 +29,15 @@ class ShivizEvent(NamedTuple):
     host: str
     time_us: int
     text: str
+
+
+def is_shiviz(start: bytes) -> bool:
+    """Return whether a log is one for ShiViz, according to its beginning."""
+    text = start[:_SAMPLE].replace(b"\r\n", b"\n").decode("utf-8", "replace")
+    try:
+        return next(shiviz_events(text), None) is not None
+    except TimeoutError:
+        return False
 
 
 def shiviz_events(text: str) -> Iterator[ShivizEvent]:

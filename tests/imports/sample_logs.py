@@ -2,10 +2,14 @@
 
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
+from functools import cache
 from pathlib import Path
 
 from raftviz.files.log_files import LogOpening
+from raftviz.imports.log_file import LogFile, read_log
+from raftviz.imports.log_pattern import LogPattern, shipped_patterns
 from raftviz.imports.log_report import LogReport
+from raftviz.imports.log_source import LogSource
 
 START = datetime(2026, 5, 6, 7, 8, 0, tzinfo=UTC)
 
@@ -82,3 +86,21 @@ def opened(*paths: Path) -> LogOpening:
     for _ in opening.working():
         pass
     return opening
+
+
+def read_text(folder: Path, text: str, pattern: LogPattern | str) -> LogFile:
+    """Read a text as a log, with a pattern or with the shipped pattern of this name."""
+    (folder / "x.log").write_bytes(text.encode())
+    return read_file(folder / "x.log", pattern)
+
+
+def read_file(path: Path, pattern: LogPattern | str) -> LogFile:
+    *_, file = read_log(
+        LogSource.of(path), _shipped()[pattern] if isinstance(pattern, str) else pattern
+    )
+    return file
+
+
+@cache
+def _shipped() -> dict[str, LogPattern]:
+    return {one.name: one for one in shipped_patterns()}

@@ -9,8 +9,9 @@ from pathlib import Path
 import pytest
 
 from raftviz.imports.log_file import read_log
-from raftviz.imports.log_pattern import read_time, shipped_patterns
+from raftviz.imports.log_pattern import shipped_patterns
 from raftviz.imports.log_source import LogSource
+from raftviz.imports.log_times import read_time
 from tests.imports.sample_logs import etcd_lines, report, write_etcd_logs
 from tests.work_counter import work_of
 

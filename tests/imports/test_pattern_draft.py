@@ -29,7 +29,7 @@ def test_the_draft_recognizes_usual_lines(lines: list[str]) -> None:
 @pytest.mark.parametrize("lines", LOGS.values(), ids=LOGS)
 def test_the_draft_recognizes_the_time(lines: list[str]) -> None:
     pattern = read_pattern(draft_pattern(lines), "own")
-    first, *_, last = pattern.times_us([line.encode() for line in lines])
+    first, *_, last = (pattern.time_in(line.encode()).time_us for line in lines)
     assert first is not None
     assert last is not None
     assert first < last

@@ -24,7 +24,7 @@ def test_the_report_names_the_voters(logs):
 
 
 def test_the_time_without_a_leader_begins_with_its_last_sign_of_life(logs):
-    assert report(*logs).as_json()["elections"][1]["without_leader_ms"] == pytest.approx(4_002)
+    assert report(*logs).as_json()["elections"][1]["without_leader_ms"] == pytest.approx(4_003)
 
 
 def test_servers_keep_the_names_that_people_know(logs):

@@ -259,7 +259,7 @@ class ImportDialog(Dialog):
             for file in read_log(source, pattern):
                 self._lines = lines + file.line_count
                 self._recognized = recognized + file.recognized
-                for one in file.observations.chosen(seen):
+                for one in file.observations.chosen(range(seen, len(file.observations))):
                     self._facts.update(one.facts.keys())
                     role = one.facts.get("role", "leader")
                     if not role_in(role):

@@ -1,0 +1,69 @@
+"""Restore JSON lines whose spaces or order of keys a tool such as jq has changed."""
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+_FIRST_KEYS = ("level", "ts", "logger", "caller", "msg")
+"""The keys with which the logger of etcd begins a line. The logger of hashicorp/raft sorts its keys."""
+
+_MOST_BRACKETS = 200
+"""A line with more objects and lists is no line of a log, and can be nested too deeply for Python."""
+
+
+def object_in(text: bytes) -> dict[str, Any] | None:
+    """Return the JSON object that a line is, or None."""
+    if text.count(b"{") + text.count(b"[") > _MOST_BRACKETS:
+        return None
+    try:
+        told = json.loads(text.rstrip(b", \t").decode("utf-8", "replace"), strict=False)
+    except ValueError:
+        return None
+    return told if isinstance(told, dict) else None
+
+
+def flattened(told: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the values of an object by keys in lower case. Nested ones have keys such as “pod” and “labels.pod”."""
+    fields: dict[str, Any] = {}
+    for key, value in told.items():
+        if isinstance(value, dict):
+            for inner, one in flattened(value).items():
+                fields[f"{key.lower()}.{inner}"] = one
+                if key in ("_source", "fields", "labels", "attributes"):
+                    fields.setdefault(inner, one)
+        else:
+            fields[key.lower()] = value
+    return fields
+
+
+def usual_form(told: Mapping[str, Any]) -> bytes:
+    """Return an object without spaces, and with its first keys in the order of known programs."""
+    if "@message" in told:
+        return _text(dict(sorted(told.items())))
+    return _text({key: told[key] for key in _FIRST_KEYS if key in told} | dict(told))
+
+
+def in_order_of(expression: str, told: Mapping[str, Any]) -> bytes:
+    """Return an object with its keys in the order in which an expression names them."""
+    return _text(_ordered(told, expression, 0))
+
+
+def _ordered(value: Any, expression: str, start: int) -> Any:
+    if isinstance(value, list):
+        return [_ordered(one, expression, start) for one in value]
+    if not isinstance(value, dict):
+        return value
+    places = {key: _place(key, expression, start) for key in value}
+    return {
+        key: _ordered(value[key], expression, max(start, places[key]))
+        for key in sorted(value, key=places.__getitem__)
+    }
+
+
+def _place(key: str, expression: str, start: int) -> int:
+    place = expression.find(f'"{key}"', start)
+    return place if place >= 0 else expression.find(f'{key}"', start)
+
+
+def _text(told: Mapping[str, Any]) -> bytes:
+    return json.dumps(told, separators=(",", ":"), ensure_ascii=False).encode("utf-8", "replace")
