@@ -28,10 +28,17 @@ _TERM = r"\b(?P<word>t|term|epoch)\W{0,2}(?P<term>\d+)"
 _DRAFT = r"""# A pattern for your log. The colors show which parts of the lines it recognizes.
 # Change the words in the expressions until they are those of your program.
 title = "My log"
+# Delete the next line when the expressions fit only the right lines. Then they can prove violations of Raft.
+trust = "free-text"
 TIME
+# Each test of `go test` has its own cluster.
+[[line]]
+expression = '^(?:=== RUN +Test|Test(?: \(\w+\))?: )'
+event = "boundary"
+
 # A server gets another role, such as “becomes leader”.
 [[line]]
-expression = '(?i)HEAD.*?(?:becom\w+|became|convert\w* to|now|as|state|->|=)\W*(?:an? |the )?(?P<role>candidate|leader|follower)\bTAIL'
+expression = '(?i)HEAD.*?(?<!\b(?:not|longer|if|to) )(?:becom\w+|became|convert\w* to|now|as|state|->|=)\W*(?:an? |the )?(?P<role>candidate|leader|follower)\bTAIL'
 
 # A server starts an election.
 [[line]]
