@@ -5,7 +5,7 @@ from collections.abc import Generator, Sequence
 from raftviz.checks.checker import Checker
 from raftviz.files.log_choice import LogChoice, UnknownLogsError
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.imports.cluster_log import ClusterLog
+from raftviz.imports.cluster_log import clusters_in
 from raftviz.imports.log_file import LogFile, align_days
 from raftviz.imports.log_pattern import LogPattern
 from raftviz.imports.log_reader import read_logs
@@ -59,7 +59,8 @@ class LogOpening:
         """Read the logs in small steps and check the properties of Raft. Raises UnreadableError."""
         try:
             files = yield from self._read()
-            story = Story(ClusterLog(files))
+            *_, log = yield from clusters_in(files)
+            story = Story(log)
             yield from story.reading()
             is_shown = self._has_events or len(story.log) <= MAX_SHOWN
             checker = yield from self._create_session(story, is_shown=is_shown)

@@ -1,161 +1,280 @@
-"""Join the logs of several servers to one story, in the order of time."""
+"""Join the logs of several servers to one story for each cluster, in the order of time."""
 
-from array import array
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
 from heapq import merge
-from operator import attrgetter
-from typing import Any
+from itertools import combinations
+from typing import Any, NamedTuple
 
-from raftviz.imports.clocks import VOTE_FACTS, Votes, clock_offsets
+from raftviz.imports.attribution import clusters
+from raftviz.imports.attribution.causes import CAUSE_FACTS, Causes
+from raftviz.imports.attribution.clocks import Clocks, in_other_zones
+from raftviz.imports.attribution.log_parts import STEP, LogPart, parts_of
+from raftviz.imports.attribution.name_forms import members_in, names_in
+from raftviz.imports.attribution.own_logs import hints_of
+from raftviz.imports.attribution.server_list import ServerList
+from raftviz.imports.attribution.writers import Writers
 from raftviz.imports.log_facts import IDENTITY, SERVERS, role_in
 from raftviz.imports.log_file import LogFile
 from raftviz.imports.observations import Sight
-from raftviz.imports.server_names import ServerNames, members_in, writer_key
-from raftviz.scenario.errors import ScriptError
+
+NO_SERVERS = "no line says which server wrote it. Write a pattern with the group “server”."
+
+MAY_BE_DOUBLE = "No line says whether {} is another name of {}."
+
+UNRELATED_CLOCKS = (
+    "The clocks of {} cannot be compared, because {}. So the order of their lines is uncertain."
+)
 
 _NUMBERS = ("term", "message_term", "index", "log_term", "commit")
 
 
-STEP = 1_000
-"""The number of lines that are used before the window can respond again."""
+def clusters_in(files: Sequence[LogFile]) -> Generator[None, None, list["ClusterLog"]]:
+    """Return at least one cluster. The main one is the last. Work in small steps. Raises ScriptError."""
+    parts: list[LogPart] = []
+    for at, file in enumerate(files):
+        parts += yield from parts_of(file, at)
+    hints = hints_of(parts)
+    found: list[ClusterLog] = []
+    for run in clusters.by_runs(parts):
+        groups = yield from clusters.by_ids(run)
+        for name, group in sorted(groups.items(), key=lambda pair: _importance(pair[1])):
+            writers = Writers(group, hints)
+            yield from writers.finding()
+            for members in clusters.by_members(writers.parts, writers.names):
+                lives = yield from clusters.by_fresh_starts(members)
+                found += [ClusterLog(files, own, writers, name) for own in lives]
+    if not found:
+        raise files[0].error(NO_SERVERS)
+    if len(found) == 1:
+        found[0].title = ""
+    return found
+
+
+def _importance(parts: Sequence[LogPart]) -> tuple[int, int]:
+    return max(part.end_us for part in parts), sum(map(len, parts))
+
+
+class _SignsOfLife(NamedTuple):
+    """The times at which a server wrote lines: those of ``times`` from the place ``first`` until ``end``."""
+
+    times: Sequence[int]
+    first: int
+    end: int
 
 
 class ClusterLog:
     """What the logs of a cluster say about its servers, in the order of time."""
 
-    def __init__(self, files: Sequence[LogFile]) -> None:
-        """Join the logs of a cluster. Raises ScriptError if they do not belong together."""
-        _check_clusters(files)
+    def __init__(
+        self, files: Sequence[LogFile], parts: Sequence[LogPart], writers: Writers, name: str
+    ) -> None:
         self.files = files
-        self._names = names = ServerNames(files)
-        self.servers: Sequence[str] = names.shown
+        """All files, including those of other clusters."""
+        self._list = ServerList(parts, writers)
+        self._parts: dict[int, list[LogPart]] = defaultdict(list)
+        for part in sorted(parts, key=lambda part: part.start_us):
+            self._parts[self._list.number([part.server])].append(part)
+        self.servers: Sequence[str] = self._list.shown
         """The names of the servers. The first one has the number 1."""
-        _check_servers(files, names)
-        self.precision_us = max((file.precision_us for file in files), default=0)
+        self.title = f"cluster {name}" if name else _place_of(parts)
+        """What distinguishes this cluster from the others in the files, or "" if there is no other."""
+        self.precision_us = max(part.log.precision_us for part in parts)
         """How much later than its time a line can have been written."""
-        self.offsets_us = [0] * len(files)
-        """For each file, how far its clock is ahead of the clocks of most other files."""
-        self._alive: dict[int, list[tuple[Sequence[int], int]]] = defaultdict(list)
-
-    def correct_clocks(self) -> Iterator[None]:
-        """Find out how much the clocks differ, in small steps."""
-        votes = Votes([file.span_us for file in self.files])
-        for at in range(len(self.files)):
-            for number, sight in enumerate(self._sights_in(at, VOTE_FACTS)):
-                votes.note(at, sight)
-                if number % STEP == 0:
-                    yield
-        self.offsets_us = clock_offsets(votes, len(self.files), self.precision_us)
-        names = self._names
-        for at, (file, offset) in enumerate(zip(self.files, self.offsets_us, strict=True)):
-            if any(writer_key(file, one.name) in names.writers for one, _ in file.alive):
-                for (writer, _), (times, _) in file.alive.items():
-                    self._alive[names.of(writer_key(file, writer.name))].append((times, offset))
-            else:
-                own: dict[int, array[int]] = defaultdict(lambda: array("q"))
-                for one in self._sights_in(at):
-                    own[one.server].append(one.time_us)
-                for server, times in own.items():
-                    self._alive[server].append((times, 0))
+        self.notes = list(writers.notes)
+        """Sentences about what could not be decided."""
+        distinct = self._list.distinct()
+        self.distinct_servers = [self.servers[server - 1] for server in distinct]
+        """The names of the servers, without those that may only be other names of them."""
+        for server in sorted(set(range(1, len(self.servers) + 1)) - {*distinct}):
+            same = (self.servers[one - 1] for one in distinct if self.may_be_same(one, server))
+            self.notes.append(MAY_BE_DOUBLE.format(self.servers[server - 1], " or ".join(same)))
+        self._clocks = Clocks(Causes(), (), 0)
+        self._alive = {server: _signs(own) for server, own in self._parts.items()}
 
     def __len__(self) -> int:
-        return sum(len(file.observations) for file in self.files)
+        return sum(len(part) for parts in self._parts.values() for part in parts)
 
-    def span_us(self) -> tuple[int, int]:
-        """Return the times of the first and of the last line about Raft."""
-        spans = [
-            (first - offset, last - offset)
-            for file, offset in zip(self.files, self.offsets_us, strict=True)
-            for first, last in file.observations.span_us()
-        ]
-        return min(first for first, _ in spans), max(last for _, last in spans)
+    # Servers
 
-    def sights(self, keys: frozenset[str] | None = None) -> Iterator[Sight]:
-        """Yield what the lines say, in the order of time. With ``keys``: only lines with such a fact."""
-        files = [self._sights_in(at, keys) for at in range(len(self.files))]
-        return merge(*files, key=attrgetter("time_us"))
+    def has_own_log(self, server: int) -> bool:
+        """Return whether a server wrote some of the lines. Other servers are only mentioned."""
+        return server in self._parts
 
-    def _sights_in(self, file: int, keys: frozenset[str] | None = None) -> Iterator[Sight]:
-        log, names, offset_us = self.files[file], self._names, self.offsets_us[file]
-        for one in log.observations.chosen(None, keys):
-            if server := names.about(one, log):
-                yield Sight(
-                    one.time_us - offset_us,
-                    server,
-                    file,
-                    one.line,
-                    _facts(one.facts, names),
-                    one.is_timed,
-                )
+    def may_be_same(self, one: int, other: int) -> bool:
+        """Return whether two numbers can mean one server, such as an id and an address that no line joins."""
+        return self._list.may_be_same(one, other)
+
+    def covered_us(self, server: int) -> list[tuple[int, int]]:
+        """Return the first and the last time of each continuous log of a server."""
+        offset_us = self._offset_us(server)
+        return sorted(
+            (times[first] - offset_us, times[end - 1] - offset_us)
+            for times, first, end in self._alive.get(server, ())
+        )
 
     def next_line_after(self, server: int, time_us: int) -> int | None:
         """Return when a server wrote its first line after this time, or None if it wrote no line."""
+        offset_us = self._offset_us(server)
         found = [
-            times[at] - offset
-            for times, offset in self._alive.get(server, ())
-            if (at := bisect_right(times, time_us + offset)) < len(times)
+            times[at] - offset_us
+            for times, first, end in self._alive.get(server, ())
+            if (at := bisect_right(times, time_us + offset_us, first, end)) < end
         ]
         return min(found, default=None)
 
     def last_line_until(self, server: int, time_us: int) -> int | None:
         """Return when a server wrote its last line until this time, or None if it wrote no line."""
+        offset_us = self._offset_us(server)
         found = [
-            times[at - 1] - offset
-            for times, offset in self._alive.get(server, ())
-            if (at := bisect_right(times, time_us + offset))
+            times[at - 1] - offset_us
+            for times, first, end in self._alive.get(server, ())
+            if (at := bisect_right(times, time_us + offset_us, first, end)) > first
         ]
         return max(found, default=None)
 
+    # Clocks
 
-def _facts(told: Mapping[str, str], names: ServerNames) -> dict[str, Any]:
-    """Return what a line says, with servers and other numbers as integers."""
-    facts: dict[str, Any] = {}
-    for key, text in told.items():
-        if key in SERVERS:
-            facts[key] = names.of(text)
-        elif key in _NUMBERS:
-            facts[key] = int(text) if text.isdecimal() else 0
-        elif key == "members":
-            facts[key] = tuple(names.of(name) for name in members_in(text))
-        elif key == "role":
-            facts[key] = role_in(text)
-        elif key not in IDENTITY:
-            facts[key] = text.lower()
-    return facts
+    def correct_clocks(self) -> Iterator[None]:
+        """Find out how much the clocks differ, in small steps."""
+        timed = {
+            server: parts
+            for server, parts in self._parts.items()
+            if any(part.is_timed for part in parts)
+        }
+        parts = [part for own in timed.values() for part in own]
+        is_one_program = len({part.stream[:2] for part in parts}) == 1 and not clusters.has_dates(
+            parts[0]
+        )
+        if len(timed) < 2 or is_one_program:
+            return
+        causes = Causes()
+        for number, sight in enumerate(self.sights(CAUSE_FACTS)):
+            if sight.is_timed and sight.is_certain:
+                causes.note(sight)
+            if number % STEP == 0:
+                yield
+        spans = {
+            server: (own[0].start_us, max(one.end_us for one in own))
+            for server, own in timed.items()
+        }
+        have_zones = all(part.log.utc_offset_us is not None for part in parts)
+        suspects = set() if have_zones else in_other_zones(spans)
+        self._clocks = Clocks(causes, sorted(timed), self.precision_us, suspects)
+        pairs = [pair for pair in combinations(timed, 2) if self.clock_error_us(*pair) is None]
+        if unrelated := sorted({server for pair in pairs for server in pair}):
+            names = ", ".join(self.servers[server - 1] for server in unrelated)
+            why = (
+                "they can be in different time zones"
+                if suspects
+                else "at least one of them is wrong"
+            )
+            self.notes.append(UNRELATED_CLOCKS.format(names, why))
+
+    def clock_error_us(self, one: int, other: int) -> int | None:
+        """Return how wrong the times of two servers can be relative to each other, or None if nothing limits this."""
+        return self._clocks.error_us(one, other)
+
+    def are_clocks_checked(self, one: int, other: int) -> bool:
+        """Return whether lines prove ``clock_error_us``. Otherwise, nothing speaks against equal clocks."""
+        return self._clocks.are_checked(one, other)
+
+    @property
+    def shifted_clocks(self) -> dict[str, int]:
+        """How many µs the corrected clocks are ahead, for their files, or for the servers in a common file."""
+        writers: dict[int, set[int]] = defaultdict(set)
+        for server, parts in self._parts.items():
+            for part in parts:
+                writers[part.stream.file].add(server)
+        return {
+            self.files[file].source.name
+            if len(servers) == 1
+            else self.servers[server - 1]: offset_us
+            for file, servers in sorted(writers.items())
+            for server in sorted(servers)
+            if (offset_us := self._offset_us(server))
+        }
+
+    def _offset_us(self, server: int) -> int:
+        return self._clocks.offsets_us.get(server, 0)
+
+    # Lines
+
+    def span_us(self) -> tuple[int, int]:
+        """Return the times of the first and of the last line about Raft."""
+        every = [
+            (part, self._offset_us(server)) for server, own in self._parts.items() for part in own
+        ]
+        timed = [pair for pair in every if pair[0].is_timed] or every
+        return (
+            min(part.start_us - offset_us for part, offset_us in timed),
+            max(part.end_us - offset_us for part, offset_us in timed),
+        )
+
+    def sights(self, keys: frozenset[str] | None = None) -> Iterator[Sight]:
+        """Yield what the lines say, in the order of time. With ``keys``: only lines with such a fact."""
+        found = [
+            self._sights_in(part, server, keys)
+            for server, parts in self._parts.items()
+            for part in parts
+        ]
+        steps = [-1 if file.is_reversed else 1 for file in self.files]
+        return merge(*found, key=lambda one: (one.time_us, one.file, steps[one.file] * one.line))
+
+    def _sights_in(
+        self, part: LogPart, server: int, keys: frozenset[str] | None
+    ) -> Iterator[Sight]:
+        offset_us, file = self._offset_us(server), part.stream.file
+        for one in part.log.observations.chosen(part.numbers, keys):
+            time_us, facts = one.time_us - offset_us, self._facts(one.facts, one.time_us)
+            yield Sight(time_us, server, file, one.line, facts, one.is_timed, part.is_certain)
+
+    def _facts(self, told: Mapping[str, str], time_us: int) -> dict[str, Any]:
+        """Return what a line says, with servers and other numbers as integers."""
+        facts: dict[str, Any] = {}
+        for key, text in told.items():
+            if key in SERVERS:
+                facts[key] = self._list.number(names_in(text), time_us)
+            elif key in _NUMBERS:
+                facts[key] = int(text) if text.isdecimal() else 0
+            elif key == "members":
+                facts[key] = tuple(self._list.number([name], time_us) for name in members_in(text))
+            elif key == "role":
+                facts[key] = role_in(text)
+            elif key not in IDENTITY:
+                facts[key] = text if key == "error" else text.lower()
+        return facts
 
 
-def _check_clusters(files: Sequence[LogFile]) -> None:
-    """Raise ScriptError if two files say that they are from different clusters."""
-    first: tuple[str, LogFile] | None = None
-    for file in files:
-        for one, line in file.observations.names.items():
-            cluster = one.facts.get("cluster")
-            if cluster is None:
-                continue
-            if first is not None and first[0] != cluster:
-                raise file.error(
-                    f"this server is in the cluster {cluster}, but {first[1].source.name} is from the "
-                    f"cluster {first[0]}. Open only the logs of one cluster.",
-                    line,
-                )
-            first = cluster, file
+def _place_of(parts: Sequence[LogPart]) -> str:
+    """Return where the lines of a cluster are, such as “test.log, lines 2 to 5”."""
+    files = dict.fromkeys(part.log.source.name for part in parts)
+    lines = [part.line(at) for part in parts for at in (0, -1)]
+    if len(files) == 1:
+        place = (
+            f"line {lines[0]}"
+            if min(lines) == max(lines)
+            else f"lines {min(lines)} to {max(lines)}"
+        )
+        return f"{parts[0].log.source.name}, {place}"
+    return ", ".join(
+        f"{name} from line {min(part.line(0) for part in parts if part.log.source.name == name)}"
+        for name in files
+    )
 
 
-def _check_servers(files: Sequence[LogFile], names: ServerNames) -> None:
-    """Raise ScriptError if two files contain the same time of the same server."""
-    seen: dict[int, list[tuple[int, int, LogFile]]] = defaultdict(list)
-    for file in files:
-        for (writer, _), (times, _) in file.alive.items():
-            key = writer_key(file, writer.name)
-            if key not in names.writers or not times:
-                continue
-            server, first, last = names.of(key), min(times), max(times)
-            for start, end, other in seen[server]:
-                if first < end and start < last:
-                    raise ScriptError(
-                        f"{other.source.name} and {file.source.name} are both logs of "
-                        f"{names.shown[server - 1]}, from the same time. Leave out one of them."
-                    )
-            seen[server].append((first, last, file))
+def _signs(parts: Sequence[LogPart]) -> list[_SignsOfLife]:
+    """Return when a server wrote lines. If it has a stream for itself, lines that are not about Raft count."""
+    found: list[_SignsOfLife] = []
+    for part in (part for part in parts if part.is_timed):
+        if part.is_alone:
+            end = len(part.signs) if part.last_sign is None else part.last_sign
+            one = _SignsOfLife(part.signs, part.first_sign, end)
+            if found and found[-1].times is one.times and found[-1].end >= one.first:
+                before = found.pop()
+                one = _SignsOfLife(one.times, before.first, max(before.end, end))
+            found += [one] if one.first < one.end else []
+        elif part.is_certain:
+            found.append(_SignsOfLife(part.times, 0, len(part)))
+    return found

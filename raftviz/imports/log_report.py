@@ -127,11 +127,11 @@ class LogReport:
             if story.elections
             else "The logs show no election.",
         ]
-        for file, offset in zip(log.files, log.offsets_us, strict=True):
+        for name, offset in log.shifted_clocks.items():
             if offset:
                 direction = "ahead of" if offset > 0 else "behind"
                 found.append(
-                    f"The clock of {file.source.name} is {span_text(abs(offset))} {direction} the other clocks. "
+                    f"The clock of {name} is {span_text(abs(offset))} {direction} the other clocks. "
                     "All times here are corrected."
                 )
         return [*found, *self.notes]
@@ -295,9 +295,7 @@ class LogReport:
                 for one in self.violations
             ],
             "clocks": {
-                file.source.name: offset / US_PER_MS
-                for file, offset in zip(files, story.log.offsets_us, strict=True)
-                if offset
+                name: offset / US_PER_MS for name, offset in story.log.shifted_clocks.items()
             },
             "notes": list(self.notes),
             "lines": {"read": read, "recognised": recognized, "ignored": read - recognized},

@@ -54,6 +54,8 @@ class Sight:
     line: int
     facts: Mapping[str, Any]
     is_timed: bool = True
+    is_certain: bool = True
+    """Whether the line is certainly of this server and cluster."""
 
 
 _IDENTITY = frozenset(IDENTITY)

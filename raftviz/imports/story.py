@@ -10,7 +10,6 @@ from collections.abc import Iterator, Sequence
 
 import attrs
 
-from raftviz.imports.clocks import VOTE_FACTS
 from raftviz.imports.cluster_log import STEP, ClusterLog
 from raftviz.imports.observations import Sight
 from raftviz.sim.units import US_PER_MS, US_PER_S, ms_words
@@ -25,9 +24,10 @@ _PAUSE_US = US_PER_S
 _DATE_US = 10**15
 """Times after this number of µs are dates. Smaller numbers count from the start of the program."""
 
-_FACTS = VOTE_FACTS | {
+_FACTS = frozenset({
+    "role", "voter", "voted_for", "from", "message", "elected",
     "term", "leader", "refuser", "refused", "alive", "gone", "event", "election_timeout",
-}  # fmt: skip
+})  # fmt: skip
 """The facts that tell the story. Large logs contain many lines without them."""
 
 _REGULAR = 5

@@ -6,6 +6,7 @@ from functools import cache
 from pathlib import Path
 
 from raftviz.files.log_files import LogOpening
+from raftviz.imports.cluster_log import ClusterLog, clusters_in
 from raftviz.imports.log_file import LogFile, read_log
 from raftviz.imports.log_pattern import LogPattern, shipped_patterns
 from raftviz.imports.log_report import LogReport
@@ -104,3 +105,31 @@ def read_file(path: Path, pattern: LogPattern | str) -> LogFile:
 @cache
 def _shipped() -> dict[str, LogPattern]:
     return {one.name: one for one in shipped_patterns()}
+
+
+def cluster_logs(folder: Path, **texts: str) -> list[ClusterLog]:
+    """Write logs with these names, and return their clusters with corrected clocks."""
+    files = []
+    for name, text in texts.items():
+        path = folder / f"{name}.log"
+        path.write_text(text, encoding="utf-8")
+        program = "hashicorp-raft" if "storage.raft" in text else "etcd"
+        *_, file = read_log(LogSource.of(path), _patterns()["lab" if name == "lab" else program])
+        files.append(file)
+    logs = _result(clusters_in(files))
+    for log in logs:
+        _result(log.correct_clocks())
+    return logs
+
+
+@cache
+def _patterns():
+    return {pattern.name: pattern for pattern in shipped_patterns()}
+
+
+def _result(steps):
+    try:
+        while True:
+            next(steps)
+    except StopIteration as end:
+        return end.value

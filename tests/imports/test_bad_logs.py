@@ -37,13 +37,6 @@ def test_logs_of_different_clusters(tmp_path: Path) -> None:
     )
 
 
-def test_two_logs_of_one_server(tmp_path: Path) -> None:
-    one, *_ = write_etcd_logs(tmp_path)
-    assert "n1.log and copy.log are both logs of n1" in fault(
-        one, write(tmp_path, "copy.log", one.read_text())
-    )
-
-
 def test_a_log_without_a_line_about_raft(tmp_path: Path) -> None:
     path = write(tmp_path, "web.log", "GET / 200\n" * 20)
     assert "web.log contains no line about Raft" in fault(path)

@@ -1,0 +1,217 @@
+"""Divide logs into clusters. Terms and votes of different clusters or tests have nothing to do with each other.
+
+Boundaries and the ids of clusters divide the lines before their servers are known, because two clusters can
+use the same names. A cluster that starts again without its data shows only in the terms of its servers.
+"""
+
+from bisect import bisect_right
+from collections import defaultdict
+from collections.abc import Generator, Iterable, Sequence
+from itertools import combinations, groupby
+from operator import attrgetter
+
+from raftviz.imports.attribution.log_parts import LogPart, Signature
+from raftviz.imports.attribution.server_names import ServerNames
+
+_PROCESS_EVENTS = ("start", "stop", "panic")
+
+
+def has_dates(part: LogPart) -> bool:
+    """Return whether the times of a part can be compared with those of other files."""
+    return part.is_timed and part.log.time_kind not in ("relative", "none")
+
+
+def by_runs(parts: Sequence[LogPart]) -> list[list[LogPart]]:
+    """Divide lines at the boundaries between tests."""
+    runs: dict[tuple[int, ...], list[LogPart]] = defaultdict(list)
+    cuts = _cuts([part for part in parts if has_dates(part)])
+    for file, found in groupby(parts, lambda part: part.stream.file):
+        own = list(found)
+        is_whole = _has_several_servers(own)
+        seen: set[str] = set()
+        jumps = 0
+        for (run, _), same in groupby(own, lambda part: (part.run, part.stream.section)):
+            section = list(same)
+            names = {name for part in section for name in part.own_names}
+            if is_whole and names & seen:  # the servers count their time from the start again
+                jumps, seen = jumps + 1, set()
+            seen |= names
+            for part in section:
+                if has_dates(part):
+                    runs[-1, bisect_right(cuts, part.start_us)].append(part)
+                else:
+                    runs[(file, run, jumps) if is_whole else (-1, run)].append(part)
+    found_runs = [runs[key] for key in sorted(runs)]
+    return _without_halves([one for one in found_runs if any(map(_has_content, one))])
+
+
+def _has_several_servers(parts: Sequence[LogPart]) -> bool:
+    return (
+        len({name for part in parts for name, key in part.own_names.items() if key == "server"}) > 1
+    )
+
+
+def _has_content(part: LogPart) -> bool:
+    return any(one.event != "boundary" for one in part.first_us)
+
+
+def _without_halves(runs: list[list[LogPart]]) -> list[list[LogPart]]:
+    """Join the runs of different files if no server is in both. Each file then has a part of the cluster."""
+    names = [{name for part in run for name in part.own_names} for run in runs]
+    files = [{part.stream.file for part in run} for run in runs]
+    is_one = all(
+        names[one].isdisjoint(names[other]) and files[one].isdisjoint(files[other])
+        for one, other in combinations(range(len(runs)), 2)
+    )
+    is_one = is_one and not any(part.run for run in runs for part in run)
+    return [[part for run in runs for part in run]] if is_one and runs else runs
+
+
+def _cuts(parts: Sequence[LogPart]) -> list[int]:
+    """Return when another cluster begins. Several servers can each log the same boundary."""
+    cuts: list[int] = []
+    writers: set[object] = set()
+    for part in sorted(parts, key=attrgetter("start_us")):
+        if part.has_event("boundary"):
+            if not writers or part.stream[:2] in writers:
+                cuts.append(part.start_us)
+                writers.clear()
+            writers.add(part.stream[:2])
+    return cuts
+
+
+def by_ids(parts: Sequence[LogPart]) -> Generator[None, None, dict[str, list[LogPart]]]:
+    """Divide lines by the id of their cluster. Raises ScriptError if each cluster has its own files."""
+    ids = {part: {one.cluster for one in part.first_us} - {""} for part in parts}
+    every = set().union(*ids.values())
+    if len(every) <= 1:
+        return {"": list(parts)}
+    _check_files(ids)
+    clusters: dict[str, list[LogPart]] = defaultdict(list)
+    homes: dict[str, set[str]] = defaultdict(set)
+    for part in parts:
+        for one in part.first_us:
+            for _, name in one.own if one.cluster else ():
+                homes[name].add(one.cluster)
+    latest: dict[object, set[str]] = {}
+    unknown: list[LogPart] = []
+    for part in parts:
+        yield
+        own = [homes[name] for name in part.own_names if len(homes[name]) == 1]
+        found = ids[part].union(*own) or latest.get(part.stream, set())
+        latest[part.stream] = found
+        if len(found) == 1:
+            clusters[min(found)].append(part)
+        elif found:
+            places = {one: _clusters_of(one, found, homes) for one in part.first_us}
+            for cluster in sorted(found):
+                yield
+                piece = part.chosen(
+                    at for at, one in enumerate(part.signatures) if cluster in places[one]
+                )
+                clusters[cluster] += [piece] if len(piece) else []
+        else:
+            unknown.append(part)
+    names = {cluster: _names_in(own) for cluster, own in clusters.items()}
+    for part in unknown:
+        mine = _names_in([part])
+        fitting = [cluster for cluster, theirs in names.items() if mine & theirs]
+        clusters[fitting[0] if len(fitting) == 1 else ""].append(part)
+    return {cluster: own for cluster, own in clusters.items() if own}
+
+
+def _names_in(parts: Iterable[LogPart]) -> set[str]:
+    return {name for part in parts for one in part.first_us for name in one.names}
+
+
+def _clusters_of(one: Signature, every: set[str], homes: dict[str, set[str]]) -> set[str]:
+    """Return the clusters of a line if its part has several. A process can be in several groups of Raft."""
+    if one.cluster:
+        return {one.cluster}
+    own = set().union(*(homes[name] for _, name in one.own))
+    if len(own) == 1:
+        return own
+    is_shared = any(len(found) > 1 for found in homes.values()) or not any(homes.values())
+    return every if is_shared and (one.event in _PROCESS_EVENTS or not one.has_state) else set()
+
+
+def _check_files(ids: dict[LogPart, set[str]]) -> None:
+    files: dict[int, dict[str, LogPart]] = defaultdict(dict)
+    for part, found in ids.items():
+        for cluster in found:
+            files[part.stream.file].setdefault(cluster, part)
+    if all(len(found) == 1 for found in files.values()):
+        (cluster, first), *others = (pair for found in files.values() for pair in found.items())
+        other, part = next(pair for pair in others if pair[0] != cluster)
+        at = next(at for at, one in enumerate(part.signatures) if one.cluster)
+        raise part.log.error(
+            f"this server is in the cluster {other}, but {first.log.source.name} is from the "
+            f"cluster {cluster}. Open only the logs of one cluster.",
+            part.line(at),
+        )
+
+
+def by_members(parts: Sequence[LogPart], names: ServerNames) -> list[list[LogPart]]:
+    """Divide servers that never mention each other, if their members or their leaders show two clusters."""
+    groups: list[set[str]] = []
+    for server in {part.server for part in parts}:
+        own = (part for part in parts if part.server == server)
+        keys = {names.key(name, part.end_us) for part in own for name in _names_in([part])}
+        group = (keys | {server}) - {""}
+        group = group.union(*(one for one in groups if one & group))
+        groups = [group, *(one for one in groups if not one & group)]
+    found = [[part for part in parts if part.server in group] for group in groups]
+    if not groups:
+        return []
+    if len(groups) == 1 or min(map(len, groups)) == 1 or parts[0].log.pattern.trust != "exact":
+        return [list(parts)]
+    have_members = all(any(one.members for part in own for one in part.first_us) for own in found)
+    won = [{term for part in own for term, _ in _wins(part)} for own in found]
+    are_apart = all(
+        {part.stream for part in one}.isdisjoint(part.stream for part in other)
+        for one, other in combinations(found, 2)
+    )
+    if have_members or (are_apart and any(one & other for one, other in combinations(won, 2))):
+        return sorted(found, key=lambda own: (own[0].stream.file, own[0].numbers[0]))
+    return [list(parts)]
+
+
+def _wins(part: LogPart) -> Iterable[tuple[int, int]]:
+    """Yield the terms that the server of a part leads, each with the time of its first line as the leader."""
+    if not (part.is_certain and any(one.role == "leader" for one in part.first_us)):
+        return
+    won = -1
+    for one, term, time_us in zip(part.signatures, part.terms, part.times, strict=True):
+        if one.role == "leader" and term not in (won, -1):
+            won = term
+            yield term, time_us
+
+
+def by_fresh_starts(parts: Sequence[LogPart]) -> Generator[None, None, list[list[LogPart]]]:
+    """Divide lines where all servers start again, and one of them wins a term that is already over."""
+    if not all(map(has_dates, parts)):
+        return [list(parts)]
+    ordered = sorted(parts, key=attrgetter("start_us"))
+    wins = []
+    for part in ordered:
+        wins += [(time_us, term, part) for term, time_us in _wins(part)]
+        yield
+    cuts: list[int] = []
+    won: dict[int, int] = {}
+    for time_us, term, part in sorted(wins, key=lambda win: win[0]):
+        if won.get(term, part.start_us) < part.start_us and part.has_event("start"):
+            cut = _fresh_start(ordered, max(won.values()), time_us)
+            if cut is not None:
+                cuts.append(cut)
+                won.clear()
+        won.setdefault(term, time_us)
+    found = groupby(ordered, lambda part: bisect_right(cuts, part.start_us))
+    return [list(own) for _, own in found]
+
+
+def _fresh_start(parts: Sequence[LogPart], after_us: int, until_us: int) -> int | None:
+    """Return when the first process of a new cluster started, or None if an older process still runs."""
+    running = [part for part in parts if part.end_us >= until_us >= part.start_us]
+    if all(part.start_us > after_us and part.has_event("start") for part in running):
+        return min(part.start_us for part in running)
+    return None

@@ -1,0 +1,230 @@
+"""Divide a log into parts that one process can have written without a restart.
+
+A part keeps a few numbers for each of its lines. The names in a line are a ``Signature``, which many lines
+share. So the servers and the clusters are found without unpacking the lines again.
+"""
+
+from array import array
+from bisect import bisect_left
+from collections.abc import Generator, Iterable, Mapping, Sequence
+from heapq import merge
+from itertools import pairwise
+from typing import NamedTuple
+
+import attrs
+
+from raftviz.imports.attribution.name_forms import members_in, names_in
+from raftviz.imports.log_facts import IDENTITY, SERVERS, role_in
+from raftviz.imports.log_file import LogFile
+from raftviz.imports.observations import Observation, Writer
+from raftviz.sim.units import US_PER_S
+
+STEP = 1_000
+"""The number of lines that are used before the window can respond again."""
+
+_OTHERS = ("unreachable", "alive", "gone", "refused", "pre_refused", "refuser", "pre_refuser")
+"""The facts that never name the server that wrote the line."""
+
+_SIGNED = frozenset({*IDENTITY, *SERVERS, "members", "cluster", "event", "role"})
+
+_ONLY_NAMES = frozenset({*IDENTITY, "other_name", "cluster"})
+
+
+@attrs.frozen(eq=False)
+class Signature:
+    """What a line says about names, and about the life of its process."""
+
+    own: tuple[tuple[str, str], ...]
+    """The names of the writer, each with the key of its fact."""
+    about: tuple[str, ...]
+    """The names of a server that the line only introduces. It can be the writer or another server."""
+    mentioned: tuple[tuple[str, ...], ...]
+    """For each server in the other facts, its names."""
+    others: frozenset[str]
+    """The names that certainly do not mean the writer."""
+    members: tuple[str, ...]
+    cluster: str
+    event: str
+    role: str
+    is_campaign: bool
+    """Whether only a candidate writes such a line."""
+    has_state: bool
+    """Whether the line says more than names."""
+
+    @property
+    def names(self) -> Iterable[str]:
+        """All names of servers in the line."""
+        own = (name for _, name in self.own)
+        return (
+            *own,
+            *self.about,
+            *self.members,
+            *(one for names in self.mentioned for one in names),
+        )
+
+
+def _signature(facts: Mapping[str, str], trust: str) -> Signature:
+    has_state = not facts.keys() <= _ONLY_NAMES
+    identity = tuple((key, name) for key in IDENTITY for name in names_in(facts.get(key, "")))
+    is_introduced = "server" in facts and not has_state and trust == "exact"
+    event, role = facts.get("event", "").lower(), role_in(facts.get("role", ""))
+    return Signature(
+        own=() if is_introduced else identity,
+        about=tuple(name for _, name in identity) if is_introduced else (),
+        mentioned=tuple(names_in(facts[key]) for key in SERVERS if key in facts),
+        others=frozenset(name for key in _OTHERS for name in names_in(facts.get(key, ""))),
+        members=members_in(facts.get("members", "")),
+        cluster=facts.get("cluster", ""),
+        event=event,
+        role=role,
+        is_campaign=role == "leader" or event == "pre-vote" or "voter" in facts,
+        has_state=has_state,
+    )
+
+
+class Stream(NamedTuple):
+    """The lines of a file that have the same prefix, until the time jumps back."""
+
+    file: int
+    writer: Writer
+    section: int
+
+
+@attrs.define(eq=False)
+class LogPart:
+    """Some lines of a stream, in their true order. The sequences have one value for each line."""
+
+    log: LogFile
+    stream: Stream
+    run: int = 0
+    """How many tests or clusters have begun in the file before."""
+    server: str = ""
+    """A name of the server that wrote the lines, as soon as it is known."""
+    is_certain: bool = True
+    is_alone: bool = True
+    """Whether the same server also wrote the lines of the stream that are not about Raft."""
+    is_timed: bool = False
+    signs: Sequence[int] = ()
+    """The times of all lines of the stream. Those from ``first_sign`` until ``last_sign`` belong to the part."""
+    first_sign: int = 0
+    last_sign: int | None = None
+    numbers: "array[int]" = attrs.Factory(lambda: array("I"))
+    """The numbers of the observations in the file."""
+    times: "array[int]" = attrs.Factory(lambda: array("q"))
+    terms: "array[int]" = attrs.Factory(lambda: array("q"))
+    """The terms in the lines, or -1."""
+    hashes: "array[int]" = attrs.Factory(lambda: array("q"))
+    """A hash of the time and the facts. It is the same for all copies of a line."""
+    signatures: list[Signature] = attrs.Factory(list)
+    first_us: dict[Signature, int] = attrs.Factory(dict)
+    """All different signatures, with the times of their first lines."""
+
+    def __len__(self) -> int:
+        return len(self.numbers)
+
+    @property
+    def start_us(self) -> int:
+        """The time of the first line."""
+        return self.times[0]
+
+    @property
+    def end_us(self) -> int:
+        """The time of the last line."""
+        return self.times[-1]
+
+    @property
+    def own_names(self) -> dict[str, str]:
+        """The names that the lines give their writer, with the keys of their facts."""
+        return {name: key for one in self.first_us for key, name in one.own}
+
+    def line(self, at: int) -> int:
+        """Return the number in the file of the line at this place of the part."""
+        return next(self.log.observations.chosen([self.numbers[at]])).line
+
+    def has_event(self, event: str) -> bool:
+        """Return whether a line has this event."""
+        return any(one.event == event for one in self.first_us)
+
+    def chosen(self, places: Iterable[int]) -> "LogPart":
+        """Return a part with only some of the lines."""
+        places = array("I", places)
+        part = attrs.evolve(
+            self,
+            numbers=array("I", map(self.numbers.__getitem__, places)),
+            times=array("q", map(self.times.__getitem__, places)),
+            terms=array("q", map(self.terms.__getitem__, places)),
+            hashes=array("q", map(self.hashes.__getitem__, places)),
+            signatures=list(map(self.signatures.__getitem__, places)),
+        )
+        part.first_us = dict(zip(reversed(part.signatures), reversed(part.times), strict=True))
+        part.first_us = dict(sorted(part.first_us.items(), key=lambda pair: pair[1]))
+        return part
+
+    def in_order(self) -> "LogPart":
+        """Return the part in the order of time. In a common log of several servers, some lines are late."""
+        if all(one <= other for one, other in pairwise(self.times)):
+            return self
+        return self.chosen(sorted(range(len(self)), key=self.times.__getitem__))
+
+    def add(self, number: int, one: Observation, signature: Signature) -> None:
+        """Add a line."""
+        term = one.facts.get("term", "")
+        self.numbers.append(number)
+        self.times.append(one.time_us)
+        self.terms.append(int(term) if term.isdecimal() else -1)
+        self.hashes.append(hash((one.is_timed and one.time_us, *one.facts.items())))
+        self.signatures.append(signature)
+        self.first_us.setdefault(signature, one.time_us)
+        self.is_timed |= one.is_timed
+
+
+def parts_of(log: LogFile, file: int) -> Generator[None, None, list[LogPart]]:
+    """Return the parts of the log with the number ``file``. Work in small steps."""
+    parts: list[LogPart] = []
+    sections = _first_sections(log)
+    current: dict[tuple[Writer, int], LogPart] = {}
+    running: set[LogPart] = set()
+    known: dict[tuple[object, ...], Signature] = {}
+    run, order = 0, log.observations.in_order()
+    for at, (number, one) in enumerate(zip(order, log.observations.chosen(order), strict=True)):
+        facts = one.facts
+        key = (*facts, *(facts[key] for key in facts if key in _SIGNED))
+        signature = known.get(key) or known.setdefault(key, _signature(facts, log.pattern.trust))
+        run += signature.event == "boundary"
+        place = one.writer, sections.get((one.writer, one.section), one.section)
+        part = before = current.get(place)
+        if part is None or part.run != run or (signature.event == "start" and part in running):
+            signs = before.signs if before else _signs_of(log, place, sections)
+            part = current[place] = LogPart(log, Stream(file, *place), run, signs=signs)
+            parts.append(part)
+            if before:
+                before.last_sign = part.first_sign = bisect_left(signs, one.time_us)
+        part.add(number, one, signature)
+        if signature.role or signature.event == "stop" or "term" in facts:
+            running.add(part)
+        if at % STEP == 0:
+            yield
+    return parts
+
+
+def _first_sections(log: LogFile) -> dict[tuple[Writer, int], int]:
+    """Return the first section of each stream. A line that is only a little late begins no other log."""
+    found: dict[tuple[Writer, int], int] = {}
+    latest: dict[Writer, tuple[int, int, int]] = {}
+    for (writer, section), (times, _) in sorted(log.alive.items()):
+        first, start_us, end_us = latest.get(writer, (section, times[0], times[0]))
+        if section in log.boundaries or end_us - times[0] > min(
+            US_PER_S, (end_us - start_us) // 10
+        ):
+            first, start_us, end_us = section, times[0], times[0]
+        found[writer, section] = first
+        latest[writer] = first, start_us, max(end_us, times[-1])
+    return found
+
+
+def _signs_of(
+    log: LogFile, place: tuple[Writer, int], sections: Mapping[tuple[Writer, int], int]
+) -> Sequence[int]:
+    """Return the times of all lines of a stream, including those that are not about Raft."""
+    found = [log.alive[key].times_us for key, first in sections.items() if (key[0], first) == place]
+    return found[0] if len(found) == 1 else array("q", merge(*found))

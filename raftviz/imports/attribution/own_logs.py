@@ -1,0 +1,101 @@
+"""The lines that one server wrote into a stream, and how they compare with those of another stream."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from pathlib import PurePosixPath
+
+import attrs
+
+from raftviz.imports.attribution.log_parts import LogPart, Stream
+from raftviz.sim.units import US_PER_S
+
+UNKNOWN_WRITER = "this server"
+"""The name of a server if neither its lines nor a file give it one."""
+
+_COMMON_SECONDS = 2
+
+
+@attrs.define(eq=False)
+class OwnLog:
+    """A stream that one server wrote."""
+
+    parts: list[LogPart]
+    server: str
+    hint: str
+    """The name in the prefix of the lines, or else the name of the file."""
+    stream: Stream = attrs.field(init=False)
+    start_us: int = attrs.field(init=False)
+    end_us: int = attrs.field(init=False)
+
+    def __attrs_post_init__(self) -> None:
+        self.stream = self.parts[0].stream
+        self.start_us = min(part.start_us for part in self.parts)
+        self.end_us = max(part.end_us for part in self.parts)
+
+    @property
+    def is_timed(self) -> bool:
+        """Whether the times of the lines are known."""
+        return any(part.is_timed for part in self.parts)
+
+    @property
+    def others(self) -> set[str]:
+        """The names that certainly mean other servers."""
+        return {name for part in self.parts for one in part.first_us for name in one.others}
+
+    def overlaps(self, other: "OwnLog") -> bool:
+        """Return whether two logs can cover the same time."""
+        if not (self.is_timed and other.is_timed):
+            return True
+        return self.start_us < other.end_us and other.start_us < self.end_us
+
+    def hashes(self, other: "OwnLog") -> set[int]:
+        """Return the hashes of the lines in the time that the other log covers too."""
+        is_timed = self.is_timed and other.is_timed
+        return {
+            value
+            for part in self.parts
+            for time_us, value in zip(part.times, part.hashes, strict=True)
+            if not is_timed or other.start_us <= time_us <= other.end_us
+        }
+
+    def is_simultaneous(self, other: "OwnLog") -> bool:
+        """Return whether two logs have different lines at the same time, so that two servers wrote them."""
+        if not self.overlaps(other):
+            return False
+        mine, theirs = self.hashes(other), other.hashes(self)
+        if not (mine and theirs):
+            return True
+        return 2 * len(mine & theirs) <= min(len(mine), len(theirs))
+
+    def is_copy(self, other: "OwnLog") -> bool:
+        """Return whether two logs have so many lines in common that they are of one server."""
+        if not (self.is_timed and self.overlaps(other)):
+            return False
+        mine, theirs = self.hashes(other), other.hashes(self)
+        common = [
+            (time_us, term)
+            for part in (self.parts if mine == theirs else ())
+            for time_us, term, value in zip(part.times, part.terms, part.hashes, strict=True)
+            if value in theirs
+        ]
+        # Servers that start together write the same first lines.
+        moments = {time_us // US_PER_S for time_us, _ in common}
+        if self.parts[0].log.precision_us >= US_PER_S:
+            return len(moments) > _COMMON_SECONDS and any(term >= 0 for _, term in common)
+        return len(moments) > _COMMON_SECONDS or any(term >= 0 for _, term in common)
+
+
+def hints_of(parts: Sequence[LogPart]) -> Mapping[Stream, str]:
+    """Return how people know each stream: by its host, as “n1” for n1.log.2.gz, or as “a” for a/raft.log."""
+    paths: dict[Stream, tuple[str, PurePosixPath]] = {}
+    folders: dict[str, set[PurePosixPath]] = defaultdict(set)
+    for part in parts:
+        inner, source = part.stream.writer.file, part.log.source
+        path = PurePosixPath(inner.replace("\\", "/"))
+        stem = path.name.split(".")[0] or source.stem or UNKNOWN_WRITER
+        paths[part.stream] = stem, path.parent
+        folders[stem].add(path.parent)
+    return {
+        stream: stream.writer.host or (len(folders[stem]) > 1 and folder.name) or stem
+        for stream, (stem, folder) in paths.items()
+    }
