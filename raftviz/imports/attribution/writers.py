@@ -171,8 +171,7 @@ class Writers:
             }
             self._join_one_of(log, neighbors - {self.names.key(log.server)})
         for log in logs:
-            if not self.names.names(log.server) or log.stream.writer.host:
-                self._join_one_of(log, {self.names.named(log.hint)} - {""})
+            self._join_one_of(log, {self.names.named(log.hint)} - {""})
         members = {
             name
             for parts in self._streams.values()
