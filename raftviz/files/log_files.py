@@ -59,12 +59,13 @@ class LogOpening:
         """Read the logs in small steps and check the properties of Raft. Raises UnreadableError."""
         try:
             files = yield from self._read()
-            *_, log = yield from clusters_in(files)
-            story = Story(log)
-            yield from story.reading()
+            stories = [Story(log) for log in (yield from clusters_in(files))]
+            for story in stories:
+                yield from story.reading()
+            earlier = [LogReport(one) for one in stories[:-1]]
             is_shown = self._has_events or len(story.log) <= MAX_SHOWN
             checker = yield from self._create_session(story, is_shown=is_shown)
-            self.report = LogReport(story, checker.violations if is_shown else None, self.notes)
+            self.report = LogReport(story, checker.violations, self.notes, earlier)
         except ScriptError as error:
             self.unknown = error if isinstance(error, UnknownLogsError) else None
             raise UnreadableError(str(error)) from error

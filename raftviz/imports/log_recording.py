@@ -71,15 +71,15 @@ class _EventWriter:
 
     def _concluded(self) -> Iterator[Told]:
         """Yield the crashes and pauses, which no line mentions."""
-        for one in self._story.outages:
-            name = self._story.name(one.server)
-            if one.reason == "pause":
-                why = f"{name} was paused or overloaded, because its log contains no line until it continued"
-                yield self._conclusion(one.server, one.from_us, "paused", why)
-                yield self._conclusion(one.server, (one.until_us or 0) - 1, "up", why)
-            elif one.reason != "stop":
+        for one in self._story.events:
+            name, time_us = self._story.name(one.server), one.first.time_us
+            if one.kind == "paused":
+                why = f"{name} was probably paused, because its log contains no line until it continued"
+                yield self._conclusion(one.server, time_us, "paused", why)
+                yield self._conclusion(one.server, one.last.time_us - 1, "up", why)
+            elif one.kind in ("crashed", "ended"):
                 why = f"{name} stopped here or later, because its log ends"
-                yield self._conclusion(one.server, one.from_us, "crashed", why)
+                yield self._conclusion(one.server, time_us, "crashed", why)
 
     def _conclusion(self, server: int, time_us: int, status: str, why: str) -> Told:
         return {

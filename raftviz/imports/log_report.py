@@ -1,24 +1,30 @@
-"""Write what the logs of a cluster say as sentences, or as JSON data."""
+"""Put the statements about the logs of a cluster in the order in which people need them."""
 
 from collections.abc import Iterator, Sequence
-from datetime import UTC, datetime
 from typing import Any
 
 import attrs
 
-from raftviz.checks.properties import ELECTION_SAFETY, Violation
-from raftviz.imports.story import Election, Outage, Story, span_text, spoken_name
+from raftviz.checks.properties import Violation
+from raftviz.imports.conclusions.evidence import Statement
+from raftviz.imports.conclusions.outages import Outage
+from raftviz.imports.report_json import JsonWriter
+from raftviz.imports.sentences.advice import advice
+from raftviz.imports.sentences.event_sentences import history, problems
+from raftviz.imports.sentences.leader_sentences import LeaderSentences
+from raftviz.imports.sentences.wording import Wording, lines_text, moment, names_text, span_text
+from raftviz.imports.story import Story, spoken_name
 from raftviz.raft.plurals import counted
-from raftviz.sim.units import US_PER_MS, US_PER_S, ms_words
+
+GUESS = "Guess: "
 
 _MOST_SENTENCES = 200
-"""If a report is longer, it contains only the elections with the longest times without a leader."""
+"""If the history is longer, it contains only its last statements."""
 
 _HEADLINES = 3
-"""The maximum number of headlines about the same kind of problem."""
+"""The maximum number of headlines about violations, and about outages."""
 
-_HOUR_US = 3_600 * US_PER_S
-"""Shorter times count from the start of a program."""
+_MOST_PROBLEMS = 12
 
 
 @attrs.frozen
@@ -31,278 +37,174 @@ class Found:
     server: int
 
 
-@attrs.frozen
-class Sentence:
-    """A sentence about a moment in the logs."""
-
-    time_us: int
-    text: str
-    server: int = 0
-    """The server that the sentence is about, or 0."""
-    is_violation: bool = False
-
-
-def names_text(names: Sequence[str]) -> str:
-    """Return several names as text: “n1, n2 and n3”."""
-    *first, last = names
-    return f"{', '.join(first)} and {last}" if first else last
-
-
-def _violation(one: Found) -> Sentence:
-    return Sentence(
-        one.time_us, f"Raft was violated: {one.explanation}", one.server, is_violation=True
-    )
-
-
-def _without_leader(one: Election) -> str:
-    """Return how long there was no leader before the end of an election, as exactly as the logs tell."""
-    longest = span_text(one.without_leader_us or 0)
-    if one.is_open:
-        return f"at least {longest}"
-    shortest = longest if one.least_us is None else span_text(one.least_us)
-    return longest if shortest == longest else f"at least {shortest} and at most {longest}"
+def marked(one: Statement) -> str:
+    """Return the text of a statement, with a mark if it is a guess."""
+    return f"{GUESS}{one.text}" if one.basis == "guess" else one.text
 
 
 class LogReport:
     """A report about the logs of a cluster."""
 
     def __init__(
-        self, story: Story, violations: Sequence[Violation] | None = None, notes: Sequence[str] = ()
+        self,
+        story: Story,
+        violations: Sequence[Violation] | None = None,
+        notes: Sequence[str] = (),
+        earlier: "Sequence[LogReport]" = (),
     ) -> None:
-        """Create a report. Without ``violations``, only the roles of the servers are checked."""
-        self.story = self._story = story
-        self.notes = notes
-        self.violations = (
-            self._leaders_of_one_term()
-            if violations is None
-            else [
-                Found(
-                    story.zero_us + one.time_us,
-                    one.property.name,
-                    one.explanation,
-                    min(one.servers),
-                )
-                for one in violations
-            ]
-        )
-        """All violations of properties of Raft."""
-
-    def _leaders_of_one_term(self) -> list[Found]:
-        name = self._story.name
-        return [
-            Found(
-                max(one.leaders.values()),
-                ELECTION_SAFETY.name,
-                f"{names_text([name(server) for server in one.leaders])} were leaders of the same term, "
-                f"{one.term}.",
-                one.leader,
-            )
-            for one in self._story.elections
-            if len(one.leaders) > 1
+        """``notes`` are about the files. ``earlier`` are the reports about the other clusters in them."""
+        self.story, self.earlier = story, earlier
+        files = (note for file in story.log.files for note in file.notes)
+        self.notes = list(dict.fromkeys([*notes, *files, *story.log.notes]))
+        self.violations = [
+            Found(story.zero_us + one.time_us, one.property.name, one.explanation, min(one.servers))
+            for one in violations or ()
         ]
+        """All violations of properties of Raft."""
+        self._words = Wording(story)
+        self._leaders = LeaderSentences(self._words)
+
+    def _violation(self, one: Found) -> Statement:
+        line = self.story.last_lines[one.server]._replace(time_us=one.time_us)
+        text = f"Raft was violated: {one.explanation}"
+        return Statement(text, "concluded", [line], one.server, is_violation=True)
 
     def clock(self, time_us: int) -> str:
         """Return a time as the logs write it: the time of day in UTC, or ms since the start."""
-        if time_us < _HOUR_US:
-            return ms_words(time_us)
-        return f"{datetime.fromtimestamp(time_us / US_PER_S, UTC):%H:%M:%S.%f}"[:-3]
+        return self._words.clock(time_us)
 
-    def summary(self) -> Sequence[str]:
-        """Return sentences about the whole time."""
-        story, log = self._story, self._story.log
-        if not len(log):
-            return ["The logs contain no line about Raft."]
-        won = [one for one in story.elections if one.leader]
-        span = span_text(story.end_us - story.start_us)
-        date = ""
-        if story.has_dates:
-            date = f"{datetime.fromtimestamp(story.start_us / US_PER_S, UTC):%Y-%m-%d}, "
-        zone = " UTC" if story.has_dates else ""
-        times = f"{date}{self.clock(story.start_us)} to {self.clock(story.end_us)}{zone}"
-        files = counted(len(log.files), "file")
-        servers = names_text([*map(spoken_name, log.servers)])
-        found = [
-            f"The logs of {files} are about {servers}, and cover {span} ({times}).",
-            f"The logs show {counted(len(story.elections), 'election')}, and {len(won)} of them had a winner."
-            if story.elections
-            else "The logs show no election.",
+    def time_of(self, one: Statement) -> str:
+        """Return the time of a statement, or "" if it is unknown."""
+        return self.clock(one.time_us) if one.lines[0].is_timed else ""
+
+    def headlines(self) -> list[Statement]:
+        """Return the most important statements: violations, the state at the end, and the longest outages."""
+        ended = [one for one in self.story.outages if one.end]
+        longest = sorted(ended, key=_weight, reverse=True)[:_HEADLINES]
+        longest.sort(key=lambda one: one.first.time_us)
+        return [
+            *map(self._violation, self.violations[:_HEADLINES]),
+            *self._leaders.state(),
+            *map(self._leaders.outage, longest),
         ]
-        for name, offset in log.shifted_clocks.items():
-            if offset:
-                direction = "ahead of" if offset > 0 else "behind"
-                found.append(
-                    f"The clock of {name} is {span_text(abs(offset))} {direction} the other clocks. "
-                    "All times here are corrected."
-                )
-        return [*found, *self.notes]
 
-    def headlines(self) -> list[Sentence]:
-        """Return the most important sentences: violations of Raft, and the longest times without a leader."""
-        return [*map(_violation, self.violations[:_HEADLINES]), *self._gaps()]
+    def problems(self) -> list[Statement]:
+        """Return what can have caused the outages, the most serious problem first."""
+        return list(problems(self._words))[:_MOST_PROBLEMS]
 
-    def _gaps(self) -> Iterator[Sentence]:
-        """Say why the cluster had no leader, for how long, and what ended this."""
-        gaps: list[tuple[Election, str]] = []
-        cause = ""
-        for one in self._story.elections:
-            cause = cause or one.cause
-            if one.without_leader_us is not None and (
-                one.leader or one is self._story.elections[-1]
-            ):
-                gaps.append((one, cause))
-            if one.leader:
-                cause = ""
-        longest = sorted(gaps, key=lambda gap: -(gap[0].without_leader_us or 0))[:_HEADLINES]
-        for one, cause in (gap for gap in gaps if gap in longest):
-            time_us, end = one.time_us, "The logs end before there is a next leader."
-            if one.leader:
-                time_us = one.leaders[one.leader]
-                votes = self._votes(one)
-                end = f"Then {self._story.name(one.leader)} became the leader of term {one.term}{votes}."
-            text = f"The cluster had no leader for {_without_leader(one)}. {cause} {end}"
-            yield Sentence(time_us, text, one.leader)
-        if len(gaps) > _HEADLINES:
-            text = f"Altogether, the cluster lost its leader {len(gaps):,} times. These were the longest times."
-            yield Sentence(gaps[-1][0].time_us, text)
-
-    def sentences(self) -> list[Sentence]:
+    def sentences(self) -> list[Statement]:
         """Return what happened, in the order of time."""
-        elections = self._story.elections
-        if len(elections) > _MOST_SENTENCES:
-            longest = sorted(elections, key=lambda one: one.without_leader_us or 0)
-            elections = longest[-_MOST_SENTENCES:]
-        found = [sentence for one in elections for sentence in self._election(one)]
-        found += map(_violation, self.violations[:_MOST_SENTENCES])
-        found += [
-            sentence
-            for one in self._story.outages[:_MOST_SENTENCES]
-            for sentence in self._outage(one)
-        ]
+        elections = self.story.elections[-_MOST_SENTENCES:]
+        found = [sentence for one in elections for sentence in self._leaders.election(one)]
+        termless = [one for one in self.story.leaderships if not one.term]
+        found += map(self._leaders.victory, termless[-_MOST_SENTENCES:])
+        found += history(self._words)
+        found = sorted(found, key=lambda one: one.time_us)[-_MOST_SENTENCES:]
+        found += map(self._violation, self.violations[:_MOST_SENTENCES])
         return sorted(found, key=lambda one: one.time_us)
 
-    def _election(self, one: Election) -> Iterator[Sentence]:
-        name = self._story.name
-        candidates = sorted(one.candidates, key=one.candidates.__getitem__)
-        if candidates:
-            them = names_text([name(server) for server in candidates])
-            yield Sentence(
-                one.time_us,
-                f"{them} started the election of term {one.term}. {one.cause}",
-                candidates[0],
+    def summary(self) -> Sequence[str]:
+        """Return sentences about the logs themselves."""
+        story, log = self.story, self.story.log
+        if not len(log):
+            return ["The logs contain no line about Raft."]
+        servers = names_text([*map(spoken_name, log.distinct_servers)])
+        won = sum(one.outcome == "won" for one in story.elections)
+        elections = sum(not one.is_doubtful for one in story.elections)
+        found = [
+            f"The logs of {counted(len(log.files), 'file')} are about {servers}{self._span()}.",
+            f"They show {counted(elections, 'election')}, and the winner of {won:,}."
+            if elections
+            else "They show no election.",
+        ]
+        if (ended := sum(one.end is not None for one in story.outages)) > _HEADLINES:
+            found.append(f"They show {ended:,} times without a leader. The longest ones are above.")
+        if len(self.sentences()) >= _MOST_SENTENCES:
+            found.append(f"The history contains only the last {_MOST_SENTENCES} statements.")
+        for name, offset in log.shifted_clocks.items():
+            direction = "ahead of" if offset > 0 else "behind"
+            found.append(
+                f"The clock of {name} is {span_text(abs(offset))} {direction} the other clocks. All times "
+                "here are corrected."
             )
-        if one.leader:
-            yield Sentence(one.leaders[one.leader], self._victory(one), one.leader)
-        elif candidates:
-            yield Sentence(one.time_us, self._failure(one), candidates[0])
+        if self.earlier:
+            count = len(self.earlier) + 1
+            found.append(
+                f"The files contain {count} clusters or tests. This part is about {log.title}."
+            )
+        return [*found, *self.notes]
 
-    def _votes(self, one: Election) -> str:
-        name = self._story.name
-        others = [name(server) for server in one.voters if server != one.leader]
-        return f" with the votes of {names_text([name(one.leader), *others])}" if others else ""
-
-    def _victory(self, one: Election) -> str:
-        name = self._story.name
-        concluded = (
-            " The log of this server does not say so, but others followed it."
-            if one.is_concluded
-            else ""
-        )
-        without = ""
-        if one.without_leader_us is not None:
-            without = f" The cluster had no leader for {_without_leader(one)}."
-        return f"{name(one.leader)} became the leader of term {one.term}{self._votes(one)}.{concluded}{without}"
-
-    def _failure(self, one: Election) -> str:
-        name = self._story.name
-        votes = "; ".join(
-            f"{names_text([name(voter) for voter in sorted(voters)])} voted for {name(candidate)}"
-            for candidate, voters in one.votes.items()
-            if voters
-        )
-        refusals = "".join(
-            f" {names_text([name(server) for server in sorted(servers)])} refused to vote for {name(candidate)}."
-            for candidate, servers in one.refusals.items()
-            if servers
-        )
-        return f"No server won the election of term {one.term}: {votes}.{refusals}"
-
-    def _outage(self, one: Outage) -> Iterator[Sentence]:
-        name = self._story.name(one.server)
-        away = span_text((one.until_us or one.from_us) - one.from_us)
-        last = (
-            "last line of its log" if one.until_us is None else "last line before it started again"
-        )
-        how = {
-            "stop": "was shut down",
-            "crash": "crashed or was killed",
-            "pause": f"wrote nothing for the next {away}, and was probably paused or overloaded",
-            "vanish": f"crashed or was killed at this time or later. This is the {last}",
-        }[one.reason]
-        yield Sentence(one.from_us, f"{name} {how}.", one.server)
-        if one.until_us is not None:
-            again = "continued" if one.reason == "pause" else "started again"
-            yield Sentence(one.until_us, f"{name} {again} after {away}.", one.server)
+    def _span(self) -> str:
+        story = self.story
+        if not any(line.is_timed for line in story.last_lines.values()):
+            return ""
+        times = f"{self.clock(story.start_us)} to {self.clock(story.end_us)}"
+        if story.has_dates and story.log.files[0].time_kind == "date":
+            times = f"{moment(story.start_us):%Y-%m-%d}, {times} UTC"
+        return f", and cover {span_text(story.end_us - story.start_us)} ({times})"
 
     def unchecked(self) -> str:
         """Return a sentence about the properties of Raft that the logs do not show."""
-        if not any(one.leaders for one in self._story.elections):
+        if not self.violations and not any(one.victory for one in self.story.elections):
             return "The logs do not say which server was the leader of which term, so nothing could be checked."
         result = (
-            "violate Raft, as described above"
-            if self.violations
-            else "show at most one leader in each term"
+            "violate Raft, as described above" if self.violations else "prove no violation of Raft"
         )
-        return f"The logs {result}. They do not contain the entries, so raftviz could not check the other properties."
+        return f"The logs {result}. They do not contain the entries, so raftviz could not check all properties."
+
+    def advice(self) -> list[str]:
+        """Return what to fetch next."""
+        return list(advice(self._words))
 
     def as_text(self) -> Iterator[str]:
-        """Yield the lines of the report for a terminal."""
-        yield from (one.text for one in self.headlines())
-        yield from self.summary()
-        yield ""
-        for sentence in self.sentences():
-            yield f"{self.clock(sentence.time_us)}  {sentence.text}"
-        yield ""
-        yield self.unchecked()
+        """Yield the lines of the report for a terminal. The last cluster comes first."""
+        yield from self._own_text()
+        for other in reversed(self.earlier):
+            yield from ("", f"Another cluster or test ({other.story.log.title}):", "")
+            yield from other.as_text()
+
+    def _own_text(self) -> Iterator[str]:
+        yield from map(_with_lines, self.headlines())
+        timed = (f"{self.time_of(one)}  {_with_lines(one)}".lstrip() for one in self.sentences())
+        for title, lines in (
+            ("Problems", [*map(_with_lines, self.problems())]),
+            ("History", [*timed]),
+            ("About the logs", [*self.summary(), self.unchecked()]),
+            ("What to fetch next", self.advice()),
+        ):
+            if lines:
+                yield from ("", f"{title}:", *(f"  {line}" for line in lines))
 
     def as_json(self) -> dict[str, Any]:
-        """Return the report as JSON data."""
-        story, files = self._story, self._story.log.files
-        names = ("", *story.log.servers).__getitem__
-        read = sum(file.line_count for file in files)
-        recognized = sum(file.recognized for file in files)
-        return {
-            "servers": list(story.log.servers),
-            "elections": [
-                {
-                    "term": one.term,
-                    "time": self._json_time(one.time_us),
-                    "leader": names(one.leader) if one.leader else None,
-                    "votes": [names(server) for server in one.voters],
-                    "cause": one.cause,
-                    "without_leader_ms": None
-                    if one.without_leader_us is None
-                    else one.without_leader_us / US_PER_MS,
-                    **({"at_least": True} if one.is_open else {}),
-                }
-                for one in story.elections
-            ],
+        """Return the report as JSON data. The key ``clusters`` also lists the other clusters."""
+        own = self._own_json()
+        if not self.earlier:
+            return own
+        return own | {"clusters": [*(other.as_json() for other in self.earlier), own]}
+
+    def _own_json(self) -> dict[str, Any]:
+        writer = JsonWriter(self.story, self._leaders)
+        statements = [*self.headlines(), *self.problems(), *self.sentences()]
+        return writer.story() | {
             "violations": [
                 {
                     "property": one.name,
-                    "time": self._json_time(one.time_us),
+                    "time": writer.time(self._violation(one).lines[0]),
                     "explanation": one.explanation,
                 }
                 for one in self.violations
             ],
-            "clocks": {
-                name: offset / US_PER_MS for name, offset in story.log.shifted_clocks.items()
-            },
-            "notes": list(self.notes),
-            "lines": {"read": read, "recognised": recognized, "ignored": read - recognized},
+            "statements": [writer.statement(one) for one in dict.fromkeys(statements)],
+            "fetch": self.advice(),
+            "notes": self.notes,
+            "title": self.story.log.title,
         }
 
-    def _json_time(self, time_us: int) -> str | float:
-        if not self._story.has_dates:
-            return (time_us - self._story.start_us) / US_PER_MS
-        moment = datetime.fromtimestamp(time_us / US_PER_S, UTC)
-        return moment.isoformat(timespec="milliseconds").replace("+00:00", "Z")
+
+def _with_lines(one: Statement) -> str:
+    return f"{marked(one)}  [{lines_text(one.lines)}]"
+
+
+def _weight(one: Outage) -> int:
+    """Return about how long an outage lasted."""
+    return (one.end or one.first).time_us - one.first.time_us

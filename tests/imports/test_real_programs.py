@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.imports.log_report import LogReport
-from raftviz.imports.story import LEADER_CRASHED, STEPPED_DOWN
+from raftviz.imports.sentences.leader_sentences import LEADER_CRASHED, STEPPED_DOWN
 from tests.imports.sample_logs import report
 
 
@@ -85,12 +85,16 @@ def test_a_single_request_without_a_candidate_says_nothing_about_clocks(tmp_path
 def outages(folder: Path, lines: str) -> list[tuple[str, int]]:
     """Return why the servers stopped, and the second of the last sign of life."""
     story = told(folder, lines).story
-    return [(one.reason, one.from_us // 1_000_000 % 60) for one in story.outages]
+    return [
+        (one.kind, one.first.time_us // 1_000_000 % 60)
+        for one in story.events
+        if one.kind != "started"
+    ]
 
 
 @pytest.mark.parametrize("text", ["agent: Requesting shutdown", "nomad: Caught signal: terminated"])
 def test_a_server_that_is_shut_down(tmp_path, text):
-    assert outages(tmp_path, hclog((1, CANDIDATE.format(7)), (2, text))) == [("stop", 2)]
+    assert outages(tmp_path, hclog((1, CANDIDATE.format(7)), (2, text))) == [("stopped", 2)]
 
 
 def test_reading_the_settings_again_is_no_shutdown(tmp_path):
@@ -130,7 +134,7 @@ RESTARTS = {
 
 @pytest.mark.parametrize("lines", RESTARTS.values(), ids=RESTARTS)
 def test_the_first_line_after_a_crash_belongs_to_the_restart(tmp_path, lines):
-    assert outages(tmp_path, lines) == [("vanish", 1)]
+    assert outages(tmp_path, lines) == [("crashed", 1)]
 
 
 def test_json_without_the_names_of_nodes(tmp_path):
@@ -177,7 +181,7 @@ def test_a_server_can_replace_itself_as_the_leader(tmp_path):
         (3, CANDIDATE.format(8)),
         (3.2, LEADER),
     )
-    assert told(tmp_path, lines).story.elections[1].cause == STEPPED_DOWN.format("n1")
+    assert told(tmp_path, lines).as_json()["elections"][1]["cause"] == STEPPED_DOWN.format("n1")
 
 
 @pytest.mark.parametrize(
@@ -229,10 +233,11 @@ def test_times_in_seconds_are_no_difference_of_clocks(in_seconds):
     assert in_seconds.as_json()["clocks"] == {}
 
 
-def test_other_servers_notice_a_crash(in_seconds):
-    assert in_seconds.story.elections[1].cause == LEADER_CRASHED.format("n1", "")
+def test_a_closed_connection_does_not_prove_that_the_leader_crashed(in_seconds):
+    assert in_seconds.as_json()["elections"][1]["cause"] != LEADER_CRASHED.format("n1")
 
 
 def test_times_in_seconds_make_the_time_without_a_leader_less_exact(in_seconds):
-    election = in_seconds.story.elections[1]
-    assert (election.least_us, election.without_leader_us) == (0, 1_800_000)
+    (outage,) = in_seconds.as_json()["outages"]
+    assert outage["min_ms"] == 0
+    assert 1_800 <= outage["max_ms"] <= 3_000

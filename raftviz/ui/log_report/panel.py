@@ -6,7 +6,8 @@ from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter
 from PySide6.QtWidgets import QStyleOptionViewItem
 
 from raftviz.files.log_files import MAX_SHOWN
-from raftviz.imports.log_report import LogReport, Sentence
+from raftviz.imports.conclusions.evidence import Statement
+from raftviz.imports.log_report import LogReport, marked
 from raftviz.reference.panel_titles import panel_title
 from raftviz.session.selection import PickedServer
 from raftviz.session.session import Session
@@ -35,18 +36,18 @@ class ReportRow:
 
     text: str
     time: str = ""
-    sentence: Sentence | None = None
+    sentence: Statement | None = None
     is_strong: bool = False
 
 
 def rows_of(report: LogReport, *, has_events: bool) -> list[ReportRow]:
     """Return the summary, what happened, and what could not be checked."""
     return [
-        *(ReportRow(one.text, sentence=one, is_strong=True) for one in report.headlines()),
-        *map(ReportRow, report.summary()),
+        *(ReportRow(marked(one), sentence=one, is_strong=True) for one in report.headlines()),
+        *(ReportRow(marked(one), sentence=one) for one in report.problems()),
         *([] if has_events else [ReportRow(TOO_LONG)]),
-        *(ReportRow(one.text, report.clock(one.time_us), one) for one in report.sentences()),
-        ReportRow(report.unchecked()),
+        *(ReportRow(marked(one), report.time_of(one), one) for one in report.sentences()),
+        *map(ReportRow, (*report.summary(), report.unchecked(), *report.advice())),
     ]
 
 

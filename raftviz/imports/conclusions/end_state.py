@@ -1,0 +1,79 @@
+"""Find the state at the end of the logs: the leader, and the servers that know none.
+
+No line can show that a leader still runs after this line. So a leader is only the last one that the logs show.
+It counts as replaced if it lost its role, if a later term has begun, or if an outage lasts.
+"""
+
+from collections.abc import Sequence
+
+import attrs
+
+from raftviz.imports.conclusions.elections import Election
+from raftviz.imports.conclusions.leaders import LeaderlessView, Leadership
+from raftviz.imports.conclusions.outages import Outage
+from raftviz.imports.conclusions.server_events import ServerEvent
+
+
+@attrs.frozen
+class EndState:
+    """What the logs say about their end."""
+
+    last: Leadership | None
+    """The last leader that the logs show."""
+    outage: Outage | None
+    """The outage that lasts."""
+    views: Sequence[LeaderlessView]
+    """The views of the servers that know no leader at their last line."""
+    doubt: Election | Outage | ServerEvent | None
+    """What makes it doubtful that the last leader still leads."""
+
+    @property
+    def leader(self) -> Leadership | None:
+        """The last leader, if nothing shows that it has lost its role."""
+        is_over = self.last is None or self.last.end or self.outage or self.doubt
+        return None if is_over else self.last
+
+    @property
+    def is_known(self) -> bool:
+        """Whether the logs show a leader, or that there is none."""
+        return bool(self.leader or self.outage)
+
+
+def end_state(
+    leaderships: Sequence[Leadership],
+    elections: Sequence[Election],
+    outages: Sequence[Outage],
+    views: Sequence[LeaderlessView],
+    events: Sequence[ServerEvent],
+) -> EndState:
+    """Return the state at the end of the logs."""
+    last = leaderships[-1] if leaderships else None
+    lasting = next((one for one in outages[-1:] if one.end is None), None)
+    since_us = last.first.time_us if last else None
+    without = [
+        one
+        for one in views
+        if one.end is None and (since_us is None or one.last.time_us > since_us)
+    ]
+    if last is None:
+        return EndState(None, lasting, without, None)
+    doubts = [
+        *(one for one in elections[-1:] if _is_later(one, last)),
+        *(one for one in outages[-1:] if one.previous is last and one.next is None),
+        *(one for one in events if _is_against(one, last)),
+    ]
+    return EndState(last, lasting, without, doubts[0] if doubts else None)
+
+
+def _is_later(election: Election, last: Leadership) -> bool:
+    if last.term:
+        return election.term > last.term
+    return election.first.time_us > last.first.time_us
+
+
+def _is_against(event: ServerEvent, last: Leadership) -> bool:
+    """Return whether an event after the last sign of a leader suggests that it is gone."""
+    if event.server != last.leader or event.first.time_us < last.last.time_us:
+        return False
+    is_unreachable = event.kind == "unreachable" and not last.is_own and not event.is_over
+    return is_unreachable or event.kind in ("ended", "crashed", "panic", "removed", "stopped")

@@ -1,0 +1,313 @@
+"""Find out which server led when, and when each server knew no leader.
+
+The rules, and why they hold:
+
+- A server that follows a leader in a term proves that this leader won the term. It does not prove that the
+  leader still runs, because followers learn this only by a timeout.
+- Only the log of the leader shows when it lost its role. A leader that starts again is a follower.
+- A server that times out or asks for votes knows no leader. This is its own view: it can be cut off while
+  the others have a leader.
+- Some programs do not log that a follower has found a leader. There, a view ends when the server becomes a
+  follower. But a former leader cannot follow another leader of its own term.
+"""
+
+from bisect import bisect_right
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from typing import Any, Literal
+
+import attrs
+
+from raftviz.imports.cluster_log import ClusterLog
+from raftviz.imports.conclusions.evidence import Evidence
+from raftviz.sim.units import US_PER_MS, US_PER_S
+
+_CANDIDATES = ("pre-candidate", "candidate")
+
+_MOMENT_US = 10 * US_PER_MS
+"""The time in which a server writes the lines about one event."""
+
+_SILENCE_US = 30 * US_PER_S
+"""A server without a leader writes a line about this at least this often."""
+
+_APPENDS = ("appendentries", "msgapp", "msgheartbeat")
+"""Only a leader sends these messages."""
+
+_WITHOUT_LEADER = frozenset({
+    "timeout", "transfer", "lost-leader", "no-leader", "no-majority",
+    "pre-vote", "pre-vote-start", "pre-vote-failed", "election-failed",
+})  # fmt: skip
+"""The events of a server that knows no leader."""
+
+Ending = Literal["", "follower", "no-majority", "stop", "start"]
+
+
+@attrs.define
+class Leadership:
+    """The time in which a server was the leader of a term. If no line shows the term, it is 0."""
+
+    leader: int
+    term: int
+    first: Evidence
+    last: Evidence
+    """The last line that shows the server as the leader."""
+    is_own: bool = False
+    """Whether the log of the leader shows this. Otherwise, only its followers do."""
+    is_victory: bool = False
+    """Whether ``first`` is the moment of the victory. Otherwise, the victory was earlier."""
+    is_announced: bool = False
+    """Whether a line names the leader. Otherwise, the logs contain only a message from it."""
+    end: Evidence | None = None
+    """The first line of the leader after it lost its role."""
+    why: Ending = ""
+    is_end_exact: bool = False
+    """Whether it led until ``end``. In a filtered log, the line of a follower can be the first one after a start."""
+    stop: Evidence | None = None
+    """The line in which the leader was told to stop."""
+    hand_over: Evidence | None = None
+    """The last line in which the leader began to transfer its role."""
+    successor: int = 0
+
+
+@attrs.define
+class LeaderlessView:
+    """A time in which one server knew no leader: at least from ``first`` to ``last``."""
+
+    first: Evidence
+    last: Evidence
+    last_leader: int = 0
+    end: Evidence | None = None
+    """The line after which the server knew a leader or can have known one."""
+    is_end_seen: bool = False
+    """Whether the server was a candidate until ``end``."""
+    next_leader: int = 0
+    led_term: int = 0
+    """The term that the server led until this view began, or 0."""
+    asked_term: int = 0
+    """The term for which it first asked for votes, or 0."""
+    attempts: int = 0
+    """How often its election timer expired."""
+    has_pre_votes: bool = False
+    asked: set[int] = attrs.Factory(set)
+    answered: set[int] = attrs.Factory(set)
+
+    @property
+    def server(self) -> int:
+        """The server whose view this is."""
+        return self.first.server
+
+
+class LeaderFinder:
+    """Collects the lines about leaders. Give it all lines in the order of time, and then call ``finish``."""
+
+    def __init__(self, log: ClusterLog) -> None:
+        self._log = log
+        self._known: dict[tuple[int, int], Leadership] = {}
+        """The leaderships by term and leader."""
+        self._termless: list[Leadership] = []
+        self._current: dict[int, Leadership] = {}
+        """For each server, the leadership that its log has not ended."""
+        self._roles: dict[int, str] = {}
+        self._views: dict[int, list[LeaderlessView]] = defaultdict(list)
+        self._announces = False
+        """Whether followers log each new leader with its term."""
+
+    def note(self, line: Evidence, facts: Mapping[str, Any], term: int) -> None:
+        """Note what a line says. ``term`` is the term of its server, or 0 if this is unknown."""
+        server, event, role = line.server, facts.get("event"), facts.get("role")
+        is_without = event in _WITHOUT_LEADER or role in _CANDIDATES
+        leader = server if role == "leader" else 0 if is_without else _leader_in(facts)
+        if leader == server or (
+            event in ("no-majority", "hand-over") and server not in self._current
+        ):
+            self._note_own(line, facts, term)
+        elif leader:
+            self._note_followed(line, facts, leader)
+        led = self._current.get(server)
+        if led and leader != server:
+            self._note_end(led, line, facts)
+        if is_without:
+            self._note_without(line, facts, led.term if led else 0)
+        elif leader or role == "follower" or event in ("start", "stop"):
+            self._end_view(line, leader, is_proof=event not in ("start", "stop"))
+        self._note_requests(line, facts)
+        if role or event == "start":
+            self._roles[server] = role or ""
+
+    def _note_own(self, line: Evidence, facts: Mapping[str, Any], term: int) -> None:
+        server = line.server
+        one = self._known.get((term, server)) if term else self._current.get(server)
+        if one is None or not one.is_own:
+            # A line with the whole state does not say when the role began.
+            is_change = facts.get("role") == "leader" and facts.keys().isdisjoint(_STATE)
+            is_victory = is_change or self._roles.get(server) == "candidate"
+            term = one.term if one and not is_change else term
+            one = Leadership(
+                server, term, line, line, is_own=True, is_victory=is_victory, is_announced=True
+            )
+            if term:
+                self._known[term, server] = one
+            else:
+                self._termless.append(one)
+            self._current[server] = one
+        if one.end is None:
+            one.last = line
+
+    def _note_followed(self, line: Evidence, facts: Mapping[str, Any], leader: int) -> None:
+        is_announced = leader in (facts.get("leader"), facts.get("elected"))
+        term = facts.get("term", 0)
+        term = term if is_announced else facts.get("message_term", term)
+        if not term:
+            last = self._termless[-1] if self._termless else None
+            if is_announced and not (last and last.leader == leader and not last.is_own):
+                self._termless.append(Leadership(leader, 0, line, line))
+            return
+        self._announces |= is_announced
+        one = self._known.get((term, leader))
+        if one is None:
+            one = self._known[term, leader] = Leadership(leader, term, line, line)
+            self._current.setdefault(leader, one)
+        one.is_announced |= is_announced and "message" not in facts
+        if not one.is_own:
+            one.last = line
+
+    def _note_end(self, one: Leadership, line: Evidence, facts: Mapping[str, Any]) -> None:
+        event, term = facts.get("event"), facts.get("term", 0)
+        if event == "hand-over":
+            one.hand_over, one.successor, one.last = line, facts.get("to_server", 0), line
+            return
+        if event in ("no-majority", "stop", "start"):
+            why: Ending = event
+        elif (facts.get("role") and not 0 < term < one.term) or event == "lost-leader":
+            why = "follower"
+        else:
+            return
+        if why != "start" or one.end is None:
+            one.end = line
+        one.is_end_exact = why in ("no-majority", "stop") or (
+            why == "follower" and term > one.term > 0
+        )
+        one.why = one.why or why
+        one.stop = one.stop or (line if why == "stop" else None)
+        if why != "stop":  # a leader that is told to stop can first transfer its role
+            del self._current[one.leader]
+
+    def _note_without(self, line: Evidence, facts: Mapping[str, Any], led_term: int) -> None:
+        views = self._views[line.server]
+        if views and not views[-1].end and self._roles.get(line.server) not in _CANDIDATES:
+            _continue(views[-1], line, facts)
+        self._announces |= facts.get("event") == "lost-leader" and "term" in facts
+        if not views or views[-1].end:
+            views.append(LeaderlessView(line, line, led_term=led_term))
+        view, event, role = views[-1], facts.get("event"), facts.get("role")
+        view.last = line
+        lost = facts.get("last_leader") or (facts.get("leader") if event == "timeout" else 0)
+        view.last_leader = view.last_leader or lost or 0
+        view.attempts += event == "timeout"
+        view.has_pre_votes |= role == "pre-candidate" or str(event).startswith("pre-vote")
+        if role in _CANDIDATES and facts.get("term"):
+            view.asked_term = view.asked_term or facts["term"] + (role == "pre-candidate")
+
+    def _note_requests(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+        views = self._views.get(line.server)
+        if not views or views[-1].end:
+            return
+        if facts.get("message") in ("requestvote", "prevote") and facts.get("to"):
+            views[-1].asked.add(facts["to"])
+        views[-1].answered.update(facts[key] for key in _ANSWERS if key in facts)
+
+    def _end_view(self, line: Evidence, leader: int, *, is_proof: bool) -> None:
+        views = self._views.get(line.server)
+        if not views:
+            return
+        view = views[-1]
+        if view.end is None:
+            view.end, view.next_leader = line, leader
+            if is_proof and self._roles.get(line.server) in _CANDIDATES:
+                view.last, view.is_end_seen = line, True
+        elif leader and not view.next_leader and self._announces:
+            view.end, view.next_leader = line, leader
+        elif not is_proof and not view.next_leader and self._announces:
+            view.end = line
+
+    def finish(self) -> tuple[list[Leadership], list[LeaderlessView]]:
+        """Return the leaderships in their order, and the views without a leader in the order of time."""
+        owned = {term for (term, _), one in self._known.items() if one.is_own}
+        found = sorted(
+            (one for one in self._known.values() if one.is_own or one.term not in owned),
+            key=lambda one: one.term,
+        )
+        for one in self._termless:
+            at = bisect_right(found, one.first.time_us, key=lambda other: other.first.time_us)
+            near = found[max(0, at - 1) : at + 1]
+            # A follower can still believe in an earlier leader.
+            if one.is_own or not (_is_among(one, near) or _is_stale(one, found[:at])):
+                found.insert(at, one)
+        views = [view for views in self._views.values() for view in self._joined(views)]
+        return found, sorted(views, key=lambda view: view.first.time_us)
+
+    def _joined(self, views: Sequence[LeaderlessView]) -> list[LeaderlessView]:
+        """Join the views of a server between which it cannot have known a leader."""
+        found = [views[0]]
+        for view in views[1:]:
+            old = found[-1]
+            is_same_term = not old.asked_term and 0 < old.led_term == view.asked_term - 1
+            is_silent = self._announces and view.last_leader in (0, view.server, old.last_leader)
+            if (
+                old.next_leader
+                or old.last.file != view.first.file
+                or not (is_silent or is_same_term)
+            ):
+                found.append(view)
+                continue
+            old.last, old.end, old.next_leader = view.last, view.end, view.next_leader
+            old.is_end_seen = view.is_end_seen
+            old.last_leader = old.last_leader or view.last_leader
+            old.asked_term = old.asked_term or view.asked_term
+            old.attempts += view.attempts
+            old.has_pre_votes |= view.has_pre_votes
+            old.asked |= view.asked
+            old.answered |= view.answered
+        last = found[-1]
+        if self._announces and not last.next_leader:
+            last.end, last.is_end_seen = None, False
+        elif last.end is None and self._roles.get(last.server) not in _CANDIDATES:
+            later_us = self._log.next_line_after(last.server, last.last.time_us + _SILENCE_US)
+            last.end = None if later_us is None else last.last
+            if self._log.next_line_after(last.server, last.last.time_us + _MOMENT_US) is not None:
+                last.last = last.last._replace(is_certain=False)  # it can have found a leader since
+        return found
+
+
+def _continue(view: LeaderlessView, line: Evidence, facts: Mapping[str, Any]) -> None:
+    """End the view of a follower if it can have known a leader before its next line without one."""
+    gap_us, event = line.time_us - view.last.time_us, facts.get("event")
+    if gap_us < _MOMENT_US or event in ("election-failed", "pre-vote-failed"):
+        return
+    if event == "no-leader" and gap_us < _SILENCE_US:
+        view.first = view.first._replace(is_certain=False)
+    else:
+        view.end = view.last
+
+
+_STATE = ("leader", "voted_for", "commit", "index")
+
+_ANSWERS = ("voter", "refuser", "pre_voter", "pre_refuser")
+
+
+def _leader_in(facts: Mapping[str, Any]) -> int:
+    """Return the leader that the server of a line knows, or 0."""
+    is_received = facts.get("message") in _APPENDS and ("term" in facts or "message_term" in facts)
+    sender = facts.get("from", 0) if is_received else 0
+    if facts.get("message_term", 0) and facts["message_term"] < facts.get("term", 0):
+        sender = 0  # the server ignores a message of an earlier term
+    return int(facts.get("leader") or facts.get("elected") or sender)
+
+
+def _is_among(one: Leadership, others: Sequence[Leadership]) -> bool:
+    return any(other.leader == one.leader for other in others)
+
+
+def _is_stale(one: Leadership, earlier: Sequence[Leadership]) -> bool:
+    """Return whether a line can be about the leader before the last one."""
+    return _is_among(one, earlier[-2:])

@@ -1,0 +1,319 @@
+"""Find the times without a leader, with limits that hold for every correct Raft.
+
+An *outage* lies between two leaders, or after the last one. Its limits mean this:
+
+- The upper limit runs from the last sign that the previous leader worked to the first line about the next
+  leader. It is unknown if one of these lines is missing.
+- The lower limit is *proved for the cluster* if the previous leader logged that it had lost its role, the
+  next leader logged its victory, and no term between them had a winner. It is also proved while every
+  member knows no leader.
+- Otherwise, the lower limit is *the view of one server*: the time in which this server knew no leader. A
+  leader that is cut off or paused can still believe that it leads, and a server without a log can lead.
+
+A follower that loses contact while the leader keeps its role causes no outage.
+"""
+
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
+
+import attrs
+
+from raftviz.imports.cluster_log import ClusterLog
+from raftviz.imports.conclusions.elections import FIRST_TERM, Election
+from raftviz.imports.conclusions.evidence import Basis, Evidence, Interval, basis_of, time_between
+from raftviz.imports.conclusions.leaders import LeaderlessView, Leadership
+from raftviz.imports.conclusions.server_events import EventFinder
+from raftviz.sim.units import US_PER_MS, US_PER_S
+
+_USUAL_TIMEOUT_US = US_PER_S
+
+_DELAY_US = 100 * US_PER_MS
+"""The time in which a server notices that a connection was closed."""
+
+
+@attrs.frozen
+class Outage:
+    """A time without a leader."""
+
+    first: Evidence
+    """The first line that shows the loss. The outage can have begun earlier."""
+    end: Evidence | None
+    """The line that ends the outage, or None if it lasts."""
+    duration: Interval | None
+    """None if the times are unknown."""
+    view: LeaderlessView | None = None
+    """The view that gives the lower limit. If this limit is proved for the cluster, it is None."""
+    previous: Leadership | None = None
+    next: Leadership | None = None
+    sign: Evidence | None = None
+    """The last sign that the previous leader worked."""
+    last: Evidence | None = None
+    """The last line that shows that there is no leader."""
+    assumes_clocks: bool = False
+    """Whether the limits compare the clocks of two servers, and no line shows that these clocks agree."""
+
+    @property
+    def basis(self) -> Basis:
+        """How the outage and its limits follow from the lines."""
+        return basis_of(self.lines, "guess" if self.assumes_clocks else "concluded")
+
+    @property
+    def lines(self) -> Sequence[Evidence]:
+        """The lines that give the limits."""
+        return [one for one in (self.first, self.sign, self.end or self.last) if one]
+
+
+class OutageFinder:
+    """Finds the outages between the leaderships of a cluster."""
+
+    def __init__(
+        self,
+        log: ClusterLog,
+        elections: Mapping[int, Election],
+        views: Sequence[LeaderlessView],
+        events: EventFinder,
+        members: Sequence[int],
+    ) -> None:
+        self._log, self._elections, self._members = log, elections, members
+        self._closings = events.closings
+        self._notice_us = 2 * (events.timeout_us or _USUAL_TIMEOUT_US)
+        """The longest time that servers need to notice that they have lost contact."""
+        self._views: dict[int, list[LeaderlessView]] = {}
+        for view in views:
+            self._views.setdefault(view.server, []).append(view)
+
+    def outages(self, leaderships: Sequence[Leadership]) -> Iterator[Outage]:
+        """Yield the outages in the order of time."""
+        for previous, following in pairwise([None, *leaderships, None]):
+            views = self._views_between(previous, following)
+            if following is None:
+                yield from self._after(previous, views)
+            elif not (previous and previous.term and previous.term == following.term):
+                yield from self._before(previous, following, views)
+
+    def _views_between(
+        self, previous: Leadership | None, following: Leadership | None
+    ) -> list[LeaderlessView]:
+        """Return the views that begin after one leader has won, and before the next one has."""
+        found = []
+        for views in self._views.values():
+            low = bisect_left(views, previous.first.time_us, key=_begin) if previous else 0
+            high = bisect_right(views, following.first.time_us, key=_begin) if following else None
+            # A server that never learned of the previous leader is still in an earlier view.
+            if previous and low and views[low - 1].end is None and not following:
+                low -= views[low - 1].last.time_us > previous.first.time_us + self._notice_us
+            found += views[low:high]
+        term = previous.term if previous else 0
+        return sorted(
+            (one for one in found if not (one.end and 0 < one.asked_term <= term)), key=_begin
+        )
+
+    def _before(
+        self, previous: Leadership | None, following: Leadership, views: list[LeaderlessView]
+    ) -> Iterator[Outage]:
+        """Yield the outages before a leader. The last one ends with this leader."""
+        win, election = following.first, self._elections.get(following.term)
+        own = [view for view in views if view.server == following.leader][-1:]
+        trouble = own[0].first if own else election.first if election else win
+        last = [
+            view for view in views if (view.end or win).time_us >= min(trouble.time_us, win.time_us)
+        ]
+        is_direct = self._is_direct(previous, following)
+        if not is_direct:
+            yield from self._ended_views(previous, [view for view in views if view not in last])
+        if previous is None and (not last or _is_first(election, last)):
+            return
+        sign = self._last_sign(previous, trouble, election) if previous else None
+        view, end = None, self._role_end(previous, win) if previous and is_direct else None
+        if end and following.is_victory:
+            least = time_between(self._log, end, win)
+        elif view := max(own or last, key=self._length_us, default=None):
+            least = time_between(self._log, view.first, min(view.last, win, key=_time))
+        else:
+            least = Interval() if win.is_timed else None
+        first = min(
+            trouble,
+            win,
+            *(one.first for one in last if not sign or one.first.time_us >= sign.time_us),
+            key=_time,
+        )
+        if previous and sign:
+            first = self._first_line(previous, sign, first, is_direct=is_direct)
+            first = min(win, max(first, sign, key=_time), key=_time)
+        longest = time_between(self._log, sign, win) if sign else None
+        duration = _limited(least, longest)
+        is_assumed = bool(sign and longest and longest.max_us) and not self._is_checked(sign, win)
+        yield Outage(
+            first, win, duration, view, previous, following, sign, assumes_clocks=is_assumed
+        )
+
+    def _is_checked(self, one: Evidence | None, other: Evidence) -> bool:
+        """Return whether the times of two lines can be compared without an assumption."""
+        if one is None or one.server == other.server:
+            return True
+        return self._log.are_clocks_checked(one.server, other.server)
+
+    def _is_direct(self, previous: Leadership | None, following: Leadership) -> bool:
+        """Return whether there cannot have been another leader between two leaders."""
+        if not (previous and previous.term and following.term):
+            return False
+        between = (self._elections.get(term) for term in range(previous.term + 1, following.term))
+        return all(one and one.outcome == "failed" for one in between)
+
+    def _role_end(self, one: Leadership, win: Evidence) -> Evidence | None:
+        """Return when a leader had lost its role at the latest, if this was before the next victory."""
+        end = one.end
+        if end is None or not end.is_timed or end.time_us > win.time_us:
+            return None
+        if one.why != "stop":
+            return end
+        # After the signal to stop, the leader still runs.
+        until_us = min(win.time_us, end.time_us + 5 * self._notice_us)
+        time_us = self._log.last_line_until(end.server, until_us) or end.time_us
+        return end._replace(time_us=max(time_us, end.time_us))
+
+    def _last_sign(
+        self, one: Leadership, trouble: Evidence, election: Election | None
+    ) -> Evidence | None:
+        """Return a line at whose time a leader still worked, or had not won yet."""
+        if not one.is_own:  # its followers can notice its messages long after it has failed
+            won = self._elections.get(one.term)
+            return won.first if won and won.first is not one.first else None
+        end, until_us = one.end, trouble.time_us
+        if end and one.why != "start" and election and election.kind == "transfer":
+            return one.hand_over or min(end, trouble, key=_time)
+        if one.stop and one.stop.is_timed and one.stop.time_us <= until_us:
+            return one.stop
+        if end and end.is_timed and one.is_end_exact and end.time_us <= until_us:
+            lost_us = self._notice_us if one.why == "no-majority" else 0
+            return end._replace(time_us=max(one.first.time_us, end.time_us - lost_us))
+        if end and (one.why == "start" or end.time_us <= until_us):
+            until_us = min(until_us, end.time_us - US_PER_S)
+        elif self._log.next_line_after(one.leader, until_us) is not None:
+            until_us -= self._notice_us  # it still ran, but the others did not hear it
+        if not one.is_victory:  # such a log does not have to show the end of the role
+            return one.last if one.last.time_us <= until_us else one.first
+        time_us = max(one.first.time_us, self._log.last_line_until(one.leader, until_us) or 0)
+        closing = self._closing(one, time_us, trouble)
+        return one.last._replace(
+            time_us=max(time_us, closing.time_us - _DELAY_US if closing else 0)
+        )
+
+    def _closing(self, one: Leadership, after_us: int, trouble: Evidence) -> Evidence | None:
+        """Return the line in which a follower notices that the process of its leader has ended."""
+        if one.why not in ("", "start"):
+            return None
+        closings = self._closings.get(one.leader, [])
+        at = bisect_left(closings, after_us, key=_time)
+        closing = closings[at] if at < len(closings) else None
+        return closing if closing and closing.time_us <= trouble.time_us else None
+
+    def _first_line(
+        self, previous: Leadership, sign: Evidence, first: Evidence, *, is_direct: bool
+    ) -> Evidence:
+        """Return the line that most probably marks the beginning of an outage, at the latest ``first``."""
+        if closing := self._closing(previous, sign.time_us, first):
+            return (
+                closing
+                if is_direct or first.time_us - closing.time_us < 2 * self._notice_us
+                else first
+            )
+        end = previous.stop or previous.end
+        if end and end.is_timed and end.time_us <= first.time_us and is_direct:
+            return sign if previous.why == "start" else end
+        return first
+
+    def _after(self, previous: Leadership | None, views: list[LeaderlessView]) -> Iterator[Outage]:
+        """Yield the outages after the last leader that the logs show."""
+        yield from self._ended_views(previous, [view for view in views if view.end])
+        lasting = [view for view in views if view.end is None]
+        if not lasting:
+            return
+        view = max(lasting, key=self._length_us)
+        if (
+            previous
+            and self._outlasts(previous, view)
+            and 2 * len(lasting) <= len(self._log.servers)
+        ):
+            return
+        latest = max((one.first for one in lasting), key=_time)
+        earliest = min((one.last for one in lasting), key=_time)
+        is_everywhere = self._members and {*self._members} <= {one.server for one in lasting}
+        shared = time_between(self._log, latest, earliest)
+        if (
+            is_everywhere
+            and shared
+            and shared.min_us
+            and all(self._is_checked(one.first, latest) for one in lasting)
+        ):
+            first = min((one.first for one in lasting), key=_time)
+            yield Outage(first, None, Interval(shared.min_us), None, previous, last=earliest)
+        else:
+            yield self._of_view(view, previous)
+
+    def _outlasts(self, one: Leadership, view: LeaderlessView) -> bool:
+        """Return whether the log of a leader shows it in its role after a server has lost contact."""
+        later_us = self._log.next_line_after(one.leader, view.first.time_us)
+        if not one.is_own or later_us is None:
+            return False
+        return one.end is None or (
+            one.why != "start" and one.end.time_us > view.last.time_us + self._notice_us
+        )
+
+    def _ended_views(
+        self, previous: Leadership | None, views: Sequence[LeaderlessView]
+    ) -> Iterator[Outage]:
+        """Yield the views that end without a line about a victory. Of views at the same time, the longest."""
+        groups: list[list[LeaderlessView]] = []
+        for view in views:
+            is_back = view.next_leader and view.next_leader in (
+                view.last_leader,
+                previous and previous.leader,
+            )
+            is_led = (
+                previous
+                and previous.is_own
+                and (previous.end is None or self._outlasts(previous, view))
+            )
+            is_first = not previous and not view.last_leader and view.asked_term <= FIRST_TERM
+            if is_back or is_led or is_first or not view.is_end_seen:
+                continue
+            if groups and view.first.time_us <= max(one.last.time_us for one in groups[-1][-9:]):
+                groups[-1].append(view)
+            else:
+                groups.append([view])
+        for group in groups:
+            yield self._of_view(max(group, key=self._length_us), previous)
+
+    def _of_view(self, view: LeaderlessView, previous: Leadership | None) -> Outage:
+        length = time_between(self._log, view.first, view.last)
+        duration = length and Interval(length.min_us)
+        return Outage(view.first, view.end, duration, view, previous, last=view.last)
+
+    def _length_us(self, view: LeaderlessView) -> int:
+        return view.last.time_us - view.first.time_us
+
+
+def _limited(least: Interval | None, longest: Interval | None) -> Interval | None:
+    """Return the lower limit of one duration with the upper limit of another one."""
+    if least is None or longest is None or longest.max_us is None:
+        return least and Interval(least.min_us)
+    return Interval(min(least.min_us, longest.max_us), longest.max_us)
+
+
+def _is_first(election: Election | None, views: Sequence[LeaderlessView]) -> bool:
+    """Return whether an election can be the first one of a new cluster."""
+    if any(view.last_leader for view in views):
+        return False
+    return any(0 < view.asked_term <= FIRST_TERM for view in views) or bool(
+        election and election.term <= FIRST_TERM
+    )
+
+
+def _begin(view: LeaderlessView) -> int:
+    return view.first.time_us
+
+
+def _time(line: Evidence) -> int:
+    return line.time_us

@@ -1,0 +1,262 @@
+"""Find what happened to single servers: starts and ends, changes of the members, and problems.
+
+The rules, and why they hold:
+
+- A server that starts again has ended before, at some time after its last line. It *crashed* only if its log
+  would show a shutdown. A filtered log, such as the output of grep, does not.
+- A server stores its term. If it starts again in term 0 after it has known a leader, it has lost its data.
+- A closed connection proves no crash: shutdowns, removals and networks also close connections.
+- A server that starts applies the earlier changes of the members again. These lines are no new changes.
+- Repeated lines about one problem are one event, so the memory does not grow with them.
+"""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from typing import Any, Literal
+
+import attrs
+
+from raftviz.imports.cluster_log import ClusterLog
+from raftviz.imports.conclusions.evidence import Basis, Evidence, basis_of
+from raftviz.imports.log_times import read_duration
+from raftviz.sim.units import US_PER_S
+
+EventKind = Literal[
+    "started", "stopped", "crashed", "ended", "paused", "added", "removed",
+    "unreachable", "slow_disk", "late_heartbeat", "lost_data", "panic", "refused",
+]  # fmt: skip
+"""A server “ended” if it crashed or was shut down. “refused” is about a candidate that was refused a vote."""
+
+_PROBLEMS: Mapping[str, EventKind] = {
+    "slow-disk": "slow_disk",
+    "late-heartbeat": "late_heartbeat",
+    "lost-data": "lost_data",
+    "panic": "panic",
+}
+
+_EPISODE_US = 60 * US_PER_S
+"""After this time without a line about a problem, the next line begins another event."""
+
+_STARTUP_US = US_PER_S
+"""A process can write lines for this time before the first line that shows its start."""
+
+_RAFT = frozenset({"role", "term", "leader", "voter", "voted_for", "refused", "unreachable"})
+"""The facts that a server only writes while its Raft runs."""
+
+
+@attrs.define
+class ServerEvent:
+    """Something that happened to a server. An end happened at some time between ``first`` and ``last``."""
+
+    kind: EventKind
+    server: int
+    first: Evidence
+    last: Evidence
+    kind_basis: Basis = "seen"
+    count: int = 1
+    details: set[str] = attrs.Factory(set)
+    """How a connection failed, why a vote was refused, or the text of an error."""
+    longest_us: int = 0
+    closing: Evidence | None = None
+    """For an end, the line in which another server notices that its connection was closed."""
+    is_over: bool = False
+    """Whether a later line shows that an unreachable server can be reached again."""
+
+    @property
+    def basis(self) -> Basis:
+        """How the event follows from its lines."""
+        return basis_of((self.first, self.last), self.kind_basis)
+
+
+@attrs.define
+class _Process:
+    """What the lines say about a server since its last start."""
+
+    last: Evidence | None = None
+    """The last line before the lines of the next start."""
+    start: ServerEvent | None = None
+    is_running: bool = False
+    is_stopped: bool = False
+    has_failed: bool = False
+    is_leader: bool = False
+    is_ready: bool = False
+    """Whether it has applied the earlier changes of the members."""
+
+    def is_starting(self, line: Evidence) -> bool:
+        """Return whether another line about a start belongs to the start of this process."""
+        if self.start is None or self.is_stopped or self.has_failed:
+            return False
+        return not self.is_running or line.time_us - self.start.first.time_us < _STARTUP_US
+
+
+class EventFinder:
+    """Collects the events of servers. Give it all lines in the order of time, and then call ``finish``."""
+
+    def __init__(self, log: ClusterLog) -> None:
+        self._log = log
+        self._replays = any(file.pattern.replays_members for file in log.files)
+        self._events: list[ServerEvent] = []
+        self._processes: dict[int, _Process] = defaultdict(_Process)
+        self._episodes: dict[int, dict[tuple[EventKind, int], ServerEvent]] = defaultdict(dict)
+        """For each server, its current problems by their kind and by the server that logs them."""
+        self._changes: dict[int, EventKind] = {}
+        """For each server, whether it was last added or removed."""
+        self._additions: dict[int, ServerEvent] = {}
+        """For each writer, its last line about an added server."""
+        self._restarts: list[tuple[ServerEvent, ServerEvent]] = []
+        """The ends without a known cause, each with the start that followed."""
+        self._writers: dict[str, set[int]] = defaultdict(set)
+        """For each file, the servers that wrote it."""
+        self._led: set[int] = set()
+        """The servers that have known a leader, and so have stored a term."""
+        self.closings: dict[int, list[Evidence]] = defaultdict(list)
+        """For each server, the lines in which others notice that it has closed a connection."""
+        self.timeout_us = 0
+        """The longest election timeout in the logs, or 0."""
+
+    def note(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+        """Note what a line says."""
+        server, event = line.server, facts.get("event", "")
+        if event == "start":
+            self._note_start(line)
+        process = self._processes[server]
+        if event != "start":
+            process.last = line
+            process.is_running |= not _RAFT.isdisjoint(facts)
+        if role := facts.get("role"):
+            process.is_leader = role == "leader"
+        process.is_ready |= process.is_leader or event == "ready"
+        if event == "stop" and not process.is_stopped:
+            process.is_stopped = True
+            self._add("stopped", server, line)
+        if kind := _PROBLEMS.get(event):
+            process.has_failed |= kind == "panic"
+            problem = self._repeat(kind, server, line)
+            problem.details.update(
+                [facts["error"]] if "error" in facts and problem.count == 1 else ()
+            )
+            problem.longest_us = max(
+                problem.longest_us, read_duration(facts.get("duration", "")) or 0
+            )
+        if timeout := facts.get("election_timeout"):
+            self.timeout_us = max(self.timeout_us, read_duration(timeout) or 0)
+        self._writers[line.file].add(server)
+        self._note_term(process, line, facts)
+        self._note_members(process, line, facts)
+        self._note_others(line, facts)
+
+    def _note_term(self, process: _Process, line: Evidence, facts: Mapping[str, Any]) -> None:
+        if facts.get("term") and (process.is_leader or facts.get("leader")):
+            self._led.add(line.server)
+        elif (
+            facts.get("term") == 0
+            and facts.get("role")
+            and process.start
+            and line.server in self._led
+        ):
+            self._led.remove(line.server)
+            self._repeat("lost_data", line.server, line).kind_basis = "concluded"
+
+    def _note_start(self, line: Evidence) -> None:
+        server, old = line.server, self._processes[line.server]
+        if old.start and old.is_starting(line):
+            old.start.count += 1  # each start has several lines
+            return
+        start = self._add("started", server, line)
+        is_expected = old.is_stopped or self._changes.get(server) == "removed"
+        if old.last and old.last != line and (old.is_running or old.has_failed) and not is_expected:
+            last = self._last_sign(old.last, line)
+            end = ServerEvent(
+                "crashed" if old.has_failed else "ended", server, last, line, "concluded"
+            )
+            closings = self.closings.get(server, [])
+            end.closing = next((one for one in closings[-1:] if one.time_us >= last.time_us), None)
+            self._events.append(end)
+            self._restarts.append((end, start))
+        self._processes[server] = _Process(start=start)
+        self._episodes[server].clear()
+
+    def _last_sign(self, last: Evidence, start: Evidence) -> Evidence:
+        """Return the last line of a process, with the time of its last line of any kind."""
+        time_us = self._log.last_line_until(last.server, start.time_us - _STARTUP_US)
+        return last._replace(time_us=max(last.time_us, time_us or last.time_us))
+
+    def _note_members(self, process: _Process, line: Evidence, facts: Mapping[str, Any]) -> None:
+        is_replay = self._replays and process.start is not None and not process.is_ready
+        if removed := line.server if facts.get("event") == "removed-self" else facts.get("removed"):
+            is_own = removed == line.server
+            if self._changes.get(removed) != "removed" and (is_own or not is_replay):
+                self._add("removed", removed, line)
+            self._changes[removed] = "removed"
+        if added := facts.get("added"):
+            is_new = self._changes.get(added) != "added" and added != line.server
+            event = ServerEvent("added", added, line, line)
+            other, self._additions[line.server] = self._additions.get(line.server), event
+            if other and not process.is_leader and line.time_us - other.first.time_us < _STARTUP_US:
+                other.count = event.count = 0  # Raft adds one server at a time
+            if is_new and not is_replay:
+                self._events.append(event)
+            self._changes[added] = "added"
+
+    def _note_others(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+        server, how = line.server, facts.get("how", "")
+        other = facts.get("unreachable")
+        if other and "removed" not in (self._changes.get(other), self._changes.get(server)):
+            self._repeat("unreachable", other, line, how)
+        if closed := facts.get("gone") or (other if how == "closed" else 0):
+            closings = self.closings[closed]
+            if not closings or line.time_us - closings[-1].time_us > _STARTUP_US:
+                closings.append(line)
+        alive = facts.get("alive")
+        if alive and (event := self._episodes[alive].pop(("unreachable", server), None)):
+            event.is_over = True
+        if candidate := facts.get("refused") or facts.get("pre_refused"):
+            self._repeat("refused", candidate, line, facts.get("why", ""))
+
+    def _add(self, kind: EventKind, server: int, line: Evidence) -> ServerEvent:
+        self._events.append(ServerEvent(kind, server, line, line))
+        return self._events[-1]
+
+    def _repeat(
+        self, kind: EventKind, server: int, line: Evidence, detail: str = ""
+    ) -> ServerEvent:
+        """Note a line about a problem. Return the event that this line begins or continues."""
+        episodes = self._episodes[server]
+        event = episodes.get((kind, line.server))
+        if event is None or line.time_us - event.last.time_us > _EPISODE_US:
+            event = episodes[kind, line.server] = self._add(kind, server, line)
+        else:
+            event.last, event.count = line, event.count + 1
+        if detail and len(event.details) < 5:
+            event.details.add(detail)
+        return event
+
+    def finish(self) -> list[ServerEvent]:
+        """Return the events in the order of time."""
+        stopped = {one.first.file for one in self._events if one.kind == "stopped"}
+        for end, start in self._restarts:
+            # A log with several lines about the start is not reduced to the lines of Raft.
+            shows_stops = start.count > 1 or start.first.file in stopped
+            # In a common file, the line about a shutdown can be among those whose writer is unknown.
+            is_mixed = self._log.notes and len(self._writers[start.first.file]) > 1
+            if shows_stops and end.first.file == end.last.file and not is_mixed:
+                end.kind = "crashed"
+        events = [one for one in self._events if one.count]
+        return sorted([*events, *self._silent_ends()], key=lambda one: one.first.time_us)
+
+    def _silent_ends(self) -> list[ServerEvent]:
+        """Guess that a server has ended if its log ends, and others then lose their connections to it."""
+        found = []
+        for server, process in self._processes.items():
+            last, closings = process.last, self.closings.get(server)
+            if (
+                not (last and closings)
+                or process.is_stopped
+                or self._changes.get(server) == "removed"
+            ):
+                continue
+            closing = closings[-1]
+            is_silent = self._log.next_line_after(server, closing.time_us) is None
+            if is_silent and last.time_us <= closing.time_us:
+                found.append(ServerEvent("ended", server, closing, last, "guess"))
+        return found

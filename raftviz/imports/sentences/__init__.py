@@ -1,0 +1,1 @@
+"""The sentences of the report about logs."""

@@ -1,0 +1,64 @@
+"""Say which logs would answer what the report leaves open."""
+
+from collections.abc import Iterator
+
+from raftviz.imports.conclusions.evidence import Evidence
+from raftviz.imports.sentences.wording import Wording, names_text
+from raftviz.sim.units import US_PER_S
+
+_BEFORE_US = 5 * US_PER_S
+"""The cause of an outage is usually within this time before its first sign."""
+
+LEVEL_HIDES = (
+    "The level “{}” hides elections. If this is the level of {}, choose a more detailed one."
+)
+
+
+def advice(words: Wording) -> Iterator[str]:
+    """Yield what to fetch next."""
+    story, log = words.story, words.story.log
+    removed = {one.server for one in story.events if one.kind == "removed"}
+    servers = [
+        one
+        for one in range(1, len(log.servers) + 1)
+        if one not in removed and log.servers[one - 1] in log.distinct_servers
+    ]
+    question = _open_question(words)
+    since = ""
+    if question and question.is_timed:
+        time_us = max(0, question.time_us - _BEFORE_US)
+        since = f" from {words.clock(time_us - time_us % US_PER_S).removesuffix('.000')} on"
+    if missing := [one for one in servers if not log.has_own_log(one)]:
+        yield f"Fetch the {_logs(words, missing)}{since}."
+    elif len(servers) == 1:
+        yield f"Fetch the logs of the other servers{since}, if the cluster has any."
+    if question and question.is_timed and not story.state.leader:
+        short = [
+            one
+            for one in servers
+            if one in story.last_lines and log.next_line_after(one, question.time_us) is None
+        ]
+        if short := [one for one in short if one != question.server]:
+            yield f"Check whether {words.names(short)} still {'run' if len(short) > 1 else 'runs'}, and fetch newer lines{since}."
+    level = log.files[0].pattern.hiding_level
+    quiet = [one for one in story.last_lines if one not in story.shows_roles]
+    if level and quiet:
+        yield LEVEL_HIDES.format(level, f"the {_logs(words, quiet)}")
+    if not all(line.is_timed for line in story.last_lines.values()):
+        yield "Fetch the logs with their times, to learn how long the cluster had no leader."
+
+
+def _logs(words: Wording, servers: list[int]) -> str:
+    names = names_text([words.name(one) for one in sorted(servers)])
+    return f"logs of {names}" if len(servers) > 1 else f"log of {names}"
+
+
+def _open_question(words: Wording) -> Evidence | None:
+    """Return the line with which the last trouble begins."""
+    story = words.story
+    if story.outages:
+        return story.outages[-1].first
+    if story.state.last and story.state.last.end:
+        return story.state.last.end
+    problems = (one for one in story.events if one.kind not in ("started", "added"))
+    return next((one.first for one in problems), None)

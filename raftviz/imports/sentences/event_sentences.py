@@ -1,0 +1,151 @@
+"""Write the sentences about single servers: their problems, and their starts and ends."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+
+from raftviz.imports.conclusions.evidence import Statement, time_between
+from raftviz.imports.conclusions.leaders import LeaderlessView
+from raftviz.imports.conclusions.server_events import EventKind, ServerEvent
+from raftviz.imports.sentences.wording import Wording, names_text, span_text
+from raftviz.raft.plurals import counted
+
+HOW = {
+    "refused": "connection refused",
+    "timeout": "timeout",
+    "tls": "TLS error",
+    "closed": "connection closed",
+    "name": "name not found",
+}
+"""How a connection can fail."""
+
+_WHY = {
+    "log": "the log of the candidate was older",
+    "voted": "the vote was already given",
+    "leader": "the voter still had a leader",
+    "member": "the candidate was no voting member",
+}
+
+_PROBLEMS: Sequence[EventKind] = (
+    "lost_data", "panic", "slow_disk", "late_heartbeat", "unreachable", "refused",
+)  # fmt: skip
+"""The kinds of events that can be causes, the most serious first."""
+
+_AGAIN = 3
+"""From this number on, refusals and attempts are a problem. Single ones are normal."""
+
+_CHANGES = {
+    "started": "started",
+    "stopped": "was shut down",
+    "added": "was added to the cluster",
+    "removed": "was removed from the cluster",
+}
+
+
+def problems(words: Wording) -> Iterator[Statement]:
+    """Yield one statement for each problem of each server."""
+    story = words.story
+    groups: dict[tuple[int, int], list[ServerEvent]] = defaultdict(list)
+    for one in story.events:
+        if one.kind in _PROBLEMS and not _is_before_start(words, one):
+            groups[_PROBLEMS.index(one.kind), one.server].append(one)
+    for _, events in sorted(groups.items()):
+        if events[0].kind != "refused" or sum(one.count for one in events) >= _AGAIN:
+            yield _problem(words, events)
+    longest = {view.server: view for view in sorted(story.views, key=lambda view: view.attempts)}
+    yield from (_attempts(words, view) for view in longest.values() if view.attempts >= _AGAIN)
+
+
+def _is_before_start(words: Wording, one: ServerEvent) -> bool:
+    """Return whether a problem ended before a new cluster had its first leader."""
+    first = words.story.elections[0] if words.story.elections else None
+    if one.kind not in ("unreachable", "refused") or not (first and first.victory):
+        return False
+    return first.kind == "start" and one.last.time_us <= first.victory.first.time_us
+
+
+def _problem(words: Wording, events: Sequence[ServerEvent]) -> Statement:
+    first, last = events[0].first, max((one.last for one in events), key=lambda line: line.time_us)
+    name, writers = words.name(events[0].server), words.names(one.first.server for one in events)
+    count = sum(one.count for one in events)
+    details = sorted(set().union(*(one.details for one in events)))
+    longest_us = max(one.longest_us for one in events)
+    when = words.when("at", first)
+    if count > 1:
+        when = f", {count:,} times{words.when('from', first)}{words.when('to', last)}"
+    match events[0].kind:
+        case "unreachable":
+            how = f" ({', '.join(HOW.get(one, one) for one in details)})" if details else ""
+            text = f"{writers} could not reach {name}{how}{when}."
+            text += " Later, the connection worked again." * all(one.is_over for one in events)
+        case "refused":
+            why = [_WHY[one] for one in details if one in _WHY]
+            text = f"{writers} refused {name} a vote or pre-vote{when}."
+            text += f" The reason: {'; '.join(why)}." if why else ""
+        case "slow_disk":
+            text = f"The disk of {name} was slow{when}."
+            text += f" A write took {span_text(longest_us)}." if longest_us else ""
+        case "late_heartbeat":
+            text = f"The leader {name} sent heartbeats too late{when}."
+            text += f" The longest delay was {span_text(longest_us)}." if longest_us else ""
+        case "lost_data":
+            text = f"{name} has lost data that it had stored, as its log shows{words.when('at', first)}."
+        case _:
+            text = f"{name} ended with an error (panic){when}."
+            text += f" The error: “{details[0]}”" if details else ""
+    return Statement(text, events[0].basis, [first, last], events[0].server)
+
+
+def _attempts(words: Wording, view: LeaderlessView) -> Statement:
+    what = "asked for pre-votes" if view.has_pre_votes else "asked for votes"
+    span = f"{words.when('from', view.first)}{words.when('to', view.last)}"
+    text = f"{words.name(view.server)} {what} {counted(view.attempts, 'time')} in a row{span}."
+    if silent := view.asked - view.answered - {view.server}:
+        text += f" Its log shows no response from {words.names(silent)}."
+    return Statement(text, "seen", [view.first, view.last], view.server)
+
+
+def history(words: Wording) -> Iterator[Statement]:
+    """Yield the statements about starts, ends and changes of the members."""
+    starts: list[ServerEvent] = []
+    for one in words.story.events:
+        if one.kind in _PROBLEMS:
+            continue
+        if starts and not _joins(words, starts, one):
+            yield _starts(words, starts)
+            starts = []
+        if one.kind == "started":
+            starts.append(one)
+        else:
+            text = f"{words.name(one.server)} {_CHANGES.get(one.kind) or _end(words, one)}."
+            yield Statement(text, one.basis, [one.first, one.closing, one.last], one.server)
+    if starts:
+        yield _starts(words, starts)
+
+
+def _joins(words: Wording, starts: Sequence[ServerEvent], one: ServerEvent) -> bool:
+    """Return whether a server started together with others."""
+    between = time_between(words.story.log, starts[0].first, one.first)
+    is_other = all(start.server != one.server for start in starts)
+    return one.kind == "started" and is_other and between is not None and between.min_us < 2_000_000
+
+
+def _starts(words: Wording, starts: Sequence[ServerEvent]) -> Statement:
+    names = names_text([words.name(one.server) for one in starts])
+    text = f"{names} started{' within a few seconds' * (len(starts) > 1)}."
+    return Statement(text, "seen", [one.first for one in starts], starts[0].server)
+
+
+def _end(words: Wording, one: ServerEvent) -> str:
+    if one.kind == "paused":
+        length = span_text(one.last.time_us - one.first.time_us)
+        return f"wrote nothing for the next {length}. It was probably paused, overloaded or cut off"
+    if one.first.server != one.server:
+        return f"probably ended here. Its log ends, and {words.name(one.first.server)} lost its connection"
+    end = "crashed or was killed" if one.kind == "crashed" else "ended"
+    until = words.when("and before its next start at", one.last) or " and before its next start"
+    text = f"{end} after this {'time' if one.first.is_timed else 'line'}{until}"
+    if one.closing:
+        text += (
+            f". {words.name(one.closing.server)} lost its connection{words.when('at', one.closing)}"
+        )
+    return text

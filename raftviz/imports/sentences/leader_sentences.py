@@ -1,0 +1,301 @@
+"""Write the sentences about the state at the end, about outages, and about elections."""
+
+from collections.abc import Iterator
+
+from raftviz.imports.conclusions.elections import Election
+from raftviz.imports.conclusions.evidence import Evidence, Interval, Statement
+from raftviz.imports.conclusions.leaders import LeaderlessView, Leadership
+from raftviz.imports.conclusions.outages import Outage
+from raftviz.imports.conclusions.server_events import ServerEvent
+from raftviz.imports.sentences.wording import Wording, interval_text
+from raftviz.raft.quorum import majority
+from raftviz.sim.units import US_PER_S
+
+NO_LEADER_YET = "There was no leader yet."
+
+LEADER_CRASHED = "The leader {} had crashed or was killed."
+
+LEADER_STOPPED = "The leader {} was shut down."
+
+STEPPED_DOWN = "The leader {} had become a follower."
+
+UNKNOWN_CAUSE = "The logs do not say why."
+
+_ENDINGS = {
+    "stop": LEADER_STOPPED,
+    "no-majority": "The leader {} gave up its role, because it could not reach a majority.",
+    "start": "The leader {} had ended and started again.",
+    "follower": STEPPED_DOWN,
+}
+
+Cause = tuple[str, list[Evidence | None]]
+"""A sentence, and its lines."""
+
+
+class LeaderSentences:
+    """Writes the sentences about the leaders of a cluster."""
+
+    def __init__(self, words: Wording) -> None:
+        self._words, self._story, self._name = words, words.story, words.name
+        story = self._story
+        self._elections = {one.term: one for one in story.elections}
+        self._leaders = {one.term: one for one in story.leaderships}
+        self._lost = {(one.server, one.asked_term): one for one in story.views if one.last_leader}
+        self._crashes = {one.last: one for one in story.events if one.kind == "crashed"}
+
+    # The state at the end
+
+    def state(self) -> Iterator[Statement]:
+        """Say whether there is a leader at the end of the logs."""
+        state = self._story.state
+        if state.outage:
+            yield from self._lasting(state.outage)
+        elif state.leader:
+            yield self._leading(state.leader)
+            for view in state.views:
+                text = f"But {self._name(view.server)} has known no leader{self._since(view)}."
+                yield Statement(text, "concluded", [view.last, view.first], view.server)
+        elif state.last:
+            why, lines = self._doubt(state.last)
+            text = (
+                "The logs do not show whether there is a leader at their end. The last leader that they "
+                f"show is {self._title(state.last)}. {why}"
+            )
+            yield Statement(text, "concluded", [*lines, state.last.first], state.last.leader)
+        elif lines := list(self._story.last_lines.values()):
+            text = "The logs do not show whether there is a leader at their end."
+            yield Statement(text, "concluded", [max(lines, key=lambda one: one.time_us)])
+
+    def _title(self, one: Leadership) -> str:
+        return self._name(one.leader) + (f" (term {one.term})" if one.term else "")
+
+    def _since(self, view: LeaderlessView) -> str:
+        since = self._words.when("since", view.first)
+        is_long = since and view.last.time_us > view.first.time_us
+        return f"{since}, until{self._words.when('its line at', view.last)}" if is_long else since
+
+    def _leading(self, one: Leadership) -> Statement:
+        since = self._words.when("since", one.first) if one.is_victory else ""
+        text = f"At the end, the leader is {self._title(one)}{since}, as far as the logs show."
+        if not one.is_own:
+            follower = self._name(one.last.server)
+            text += f" {follower} followed it{self._words.when('at', one.last)}."
+        return Statement(text, "concluded", [one.last, one.first], one.leader)
+
+    def _doubt(self, last: Leadership) -> Cause:
+        doubt = self._story.state.doubt
+        if last.end:
+            return self._ending(last)
+        if isinstance(doubt, Election):
+            return f"They do not show a winner of term {doubt.term}.", [doubt.first]
+        if isinstance(doubt, Outage):
+            return f"Later, {self._name(doubt.first.server)} lost contact with it.", [doubt.first]
+        assert isinstance(doubt, ServerEvent)
+        if doubt.kind == "unreachable" or doubt.basis == "guess":
+            return f"Later, {self._name(doubt.first.server)} lost its connection to it.", [
+                doubt.first
+            ]
+        ending = "was removed" if doubt.kind == "removed" else "ended"
+        return f"Later, it {ending}.", [doubt.first]
+
+    def _lasting(self, outage: Outage) -> Iterator[Statement]:
+        story, words = self._story, self._words
+        views = story.state.views
+        since = words.when("since", outage.first)
+        length = f" ({interval_text(outage.duration)})" if _is_long(outage.duration) else ""
+        if outage.view is None:
+            text = f"At the end, the cluster has no leader. The first server has known none{since}."
+            if length and outage.duration:
+                text += f" All have known none for {interval_text(outage.duration)}."
+        else:
+            server = outage.view.server
+            text = (
+                f"At the end, {self._name(server)} has no leader, and has had none{since}{length}."
+            )
+            text = text if since else f"At the end, {self._name(server)} has no leader."
+            if others := [one.server for one in views if one.server != server]:
+                text += f" The last lines of {words.names(others)} also show no leader."
+        why, lines = self._loss(outage)
+        first = [outage.last, *outage.lines, *lines]
+        yield Statement(f"{text} {why}".strip(), "concluded", first, outage.first.server)
+        if outage.view:
+            yield from self._others(outage.view)
+
+    def _others(self, view: LeaderlessView) -> Iterator[Statement]:
+        """Say what the view of one server means for the cluster."""
+        story = self._story
+        without = {one.server for one in story.state.views} | {view.server}
+        away = {
+            one.server: one.last
+            for one in story.events
+            if one.kind == "unreachable"
+            and not one.is_over
+            and one.last.time_us >= view.first.time_us
+        }
+        silent = {
+            server: line
+            for server, line in story.last_lines.items()
+            if story.log.has_own_log(server)
+            and story.log.next_line_after(server, view.first.time_us) is None
+        }
+        members = {*(story.members or range(1, len(story.log.servers) + 1))}
+        rest = members - without - away.keys() - silent.keys()
+        if len(members) > 1 and len(rest) < majority(len(members)) and (silent or len(without) > 1):
+            text = "The whole cluster probably has no leader."
+            if quiet := silent.keys() & members - without:
+                text += f" The logs of {self._words.names(quiet)} end before that time."
+            yield Statement(text, "guess", [view.last, *silent.values(), *away.values()])
+        else:
+            text = f"This is the view of {self._words.names(without)}. Other servers can have a leader."
+            yield Statement(text, "concluded", [view.last], view.server)
+
+    # Outages
+
+    def outage(self, one: Outage) -> Statement:
+        """Say how long an outage that has ended lasted, why it began, and what ended it."""
+        why, lines = self._loss(one)
+        then = ""
+        if one.next and one.end:
+            verb = "became" if one.next.is_victory else "was"
+            term = f" of term {one.next.term}" if one.next.term else ""
+            then = f"Then {self._name(one.next.leader)} {verb} the leader{term}."
+        elif one.end:
+            then = "Then it became a follower. The logs do not show which server won."
+        text = " ".join(filter(None, (self._length(one), why, then)))
+        server = one.next.leader if one.next else one.first.server
+        return Statement(text, "concluded", [one.end, *one.lines, *lines], server)
+
+    def _length(self, one: Outage) -> str:
+        duration, view = one.duration, one.view
+        subject = self._name(view.server) if view else "the cluster"
+        if duration is None:
+            return "The leader changed." if one.next else f"{subject} lost its leader."
+        begin = f"Around {self._words.clock(one.first.time_us)},"
+        least = f" for {interval_text(Interval(duration.min_us))}" * _is_long(duration)
+        if duration.max_us is None:
+            return (
+                f"{begin} {subject} had no leader{least}."
+                if view or least
+                else f"{begin} the leader changed."
+            )
+        clocks = ", if the clocks agree" * one.assumes_clocks
+        if view is None:
+            return f"{begin} the cluster had no leader for {interval_text(duration)}{clocks}."
+        most = interval_text(Interval(0, duration.max_us))
+        known = f" {subject} knew none{least}." if duration.min_us >= US_PER_S else ""
+        return f"{begin} the cluster had no leader for {most}{clocks}.{known}"
+
+    def _loss(self, one: Outage) -> Cause:
+        """Return why an outage began, or "" if the logs do not say."""
+        old, new = one.previous, one.next
+        election = self._elections.get(new.term) if new else None
+        is_next = election and old and old.term + 1 == election.term
+        if election and is_next and election.kind in ("transfer", "removal"):
+            return self.cause(election)
+        is_follower = old and old.why == "follower"
+        if old and _has_ended(old, one.end if new and one.end and not is_follower else one.first):
+            return self._ending(old)
+        if one.view and one.view.last_leader not in (0, one.view.server):
+            return self._silence(one.view)
+        return "", []
+
+    def _ending(self, old: Leadership) -> Cause:
+        crash = self._crashes.get(old.end) if old.end else None
+        text = LEADER_CRASHED if crash else _ENDINGS[old.why]
+        return text.format(self._name(old.leader)), [old.stop or old.end]
+
+    def _silence(self, view: LeaderlessView) -> Cause:
+        server, leader = self._name(view.server), self._name(view.last_leader)
+        if view.attempts or view.has_pre_votes:
+            return f"{server} had heard nothing from the leader {leader} in time.", [view.first]
+        return f"The last leader of {server} was {leader}.", [view.first]
+
+    # Elections
+
+    def cause(self, one: Election) -> Cause:
+        """Return why an election began, as far as the logs say."""
+        old, earlier = self._leaders.get(one.term - 1), self._elections.get(one.term - 1)
+        leader = f"The leader {self._name(old.leader)}" if old and old.term else "The leader"
+        server = one.first.server
+        if one.kind in ("transfer", "removal"):
+            deed = "handed over its role" if one.kind == "transfer" else "was removed"
+            return f"{leader} {deed}{' in a planned transfer' * (one.kind == 'transfer')}.", [
+                one.reason
+            ]
+        if one.term == 1:
+            return NO_LEADER_YET, []
+        if one.kind == "start":
+            return f"{self._name(server)} had known no leader since its first start.", [one.reason]
+        if earlier and earlier.outcome == "failed":
+            return f"The election of term {earlier.term} had no winner.", [*earlier.failure]
+        if old and _has_ended(old, one.first) and (old.why != "follower" or old.leader == server):
+            return self._ending(old)
+        return self._timeout(one)
+
+    def _timeout(self, one: Election) -> Cause:
+        server = one.first.server
+        view = self._lost.get((server, one.term))
+        if one.kind != "timeout":
+            before = f"The leader before was {self._name(view.last_leader)}. " if view else ""
+            return before + UNKNOWN_CAUSE, [view.first] if view else []
+        if view and view.last_leader != server:
+            return self._silence(view)
+        return f"The election timer of {self._name(server)} had expired.", [one.reason]
+
+    def election(self, one: Election) -> Iterator[Statement]:
+        """Say who started an election, and how it ended."""
+        names, server = self._words.names, one.first.server
+        if one.is_doubtful:
+            text = f"{names(one.candidates)} asked for votes or pre-votes for term {one.term}."
+            yield Statement(f"{text} The logs do not show the outcome.", "seen", one.lines, server)
+            return
+        if one.candidates:
+            why, lines = self.cause(one)
+            text = f"{names(one.candidates)} started the election of term {one.term}. {why}"
+            firsts = [candidacy.line for candidacy in one.candidates.values()]
+            yield Statement(text, "concluded", [one.first, *lines, *firsts], server)
+        if one.victory:
+            yield self._victory(one, one.victory)
+        elif one.failure:
+            text = f"No server won the election of term {one.term}.{self._votes(one)}"
+            yield Statement(text, one.basis, one.lines, server)
+        else:
+            text = f"The logs do not show whether a server won term {one.term}.{self._votes(one)}"
+            yield Statement(text, one.basis, [one.first, *one.vote_lines], server)
+
+    def _victory(self, one: Election, victory: Leadership) -> Statement:
+        name = self._name(one.leader)
+        if not victory.is_own:
+            text = f"{self._name(victory.first.server)} followed {name}, so {name} won term {one.term}."
+        else:
+            votes = f" with the votes of {self._words.names(one.voters)}" * (len(one.voters) > 1)
+            text = f"{name} {'became' if victory.is_victory else 'was'} the leader of term {one.term}{votes}."
+        return Statement(text, one.basis, [victory.first, *one.vote_lines], one.leader)
+
+    def victory(self, one: Leadership) -> Statement:
+        """Say that a server was the leader of an unknown term."""
+        name = self._name(one.leader)
+        if one.is_own:
+            text = f"{name} {'became' if one.is_victory else 'was'} the leader."
+        else:
+            text = f"{self._name(one.first.server)} regarded {name} as the leader."
+        return Statement(f"{text} The logs do not show its term.", "seen", [one.first], one.leader)
+
+    def _votes(self, one: Election) -> str:
+        names = self._words.names
+        return "".join(
+            f" {names(servers - {candidate})} {deed} {self._name(candidate)}."
+            for deed, votes in (("voted for", one.votes), ("refused to vote for", one.refusals))
+            for candidate, servers in votes.items()
+            if servers - {candidate}
+        )
+
+
+def _has_ended(one: Leadership, line: Evidence) -> bool:
+    """Return whether a leader was told to stop or had lost its role before a line."""
+    end = one.stop or one.end
+    return end is not None and end.time_us <= line.time_us
+
+
+def _is_long(duration: Interval | None) -> bool:
+    return duration is not None and duration.min_us >= 1_000

@@ -1,0 +1,90 @@
+"""Write names, times, durations and lines for the sentences of a report."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from datetime import UTC, datetime, timedelta
+
+from raftviz.imports.conclusions.evidence import Evidence, Interval
+from raftviz.imports.story import Story
+from raftviz.sim.units import US_PER_S, ms_words
+
+_HOUR_US = 3_600 * US_PER_S
+
+_MOST_LINES = 4
+"""The maximum number of lines that are named after a statement."""
+
+
+def names_text(names: Sequence[str]) -> str:
+    """Return several names as text: “n1, n2 and n3”."""
+    *first, last = names
+    return f"{', '.join(first)} and {last}" if first else last
+
+
+def span_text(duration_us: int) -> str:
+    """Return a duration for a sentence: “250 ms”, “1.3 s” or “2 min 5 s”."""
+    if round(duration_us, -3) < US_PER_S:
+        return ms_words(round(duration_us, -3))
+    seconds = round(duration_us / US_PER_S, 1)
+    if seconds < 60:
+        return f"{seconds:g} s"
+    minutes, rest = divmod(round(seconds), 60)
+    hours, minutes = divmod(minutes, 60)
+    return f"{hours} h {minutes} min" if hours else f"{minutes} min {rest} s"
+
+
+def limit_text(duration_us: int, *, is_upper: bool) -> str:
+    """Return a limit of a duration. It is rounded so that it still holds."""
+    steps = ((US_PER_S, 1_000), (60 * US_PER_S, 100_000), (_HOUR_US, US_PER_S))
+    step = next((step for below, step in steps if duration_us < below), 60 * US_PER_S)
+    return span_text((-(-duration_us // step) if is_upper else duration_us // step) * step)
+
+
+def interval_text(interval: Interval) -> str:
+    """Return the limits of a duration, such as “at least 1.2 s and at most 3 s”, or “about 1.2 s”."""
+    low, high = interval.min_us, interval.max_us
+    least = f"at least {limit_text(low, is_upper=False)}"
+    if high is None:
+        return least
+    if high - low <= max(high // 20, 2_000):
+        return f"about {span_text((low + high) // 2)}"
+    most = f"at most {limit_text(high, is_upper=True)}"
+    return f"{least} and {most}" if low >= 1_000 else most
+
+
+def lines_text(lines: Sequence[Evidence]) -> str:
+    """Return where some lines are: “n1.log:7,9 n2.log:12”."""
+    numbers = defaultdict(list)
+    for one in lines[:_MOST_LINES]:
+        numbers[one.file].append(one.line)
+    return " ".join(
+        f"{file}:{','.join(map(str, sorted(found)))}" for file, found in numbers.items()
+    )
+
+
+def moment(time_us: int) -> datetime:
+    """Return the date of a time in a log."""
+    return datetime.fromtimestamp(0, UTC) + timedelta(microseconds=time_us)
+
+
+class Wording:
+    """Writes the names and times of one cluster."""
+
+    def __init__(self, story: Story) -> None:
+        self.story = story
+        self.name = story.name
+        self._is_relative = story.log.files[0].time_kind == "relative" and not story.has_dates
+        self._has_days = story.has_dates and story.end_us - story.start_us >= 24 * _HOUR_US
+
+    def names(self, servers: Iterable[int]) -> str:
+        """Return the names of some servers."""
+        return names_text([self.name(server) for server in sorted(set(servers))])
+
+    def clock(self, time_us: int) -> str:
+        """Return a time as the logs write it: the time of day in UTC, or ms since the start."""
+        if self._is_relative:
+            return ms_words(time_us)
+        return f"{moment(time_us):{'%b %d ' if self._has_days else ''}%H:%M:%S.%f}"[:-3]
+
+    def when(self, word: str, line: Evidence) -> str:
+        """Return words such as “ since 10:00:01.000”. If the time of the line is unknown, return ""."""
+        return f" {word} {self.clock(line.time_us)}" if line.is_timed else ""
