@@ -64,8 +64,8 @@ class LogOpening:
                 yield from story.reading()
             earlier = [LogReport(one) for one in stories[:-1]]
             is_shown = self._has_events or len(story.log) <= MAX_SHOWN
-            checker = yield from self._create_session(story, is_shown=is_shown)
-            self.report = LogReport(story, checker.violations, self.notes, earlier)
+            yield from self._create_session(story, is_shown=is_shown)
+            self.report = LogReport(story, self.notes, earlier)
         except ScriptError as error:
             self.unknown = error if isinstance(error, UnknownLogsError) else None
             raise UnreadableError(str(error)) from error
@@ -90,7 +90,7 @@ class LogOpening:
         finally:
             reading.close()
 
-    def _create_session(self, story: Story, *, is_shown: bool) -> Generator[None, None, Checker]:
+    def _create_session(self, story: Story, *, is_shown: bool) -> Generator[None, None, None]:
         checkers: list[Checker] = []
 
         def watch(history: History) -> Checker:
@@ -104,4 +104,3 @@ class LogOpening:
             self.progress = _READING + (1 - _READING) * min(0.99, read / (reader.looks * size))
             yield
         self.session = Session(reader.history, checkers[0], self.title)
-        return checkers[0]

@@ -51,7 +51,7 @@ MOST_REPETITIONS = 100_000
 PATTERN_TIME_S = 0.1
 """The time limit for one regular expression of a user and one line. Checking it takes several µs."""
 
-_UNITS = {"s": 1_000_000, "ms": 1_000, "us": 1, "ns": 0.001, "0.1ms": 100}
+UNITS_US = {"s": 1_000_000, "ms": 1_000, "us": 1, "ns": 0.001, "0.1ms": 100}
 
 
 class SlowPatternError(Exception):
@@ -199,8 +199,10 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
     reader = _Reader(text, limit_s)
     reader.known(told, ("title", "time", "unit", "line", "trust", "hiding_level", *_RULES))
     unit = reader.text(told, "unit", "s")
-    if unit not in _UNITS:
-        raise reader.error(f"unknown unit “{unit}”. Write one of these: {', '.join(_UNITS)}", unit)
+    if unit not in UNITS_US:
+        raise reader.error(
+            f"unknown unit “{unit}”. Write one of these: {', '.join(UNITS_US)}", unit
+        )
     time = reader.text(told, "time", "")
     lines = reader.tables(told, "line")
     if not lines:
@@ -211,7 +213,7 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
         name,
         reader.text(told, "title", name),
         reader.compiled(time.encode(), time) if time else None,
-        _UNITS[unit],
+        UNITS_US[unit],
         tuple(
             (text.encode(), tuple(map(reader.line, group)))
             for text, group in groupby(lines, lambda line: reader.text(line, "contains", ""))

@@ -1,22 +1,24 @@
 """Put the statements about the logs of a cluster in the order in which people need them."""
 
 from collections.abc import Iterator, Sequence
+from itertools import islice
 from typing import Any
 
-import attrs
-
-from raftviz.checks.properties import Violation
 from raftviz.imports.conclusions.evidence import Statement
 from raftviz.imports.conclusions.outages import Outage
-from raftviz.imports.report_json import JsonWriter
+from raftviz.imports.conclusions.proofs import Finding
+from raftviz.imports.report_json import JsonWriter, lines_json
 from raftviz.imports.sentences.advice import advice
 from raftviz.imports.sentences.event_sentences import history, problems
 from raftviz.imports.sentences.leader_sentences import LeaderSentences
+from raftviz.imports.sentences.proof_sentences import DRAFT, WRITE_A_PATTERN, ProofSentences
 from raftviz.imports.sentences.wording import Wording, lines_text, moment, names_text, span_text
 from raftviz.imports.story import Story, spoken_name
 from raftviz.raft.plurals import counted
 
 GUESS = "Guess: "
+
+SUSPICIONS = "Check these lines"
 
 _MOST_SENTENCES = 200
 """If the history is longer, it contains only its last statements."""
@@ -25,16 +27,6 @@ _HEADLINES = 3
 """The maximum number of headlines about violations, and about outages."""
 
 _MOST_PROBLEMS = 12
-
-
-@attrs.frozen
-class Found:
-    """A violation of a property."""
-
-    time_us: int
-    name: str
-    explanation: str
-    server: int
 
 
 def marked(one: Statement) -> str:
@@ -48,7 +40,6 @@ class LogReport:
     def __init__(
         self,
         story: Story,
-        violations: Sequence[Violation] | None = None,
         notes: Sequence[str] = (),
         earlier: "Sequence[LogReport]" = (),
     ) -> None:
@@ -56,18 +47,23 @@ class LogReport:
         self.story, self.earlier = story, earlier
         files = (note for file in story.log.files for note in file.notes)
         self.notes = list(dict.fromkeys([*notes, *files, *story.log.notes]))
-        self.violations = [
-            Found(story.zero_us + one.time_us, one.property.name, one.explanation, min(one.servers))
-            for one in violations or ()
-        ]
-        """All violations of properties of Raft."""
+        self.violations = [one for report in (self, *earlier) for one in report.story.violations]
+        """The violations that the lines prove, in all clusters."""
         self._words = Wording(story)
         self._leaders = LeaderSentences(self._words)
+        self._proofs = ProofSentences(story)
 
-    def _violation(self, one: Found) -> Statement:
-        line = self.story.last_lines[one.server]._replace(time_us=one.time_us)
-        text = f"Raft was violated: {one.explanation}"
-        return Statement(text, "concluded", [line], one.server, is_violation=True)
+    def _violations(self) -> Iterator[Statement]:
+        yield from map(self._proofs.violation, self.story.violations)
+        for other in self.earlier:
+            story = other.story
+            yield from (
+                ProofSentences(story).violation(one, story.log.title) for one in story.violations
+            )
+
+    def suspicions(self) -> list[Statement]:
+        """Return the lines that look like a violation, but do not prove it."""
+        return [*map(self._proofs.suspicion, self._proofs.suspicious)]
 
     def clock(self, time_us: int) -> str:
         """Return a time as the logs write it: the time of day in UTC, or ms since the start."""
@@ -83,7 +79,7 @@ class LogReport:
         longest = sorted(ended, key=_weight, reverse=True)[:_HEADLINES]
         longest.sort(key=lambda one: one.first.time_us)
         return [
-            *map(self._violation, self.violations[:_HEADLINES]),
+            *islice(self._violations(), _HEADLINES),
             *self._leaders.state(),
             *map(self._leaders.outage, longest),
         ]
@@ -100,7 +96,7 @@ class LogReport:
         found += map(self._leaders.victory, termless[-_MOST_SENTENCES:])
         found += history(self._words)
         found = sorted(found, key=lambda one: one.time_us)[-_MOST_SENTENCES:]
-        found += map(self._violation, self.violations[:_MOST_SENTENCES])
+        found += map(self._proofs.violation, self.story.violations)
         return sorted(found, key=lambda one: one.time_us)
 
     def summary(self) -> Sequence[str]:
@@ -145,10 +141,14 @@ class LogReport:
 
     def unchecked(self) -> str:
         """Return a sentence about the properties of Raft that the logs do not show."""
-        if not self.violations and not any(one.victory for one in self.story.elections):
+        if self._proofs.is_free_text:
+            return WRITE_A_PATTERN
+        if not self.story.violations and not any(one.victory for one in self.story.elections):
             return "The logs do not say which server was the leader of which term, so nothing could be checked."
         result = (
-            "violate Raft, as described above" if self.violations else "prove no violation of Raft"
+            "violate Raft, as described above"
+            if self.story.violations
+            else "prove no violation of Raft"
         )
         return f"The logs {result}. They do not contain the entries, so raftviz could not check all properties."
 
@@ -167,37 +167,57 @@ class LogReport:
         yield from map(_with_lines, self.headlines())
         timed = (f"{self.time_of(one)}  {_with_lines(one)}".lstrip() for one in self.sentences())
         for title, lines in (
+            (SUSPICIONS, [*self._suspicious_text()]),
             ("Problems", [*map(_with_lines, self.problems())]),
             ("History", [*timed]),
             ("About the logs", [*self.summary(), self.unchecked()]),
             ("What to fetch next", self.advice()),
+            ("A pattern for your log", self._draft_text()),
         ):
             if lines:
                 yield from ("", f"{title}:", *(f"  {line}" for line in lines))
+
+    def _suspicious_text(self) -> Iterator[str]:
+        for one in self._proofs.suspicious:
+            yield self._proofs.suspicion(one).text
+            yield from (f"    {quote}" for quote in self._proofs.quotes(one))
+
+    def _draft_text(self) -> list[str]:
+        draft = self._proofs.draft
+        return [DRAFT, "", *draft.splitlines()] if draft else []
 
     def as_json(self) -> dict[str, Any]:
         """Return the report as JSON data. The key ``clusters`` also lists the other clusters."""
         own = self._own_json()
         if not self.earlier:
             return own
-        return own | {"clusters": [*(other.as_json() for other in self.earlier), own]}
+        clusters = [*(other.as_json() for other in self.earlier), own]
+        violations = [one for cluster in clusters for one in cluster["violations"]]
+        return own | {"violations": violations, "clusters": clusters}
 
     def _own_json(self) -> dict[str, Any]:
         writer = JsonWriter(self.story, self._leaders)
         statements = [*self.headlines(), *self.problems(), *self.sentences()]
         return writer.story() | {
-            "violations": [
-                {
-                    "property": one.name,
-                    "time": writer.time(self._violation(one).lines[0]),
-                    "explanation": one.explanation,
-                }
-                for one in self.violations
+            "violations": [self._finding_json(writer, one) for one in self.story.violations],
+            "suspicions": [
+                self._finding_json(writer, one) | {"doubt": one.doubt}
+                for one in self.story.suspicions
             ],
+            "pattern_draft": self._proofs.draft or None,
             "statements": [writer.statement(one) for one in dict.fromkeys(statements)],
             "fetch": self.advice(),
             "notes": self.notes,
             "title": self.story.log.title,
+        }
+
+    def _finding_json(self, writer: JsonWriter, one: Finding) -> dict[str, Any]:
+        first, second = map(self.story.evidence, (one.first, one.second))
+        return {
+            "property": one.property.name,
+            "time": writer.time(second),
+            "explanation": one.explanation,
+            "lines": lines_json([first, second]),
         }
 
 

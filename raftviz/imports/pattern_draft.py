@@ -2,11 +2,12 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice
 from typing import NamedTuple
 
-from raftviz.imports.log_facts import FACTS
-from raftviz.imports.log_pattern import PATTERN_TIME_S, LogPattern, SlowPatternError
+from raftviz.imports.log_facts import CONSTANTS, FACTS
+from raftviz.imports.log_pattern import PATTERN_TIME_S, UNITS_US, LogPattern, SlowPatternError
 
 _DATE_TIME = r"\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?"
 _TIMES = (_DATE_TIME, r"\d\d:\d\d:\d\d(?:[.,]\d+)?", r"^\W*(?P<time>\d+(?:\.\d+)?)")
@@ -22,6 +23,9 @@ _SERVERS = (
 
 _UNITS = {19: "ns", 16: "us", 13: "ms", 10: "s"}
 """The unit of a time since 1970 with this number of digits."""
+
+_MOST_LINES, _LONGEST_LINE, _MOST_FORMS = 2_000, 300, 8
+"""The limits for the lines from which an exact draft is made, and for its expressions."""
 
 _TERM = r"\b(?P<word>t|term|epoch)\W{0,2}(?P<term>\d+)"
 
@@ -126,6 +130,49 @@ def expression_for(line: str, pattern: LogPattern | None = None) -> str:
         text += f"{_general(line[at:start])}(?P<{fact}>{_general(line[start:end])})"
         at = end
     return (text + _general(line[at:])).strip()
+
+
+def exact_draft(pattern: LogPattern, lines: Iterable[str]) -> str:
+    """Return a pattern file with one exact expression for each form of line in which ``pattern`` finds a term."""
+    tables: dict[str, None] = {}
+    forms = {re.sub(r"\d+", "", line): line for line in islice(lines, _MOST_LINES)}
+    for line in forms.values():
+        if (
+            len(line) <= _LONGEST_LINE
+            and len(tables) < _MOST_FORMS
+            and (table := _exact_table(pattern, line))
+        ):
+            tables[table] = None
+    head = 'title = "My log"\n'
+    if pattern.time is not None:
+        unit = next(name for name, length in UNITS_US.items() if length == pattern.unit_us)
+        head += f"time = '{pattern.time.pattern.decode()}'\nunit = \"{unit}\"\n"
+    boundaries = [
+        f"[[line]]\nexpression = '''{one.expression.pattern}'''\nevent = \"boundary\"\n"
+        for _, group in pattern.lines
+        for one in group
+        if one.constants.get("event") == "boundary"
+    ]
+    return "\n".join([head, *boundaries, *tables]) if tables else ""
+
+
+def _exact_table(pattern: LogPattern, line: str) -> str:
+    """Return a ``[[line]]`` for lines with the same words, or "" if the line contains no term."""
+    parts = sorted(_parts(pattern, line.encode()))
+    if not any(part.fact == "term" for part in parts):
+        return ""
+    text, at, facts = "", 0, {part.fact for part in parts}
+    for start, end, fact in parts:
+        if start >= at:
+            text += f"{_general(line[at:start])}(?P<{fact}>{_general(line[start:end])})"
+            at = end
+    ((_, (told, *_)),) = pattern.facts_in([line.encode()])
+    constants = "".join(
+        f'{key} = "{told[key]}"\n' for key in CONSTANTS if key in told.keys() - facts
+    )
+    # The words after the last value can contain any data.
+    rest = re.split(r"[\d\[{]", line[at:], maxsplit=1)[0].rstrip()
+    return f"[[line]]\nexpression = '^{text}{_general(rest)}'\n{constants}"
 
 
 def _general(text: str) -> str:

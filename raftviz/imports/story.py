@@ -12,6 +12,7 @@ from raftviz.imports.conclusions.end_state import EndState, end_state
 from raftviz.imports.conclusions.evidence import Evidence
 from raftviz.imports.conclusions.leaders import LeaderFinder, LeaderlessView, Leadership
 from raftviz.imports.conclusions.outages import Outage, OutageFinder
+from raftviz.imports.conclusions.proofs import Finding, ProofFinder
 from raftviz.imports.conclusions.server_events import EventFinder, ServerEvent
 from raftviz.imports.log_facts import FACTS, IDENTITY
 from raftviz.imports.observations import Sight
@@ -20,7 +21,7 @@ from raftviz.sim.units import US_PER_S
 _DATE_US = 10**15
 """Times after this number of µs are dates. Smaller numbers count from the start of the program."""
 
-_FACTS = frozenset(FACTS) - {*IDENTITY, "other_name", "cluster", "index", "log_term", "commit"}
+_FACTS = frozenset(FACTS) - {*IDENTITY, "other_name", "cluster"}
 """The facts that tell the story. Large logs contain many lines without them."""
 
 _PAUSE_US = US_PER_S
@@ -46,6 +47,9 @@ class Story:
         self.views: Sequence[LeaderlessView] = []
         self.outages: Sequence[Outage] = []
         self.events: Sequence[ServerEvent] = []
+        self.violations: Sequence[Finding] = []
+        self.suspicions: Sequence[Finding] = []
+        """Lines that look like a violation of Raft, but do not prove it."""
         self.members: Sequence[int] = ()
         """The voting members at the end, if a line lists them."""
         self.last_lines: dict[int, Evidence] = {}
@@ -59,7 +63,9 @@ class Story:
         yield from log.correct_clocks()
         self.start_us, self.end_us = log.span_us()
         elections, leaders, events = ElectionFinder(log), LeaderFinder(log), EventFinder(log)
+        proofs = ProofFinder(log, self.name)
         for number, sight in enumerate(self._sights()):
+            proofs.note(sight)
             line = self.last_lines[sight.server] = self.evidence(sight)
             leaders.note(line, sight.facts, elections.note(line, sight.facts))
             events.note(line, sight.facts)
@@ -67,6 +73,7 @@ class Story:
                 self.shows_roles.add(sight.server)
             if number % STEP == 0:
                 yield
+        self.violations, self.suspicions = proofs.finish()
         self.leaderships, self.views = leaders.finish()
         self.elections, self.members = elections.finish(self.leaderships), elections.members
         yield

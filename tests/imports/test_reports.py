@@ -5,7 +5,6 @@ from pathlib import Path
 import pytest
 
 from raftviz.imports.log_facts import role_in
-from raftviz.sim.host import Status
 from tests.imports.sample_logs import etcd_lines, opened, report, write_etcd_logs
 
 
@@ -65,13 +64,13 @@ def test_violations_come_first(tmp_path):
     assert report(*paths).headlines()[0].is_violation
 
 
-def test_a_leader_that_wrote_nothing_and_lost_its_role_is_shown_as_paused(tmp_path):
+def test_a_leader_that_wrote_nothing_and_lost_its_role_has_an_unknown_state(tmp_path):
     paths = write_etcd_logs(tmp_path)
     later = etcd_lines("n1", lines=[(9.0, "n1", "became follower at term 3")]).splitlines(True)[-1]
     paths[0].write_text(paths[0].read_text() + later)
     session = opened(*paths).session
     session.seek(6_000_000)
-    assert session.moment.state.hosts[1].status is Status.PAUSED
+    assert "status" in session.moment.state.hosts[1].unknown
 
 
 @pytest.mark.parametrize(

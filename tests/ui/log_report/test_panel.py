@@ -11,7 +11,8 @@ from PySide6.QtWidgets import QApplication
 from raftviz.files import log_files
 from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
-from raftviz.ui.log_report.panel import TOO_LONG, LogReportView
+from raftviz.ui.log_report.panel import LogReportView
+from raftviz.ui.log_report.rows import TOO_LONG
 from raftviz.ui.widgets.row_list import ROW
 from tests.imports.sample_logs import etcd_lines, write_etcd_logs
 from tests.ui.user import Person, SharedWindow
@@ -30,7 +31,7 @@ def panel(person: Person) -> LogReportView:
 
 def texts(person: Person) -> list[str]:
     model = panel(person).list.model()
-    return [model.index(row, 0).data(ROW).text for row in range(model.rowCount())]
+    return [model.index(row, 0).data() for row in range(model.rowCount())]
 
 
 def row_with(person: Person, text: str) -> int:
@@ -83,13 +84,36 @@ def test_the_list_selects_the_sentence_at_the_displayed_time(
     assert "term 3" in current.text
 
 
+def test_a_statement_leads_to_each_of_its_lines(person: Person, tmp_path: Path) -> None:
+    open_logs(person, tmp_path)
+    click(person, row_with(person, "n2 became the leader of term 3 with"))
+    lines = panel(person).lines
+    for at in range(1, lines.model().rowCount()):
+        index = lines.model().index(at, 0)
+        lines.activated.emit(index)
+        assert lines.isVisible()
+        assert index.data(ROW).text in person.session.moment.last.because[0].sentence
+    assert lines.model().rowCount() > 1
+
+
+def test_the_toolbar_shows_the_time_of_day(person: Person, tmp_path: Path) -> None:
+    open_logs(person, tmp_path)
+    person.window.controller.end()
+    assert person.window.transport.time.text() == "07:08:05.007"
+
+
 def test_a_violation_is_marked(person: Person, tmp_path: Path) -> None:
     paths = write_etcd_logs(tmp_path)
     with paths[2].open("a") as file:
         file.write(paths[1].read_text().splitlines(keepends=True)[-1].replace("60002", "60003"))
     assert person.drop(*paths)
     rows = panel(person)._rows
-    assert [row.sentence.server for row in rows if row.sentence and row.sentence.is_violation]
+    assert [
+        row.sentence.server
+        for row in rows
+        if getattr(row, "sentence", None) and row.sentence.is_violation
+    ]
+    assert len(person.session.checker.violations) == 1
 
 
 def test_the_report_closes_with_its_session(person: Person, tmp_path: Path) -> None:
