@@ -67,6 +67,8 @@ _PREFIXES = tuple(
             rb"<\d+>1\ (?P<time>\S+)\ (?P<host>\S+)\ (?P<program>\S+)\ (?P<pid>\S+)\ \S+\ (?:-|\[.{0,2000}?\])\ ",
             True,
         ),
+        # NATS
+        (rb"\[(?P<pid>\d{1,10})\]\ (?=\d{4}/\d\d/)", False),
         # kubectl logs --timestamps, and the text files of Grafana
         (rb"(?:\d{13,19}\t)?(?P<time>" + _ISO + rb")[\ \t]", False),
         # grep, cat -n, and the tests of Go

@@ -7,8 +7,6 @@ from typing import Any, NamedTuple
 
 import attrs
 
-from raftviz.imports.log_facts import IDENTITY, SERVERS
-
 
 class Writer(NamedTuple):
     """What the wrappers of a line say about the program that wrote it. Unknown parts are empty."""
@@ -58,27 +56,6 @@ class Sight:
     """Whether the line is certainly of this server and cluster."""
 
 
-_IDENTITY = frozenset(IDENTITY)
-
-_NAMES = (*IDENTITY, *SERVERS, "members", "cluster")
-
-
-class Names(NamedTuple):
-    """The names of servers and of the cluster in a line. Most lines contain the same ones as others."""
-
-    writer: Writer
-    has_state: bool
-    """Whether the line says more than names about its server."""
-    told: tuple[str | None, ...]
-    """The values of ``_NAMES``."""
-    section: int = 0
-
-    @property
-    def facts(self) -> Mapping[str, str]:
-        """The names by the keys of their facts."""
-        return {key: name for key, name in zip(_NAMES, self.told, strict=True) if name}
-
-
 class Observations:
     """All observations of a log. They are unpacked while you iterate, in the order of time."""
 
@@ -93,13 +70,11 @@ class Observations:
         self._kinds = array("L")
         self._keys: dict[tuple[str, ...], int] = {}
         """All combinations of keys, with their numbers in ``_kinds``."""
-        self._named = array("L")
-        self._names: dict[Names, int] = {}
-        """All combinations of names without the section, with their numbers in ``_named``."""
+        self._written_by = array("L")
+        self._writers: dict[Writer, int] = {}
+        """All writers, with their numbers in ``_written_by``."""
         self._is_reversed = False
         self._by_time: Sequence[int] | None = None
-        self.names: dict[Names, int] = {}
-        """All combinations of names, with their first lines."""
 
     def __len__(self) -> int:
         return len(self._lines)
@@ -112,14 +87,14 @@ class Observations:
     ) -> Iterator[Observation]:
         """Yield the observations with these numbers, or all. With ``keys``: only those with such a fact."""
         known = [one if keys is None or not keys.isdisjoint(one) else None for one in self._keys]
-        writers = [one.writer for one in self._names]
+        writers = list(self._writers)
         for at in (self._by_time or self.in_order()) if numbers is None else numbers:
             if (names := known[self._kinds[at]]) is not None:
                 text = self._texts[self._ends[at - 1] if at else 0 : self._ends[at]]
                 yield Observation(
                     self._times[at],
                     self._lines[at],
-                    writers[self._named[at]],
+                    writers[self._written_by[at]],
                     dict(zip(names, text.decode().split("\n"), strict=False)),
                     bool(self._are_timed[at]),
                     self._sections[at],
@@ -141,26 +116,18 @@ class Observations:
         self._times.append(0)
         self._are_timed.append(0)
         self._sections.append(0)
-        names = Names(writer, not facts.keys() <= _IDENTITY, tuple(map(facts.get, _NAMES)))
-        self._named.append(self._names.setdefault(names, len(self._names)))
+        self._written_by.append(self._writers.setdefault(writer, len(self._writers)))
 
     def set_times(self, times: Iterable[tuple[int, bool, int]], *, is_reversed: bool) -> None:
         """Give each observation its time, whether this time is known, and its section."""
         for at, told in enumerate(times):
             self._times[at], self._are_timed[at], self._sections[at] = told
         self._is_reversed = is_reversed
-        order, names = self.in_order(), list(self._names)
+        order = self.in_order()
         is_sorted = all(self._times[one] <= self._times[two] for one, two in pairwise(order))
         self._by_time = (
             order if is_sorted else array("Q", sorted(order, key=self._times.__getitem__))
         )
-        first: dict[tuple[int, int], int] = {}
-        for at in order:
-            first.setdefault((self._named[at], self._sections[at]), self._lines[at])
-        self.names = {
-            names[number]._replace(section=section): line
-            for (number, section), line in first.items()
-        }
 
     def shift(self, shift_us: int) -> None:
         """Move all times."""

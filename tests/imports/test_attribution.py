@@ -104,6 +104,20 @@ def test_mixed_lines_without_any_name_are_refused(tmp_path):
         cluster_logs(tmp_path, all=text)
 
 
+def test_roles_that_belong_to_no_server_of_a_common_file_are_refused(tmp_path):
+    starts = [(at, f'creating Raft: config="{{LocalID:\\"n{at}\\"}}"') for at in (1, 2)]
+    with pytest.raises(ScriptError, match=NO_WRITERS):
+        cluster_logs(tmp_path, all=hclog(*starts, *campaign(3, "[::]:8201", 2)))
+
+
+def test_another_program_on_the_host_of_a_server_is_no_server(tmp_path):
+    text = prefixed(
+        "May 06 07:08:01 db vault[7]: ", hclog(*campaign(1, "a:1", 2), follower(3, "a:1"))
+    )
+    text += prefixed("May 06 07:08:02 db agent[8]: ", hclog((2, "==> Vault shutdown triggered")))
+    assert summary(cluster_logs(tmp_path, all=text)) == [(["db"], [(2, "db")])]
+
+
 def test_a_restart_with_another_pid_is_the_same_server(tmp_path):
     text = "".join(
         prefixed(f"May 06 07:08:0{at} db vault[{at}]: ", hclog(*campaign(at, "[::]:8201", at)))
@@ -203,6 +217,7 @@ def test_a_server_that_is_only_mentioned_has_no_log(tmp_path):
 # Several clusters
 
 TESTS = {
+    "go test": "=== RUN   TestA\n000100 LEAD S0 becomes leader T1\n=== RUN   TestB\n000900 LEAD S1 becomes leader T1\n",
     "two runs": "000100 TERM S1 becomes follower T1\n009000 LEAD S0 becomes leader T1\n"
     "000100 TERM S0 becomes follower T1\n000900 LEAD S1 becomes leader T1\n",
 }

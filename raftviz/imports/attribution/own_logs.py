@@ -1,5 +1,6 @@
 """The lines that one server wrote into a stream, and how they compare with those of another stream."""
 
+from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from pathlib import PurePosixPath
@@ -7,12 +8,17 @@ from pathlib import PurePosixPath
 import attrs
 
 from raftviz.imports.attribution.log_parts import LogPart, Stream
+from raftviz.imports.attribution.name_forms import is_server_file
 from raftviz.sim.units import US_PER_S
 
 UNKNOWN_WRITER = "this server"
 """The name of a server if neither its lines nor a file give it one."""
 
 _COMMON_SECONDS = 2
+"""If two logs have the same lines in more seconds than this, one is a copy."""
+
+_COMPARED = 1_000
+"""The number of times that show whether two logs differ."""
 
 
 @attrs.define(eq=False)
@@ -66,6 +72,24 @@ class OwnLog:
         if not (mine and theirs):
             return True
         return 2 * len(mine & theirs) <= min(len(mine), len(theirs))
+
+    def is_apart(self, other: "OwnLog") -> bool:
+        """Return whether the hints of two logs, or the times of all their lines, show two servers."""
+        logs = self, other
+        if self.hint != other.hint and (
+            all(log.stream.writer.host or is_server_file(log.hint) for log in logs)
+            or not (self.is_timed and other.is_timed)
+        ):
+            return True
+        first, second = (log.parts[0].signs for log in logs)
+        if not (first and second):
+            return False
+        start_us, end_us = max(first[0], second[0]), min(first[-1], second[-1])
+        mine, theirs = (
+            set(times[bisect_left(times, start_us) : bisect_right(times, end_us)][:_COMPARED])
+            for times in (first, second)
+        )
+        return start_us < end_us and 2 * len(mine & theirs) <= min(len(mine), len(theirs))
 
     def is_copy(self, other: "OwnLog") -> bool:
         """Return whether two logs have so many lines in common that they are of one server."""

@@ -12,7 +12,6 @@ from raftviz.imports.attribution.name_forms import (
 )
 from raftviz.imports.attribution.writers import Writers
 from raftviz.scenario.errors import ScriptError
-from raftviz.sim.units import US_PER_S
 
 MAX_SERVERS = 51
 """The maximum number of servers in a recording."""
@@ -24,15 +23,9 @@ class ServerList:
     def __init__(self, parts: Sequence[LogPart], writers: Writers) -> None:
         """List the servers. Raises ScriptError if there are too many."""
         self._writers, self._names = writers, writers.names
-        start_us, end_us = min(one.start_us for one in parts), max(one.end_us for one in parts)
-        left_out = [
-            one
-            for one in writers.left_out
-            if one.start_us <= end_us and one.end_us >= start_us - US_PER_S
-        ]
         keys = {part.server for part in parts} | {
             self._names.key_of(names, time_us)
-            for part in (*parts, *left_out)
+            for part in (*parts, *writers.left_out)
             for one, time_us in part.first_us.items()
             for names in (one.about, *one.mentioned, *((name,) for name in one.members))
         }

@@ -8,6 +8,8 @@ from collections import defaultdict
 from collections.abc import Generator, Iterable, Mapping, Sequence
 from itertools import combinations, pairwise
 
+import attrs
+
 from raftviz.imports.attribution.log_parts import LogPart, Stream
 from raftviz.imports.attribution.mixed_lines import divide, has_impossible_roles
 from raftviz.imports.attribution.name_forms import form_of, is_server_file
@@ -63,12 +65,20 @@ class Writers:
             if server := self._only_writer(own):
                 self.logs.append(self._own_log(own, server))
             else:
-                divided += yield from divide(own, self.names)
+                found = yield from divide(own, self.names)
+                if any(map(_has_roles, own)) and not any(
+                    one.is_certain and _has_roles(one) for one in found
+                ):
+                    raise own[0].log.error(NO_WRITERS)
+                divided += found
+        yield from self._join_logs()
+        for log in [log for log in self.logs if self._is_stray(log)]:
+            self.logs.remove(log)
+            divided += [attrs.evolve(part, is_certain=False) for part in log.parts]
         self.parts = [part for part in divided if part.server]
         self.left_out = [part for part in divided if not part.server]
         doubtful = (part for part in divided if not part.is_certain and _has_state(part))
         self.notes += map(MIXED.format, dict.fromkeys(part.log.source.name for part in doubtful))
-        yield from self._join_logs()
         for log in self.logs:
             for part in log.parts:
                 part.server = log.server
@@ -183,6 +193,25 @@ class Writers:
             yield
             self._join_last_member(log, members)
 
+    def _is_stray(self, log: OwnLog) -> bool:
+        """Return whether a stream can be that of another program, or only lacks the prefix of its server."""
+        names, writer = self.names, log.stream.writer
+        if names.names(log.server) or any(
+            _has_roles(part) for one in self.logs_of(log.server) for part in one.parts
+        ):
+            return False
+        return any(
+            other.stream.file == log.stream.file
+            and other.stream.writer != writer
+            and (
+                not any(writer)
+                or (other.hint == log.hint and other.stream.writer.program != writer.program)
+            )
+            and names.key(other.server) != names.key(log.server)
+            and (names.names(other.server) or any(map(_has_roles, other.parts)))
+            for other in self.logs
+        )
+
     def _is_continued(self, log: OwnLog, other: OwnLog) -> bool:
         """Return whether two streams with the same hint can be of one server. ``cat`` joins any logs."""
         one, two = log.stream, other.stream
@@ -226,8 +255,9 @@ class Writers:
     def may_be_same(self, one: str, other: str) -> bool:
         """Return whether two keys can mean one server, because no line has names of the same form for both."""
         forms = [set(map(form_of, self.names.names(key))) for key in (one, other)]
-        hints = [{log.hint for log in self.logs_of(key)} for key in (one, other)]
-        if forms[0] & forms[1] or (all(hints) and not hints[0] & hints[1]):
+        if forms[0] & forms[1]:
+            return False
+        if any(log.is_apart(rival) for log in self.logs_of(one) for rival in self.logs_of(other)):
             return False
         return self._can_be(one, other)
 
@@ -262,7 +292,8 @@ class Writers:
                 for part in later.parts
             )
             later.parts = [part for part in kept if len(part)]
-        elif later.is_timed and _have_roles(earlier, later):
+        # A program can write its lines without roles to another file.
+        elif later.is_timed and all(any(map(_has_roles, log.parts)) for log in (earlier, later)):
             files = dict.fromkeys(log.parts[0].log.source.name for log in (earlier, later))
             note = OVERLAPPING.format(
                 " and ".join(files) if len(files) > 1 else f"Two parts of {min(files)}"
@@ -276,12 +307,8 @@ def _has_state(part: LogPart) -> bool:
     return any(one.has_state for one in part.first_us)
 
 
-def _have_roles(*logs: OwnLog) -> bool:
-    """Return whether all logs contain roles or terms. A program can write its other lines to another file."""
-    return all(
-        any(max(part.terms) >= 0 or any(one.role for one in part.first_us) for part in log.parts)
-        for log in logs
-    )
+def _has_roles(part: LogPart) -> bool:
+    return any(one.role for one in part.first_us) or max(part.terms) >= 0
 
 
 def _doubt(part: LogPart, other: OwnLog) -> Iterable[LogPart]:
