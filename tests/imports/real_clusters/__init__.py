@@ -1,0 +1,1 @@
+"""Real clusters on the loopback interface, with which the reports on logs are compared."""
