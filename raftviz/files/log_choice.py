@@ -1,6 +1,7 @@
 """Choose the logs of a cluster among the files that the user has named, and say why others are skipped."""
 
 from collections.abc import Generator, Sequence
+from pathlib import Path
 
 from raftviz.files.document_kind import is_own_document
 from raftviz.imports.log_file import LogFile, UnknownLogError, find_pattern
@@ -14,12 +15,11 @@ from raftviz.system.input_copy import InputName
 CUT_FILE = "The end of {} is missing. The report uses only the lines before it."
 SKIPPED_FILE = "A file was skipped: {}."
 QUIET_FILES = "Skipped, because no line about Raft was recognized: {}."
+OWN_FILE = "{} is a document of raftviz or a web page, not a log"
+OTHER_FORM = "{} has another form than the other logs"
 OTHER_PROGRAMS = "{} is a log of {}, but {} is a log of {}. Open only the logs of one cluster"
 
 _MOST_REASONS = 5
-
-_VAGUE = ("lab", "shiviz")
-"""These patterns also fit some texts that are not logs."""
 
 
 class UnknownLogsError(ScriptError):
@@ -37,20 +37,14 @@ class LogChoice:
     def patterns(self) -> Generator[None, None, dict[LogSource, LogPattern]]:
         """Return the files that are worth reading, with their patterns. Also raises OSError."""
         yield from self._search.working()
-        found: dict[LogSource, LogPattern] = {}
-        for source in self._search.places:
-            try:
-                if len(self._search.places) > 1 and _is_own(source):
-                    self._quiet.append(source)
-                else:
-                    found[source] = self._pattern or (yield from find_pattern(source))
-            except UnknownLogError:
-                self._quiet.append(source)
-            except DamageError as error:
-                self._search.skipped.append(error)
-        if sure := {source: one for source, one in found.items() if one.name not in _VAGUE}:
-            self._quiet += [source for source in found if source not in sure]
-            found = sure
+        found = yield from self._find_patterns()
+        if any(one.trust == "exact" for one in found.values()):
+            # Patterns for free text also fit some other files in a folder.
+            named = {Path(name) for name in self._names}
+            for source, one in list(found.items()):
+                if one.trust != "exact" and source.path not in named:
+                    self._search.skipped.append(ScriptError(OTHER_FORM.format(source.name)))
+                    del found[source]
         if not found:
             raise self._no_log()
         first, pattern = next(iter(found.items()))
@@ -59,6 +53,21 @@ class LogChoice:
                 raise ScriptError(
                     OTHER_PROGRAMS.format(source.name, other.title, first.name, pattern.title)
                 )
+        return found
+
+    def _find_patterns(self) -> Generator[None, None, dict[LogSource, LogPattern]]:
+        found: dict[LogSource, LogPattern] = {}
+        for source in self._search.places:
+            try:
+                if len(self._search.places) > 1 and _is_own(source):
+                    self._search.skipped.append(ScriptError(OWN_FILE.format(source.name)))
+                else:
+                    found[source] = self._pattern or (yield from find_pattern(source))
+            except UnknownLogError:
+                self._quiet.append(source)
+            except DamageError as error:
+                self._search.skipped.append(error)
+            yield
         return found
 
     def useful(self, files: Sequence[LogFile]) -> list[LogFile]:
@@ -76,9 +85,7 @@ class LogChoice:
         reasons = self._reasons()
         notes += [SKIPPED_FILE.format(reason) for reason in reasons[:_MOST_REASONS]]
         if len(reasons) > _MOST_REASONS:
-            notes.append(
-                f"In all, {len(reasons):,} files were skipped because they cannot be read."
-            )
+            notes.append(f"In all, {len(reasons):,} files were skipped for such reasons.")
         if self._quiet:
             notes.append(QUIET_FILES.format(some_names([one.name for one in self._quiet])))
         return notes
@@ -113,8 +120,8 @@ class LogChoice:
         start = f"{names} {'contains' if len(self._quiet) == 1 else 'contain'} no line"
         if self._pattern is not None:
             return (
-                f"{start} that the pattern “{self._pattern.title}” recognizes. In the window, File › Import "
-                "a log… shows the lines while you change the pattern"
+                f"{start} that the pattern “{self._pattern.title}” recognizes. In the window, "
+                "File › Import a log… shows the lines while you change the pattern"
             )
         known = "; ".join(one.title for one in shipped_patterns())
         return (

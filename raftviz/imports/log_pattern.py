@@ -9,7 +9,7 @@ import tomllib
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from functools import partial
+from functools import cache, partial
 from itertools import accumulate, groupby
 from operator import itemgetter
 from pathlib import Path
@@ -31,7 +31,7 @@ from raftviz.imports.log_facts import CONSTANTS, FACTS, IDENTITY, NUMBERS, SERVE
 from raftviz.imports.log_times import Stamp, read_time
 from raftviz.resources import asset_path
 from raftviz.scenario.errors import ScriptError, did_you_mean
-from raftviz.scenario.text_file import decode_text
+from raftviz.scenario.text_file import MAX_SIZE, decode_text
 
 _LISTS = ("members", "other_name")
 """If the group of such a fact matches several times, all its texts count."""
@@ -346,12 +346,19 @@ def _written_out(expression: str) -> int:
     return sum(sizes)
 
 
-def shipped_patterns() -> list[LogPattern]:
+@cache
+def shipped_patterns() -> tuple[LogPattern, ...]:
     """Return the patterns for the logs of well-known programs."""
     files = sorted(asset_path("log-patterns").glob("*.toml"))
-    return [read_pattern(file.read_text(encoding="utf-8"), file.stem, None) for file in files]
+    return tuple(read_pattern(file.read_text(encoding="utf-8"), file.stem, None) for file in files)
 
 
 def pattern_in(path: Path) -> LogPattern:
     """Read a pattern file of the user. Raises ScriptError, or OSError if the file cannot be read."""
-    return read_pattern(decode_text(path.read_bytes(), kind="pattern file"), path.stem)
+    return read_pattern(pattern_text(path), path.stem)
+
+
+def pattern_text(path: Path) -> str:
+    """Return the text of a pattern file. Raises ScriptError, or OSError if the file cannot be read."""
+    with path.open("rb") as file:
+        return decode_text(file.read(MAX_SIZE + 1), kind="pattern file")

@@ -78,6 +78,7 @@ class SourceSearch:
     def _files_of(self, name: InputName) -> Iterator[tuple[LogSource, Place]]:
         path = Path(name)
         if path.is_dir():
+            os.scandir(path).close()  # a folder that the user has named must be readable
             check_not_cluster(str(name))
             yield from sorted(self._files_in(path), key=lambda one: one[1].parts)
             return
@@ -216,7 +217,7 @@ def entries_in(folder: Path) -> Iterator[Path]:
     waiting = [folder]
     while waiting:
         inner = waiting.pop()
-        with suppress(OSError if inner != folder else ()), os.scandir(inner) as entries:
+        with suppress(OSError), os.scandir(inner) as entries:
             for entry in entries:
                 if not _is_hidden(entry.name):
                     yield Path(entry.path)

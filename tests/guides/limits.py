@@ -60,6 +60,7 @@ LIMITS = {
         "highest term in a `server` line": ("scenario.cluster_grammar._MAX_TERM", ""),
     },
     "Limits of logs": {
+        "maximum length of a line": ("imports.log_blocks.LONGEST_LINE", "bytes"),
         "maximum number of files, including those in folders and archives": (
             "imports.source_search.MAX_FILES",
             "",
@@ -79,6 +80,16 @@ LIMITS = {
         "how often one file can be compressed": ("imports.log_source.MAX_COMPRESSIONS", ""),
         "maximum number of lines about Raft that the window shows as events": (
             "files.log_files.MAX_SHOWN",
+            "",
+        ),
+        "maximum size of a pattern file": ("imports.log_pattern.LARGEST_PATTERN", "characters"),
+        "maximum number of `[[line]]` blocks in a pattern file": (
+            "imports.log_pattern.MOST_LINE_PATTERNS",
+            "",
+        ),
+        "maximum length of an expression": ("imports.log_pattern.LONGEST_EXPRESSION", "characters"),
+        "maximum number of repetitions in an expression": (
+            "imports.log_pattern.MOST_REPETITIONS",
             "",
         ),
     },

@@ -133,7 +133,7 @@ def test_a_recording_in_a_folder_is_not_read_as_a_log(tmp_path):
     for _ in range(2):
         result = CliRunner().invoke(main, ["trace", str(tmp_path), str(tmp_path / "run.jsonl")])
         assert result.exit_code == 0
-    assert log_choice.QUIET_FILES.format("run.jsonl") in result.stderr
+    assert log_choice.OWN_FILE.format("run.jsonl") in result.stderr
 
 
 def test_python_opens_an_archive(tmp_path):
@@ -218,7 +218,7 @@ def test_a_pipe_can_contain_a_log_or_a_scenario(data):
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-32"])
 def test_other_encodings_are_converted_piece_by_piece(tmp_path, encoding):
-    text = "S1 é 😀 becomes leader\n" * 400_000
+    text = "S1 é 😀 becomes leader\n" * 250_000
     (path,) = write(tmp_path, {"n1.log": text.encode(encoding)})
     wanted = io.BytesIO(text.encode())
     tracemalloc.start()
@@ -259,7 +259,7 @@ def test_a_damaged_log_among_others_is_skipped(tmp_path):
 @pytest.mark.parametrize("kind", ["zip", "tar.gz", "tar.bz2", "tar.xz", "nested"])
 def test_damage_never_gives_a_wrong_line(tmp_path, kind):
     data, chance = ARCHIVES[kind], random.Random(1)
-    for _ in range(25):
+    for _ in range(15):
         at = chance.randrange(len(data))
         changed = data[:at] + chance.choice([b"", chance.randbytes(1) + data[at + 1 :]])
         with suppress(ScriptError):

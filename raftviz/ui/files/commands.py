@@ -48,7 +48,7 @@ COMMANDS: tuple[Command, ...] = (
         lambda c: c.get(SessionOpener).open(),
     ),
     Command(
-        "open-folder", "Open a folder of logs…", "File", ("Alt+Shift+D",),
+        "open-folder", "Open a folder of logs…", "File", ("Alt+Shift+F",),
         "Open the logs of a Raft cluster in a folder and its subfolders. Other files are skipped.",
         lambda c: c.get(SessionOpener).open_folder(),
     ),

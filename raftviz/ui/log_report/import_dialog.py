@@ -11,7 +11,13 @@ from PySide6.QtWidgets import QFileDialog, QPlainTextEdit, QSplitter, QWidget
 
 from raftviz.imports.log_facts import FACTS, role_in
 from raftviz.imports.log_file import possible_patterns, read_log, some_lines
-from raftviz.imports.log_pattern import LogPattern, SlowPatternError, read_pattern, shipped_patterns
+from raftviz.imports.log_pattern import (
+    LogPattern,
+    SlowPatternError,
+    pattern_text,
+    read_pattern,
+    shipped_patterns,
+)
 from raftviz.imports.log_source import LogSource
 from raftviz.imports.pattern_draft import draft_pattern, expression_for, recognized_parts
 from raftviz.imports.source_names import inputs_title
@@ -19,7 +25,6 @@ from raftviz.imports.source_search import SourceSearch
 from raftviz.raft.plurals import counted
 from raftviz.resources import asset_path
 from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.text_file import decode_text
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_copy import InputName
 from raftviz.system.text_rules import for_display
@@ -223,7 +228,7 @@ class ImportDialog(Dialog):
     def open_pattern(self, name: str) -> None:
         """Show the pattern in a file of the user."""
         try:
-            self._set_text(decode_text(Path(name).read_bytes(), kind="pattern file"))
+            self._set_text(pattern_text(Path(name)))
         except (ScriptError, OSError) as error:
             self._show_fault(str(error))
 
