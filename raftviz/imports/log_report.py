@@ -10,7 +10,7 @@ from raftviz.imports.conclusions.proofs import Finding
 from raftviz.imports.report_json import JsonWriter, lines_json
 from raftviz.imports.sentences.advice import advice
 from raftviz.imports.sentences.event_sentences import history, problems
-from raftviz.imports.sentences.leader_sentences import LeaderSentences
+from raftviz.imports.sentences.leader_sentences import UNKNOWN_STATE, LeaderSentences
 from raftviz.imports.sentences.proof_sentences import DRAFT, WRITE_A_PATTERN, ProofSentences
 from raftviz.imports.sentences.wording import Wording, lines_text, moment, names_text, span_text
 from raftviz.imports.story import Story, spoken_name
@@ -164,7 +164,7 @@ class LogReport:
             yield from other.as_text()
 
     def _own_text(self) -> Iterator[str]:
-        yield from map(_with_lines, self.headlines())
+        yield from [*map(_with_lines, self.headlines())] or [UNKNOWN_STATE]
         timed = (f"{self.time_of(one)}  {_with_lines(one)}".lstrip() for one in self.sentences())
         for title, lines in (
             (SUSPICIONS, [*self._suspicious_text()]),

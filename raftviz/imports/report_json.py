@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from raftviz.imports.conclusions.elections import Election
-from raftviz.imports.conclusions.evidence import Evidence, Statement, basis_of, time_between
+from raftviz.imports.conclusions.evidence import Evidence, Statement, basis_of
 from raftviz.imports.conclusions.outages import Outage
 from raftviz.imports.conclusions.server_events import ServerEvent
 from raftviz.imports.sentences.leader_sentences import LeaderSentences
@@ -126,7 +126,7 @@ class JsonWriter:
             return None
         if outage.end is None:
             return outage.duration.min_us
-        if not (outage.sign and time_between(self._story.log, outage.sign, outage.end)):
+        if outage.sign is None or outage.duration.max_us is None:
             return None
         precision_us = self._story.log.precision_us
         span_us = (

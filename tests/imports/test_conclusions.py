@@ -217,6 +217,9 @@ class TestOutages:
         (outage,) = etcd(tmp_path, *lines, *victory(16, "A", 6, "B")).as_json()["outages"]
         assert (seconds(outage["from"]), outage["max_ms"]) == (4, pytest.approx(12_005, abs=2))
 
+    def test_a_leader_that_only_gives_up_its_role_has_no_outage_before_it(self, tmp_path):
+        assert len(etcd(tmp_path, *GIVES_UP).as_json()["outages"]) == 1
+
     def test_a_later_term_makes_the_leader_unknown(self, tmp_path):
         lines = [*only("B", A_LEADS), *only("B", victory(9, "C", 6, "B"))[:2]]
         state = etcd(tmp_path, *lines).as_json()["state"]
@@ -229,6 +232,16 @@ class TestEvents:
 
     def test_a_closed_connection_is_no_crash(self, tmp_path):
         assert (A, "crashed") not in self.kinds(tmp_path, *A_LEADS, closed(4, "B", "A"))
+
+    def test_a_connection_that_stays_closed_makes_a_server_unreachable(self, tmp_path):
+        assert self.kinds(tmp_path, *A_LEADS, closed(4, "A", "B")) == [(B, "unreachable")]
+
+    def test_a_removed_server_is_not_unreachable(self, tmp_path):
+        removed = (4.1, "A", 'removed member","local-member-id":"A","removed-remote-peer-id":"B')
+        assert self.kinds(tmp_path, *A_LEADS, closed(4, "A", "B"), removed) == [(B, "removed")]
+
+    def test_a_start_in_term_0_shows_lost_data(self, tmp_path):
+        assert (B, "lost_data") in self.kinds(tmp_path, *A_LEADS, *start(9, "B", 0))
 
     def test_the_text_marks_a_guess(self, tmp_path):
         lines = etcd(tmp_path, *A_LEADS, closed(4, "B", "A")).as_text()

@@ -117,9 +117,7 @@ class LeaderFinder:
         server, event, role = line.server, facts.get("event"), facts.get("role")
         is_without = event in _WITHOUT_LEADER or role in _CANDIDATES
         leader = server if role == "leader" else 0 if is_without else _leader_in(facts)
-        if leader == server or (
-            event in ("no-majority", "hand-over") and server not in self._current
-        ):
+        if leader == server or self._shows_leader(server, event):
             self._note_own(line, facts, term)
         elif leader:
             self._note_followed(line, facts, leader)
@@ -133,6 +131,14 @@ class LeaderFinder:
         self._note_requests(line, facts)
         if role or event == "start":
             self._roles[server] = role or ""
+
+    def _shows_leader(self, server: int, event: str | None) -> bool:
+        """Return whether an event is the first sign that a server leads. A late heartbeat can follow the role."""
+        if server in self._current:
+            return False
+        return event in ("no-majority", "hand-over") or (
+            event == "late-heartbeat" and server not in self._roles
+        )
 
     def _note_own(self, line: Evidence, facts: Mapping[str, Any], term: int) -> None:
         server = line.server
@@ -239,9 +245,10 @@ class LeaderFinder:
         )
         for one in self._termless:
             at = bisect_right(found, one.first.time_us, key=lambda other: other.first.time_us)
-            near = found[max(0, at - 1) : at + 1]
             # A follower can still believe in an earlier leader.
-            if one.is_own or not (_is_among(one, near) or _is_stale(one, found[:at])):
+            if one.is_own or all(
+                one.leader != other.leader for other in found[max(0, at - 2) : at + 1]
+            ):
                 found.insert(at, one)
         views = [view for views in self._views.values() for view in self._joined(views)]
         return found, sorted(views, key=lambda view: view.first.time_us)
@@ -302,12 +309,3 @@ def _leader_in(facts: Mapping[str, Any]) -> int:
     if facts.get("message_term", 0) and facts["message_term"] < facts.get("term", 0):
         sender = 0  # the server ignores a message of an earlier term
     return int(facts.get("leader") or facts.get("elected") or sender)
-
-
-def _is_among(one: Leadership, others: Sequence[Leadership]) -> bool:
-    return any(other.leader == one.leader for other in others)
-
-
-def _is_stale(one: Leadership, earlier: Sequence[Leadership]) -> bool:
-    """Return whether a line can be about the leader before the last one."""
-    return _is_among(one, earlier[-2:])

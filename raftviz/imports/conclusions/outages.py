@@ -103,7 +103,10 @@ class OutageFinder:
             # A server that never learned of the previous leader is still in an earlier view.
             if previous and low and views[low - 1].end is None and not following:
                 low -= views[low - 1].last.time_us > previous.first.time_us + self._notice_us
-            found += views[low:high]
+            # A view can begin with the only line about the next leader, in which it gives up its role.
+            found += (
+                one for one in views[low:high] if not (following and one.first == following.end)
+            )
         term = previous.term if previous else 0
         return sorted(
             (one for one in found if not (one.end and 0 < one.asked_term <= term)), key=_begin
@@ -119,12 +122,11 @@ class OutageFinder:
         last = [
             view for view in views if (view.end or win).time_us >= min(trouble.time_us, win.time_us)
         ]
-        is_direct = self._is_direct(previous, following)
+        is_direct = previous is not None and self._is_direct(previous, following, own)
         if not is_direct:
             yield from self._ended_views(previous, [view for view in views if view not in last])
         if previous is None and (not last or _is_first(election, last)):
             return
-        sign = self._last_sign(previous, trouble, election) if previous else None
         view, end = None, self._role_end(previous, win) if previous and is_direct else None
         if end and following.is_victory:
             least = time_between(self._log, end, win)
@@ -132,16 +134,13 @@ class OutageFinder:
             least = time_between(self._log, view.first, min(view.last, win, key=_time))
         else:
             least = Interval() if win.is_timed else None
-        first = min(
-            trouble,
-            win,
-            *(one.first for one in last if not sign or one.first.time_us >= sign.time_us),
-            key=_time,
-        )
+        sign = self._last_sign(previous, trouble, election) if previous else None
+        losses = (one.first for one in last if not sign or one.first.time_us >= sign.time_us)
+        first, longest = min(trouble, win, *losses, key=_time), None
         if previous and sign:
             first = self._first_line(previous, sign, first, is_direct=is_direct)
             first = min(win, max(first, sign, key=_time), key=_time)
-        longest = time_between(self._log, sign, win) if sign else None
+            longest = time_between(self._log, sign, win)
         duration = _limited(least, longest)
         is_assumed = bool(sign and longest and longest.max_us) and not self._is_checked(sign, win)
         yield Outage(
@@ -152,12 +151,27 @@ class OutageFinder:
         """Return whether the times of two lines can be compared without an assumption."""
         if one is None or one.server == other.server:
             return True
+        if one.file == other.file and self._log.files[0].time_kind in ("relative", "time of day"):
+            return True  # one program wrote the lines of all servers
         return self._log.are_clocks_checked(one.server, other.server)
 
-    def _is_direct(self, previous: Leadership | None, following: Leadership) -> bool:
-        """Return whether there cannot have been another leader between two leaders."""
-        if not (previous and previous.term and following.term):
+    def _is_direct(
+        self, previous: Leadership, following: Leadership, own: Sequence[LeaderlessView]
+    ) -> bool:
+        """Return whether there cannot have been another leader between two leaders.
+
+        ``own`` contains the last view of the next leader. It can show the term of the previous one.
+        """
+        if not following.term:
             return False
+        if not previous.term:
+            end = previous.end
+            return any(
+                (view.last_leader, view.asked_term) == (previous.leader, following.term)
+                and view.attempts == 1
+                and (end and abs(view.first.time_us - end.time_us) < self._notice_us)
+                for view in own
+            )
         between = (self._elections.get(term) for term in range(previous.term + 1, following.term))
         return all(one and one.outcome == "failed" for one in between)
 

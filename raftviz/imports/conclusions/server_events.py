@@ -40,6 +40,9 @@ _EPISODE_US = 60 * US_PER_S
 _STARTUP_US = US_PER_S
 """A process can write lines for this time before the first line that shows its start."""
 
+_REMOVAL_US = 2 * US_PER_S
+"""The time in which all servers apply a removal."""
+
 _RAFT = frozenset({"role", "term", "leader", "voter", "voted_for", "refused", "unreachable"})
 """The facts that a server only writes while its Raft runs."""
 
@@ -101,6 +104,7 @@ class EventFinder:
         """For each server, its current problems by their kind and by the server that logs them."""
         self._changes: dict[int, EventKind] = {}
         """For each server, whether it was last added or removed."""
+        self._removals: dict[int, Evidence] = {}
         self._additions: dict[int, ServerEvent] = {}
         """For each writer, its last line about an added server."""
         self._restarts: list[tuple[ServerEvent, ServerEvent]] = []
@@ -188,6 +192,7 @@ class EventFinder:
             if self._changes.get(removed) != "removed" and (is_own or not is_replay):
                 self._add("removed", removed, line)
             self._changes[removed] = "removed"
+            self._removals.setdefault(removed, line)
         if added := facts.get("added"):
             is_new = self._changes.get(added) != "added" and added != line.server
             event = ServerEvent("added", added, line, line)
@@ -201,15 +206,19 @@ class EventFinder:
     def _note_others(self, line: Evidence, facts: Mapping[str, Any]) -> None:
         server, how = line.server, facts.get("how", "")
         other = facts.get("unreachable")
-        if other and "removed" not in (self._changes.get(other), self._changes.get(server)):
-            self._repeat("unreachable", other, line, how)
-        if closed := facts.get("gone") or (other if how == "closed" else 0):
+        closed = facts.get("gone") or (other if how == "closed" else 0)
+        has_left = self._processes[server].is_stopped or self._changes.get(server) == "removed"
+        if (other or closed) and not has_left and self._changes.get(other or closed) != "removed":
+            self._repeat("unreachable", other or closed, line, how if other else "closed")
+        if closed:
             closings = self.closings[closed]
             if not closings or line.time_us - closings[-1].time_us > _STARTUP_US:
                 closings.append(line)
         alive = facts.get("alive")
         if alive and (event := self._episodes[alive].pop(("unreachable", server), None)):
             event.is_over = True
+            if event.details == {"closed"} and line.time_us - event.first.time_us < _STARTUP_US:
+                event.count = 0  # the connection was only renewed
         if candidate := facts.get("refused") or facts.get("pre_refused"):
             self._repeat("refused", candidate, line, facts.get("why", ""))
 
@@ -241,8 +250,17 @@ class EventFinder:
             is_mixed = self._log.notes and len(self._writers[start.first.file]) > 1
             if shows_stops and end.first.file == end.last.file and not is_mixed:
                 end.kind = "crashed"
-        events = [one for one in self._events if one.count]
+        events = [one for one in self._events if one.count and not self._is_expected(one)]
         return sorted([*events, *self._silent_ends()], key=lambda one: one.first.time_us)
+
+    def _is_expected(self, one: ServerEvent) -> bool:
+        """Return whether a connection fails because one of its two servers is removed."""
+        if one.kind != "unreachable":
+            return False
+        removals = (self._removals.get(server) for server in (one.server, one.first.server))
+        return any(
+            line and abs(line.time_us - one.first.time_us) < _REMOVAL_US for line in removals
+        )
 
     def _silent_ends(self) -> list[ServerEvent]:
         """Guess that a server has ended if its log ends, and others then lose their connections to it."""

@@ -7,7 +7,7 @@ from raftviz.imports.conclusions.evidence import Evidence, Interval, Statement
 from raftviz.imports.conclusions.leaders import LeaderlessView, Leadership
 from raftviz.imports.conclusions.outages import Outage
 from raftviz.imports.conclusions.server_events import ServerEvent
-from raftviz.imports.sentences.wording import Wording, interval_text
+from raftviz.imports.sentences.wording import Wording, interval_text, span_text
 from raftviz.raft.quorum import majority
 from raftviz.sim.units import US_PER_S
 
@@ -18,6 +18,8 @@ LEADER_CRASHED = "The leader {} had crashed or was killed."
 LEADER_STOPPED = "The leader {} was shut down."
 
 STEPPED_DOWN = "The leader {} had become a follower."
+
+UNKNOWN_STATE = "The logs do not show whether there is a leader at their end."
 
 UNKNOWN_CAUSE = "The logs do not say why."
 
@@ -57,14 +59,10 @@ class LeaderSentences:
                 yield Statement(text, "concluded", [view.last, view.first], view.server)
         elif state.last:
             why, lines = self._doubt(state.last)
-            text = (
-                "The logs do not show whether there is a leader at their end. The last leader that they "
-                f"show is {self._title(state.last)}. {why}"
-            )
+            text = f"{UNKNOWN_STATE} The last leader that they show is {self._title(state.last)}. {why}"
             yield Statement(text, "concluded", [*lines, state.last.first], state.last.leader)
         elif lines := list(self._story.last_lines.values()):
-            text = "The logs do not show whether there is a leader at their end."
-            yield Statement(text, "concluded", [max(lines, key=lambda one: one.time_us)])
+            yield Statement(UNKNOWN_STATE, "concluded", [max(lines, key=lambda one: one.time_us)])
 
     def _title(self, one: Leadership) -> str:
         return self._name(one.leader) + (f" (term {one.term})" if one.term else "")
@@ -158,12 +156,21 @@ class LeaderSentences:
         if one.next and one.end:
             verb = "became" if one.next.is_victory else "was"
             term = f" of term {one.next.term}" if one.next.term else ""
-            then = f"Then {self._name(one.next.leader)} {verb} the leader{term}."
+            then = (
+                f"{self._then(one, one.end)} {self._name(one.next.leader)} {verb} the leader{term}."
+            )
         elif one.end:
             then = "Then it became a follower. The logs do not show which server won."
         text = " ".join(filter(None, (self._length(one), why, then)))
         server = one.next.leader if one.next else one.first.server
         return Statement(text, "concluded", [one.end, *one.lines, *lines], server)
+
+    def _then(self, one: Outage, end: Evidence) -> str:
+        """Return the beginning of the sentence about the end. Between wide limits, the times of the lines help."""
+        most_us = one.duration.max_us if one.duration else None
+        if one.duration is None or most_us is None or 2 * one.duration.min_us > most_us:
+            return "Then"
+        return f"{span_text(end.time_us - one.first.time_us)} after the first sign,"
 
     def _length(self, one: Outage) -> str:
         duration, view = one.duration, one.view
@@ -206,7 +213,9 @@ class LeaderSentences:
 
     def _silence(self, view: LeaderlessView) -> Cause:
         server, leader = self._name(view.server), self._name(view.last_leader)
-        if view.attempts or view.has_pre_votes:
+        election = self._elections.get(view.asked_term)
+        attempt = election.candidates.get(view.server) if election else None
+        if view.has_pre_votes or (view.attempts and (attempt is None or attempt.kind == "timeout")):
             return f"{server} had heard nothing from the leader {leader} in time.", [view.first]
         return f"The last leader of {server} was {leader}.", [view.first]
 
