@@ -230,7 +230,7 @@ def backtrack_next_index(
 ) -> Transition:
     """After a rejection, decrease the follower's next index, and send earlier entries (§5.3)."""
     if follower in cluster.lost_data and 0 < response.conflict_index <= role.match_index[follower]:
-        return forget_match_index(cluster, server, role, follower, response)
+        return forget_match_index(server, role, follower, response)
     first = _next_try(cluster, server.log, role, follower, response)
     if first >= role.next_index[follower]:
         # This rejection is a duplicate or belongs to an older request. If the leader sent a new
@@ -248,11 +248,13 @@ def backtrack_next_index(
 
 
 def forget_match_index(
-    cluster: Cluster, server: Server, role: Leader, follower: int, refusal: AppendEntriesResponse
+    server: Server, role: Leader, follower: int, refusal: AppendEntriesResponse
 ) -> Transition:
-    """Send entries again that a follower had confirmed before its disk lost data.
+    """With the next heartbeat, send entries again that a follower had confirmed before its disk lost data.
 
     The rejection may only be late. That is harmless, because a low match index only delays commits.
+    A follower that has committed other entries can never be repaired. If the leader answered at once,
+    both would exchange messages without a pause, for ever.
     """
     first = min(refusal.conflict_index, server.log.last_index + 1)
     forgotten = replace(
@@ -261,9 +263,8 @@ def forget_match_index(
         match_index={**role.match_index, follower: 0},
         flow={**role.flow, follower: PROBING},
     )
-    server, messages = send_to(cluster, server.with_role(forgotten), (follower,), heartbeat=True)
     because = explain(RESEND_LOST_ENTRIES, server.id, other=follower, index=first)
-    return Transition(server, because, messages)
+    return Transition(server.with_role(forgotten), because)
 
 
 def _next_try(

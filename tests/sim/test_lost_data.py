@@ -5,6 +5,7 @@ import pytest
 from raftviz.checks import properties
 from raftviz.checks.assumptions import BROKEN_ASSUMPTION, NOT_THE_ALGORITHM, STABLE_STORAGE
 from raftviz.raft.cluster import Options
+from raftviz.raft.extensions.reasons import RESEND_LOST_ENTRIES
 from raftviz.raft.server import Persistent
 from raftviz.session.milestones import Topic, milestone_at
 from raftviz.sim.world import World
@@ -106,3 +107,15 @@ def test_the_story_tells_the_action_that_deleted_the_entries():
     world = watched_with_leader(3).world
     do(world, "crash S3", "wipe S3")
     assert milestone_at(world.history, world.branch, len(world.branch) - 1).kind is Topic.ACTION
+
+
+def test_a_repair_waits_for_the_next_heartbeat_so_that_it_cannot_repeat_without_a_pause():
+    world = watched_with_leader(3).world
+    do(world, "request y=2 to S1")
+    run(world, 200)
+    do(world, "crash S3", "wipe S3", "restart S3")
+    run(world, 200)
+    records = world.branch.records(0)
+    repairs = [one for one in records if RESEND_LOST_ENTRIES in [it.reason for it in one.because]]
+    assert repairs
+    assert not any(one.flights for one in repairs)

@@ -106,7 +106,7 @@ IGNORE_REMOVED = Reason(
 RESEND_LOST_ENTRIES = Reason(
     "lost_entries_resent",
     "§5.3, dissertation §3.8",
-    "{me} sends its log to {other} again, from entry {index} on. {other} had rejected entries that it had "
+    "{me} will send its log to {other} again, from entry {index} on. {other} had rejected entries that it had "
     "confirmed before, and its disk has lost data. So {me} no longer counts the old copies of {other}.",
     rule="stable-storage",
     notable=True,
