@@ -33,6 +33,8 @@ class LogChoice:
         self._names, self._pattern = names, pattern
         self._search = SourceSearch(names)
         self._quiet: list[LogSource] = []
+        self._causes: list[str] = []
+        """Sentences about text in the quiet files that could not be read."""
 
     def patterns(self) -> Generator[None, None, dict[LogSource, LogPattern]]:
         """Return the files that are worth reading, with their patterns. Also raises OSError."""
@@ -63,8 +65,9 @@ class LogChoice:
                     self._search.skipped.append(ScriptError(OWN_FILE.format(source.name)))
                 else:
                     found[source] = self._pattern or (yield from find_pattern(source))
-            except UnknownLogError:
+            except UnknownLogError as error:
                 self._quiet.append(source)
+                self._causes += error.causes
             except DamageError as error:
                 self._search.skipped.append(error)
             yield
@@ -73,6 +76,7 @@ class LogChoice:
     def useful(self, files: Sequence[LogFile]) -> list[LogFile]:
         """Return the files in which lines were recognized."""
         self._quiet += [file.source for file in files if not file.recognized]
+        self._causes += [note for file in files if not file.recognized for note in file.notes]
         files = [file for file in files if file.recognized]
         if not files:
             raise self._no_log()
@@ -88,7 +92,7 @@ class LogChoice:
             notes.append(f"In all, {len(reasons):,} files were skipped for such reasons.")
         if self._quiet:
             notes.append(QUIET_FILES.format(some_names([one.name for one in self._quiet])))
-        return notes
+        return notes + self._causes[:_MOST_REASONS]
 
     def _cut(self) -> list[str]:
         return [*self._search.cut, *(one.name for one in self._search.places if one.is_cut)]
@@ -108,7 +112,7 @@ class LogChoice:
         if cut := self._cut():
             return ScriptError(DAMAGED_FILE.format(cut[0], "it ends before any line about Raft"))
         if self._quiet:
-            return UnknownLogsError(self._unknown_text())
+            return UnknownLogsError(". ".join([self._unknown_text(), *self._causes[:1]]))
         reasons = self._reasons()
         if len(reasons) == 1:
             return ScriptError(reasons[0])

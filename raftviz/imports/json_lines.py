@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 _FIRST_KEYS = ("level", "ts", "logger", "caller", "msg")
@@ -20,6 +21,14 @@ def object_in(text: bytes) -> dict[str, Any] | None:
     except ValueError:
         return None
     return told if isinstance(told, dict) else None
+
+
+def objects_in(text: bytes) -> list[bytes]:
+    """Return the objects of a line that is a JSON list of them. Otherwise, return only the line."""
+    if text.startswith(b'[{"'):
+        with suppress(ValueError, RecursionError):
+            return [_text(one) for one in json.loads(text.decode("utf-8", "replace"))]
+    return [text]
 
 
 def flattened(told: Mapping[str, Any]) -> dict[str, Any]:
@@ -54,10 +63,9 @@ def _ordered(value: Any, expression: str, start: int) -> Any:
     if not isinstance(value, dict):
         return value
     places = {key: _place(key, expression, start) for key in value}
-    return {
-        key: _ordered(value[key], expression, max(start, places[key]))
-        for key in sorted(value, key=places.__getitem__)
-    }
+    # Other keys come first in the line, where they can contain the message, and last in inner objects.
+    keys = sorted(value, key=lambda key: (start > 0 > places[key], places[key]))
+    return {key: _ordered(value[key], expression, max(start, places[key])) for key in keys}
 
 
 def _place(key: str, expression: str, start: int) -> int:

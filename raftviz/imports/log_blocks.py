@@ -134,6 +134,8 @@ def _json_record(data: bytes, line: Record, earliest: int) -> Record | None:
     outermost = data.rfind(b"\n{", max(0, earliest - 1), line.end) + 1
     for opening in _OPENING.finditer(data, max(earliest, outermost), line.end):
         limit = opening.end() + _LONGEST_RECORD
+        following = data.find(b"\n" + opening[1] + b"{", opening.end() - 1, limit)
+        limit = limit if following < 0 else following
         closing = data.find(b"\n" + opening[1] + b"}", opening.end() - 1, limit)
         if closing >= line.start:
             lines = data[opening.start() : closing].split(b"\n")
@@ -145,23 +147,24 @@ def _json_record(data: bytes, line: Record, earliest: int) -> Record | None:
 def _journal_record(data: bytes, line: Record, earliest: int) -> Record | None:
     """Return an entry of ``journalctl -o verbose`` or ``-o export`` in the form of ``-o json``."""
     near = max(earliest, line.start - _GLANCE)
-    *_, first = None, *_JOURNAL_START.finditer(data, near, line.end)
-    if first is None:
+    starts = list(_JOURNAL_START.finditer(data, near, line.end))
+    if not starts:
         return None
+    first, last = starts[-1], line.start
     limit = _start_of_line(data, line.end + _GLANCE)
     following = _JOURNAL_START.search(data, line.end, limit)
     end = following.start() if following else limit
     fields = {b"time": first["time"] or b""}
     for field in _JOURNAL_FIELD.finditer(data, first.start(), end):
         fields.setdefault(field[1], field[2])
-        last = field.end()
+        last = max(last, field.end())
     if binary := _BINARY_MESSAGE.search(data, first.start(), end):
         fields[b"MESSAGE"] = binary[1]
+        last = max(last, binary.end())
     if b"MESSAGE" not in fields:
         return None
     told = {key.decode(): value.decode("utf-8", "replace") for key, value in fields.items()}
-    end = end if following else max(line.end, data.index(b"\n", last) + 1)
-    return Record(first.start(), end, json.dumps(told).encode())
+    return Record(first.start(), data.index(b"\n", last) + 1, json.dumps(told).encode())
 
 
 class _Part(NamedTuple):

@@ -10,7 +10,7 @@ import attrs
 from raftviz.imports.line_matching import ReadLine, facts_of, plain_text, read_lines
 from raftviz.imports.line_order import CLOCK_WENT_BACK, LineOrder
 from raftviz.imports.line_times import TIMED, LineTimes, in_year
-from raftviz.imports.log_blocks import LONGEST_LINE, blocks_of
+from raftviz.imports.log_blocks import blocks_of
 from raftviz.imports.log_lines import LogLines
 from raftviz.imports.log_pattern import LogPattern, SlowPatternError, shipped_patterns
 from raftviz.imports.log_source import LogSource
@@ -23,12 +23,6 @@ from raftviz.scenario.errors import ScriptError
 NO_TIMES = "raftviz cannot read the times in {file}. So it knows only the order of its lines, and no durations."
 
 SOME_TIMES = "raftviz cannot use the time of line {line} in {file}. Lines about Raft without a usable time: {count:,}."
-
-LONG_LINES = f"raftviz skips lines with more than {LONGEST_LINE:,} bytes. In {{file}}, the first one is line {{line}}."
-
-HIDDEN_LINES = (
-    "journalctl wrote “blob data” instead of line {line} of {file}. Run it again with --all."
-)
 
 _ENOUGH = 50
 """After this number of recognized lines, it is clear which pattern fits a file."""
@@ -49,8 +43,10 @@ _MOST_SIGNS = 100_000
 class UnknownLogError(ScriptError):
     """No pattern recognizes a line of a log."""
 
-    def __init__(self, name: str) -> None:
+    def __init__(self, name: str, causes: Sequence[str] = ()) -> None:
         super().__init__(f"{name} contains no line about Raft that raftviz recognizes")
+        self.causes = causes
+        """Sentences about text that could not be read."""
 
 
 class SignsOfLife(NamedTuple):
@@ -149,7 +145,7 @@ def find_pattern(source: LogSource) -> Generator[None, None, LogPattern]:
             yield
     best = max(patterns, key=lambda pattern: counts[pattern.name])
     if not counts[best.name]:
-        raise UnknownLogError(source.name)
+        raise UnknownLogError(source.name, lines.losses(source.name))
     return best
 
 
@@ -170,8 +166,7 @@ def read_log(source: LogSource, pattern: LogPattern) -> Iterator[LogFile]:
     file.line_count = lines.line_count
     for _ in reader.finish(has_times=not lines.is_shiviz):
         yield file
-    if lines.first_too_long:
-        reader.note(LONG_LINES, line=lines.first_too_long)
+    file.notes += lines.losses(source.name)
     yield file
 
 
@@ -189,7 +184,6 @@ class _LineReader:
         self._rows = LineTimes()
         self._rows_of_observations = array("Q")
         self._others = self._quoted = 0
-        self._first_hidden = 0
 
     def add(self, lines: Iterable[ReadLine]) -> None:
         """Add the next lines."""
@@ -204,8 +198,6 @@ class _LineReader:
                 for facts in told:
                     file.observations.add(number, writer, facts)
                     self._rows_of_observations.append(row)
-            elif text.endswith(b"B blob data]"):
-                self._first_hidden = self._first_hidden or number
             elif (own or outer) and self._is_sign_of_life(writer):
                 rows.add(number, writer, own, outer, None)
 
@@ -216,7 +208,7 @@ class _LineReader:
             return len(known) < _MOST_WRITERS
         return self._others % (1 + self._others // _MOST_SIGNS) ** 2 == 0
 
-    def note(self, form: str, **values: float) -> None:
+    def _note(self, form: str, **values: float) -> None:
         """Add a sentence about the file."""
         self._file.notes.append(form.format(file=self._file.source.name, **values))
 
@@ -230,7 +222,7 @@ class _LineReader:
                 (rows.times_us[row], bool(rows.flags[row] & TIMED), order.sections[row])
                 for row in self._rows_of_observations
             ),
-            is_reversed=order.is_reversed,
+            self._reversed_numbers() if order.is_reversed else range(len(file.observations)),
         )
         yield
         self._find_signs_of_life(order)
@@ -238,14 +230,17 @@ class _LineReader:
         file.utc_offset_us, file.is_reversed = rows.utc_offset_us, order.is_reversed
         file.boundaries = frozenset(order.boundaries)
         for form, values in order.notes.items():
-            self.note(form, **values)
+            self._note(form, **values)
         untimed = rows.untimed_states()
         if file.recognized and not file.alive:
-            self.note(NO_TIMES)
+            self._note(NO_TIMES)
         elif untimed and CLOCK_WENT_BACK not in order.notes:
-            self.note(SOME_TIMES, count=len(untimed), line=untimed[0])
-        if self._first_hidden:
-            self.note(HIDDEN_LINES, line=self._first_hidden)
+            self._note(SOME_TIMES, count=len(untimed), line=untimed[0])
+
+    def _reversed_numbers(self) -> Sequence[int]:
+        """Return the observations from the last line to the first. Those of one line keep their order."""
+        rows = self._rows_of_observations
+        return array("Q", sorted(range(len(rows)), key=lambda at: -rows[at]))
 
     def _find_signs_of_life(self, order: LineOrder) -> None:
         rows, writers = self._rows, list(self._rows.writer_numbers)

@@ -9,7 +9,8 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import chain, islice
 from typing import IO, TYPE_CHECKING, NamedTuple
 
-from raftviz.imports.log_blocks import BLOCK, Block, blocks_of, record_at
+from raftviz.imports.json_lines import objects_in
+from raftviz.imports.log_blocks import BLOCK, LONGEST_LINE, Block, blocks_of, record_at
 from raftviz.imports.log_wrappers import TAIL_MARK, Layer, Unwrapper
 from raftviz.imports.observations import Writer
 from raftviz.imports.shiviz_log import is_shiviz, shiviz_events
@@ -20,6 +21,16 @@ if TYPE_CHECKING:
 
 LARGEST_SHIVIZ_LOG = 50_000_000
 """A log for ShiViz is read at once, because its events can have any number of lines."""
+
+LONG_LINES = f"raftviz skips lines with more than {LONGEST_LINE:,} bytes. In {{file}}, the first one is line {{line}}."
+
+HIDDEN_LINES = (
+    "journalctl wrote “blob data” instead of line {line} of {file}. Run it again with --all."
+)
+
+CUT_LINES = "Line {line} of {file} seems to be cut at the edge of a terminal. Run journalctl again with --no-pager."
+
+_CUT_MARKS = b">", "…".encode()
 
 _EDGE = 1 << 14
 """All lines in this number of bytes at both ends of a large log are read."""
@@ -57,8 +68,8 @@ class LogLines:
         self._search: TextSearch | None = None
         self.line_count = 0
         self.size = 0
-        self.first_too_long = 0
-        """The number of the first line that was skipped because of its length."""
+        self._losses: dict[str, int] = {}
+        """The forms of sentences about lost text, each with its first line."""
         self.is_shiviz = False
 
     def __iter__(self) -> Iterator[list[RawLine]]:
@@ -74,11 +85,27 @@ class LogLines:
         for block in chain([first], blocks):
             self.size = block.size
             if block.skipped:
-                self.first_too_long = self.first_too_long or self.line_count + 1
+                self._losses.setdefault(LONG_LINES, self.line_count + 1)
             if self._takes_all or (block.is_last and block.size <= BLOCK):
                 yield from self._batches(self._all_lines(block.data, unwrapper))
             else:
                 yield from self._batches(self._chosen_lines(block, unwrapper))
+
+    def losses(self, name: str) -> list[str]:
+        """Return sentences about the text that could not be read. ``name`` is the name of the log."""
+        return [form.format(file=name, line=line) for form, line in self._losses.items()]
+
+    def _unwrapped(self, number: int, record: bytes, unwrapper: Unwrapper) -> Iterator[RawLine]:
+        for text in objects_in(record):
+            layers = unwrapper.layers(text)
+            inner = layers[-1]
+            if inner.writer.pid and inner.text.endswith(b"B blob data]"):
+                self._losses.setdefault(HIDDEN_LINES, number)
+            elif inner.writer.pid and inner.text.endswith(_CUT_MARKS) and b"<" not in inner.text:
+                # The last word can be the beginning of a number.
+                self._losses.setdefault(CUT_LINES, number)
+                layers = [one._replace(text=one.text.rpartition(b" ")[0]) for one in layers]
+            yield RawLine(number, layers)
 
     def _batches(self, lines: Iterator[RawLine]) -> Iterator[list[RawLine]]:
         while len(batch := list(islice(lines, self._count))) == self._count:
@@ -91,7 +118,7 @@ class LogLines:
             start, end, text = record_at(data, end, end)
             number = self.line_count + 1
             self.line_count += data.count(b"\n", start, end)
-            yield RawLine(number, unwrapper.layers(text))
+            yield from self._unwrapped(number, text, unwrapper)
 
     def _chosen_lines(self, block: Block, unwrapper: Unwrapper) -> Iterator[RawLine]:
         from raftviz.imports import text_search  # noqa: PLC0415 - NumPy starts slowly
@@ -118,7 +145,7 @@ class LogLines:
                     self.line_count += text_search.count_lines(data, counted, start)
                 number = self.line_count + 1
                 self.line_count += data.count(b"\n", start, end)
-                yield RawLine(number, unwrapper.layers(text))
+                yield from self._unwrapped(number, text, unwrapper)
         self.line_count += text_search.count_lines(data, end, len(data))
 
     def _events(self, blocks: Iterable[Block]) -> Iterator[RawLine]:

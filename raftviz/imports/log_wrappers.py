@@ -76,8 +76,8 @@ _PREFIXES = tuple(
         (rb"\w{1,100}\.go:\d+:\ ", False),
         (rb"(?P<file>[A-Za-z./][\w./@-]{0,300}):(?:" + _GREP_NUMBER + rb"|" + _LINE_START + rb")", False),
         (_GREP_NUMBER + rb"|\d{1,12}[\t-]" + _LINE_START, False),
-        # Markdown, indentation, a byte order mark, and zero bytes after a crash of the computer
-        (rb"(?:[>\ \t\0]|\xef\xbb\xbf)+|(?:[-*]\ )?`+|[-*]\ " + _LINE_START, False),
+        # Markdown, diff, indentation, marks of byte order and of records, and zero bytes after a crash of the computer
+        (rb"(?:[>\ \t\0\x1e]|\xef\xbb\xbf)+|(?:[-*]\ )?`+|[-*+]\ ?(?!\ )" + _LINE_START + rb"|\+", False),
     )
 )  # fmt: skip
 """What other programs write before a line, and whether a program never begins its own lines in this way."""

@@ -73,7 +73,7 @@ class Observations:
         self._written_by = array("L")
         self._writers: dict[Writer, int] = {}
         """All writers, with their numbers in ``_written_by``."""
-        self._is_reversed = False
+        self._order: Sequence[int] | None = None
         self._by_time: Sequence[int] | None = None
 
     def __len__(self) -> int:
@@ -102,10 +102,7 @@ class Observations:
 
     def in_order(self) -> Sequence[int]:
         """Return the numbers of all observations in the order in which their lines were written."""
-        numbers = range(len(self))
-        if not self._is_reversed:
-            return numbers
-        return array("Q", sorted(numbers, key=lambda at: -self._lines[at]))
+        return self._order or range(len(self))
 
     def add(self, line: int, writer: Writer, facts: Mapping[str, str]) -> None:
         """Add what a line says. Its time is unknown until ``set_times``."""
@@ -118,12 +115,14 @@ class Observations:
         self._sections.append(0)
         self._written_by.append(self._writers.setdefault(writer, len(self._writers)))
 
-    def set_times(self, times: Iterable[tuple[int, bool, int]], *, is_reversed: bool) -> None:
-        """Give each observation its time, whether this time is known, and its section."""
+    def set_times(self, times: Iterable[tuple[int, bool, int]], order: Sequence[int]) -> None:
+        """Give each observation its time, whether this time is known, and its section.
+
+        ``order`` has their numbers in the order in which their lines were written.
+        """
         for at, told in enumerate(times):
             self._times[at], self._are_timed[at], self._sections[at] = told
-        self._is_reversed = is_reversed
-        order = self.in_order()
+        self._order = order
         is_sorted = all(self._times[one] <= self._times[two] for one, two in pairwise(order))
         self._by_time = (
             order if is_sorted else array("Q", sorted(order, key=self._times.__getitem__))

@@ -76,6 +76,15 @@ LIMITS = {
             "imports.log_source.ANY_RATIO",
             "MB",
         ),
+        "maximum size of a line of a log; longer lines are skipped": (
+            "imports.log_blocks.LONGEST_LINE",
+            "MB",
+        ),
+        "number of bytes in a line that the patterns of known programs read": (
+            "imports.line_matching.LONGEST_MATCH",
+            "",
+        ),
+        "maximum size of a log for ShiViz": ("imports.log_lines.LARGEST_SHIVIZ_LOG", "MB"),
         "levels of archives within archives": ("imports.source_search.MAX_DEPTH", ""),
         "how often one file can be compressed": ("imports.log_source.MAX_COMPRESSIONS", ""),
         "maximum number of lines about Raft that the window shows as events": (

@@ -9,11 +9,12 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.files.scenario_files import UnreadableError
 from raftviz.imports import log_blocks, log_lines
-from raftviz.imports.log_file import HIDDEN_LINES, LONG_LINES
+from raftviz.imports.log_lines import CUT_LINES, HIDDEN_LINES, LONG_LINES
 from raftviz.imports.log_pattern import read_pattern
 from raftviz.imports.observations import Writer
-from tests.imports.sample_logs import etcd_lines, read_file, read_text
+from tests.imports.sample_logs import etcd_lines, opened, read_file, read_text
 
 HCLOG = """\
 2026-05-06T07:08:01.100Z [WARN]  raft: heartbeat timeout reached, starting election: last-leader-addr=10.0.0.2:8300
@@ -79,6 +80,8 @@ WRAPPERS = {
     "journal, --no-hostname": before("May 06 07:08:09 etcd[12]: "),
     "journal, boots": lambda line: f"-- Boot 1f2e --\nMay 06 07:08:09 h etcd[12]: {line}",
     "journal, json": lambda line: json.dumps({**JOURNAL, "MESSAGE": line}),
+    "journal, json-seq": lambda line: "\x1e" + json.dumps({**JOURNAL, "MESSAGE": line}),
+    "diff": before("+"),
     "journal, json-pretty": lambda line: json.dumps(
         {"MESSAGE": line, **JOURNAL}, indent="\t", separators=(",", " : ")
     ),
@@ -222,6 +225,23 @@ def test_lines_that_journalctl_hides_are_named(tmp_path: Path) -> None:
         tmp_path, f"{HCLOG}May 06 07:08:09 h vault[1]: [99B blob data]\n", "hashicorp-raft"
     )
     assert file.notes == [HIDDEN_LINES.format(file="x.log", line=4)]
+
+
+def test_a_number_that_a_pager_has_cut_is_not_used(tmp_path: Path) -> None:
+    file = read_text(tmp_path, "May 06 07:08:09 h etcd[1]: a1 became leader at term 1>\n", "etcd")
+    assert (file.recognized, file.notes) == (0, [CUT_LINES.format(file="x.log", line=1)])
+
+
+def test_the_refusal_of_a_log_names_its_hidden_lines(tmp_path: Path) -> None:
+    (tmp_path / "x.log").write_text("May 06 07:08:09 h vault[1]: [99B blob data]\n")
+    with pytest.raises(UnreadableError) as error:
+        opened(tmp_path / "x.log")
+    assert HIDDEN_LINES.format(file="x.log", line=1) in str(error.value)
+
+
+def test_all_lines_can_be_one_json_list(tmp_path: Path) -> None:
+    text = json.dumps([{"line": line} for line in reversed(HCLOG.splitlines())])
+    assert seen(tmp_path, text, "hashicorp-raft") == seen(tmp_path, HCLOG, "hashicorp-raft")
 
 
 def test_a_line_beyond_the_limit_is_skipped_with_little_memory(tmp_path: Path) -> None:
