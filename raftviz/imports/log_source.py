@@ -178,7 +178,11 @@ def _decompressed(
                 size += len(chunk)
                 check_size(name, size, packed.tell())
                 yield chunk
-    except UNPACKING_ERRORS as error:
+    except (*UNPACKING_ERRORS, EOFError) as error:
+        # Damage near the end can look like a missing end. But a whole gzip file ends with its size.
+        is_whole = abs(int.from_bytes(packed.end, "little") - size % 2**32) < _SAMPLE
+        if isinstance(error, EOFError) and not is_whole:
+            raise
         raise DamageError(DAMAGED_FILE.format(name, "its data cannot be unpacked")) from error
 
 
@@ -252,6 +256,8 @@ class ChunkStream(io.RawIOBase):
 
     def __init__(self, begin: Callable[[], Iterator[bytes]]) -> None:
         self._begin = begin
+        self.end = b""
+        """The last four bytes that the iterator has given."""
         self._chunks, self._rest, self._place = begin(), memoryview(b""), 0
 
     def readable(self) -> bool:
@@ -278,7 +284,7 @@ class ChunkStream(io.RawIOBase):
         while not self._rest:
             if (chunk := next(self._chunks, None)) is None:
                 return 0
-            self._rest = memoryview(chunk)
+            self._rest, self.end = memoryview(chunk), (self.end + chunk[-4:])[-4:]
         count = min(len(buffer), len(self._rest))
         buffer[:count], self._rest = self._rest[:count], self._rest[count:]
         self._place += count

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from functools import lru_cache
 
 from raftviz.imports.log_pattern import LogPattern
 
@@ -27,6 +28,7 @@ def texts_of(pattern: LogPattern) -> set[bytes]:
     }
 
 
+@lru_cache(maxsize=1024)  # a folder can have many files, and each is searched with all patterns
 def required_texts(expression: str) -> frozenset[str]:
     """Return texts of which each match contains one. If there are none, return only the empty text."""
     is_verbose = expression.startswith("(?x)") and "#" not in expression
