@@ -24,6 +24,11 @@ NO_TIMES = "raftviz cannot read the times in {file}. So it knows only the order 
 
 SOME_TIMES = "raftviz cannot use the time of line {line} in {file}. Lines about Raft without a usable time: {count:,}."
 
+_TEST_STARTS = (b"=== RUN ", b"Test (", b"Test: ")
+"""How `go test` and the tests of the labs of MIT announce a test. Each test has its own cluster."""
+
+_BOUNDARY = {"event": "boundary"}
+
 _ENOUGH = 50
 """After this number of recognized lines, it is clear which pattern fits a file."""
 
@@ -173,7 +178,8 @@ def read_log(source: LogSource, pattern: LogPattern) -> Iterator[LogFile]:
 def _lines_for(log: IO[bytes], pattern: LogPattern) -> LogLines:
     # Expressions of users can be slow. So match only a few lines before the window can respond again.
     at_a_time = 500 if pattern.limit_s is None else 10
-    return LogLines(log, texts_of(pattern), at_a_time=at_a_time)
+    tests = _TEST_STARTS[:1] if pattern.limit_s is None else _TEST_STARTS
+    return LogLines(log, texts_of(pattern) | {*tests}, at_a_time=at_a_time)
 
 
 class _LineReader:
@@ -198,6 +204,10 @@ class _LineReader:
                 for facts in told:
                     file.observations.add(number, writer, facts)
                     self._rows_of_observations.append(row)
+            elif text.startswith(_TEST_STARTS):
+                self._rows_of_observations.append(rows.add(number, writer, own, outer, _BOUNDARY))
+                file.observations.add(number, writer, _BOUNDARY)
+                file.quotes[number] = text
             elif (own or outer) and self._is_sign_of_life(writer):
                 rows.add(number, writer, own, outer, None)
 

@@ -143,6 +143,8 @@ class LogPattern:
     """Whether a server repeats old ``added``, ``removed`` and ``members`` between “start” and “ready”."""
     hiding_level: str = ""
     """The most detailed level of the log that hides elections, such as “warn”."""
+    cluster: LinePattern | None = None
+    """Finds the cluster in each recognized line, if a program runs several groups of Raft."""
 
     def facts_in(self, lines: Sequence[bytes]) -> Iterator[tuple[int, list[Mapping[str, str]]]]:
         """Yield the numbers of the recognized lines, and what they say. Raises SlowPatternError."""
@@ -151,6 +153,8 @@ class LogPattern:
             for pattern in patterns:
                 try:
                     found = pattern.facts(text)
+                    if found and self.cluster and (group := self.cluster.facts(text)):
+                        found = [{**group[0], **facts} for facts in found]
                 except SlowPatternError as error:
                     error.at = at
                     raise
@@ -197,7 +201,9 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
     except RecursionError:
         raise ScriptError("the brackets in this pattern file are nested too deeply") from None
     reader = _Reader(text, limit_s)
-    reader.known(told, ("title", "time", "unit", "line", "trust", "hiding_level", *_RULES))
+    reader.known(
+        told, ("title", "time", "unit", "line", "cluster", "trust", "hiding_level", *_RULES)
+    )
     unit = reader.text(told, "unit", "s")
     if unit not in UNITS_US:
         raise reader.error(
@@ -220,6 +226,7 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
         ),
         limit_s,
         trust=reader.choice(told, "trust", ("exact", "free-text")),
+        cluster=reader.line({"expression": told["cluster"]}) if "cluster" in told else None,
         hiding_level=reader.text(told, "hiding_level", ""),
         **{rule: reader.switch(told, rule) for rule in _RULES},
     )

@@ -6,7 +6,8 @@ modules in ``conclusions`` state their rules, and why these hold for every corre
 
 from collections.abc import Iterator, Sequence
 
-from raftviz.imports.cluster_log import STEP, ClusterLog
+from raftviz.imports.attribution.log_parts import STEP
+from raftviz.imports.cluster_log import ClusterLog
 from raftviz.imports.conclusions.elections import Election, ElectionFinder
 from raftviz.imports.conclusions.end_state import EndState, end_state
 from raftviz.imports.conclusions.evidence import Evidence

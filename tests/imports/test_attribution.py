@@ -1,10 +1,13 @@
 """Which server wrote a line, which names are one server, and which lines are one cluster."""
 
+import re
 from datetime import timedelta
 
 import pytest
 
+from raftviz.files.log_files import LogOpening
 from raftviz.imports.attribution.writers import MIXED, NO_WRITERS, OVERLAPPING
+from raftviz.imports.log_pattern import read_pattern
 from raftviz.scenario.errors import ScriptError
 from tests.imports.sample_logs import ETCD, IDS, START, cluster_logs, etcd_lines
 
@@ -83,10 +86,18 @@ def test_lines_in_the_order_of_time_belong_to_the_servers_that_they_name(tmp_pat
 
 def test_a_line_without_a_name_among_several_servers_is_never_certain(tmp_path):
     timeout = 3, "heartbeat timeout reached, starting election: last-leader="
-    text = hclog(*campaign(1, "a:1", 2), timeout, *campaign(3, "b:1", 3))
+    text = hclog(*campaign(1, "a:1", 2), timeout, follower(3, "b:1"), *campaign(4, "b:1", 3))
     (log,) = cluster_logs(tmp_path, all=text)
     assert [one.is_certain for one in log.sights(frozenset({"event"}))] == [False]
     assert (winners(log), log.notes) == ([(2, "a:1"), (3, "b:1")], [MIXED.format("all.log")])
+
+
+def test_the_timeout_just_before_a_campaign_is_that_of_the_candidate(tmp_path):
+    timeout = 3, "heartbeat timeout reached, starting election: last-leader="
+    (log,) = cluster_logs(
+        tmp_path, all=hclog(*campaign(1, "a:1", 2), timeout, *campaign(3, "b:1", 3))
+    )
+    assert [(one.server, one.is_certain) for one in log.sights(frozenset({"event"}))] == [(2, True)]
 
 
 def test_a_victory_is_not_guessed_if_two_servers_are_candidates(tmp_path):
@@ -163,6 +174,13 @@ def test_servers_that_call_themselves_by_the_same_address_stay_apart(tmp_path, a
     assert summary(cluster_logs(tmp_path, **texts)) == [(NAMES, [(2, "n1"), (3, "n2"), (4, "n3")])]
 
 
+def test_servers_with_the_same_name_and_different_ids_stay_apart(tmp_path):
+    text = re.sub(r"\bn\d\b", "default", by_time("".join(map(etcd_lines, NAMES))))
+    assert [winners(log) for log in cluster_logs(tmp_path, all=text)] == [
+        [(2, IDS["n1"]), (3, IDS["n2"])]
+    ]
+
+
 def test_a_server_that_replicates_to_all_other_members_is_the_last_one(tmp_path):
     text = hclog(
         members(0, x="x:1", y="y:1", z="z:1"),
@@ -226,6 +244,41 @@ TESTS = {
 @pytest.mark.parametrize("text", TESTS.values(), ids=TESTS)
 def test_each_test_is_a_cluster(tmp_path, text):
     assert [winners(log) for log in cluster_logs(tmp_path, lab=text)] == [[(1, "S0")], [(1, "S1")]]
+
+
+def library(*lines):
+    return "".join(f"raft2026/05/06 07:08:{at:02} INFO: {text}\n" for at, text in lines)
+
+
+FIRST, SECOND = library((1, "1 became leader at term 2")), library((1, "2 became leader at term 2"))
+
+SEVERAL = {
+    "tests in one second": f"=== RUN   TestA\n{FIRST}=== RUN   TestB\n{SECOND}",
+    "groups": library(
+        (1, "[n1,s1,r5/1:a] 1 became leader at term 2"),
+        (2, "[n1,s1,r9/2:b] 2 became leader at term 2"),
+    ),
+    "fresh start": FIRST
+    + library(
+        *((5, f"{one} became follower at term 0") for one in "12"), (6, "2 became leader at term 2")
+    ),
+}
+
+
+@pytest.mark.parametrize("text", SEVERAL.values(), ids=SEVERAL)
+def test_one_term_in_two_clusters_of_a_library(tmp_path, text):
+    assert [winners(log) for log in cluster_logs(tmp_path, all=text)] == [[(2, "1")], [(2, "2")]]
+
+
+def test_the_pattern_of_a_user_needs_no_line_for_the_start_of_a_test(tmp_path):
+    path = tmp_path / "lab.log"
+    path.write_text("Test (3A): one\nS0 leader 1\nTest (3A): two\nS1 leader 1\n")
+    pattern = read_pattern(
+        "[[line]]\nexpression = '(?P<server>S.) (?P<role>leader) (?P<term>.)'", "own"
+    )
+    opening = LogOpening([str(path)], pattern)
+    list(opening.working())
+    assert (len(opening.report.as_json()["clusters"]), opening.report.violations) == (2, [])
 
 
 def test_two_clusters_with_the_same_names_stay_apart(tmp_path):

@@ -4,6 +4,7 @@ Boundaries and the ids of clusters divide the lines before their servers are kno
 use the same names. A cluster that starts again without its data shows only in the terms of its servers.
 """
 
+from array import array
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Generator, Iterable, Sequence
@@ -18,7 +19,7 @@ _PROCESS_EVENTS = ("start", "stop", "panic")
 
 def has_dates(part: LogPart) -> bool:
     """Return whether the times of a part can be compared with those of other files."""
-    return part.is_timed and part.log.time_kind not in ("relative", "none")
+    return part.log.time_kind not in ("relative", "none") and bool(part.log.alive)
 
 
 def by_runs(parts: Sequence[LogPart]) -> list[list[LogPart]]:
@@ -38,7 +39,7 @@ def by_runs(parts: Sequence[LogPart]) -> list[list[LogPart]]:
             seen |= names
             for part in section:
                 if has_dates(part):
-                    runs[-1, bisect_right(cuts, part.start_us)].append(part)
+                    runs[-1, bisect_right(cuts, part.place)].append(part)
                 else:
                     runs[(file, run, jumps) if is_whole else (-1, run)].append(part)
     found_runs = [runs[key] for key in sorted(runs)]
@@ -67,14 +68,14 @@ def _without_halves(runs: list[list[LogPart]]) -> list[list[LogPart]]:
     return [[part for run in runs for part in run]] if is_one and runs else runs
 
 
-def _cuts(parts: Sequence[LogPart]) -> list[int]:
+def _cuts(parts: Sequence[LogPart]) -> list[tuple[int, int, int]]:
     """Return when another cluster begins. Several servers can each log the same boundary."""
-    cuts: list[int] = []
+    cuts: list[tuple[int, int, int]] = []
     writers: set[object] = set()
-    for part in sorted(parts, key=attrgetter("start_us")):
+    for part in sorted(parts, key=attrgetter("place")):
         if part.has_event("boundary"):
             if not writers or part.stream[:2] in writers:
-                cuts.append(part.start_us)
+                cuts.append(part.place)
                 writers.clear()
             writers.add(part.stream[:2])
     return cuts
@@ -103,13 +104,9 @@ def by_ids(parts: Sequence[LogPart]) -> Generator[None, None, dict[str, list[Log
         if len(found) == 1:
             clusters[min(found)].append(part)
         elif found:
-            places = {one: _clusters_of(one, found, homes) for one in part.first_us}
-            for cluster in sorted(found):
+            for cluster, places in _places(part, found, homes):
+                clusters[cluster].append(part.chosen(places))
                 yield
-                piece = part.chosen(
-                    at for at, one in enumerate(part.signatures) if cluster in places[one]
-                )
-                clusters[cluster] += [piece] if len(piece) else []
         else:
             unknown.append(part)
     names = {cluster: _names_in(own) for cluster, own in clusters.items()}
@@ -122,6 +119,18 @@ def by_ids(parts: Sequence[LogPart]) -> Generator[None, None, dict[str, list[Log
 
 def _names_in(parts: Iterable[LogPart]) -> set[str]:
     return {name for part in parts for one in part.first_us for name in one.names}
+
+
+def _places(
+    part: LogPart, every: set[str], homes: dict[str, set[str]]
+) -> Iterable[tuple[str, Sequence[int]]]:
+    """Return the clusters of a part, each with the places of its lines."""
+    clusters = {one: _clusters_of(one, every, homes) for one in part.first_us}
+    places: dict[str, array[int]] = defaultdict(lambda: array("I"))
+    for at, one in enumerate(part.signatures):
+        for cluster in clusters[one]:
+            places[cluster].append(at)
+    return sorted(places.items())
 
 
 def _clusters_of(one: Signature, every: set[str], homes: dict[str, set[str]]) -> set[str]:
@@ -197,21 +206,23 @@ def by_fresh_starts(parts: Sequence[LogPart]) -> Generator[None, None, list[list
         wins += [(time_us, term, part) for term, time_us in _wins(part)]
         yield
     cuts: list[int] = []
-    won: dict[int, int] = {}
+    won: dict[int, tuple[int, str]] = {}
     for time_us, term, part in sorted(wins, key=lambda win: win[0]):
-        if won.get(term, part.start_us) < part.start_us and part.has_event("start"):
-            cut = _fresh_start(ordered, max(won.values()), time_us)
+        won_us, winner = won.setdefault(term, (time_us, part.server))
+        if won_us < part.start_us and part.has_start:
+            cut = _fresh_start(ordered, winner, max(won.values())[0], time_us)
             if cut is not None:
                 cuts.append(cut)
-                won.clear()
-        won.setdefault(term, time_us)
+                won = {term: (time_us, part.server)}
     found = groupby(ordered, lambda part: bisect_right(cuts, part.start_us))
     return [list(own) for _, own in found]
 
 
-def _fresh_start(parts: Sequence[LogPart], after_us: int, until_us: int) -> int | None:
-    """Return when the first process of a new cluster started, or None if an older process still runs."""
+def _fresh_start(parts: Sequence[LogPart], winner: str, after_us: int, until_us: int) -> int | None:
+    """Return when a new cluster started, or None if its earlier ``winner`` or another process can still run."""
+    started = [part for part in parts if part.start_us > after_us and part.has_start]
     running = [part for part in parts if part.end_us >= until_us >= part.start_us]
-    if all(part.start_us > after_us and part.has_event("start") for part in running):
-        return min(part.start_us for part in running)
-    return None
+    if not {*running} <= {*started} or all(part.server != winner for part in started):
+        return None
+    latest = {part.server: part.start_us for part in started if part.start_us <= until_us}
+    return min(latest.values())

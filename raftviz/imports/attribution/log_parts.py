@@ -137,6 +137,20 @@ class LogPart:
         """The names that the lines give their writer, with the keys of their facts."""
         return {name: key for one in self.first_us for key, name in one.own}
 
+    @property
+    def place(self) -> tuple[int, int, int]:
+        """The time, the file and the number of the first line. They order parts if times are equal."""
+        return (
+            self.start_us,
+            self.stream.file,
+            self.numbers[0] * (-1 if self.log.is_reversed else 1),
+        )
+
+    @property
+    def has_start(self) -> bool:
+        """Whether a process starts in this part. A known program is in term 0 only after a start."""
+        return self.has_event("start") or (self.terms[0] == 0 and self.log.pattern.limit_s is None)
+
     def line(self, at: int) -> int:
         """Return the number in the file of the line at this place of the part."""
         return next(self.log.observations.chosen([self.numbers[at]])).line
@@ -184,6 +198,7 @@ def parts_of(log: LogFile, file: int) -> Generator[None, None, list[LogPart]]:
     sections = _first_sections(log)
     current: dict[tuple[Writer, int], LogPart] = {}
     running: set[LogPart] = set()
+    elected: set[LogPart] = set()
     known: dict[tuple[object, ...], Signature] = {}
     run, order = 0, log.observations.in_order()
     for at, (number, one) in enumerate(zip(order, log.observations.chosen(order), strict=True)):
@@ -193,7 +208,12 @@ def parts_of(log: LogFile, file: int) -> Generator[None, None, list[LogPart]]:
         run += signature.event == "boundary"
         place = one.writer, sections.get((one.writer, one.section), one.section)
         part = before = current.get(place)
-        if part is None or part.run != run or (signature.event == "start" and part in running):
+        is_start = (
+            part in running
+            if signature.event == "start"
+            else part in elected and facts.get("term") == "0"
+        )
+        if part is None or part.run != run or is_start:
             signs = before.signs if before else _signs_of(log, place, sections)
             part = current[place] = LogPart(log, Stream(file, *place), run, signs=signs)
             parts.append(part)
@@ -202,6 +222,8 @@ def parts_of(log: LogFile, file: int) -> Generator[None, None, list[LogPart]]:
         part.add(number, one, signature)
         if signature.role or signature.event == "stop" or "term" in facts:
             running.add(part)
+            if part.terms[-1] > 1:
+                elected.add(part)
         if at % STEP == 0:
             yield
     return parts

@@ -1,7 +1,7 @@
 """Divide lines among their servers if several servers wrote them without a prefix.
 
 A line that names its server is certain. So is a line of a campaign, if only one server is a candidate in its
-term. Any other line is at best a guess from its neighbors.
+term, and the only timeout just before a server becomes a candidate. Any other line is at best a guess from its neighbors.
 """
 
 from array import array
@@ -79,6 +79,7 @@ def _places(
 
     for at, (one, term) in enumerate(zip(part.signatures, part.terms, strict=True)):
         if server := servers[one]:
+            places[server, True].extend(_take_timeout(part, waiting, at))
             guess(at)
             before = at
             places[server, True].append(at)
@@ -94,6 +95,22 @@ def _places(
             yield
     guess(None)
     return places
+
+
+def _take_timeout(part: LogPart, waiting: list[int], at: int) -> list[int]:
+    """Take the timeout that began a campaign at this place from the waiting lines, if there is only one."""
+    if part.signatures[at].role != "candidate":
+        return []
+    found = [
+        early
+        for early in waiting
+        if part.signatures[early].event == "timeout"
+        and part.times[at] - part.times[early] <= _MOMENT_US
+    ]
+    if len(found) != 1:
+        return []
+    waiting.remove(found[0])
+    return found
 
 
 def _guess(

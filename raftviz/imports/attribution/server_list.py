@@ -54,7 +54,8 @@ class ServerList:
         """Return as many servers as possible that certainly differ from each other."""
         keys = sorted(self._keys, key=lambda key: -len(self._names.names(key)))
         orders = sorted(keys, key=lambda key: key not in self._own), keys
-        return sorted(max(map(self._distinct, orders), key=len))
+        longest = max(map(self._distinct, orders), key=len)
+        return sorted(longest)
 
     def _distinct(self, keys: Iterable[str]) -> list[int]:
         found: list[int] = []

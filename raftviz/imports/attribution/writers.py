@@ -99,12 +99,28 @@ class Writers:
                 sort = self.names.sort(name)
                 if sort != "id" and [*map(self.names.sort, own)].count(sort) == 1:
                     users[name].append(self._own_log(parts, name))
-        return {
+        return self._names_of_several_ids() | {
             name
             for name, logs in users.items()
             if any(
                 one.hint != other.hint and one.is_timed and one.is_simultaneous(other)
                 for one, other in combinations(logs, 2)
+            )
+        }
+
+    def _names_of_several_ids(self) -> set[str]:
+        """Return the names that servers with different ids have at the same time, such as “default”."""
+        spans: dict[str, list[tuple[int, int, str]]] = defaultdict(list)
+        for part in (part for parts in self._streams.values() for part in parts):
+            for one, time_us in part.first_us.items():
+                told = dict(one.own)
+                if "name" in told and "id" in told:
+                    spans[told["name"]].append((time_us, part.end_us, told["id"]))
+        return {
+            name
+            for name, own in spans.items()
+            if any(
+                one[2] != other[2] and other[0] <= one[1] for one, other in pairwise(sorted(own))
             )
         }
 
