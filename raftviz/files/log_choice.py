@@ -127,12 +127,16 @@ class LogChoice:
                 f"{start} that the pattern “{self._pattern.title}” recognizes. In the window, "
                 "File › Import a log… shows the lines while you change the pattern"
             )
-        known = "; ".join(one.title for one in shipped_patterns())
         return (
-            f"{start} about Raft that raftviz recognizes. It knows these logs: {known}. For another "
+            f"{start} about Raft that raftviz recognizes. It knows these logs: {known_programs()}. For another "
             "program, describe its lines in a pattern: use the option --pattern, or File › Import a log… "
             "in the window"
         )
+
+
+def known_programs() -> str:
+    """Return the list of the logs that raftviz recognizes without a pattern of the user."""
+    return "; ".join(one.title for one in shipped_patterns())
 
 
 def _is_own(source: LogSource) -> bool:

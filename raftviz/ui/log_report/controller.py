@@ -71,6 +71,7 @@ class LogController(QObject):
 
         def otherwise() -> None:
             if opening.unknown is not None:
+                self._session.show_status("")
                 self.ask_for_pattern(names)
 
         self._opener.read(opening, opening.title, done, otherwise)

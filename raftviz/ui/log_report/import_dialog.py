@@ -9,7 +9,8 @@ from PySide6.QtCore import QTimer
 from PySide6.QtGui import QColor, QTextCharFormat, QTextCursor
 from PySide6.QtWidgets import QFileDialog, QPlainTextEdit, QSplitter, QWidget
 
-from raftviz.imports.log_facts import FACTS, role_in
+from raftviz.files.log_choice import known_programs
+from raftviz.imports.log_facts import FACTS, IDENTITY, role_in
 from raftviz.imports.log_file import possible_patterns, read_log, some_lines
 from raftviz.imports.log_pattern import (
     LogPattern,
@@ -47,13 +48,16 @@ _TYPING_MS = 300
 
 _COLORED = (
     ("time",),
-    ("server", "name", "id", "address", "leader", "elected", "members", "cluster"),
-    ("role", "event", "election_timeout"),
-    ("term", "index", "log_term", "commit"),
-    ("voted_for", "voter", "refuser", "refused"),
-    ("message", "message_term", "to", "from", "alive", "gone"),
+    (*IDENTITY, "other_name", "leader", "last_leader", "elected", "members", "added", "removed", "cluster"),
+    ("role", "event", "election_timeout", "duration"),
+    ("term", "index", "log_term", "commit", "candidate_index", "candidate_log_term"),
+    ("voted_for", "voter", "refuser", "refused", "pre_voter", "pre_refuser", "pre_refused", "why"),
+)  # fmt: skip
+"""Facts with a similar meaning have the same color. All other facts share one more color."""
+
+UNKNOWN_LOG = (
+    "raftviz knows these logs: {}. This log is none of them, so describe its lines in the pattern."
 )
-"""Facts with a similar meaning have the same color."""
 
 _PATTERNS = "Patterns (*.toml)"
 
@@ -89,7 +93,7 @@ class ImportDialog(Dialog):
         self._folder, self._texts, self._open_logs = folder, texts, open_logs
         self.finished.connect(self._keep_text)
         theme = THEMES.get(context.preferences.theme, LIGHT)
-        self._colors = {
+        self._colors = dict.fromkeys(FACTS, theme.term(len(_COLORED) + 1)) | {
             fact: theme.term(number) for number, facts in enumerate(_COLORED, 1) for fact in facts
         }
         self.names: tuple[InputName, ...] = ()
@@ -115,6 +119,8 @@ class ImportDialog(Dialog):
 
     def _create_widgets(self) -> None:
         self.files = text_label("Choose the log files of your cluster first.", tone="muted")
+        self.hint = text_label(UNKNOWN_LOG.format(known_programs()))
+        self.hint.hide()
         self.kinds = ComboBox("Pattern", [("For my own log", "")])
         for one in shipped_patterns():
             self.kinds.addItem(one.title, one.name)
@@ -158,7 +164,7 @@ class ImportDialog(Dialog):
         foot = row_layout(
             None, self.save, None, push_button("Cancel", self.reject), self.open_button
         )
-        column_layout(self, top, (sides, 1), foot, margins=(20, 16, 20, 16), spacing=10)
+        column_layout(self, top, self.hint, (sides, 1), foot, margins=(20, 16, 20, 16), spacing=10)
 
     def _help_row(self, fact: str) -> str:
         color = self._colors[fact]
@@ -195,6 +201,7 @@ class ImportDialog(Dialog):
         counts = {one.name: sum(1 for _ in one.facts_in(lines)) for one in patterns}
         best = max(counts, key=counts.__getitem__)
         self.kinds.setCurrentIndex(self.kinds.findData(best if counts[best] else ""))
+        self.hint.setVisible(not counts[best])
         self._take_kind()
         if self.names in self._texts:
             self._set_text(self._texts[self.names])

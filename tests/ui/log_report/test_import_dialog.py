@@ -55,6 +55,11 @@ def test_the_draft_recognizes_the_time_and_the_server(dialog: ImportDialog) -> N
     assert {"12", "0", "CANDIDATE"} <= colored(dialog)
 
 
+def test_an_unknown_log_gets_the_list_of_known_programs(dialog: ImportDialog) -> None:
+    assert dialog.hint.isVisible()
+    assert "etcd" in dialog.hint.text()
+
+
 def test_the_logs_open_with_the_changed_pattern(person: Person, dialog: ImportDialog) -> None:
     text = dialog.editor.toPlainText()
     dialog.editor.setPlainText(text.replace("[[line]]", f"{WINS}\n[[line]]", 1))
