@@ -77,7 +77,7 @@ def blocks_of(log: IO[bytes]) -> Iterator[Block]:
         skipped *= not data
 
 
-_CONTINUATION = re.compile(rb"[ \t}\]]|(?!__CURSOR)[A-Z_][A-Z_\d]*=")
+_CONTINUATION = re.compile(rb'[> \t]+"|[> \t]*(?:[}\]]|(?!__CURSOR)[A-Z_][A-Z_\d]*[=\n])')
 
 
 def _end_of_records(data: bytes) -> int:

@@ -36,12 +36,13 @@ def required_texts(expression: str) -> frozenset[str]:
     tokens = [one for one in found if not (is_verbose and one[0].isspace())]
     if any(one["unknown"] for one in tokens) or expression.count("(") > _MOST_GROUPS:
         return frozenset({""})  # flags and rare features can change what a character means
-    return _alternatives(iter(tokens))
+    return _alternatives(iter(tokens))[0]
 
 
-def _alternatives(tokens: Iterator[re.Match[str]]) -> frozenset[str]:
-    """Read tokens until the end of the current group."""
+def _alternatives(tokens: Iterator[re.Match[str]]) -> tuple[frozenset[str], set[str]]:
+    """Read tokens until the end of the current group. Return its texts, and how its matches begin."""
     found: set[str] = set()
+    starts: set[str] = set()
     parts: list[frozenset[str]] = []
     text = ""
     for token in tokens:
@@ -50,11 +51,13 @@ def _alternatives(tokens: Iterator[re.Match[str]]) -> frozenset[str]:
             continue
         if token["repeat"] and not text:
             parts = parts[:-1]
-        parts.append(frozenset({text[:-1] if token["repeat"] else text}))
-        text = ""
+        before, text = text[:-1] if token["repeat"] else text, ""
+        starts |= set() if parts else {before}
+        parts.append(frozenset({before}))
         if token["open"]:
-            inner = _alternatives(tokens)
-            parts.append(frozenset({""}) if token["look"] else inner)
+            inner, following = _alternatives(tokens)
+            joined = frozenset(before + one for one in following)
+            parts.append(frozenset({""}) if token["look"] else _best(inner, joined))
         elif token[0] == "|":
             found |= _best(*parts)
             parts = []
@@ -62,7 +65,7 @@ def _alternatives(tokens: Iterator[re.Match[str]]) -> frozenset[str]:
             break
         else:
             parts.append(frozenset({""}))
-    return frozenset(found | _best(frozenset({text}), *parts))
+    return frozenset(found | _best(frozenset({text}), *parts)), starts
 
 
 def _best(*choices: frozenset[str]) -> frozenset[str]:

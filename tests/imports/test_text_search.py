@@ -19,11 +19,17 @@ def test_each_text_is_found_at_each_place() -> None:
                 assert any(start <= place < start + length for place in places)
 
 
+def test_a_part_of_a_text_is_not_found() -> None:
+    assert TextSearch([b"became leader"], b"").places(b"became leaded, secame leader") == []
+
+
 @pytest.mark.parametrize(
     ("expression", "texts"),
     [
         (r"(?P<server>S\d) becomes (?P<role>\w+)", {" becomes "}),
-        (r"\[a\] (?:wins now|loses all)", {"wins now", "loses all"}),
+        (r"\[a\] (?:wins now|loses all)", {"[a] wins now", "[a] loses all"}),
+        (r"Node (?:name|ID): x", {"Node name", "Node ID"}),
+        (r"Node (?:name|\d+|IDs?)", {"Node "}),
         (r"ab(?: optional text)?", {"ab"}),
         (r"colours? x", {"colour"}),
         (r"(?!long other text)ab[cdefgh]{2}", {"ab"}),
