@@ -146,6 +146,10 @@ class LogPattern:
     cluster: LinePattern | None = None
     """Finds the cluster in each recognized line, if a program runs several groups of Raft."""
 
+    def knows(self, event: str) -> bool:
+        """Return whether some lines of this kind of log state an event."""
+        return any(one.constants.get("event") == event for _, group in self.lines for one in group)
+
     def facts_in(self, lines: Sequence[bytes]) -> Iterator[tuple[int, list[Mapping[str, str]]]]:
         """Yield the numbers of the recognized lines, and what they say. Raises SlowPatternError."""
         for at, patterns in self._candidates(lines):

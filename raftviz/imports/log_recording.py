@@ -62,8 +62,9 @@ def _times_of(story: Story) -> TimeDisplay:
     kinds = {file.time_kind for file in story.log.files}
     if "none" in kinds:
         return TimeDisplay(is_known=False)
-    is_relative = "relative" in kinds and not story.has_dates
-    return TimeDisplay(None if is_relative else story.zero_us % DAY_US)
+    if "relative" in kinds and not story.has_dates:
+        return TimeDisplay(start_us=max(0, story.zero_us))
+    return TimeDisplay(story.zero_us % DAY_US)
 
 
 class _EventWriter:
@@ -97,7 +98,7 @@ class _EventWriter:
             yield from events
 
     def _note(self, server: int, sight: Sight, text: str) -> Told:
-        time_us = sight.time_us - self._story.zero_us
+        time_us = max(0, sight.time_us - self._story.zero_us)  # a first line can lack its time
         return {"kind": "note", "part": self._name(server), "time_us": time_us, "text": text}
 
     def _violation(self, one: Finding, earlier: int) -> Told:

@@ -12,14 +12,14 @@ import attrs
 
 from raftviz.imports.observations import Sight
 from raftviz.imports.story import Story
-from raftviz.recordings.schema import NOBODY, ROLES
+from raftviz.recordings.schema import MAX_NUMBER, NOBODY, ROLES
 from raftviz.sim.host import SHUT_DOWN
-from raftviz.sim.units import US_PER_S
+from raftviz.sim.units import NEVER, US_PER_S
 
 Told = dict[str, Any]
 
 _SHUTDOWN_US = 2 * US_PER_S
-"""A server that was told to end has ended if it writes no line about Raft for this time."""
+"""If logs do not show starts, a server that was told to end has ended when it writes no line for this time."""
 
 _UNKNOWN = {"status": None, "current_term": None, "log": None, "commit_index": None}
 
@@ -59,6 +59,7 @@ class LogStates:
 
     def __init__(self, story: Story) -> None:
         self._story = story
+        self._shutdown_us = NEVER if story.log.files[0].pattern.knows("start") else _SHUTDOWN_US
         self._shown: dict[int, _Shown] = defaultdict(_Shown)
         self._lines: dict[int, list[tuple[int, bool]]] = defaultdict(list)
         """For each server, the times of its lines, and whether each one belongs to a start."""
@@ -93,9 +94,11 @@ class LogStates:
         ):
             state["leader"] = None
         shown.passing = ()
-        if "commit" in facts:
+        if facts.get("commit", MAX_NUMBER) < MAX_NUMBER:
             state["commit_index"], shown.passing = facts["commit"], ("commit_index",)
-        if "index" in facts and "log_term" in facts:  # Raft compares both
+        if (
+            facts.get("index", MAX_NUMBER) < MAX_NUMBER and "log_term" in facts
+        ):  # Raft compares both
             state |= {"last_log_index": facts["index"], "last_log_term": facts["log_term"]}
             shown.passing += ("log",)
         return state
@@ -128,7 +131,7 @@ class LogStates:
         is_last = following is None or (following[1] and facts.get("event") != "start")
         if facts.get("event") == "panic":
             yield self._down(server, "crashed", f"{name} ended with this error.")
-        elif shown.is_stopping and (is_last or following[0] - sight.time_us > _SHUTDOWN_US):
+        elif shown.is_stopping and (is_last or following[0] - sight.time_us > self._shutdown_us):
             yield self._down(server, "stopped", f"{name} was shut down.")
         elif following and is_last and shown.role:
             yield self._unknown(

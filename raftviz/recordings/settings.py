@@ -122,15 +122,18 @@ def encode_log_times(times: TimeDisplay) -> dict[str, Json]:
     """Return the field ``logs`` of a header."""
     if not times.is_known:
         return {"times_known": False}
-    return {} if times.day_us is None else {"time_of_day_us": times.day_us}
+    return (
+        {"start_us": times.start_us} if times.day_us is None else {"time_of_day_us": times.day_us}
+    )
 
 
 def decode_log_times(value: Json) -> TimeDisplay:
     """Read the field ``logs`` of a header."""
     told = mapping(value)
-    known_keys(told, frozenset({"time_of_day_us", "times_known"}))
+    known_keys(told, frozenset({"time_of_day_us", "times_known", "start_us"}))
     day_us = get(told, "time_of_day_us", lambda it: integer(it, 0, DAY_US - 1), None)
-    return TimeDisplay(day_us, get(told, "times_known", truth, default=True))
+    is_known = get(told, "times_known", truth, default=True)
+    return TimeDisplay(day_us, is_known, get(told, "start_us", integer, 0))
 
 
 def encode_settings(settings: Settings, untold: Iterable[str] = ()) -> dict[str, Json]:

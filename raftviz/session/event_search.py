@@ -190,6 +190,7 @@ def parse_position(text: str, times: TimeDisplay = SINCE_START) -> EventPosition
         if not found:
             raise TypedTextError("Event numbers start at 1.")
         return EventPosition(found - 1)
+    found = max(0, found - times.start_us)
     if found > LONGEST_US:
         raise TypedTextError("Enter a time of at most 24 hours.")
     return TimePosition(found)

@@ -19,12 +19,13 @@ def time_of_day_text(time_us: int, decimals: int = 3) -> str:
 class TimeDisplay:
     """How the times of a history are shown.
 
-    If ``day_us`` is not None, the history begins this long after midnight. If the times are not known, they only
-    give the order of the events.
+    If ``day_us`` is not None, the history begins this long after midnight. Otherwise, it begins at
+    ``start_us``. If the times are not known, they only give the order of the events.
     """
 
     day_us: int | None = None
     is_known: bool = True
+    start_us: int = 0
 
     @property
     def unit(self) -> str:
@@ -36,7 +37,7 @@ class TimeDisplay:
         if not self.is_known:
             return ""
         if self.day_us is None:
-            return ms_text(time_us, decimals)
+            return ms_text(self.start_us + time_us, decimals)
         return time_of_day_text(self.day_us + int(time_us))
 
     def text(self, time_us: float) -> str:

@@ -92,9 +92,7 @@ class ProofFinder:
     def __init__(self, log: ClusterLog, name: Callable[[int], str]) -> None:
         self._log, self._name = log, name
         self._pattern = pattern = log.files[0].pattern
-        self._knows_starts = any(
-            one.constants.get("event") == "start" for _, group in pattern.lines for one in group
-        )
+        self._knows_starts = pattern.knows("start")
         self._found: dict[tuple[str, int, int], Finding] = {}
         self._runs: dict[int, _Run] = defaultdict(_Run)
         self._started: set[int] = set()

@@ -12,7 +12,7 @@ from raftviz.system.text_rules import for_display
 
 VIOLATED = "Raft was violated: "
 
-CHECK = "These lines prove no violation, but they seem to say: "
+CHECK = "Two lines seem to say: "
 
 WRITE_A_PATTERN = (
     "Free text proves nothing. To let raftviz check Raft, write a pattern for your lines, and use it with "
@@ -44,7 +44,12 @@ class ProofSentences:
     def suspicion(self, one: Finding) -> Statement:
         """Return what two lines seem to say, and why this is not certain."""
         lines = map(self._story.evidence, (one.second, one.first))
-        return Statement(f"{CHECK}{one.explanation} {one.doubt}", "guess", lines, one.second.server)
+        return Statement(
+            f"{CHECK}{one.explanation} This is no proof of a violation. {one.doubt}",
+            "guess",
+            lines,
+            one.second.server,
+        )
 
     def quotes(self, one: Finding) -> Iterator[str]:
         """Yield the lines of a finding with their places."""

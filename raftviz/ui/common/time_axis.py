@@ -170,10 +170,12 @@ def ticks(scale: TimeScale, apart_px: float, times: TimeDisplay = SINCE_START) -
     if times.day_us is not None:
         return _ticks_of_day(scale, apart_px, times.day_us)
     step = tick_step_us(scale.us_per_px, apart_px)
-    first = max(0, ceil(scale.start_us / step))
-    last = floor(scale.end_us / step)
+    first = ceil((max(0, scale.start_us) + times.start_us) / step)
+    last = floor((scale.end_us + times.start_us) / step)
     decimals = 0 if step >= 1000 else 1 if step >= 100 else 2 if step >= 10 else 3
-    return tuple(Tick(n * step, ms_text(n * step, decimals)) for n in range(first, last + 1))
+    return tuple(
+        Tick(n * step - times.start_us, ms_text(n * step, decimals)) for n in range(first, last + 1)
+    )
 
 
 def _ticks_of_day(scale: TimeScale, apart_px: float, day_us: int) -> tuple[Tick, ...]:

@@ -74,7 +74,7 @@ class ReportRows:
 
     def lines(self, one: Statement) -> Iterator[ReportRow]:
         """Yield the lines that support a statement."""
-        for line in sorted(one.lines, key=lambda line: line.time_us):
+        for line in sorted(one.lines, key=lambda line: (line.time_us, line.line)):
             start, event = quote_start(line.file, line.line), self._event(line)
             if event is None:
                 yield ReportRow(start.removesuffix(": "))

@@ -34,3 +34,10 @@ def test_unknown_times_are_not_shown():
 @pytest.mark.parametrize(("text", "time_us"), [("00:00:01.25", 2_750_000), ("23:59", 0)])
 def test_a_time_of_day_can_be_typed(text, time_us):
     assert parse_position(text, LATE) == TimePosition(time_us)
+
+
+def test_an_excerpt_keeps_the_numbers_of_its_log():
+    times = TimeDisplay(start_us=86_004_000)
+    first, *_ = ticks(TimeScale(0, 100, 400), 80, times)
+    assert (first.time_us, first.label) == (6_000, times.number(6_000, 0))
+    assert parse_position("86010", times) == TimePosition(6_000)
