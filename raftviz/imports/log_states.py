@@ -129,9 +129,10 @@ class LogStates:
         facts, server, shown = sight.facts, sight.server, self._shown[sight.server]
         name, following = self._story.name(server), self._next_line(server)
         is_last = following is None or (following[1] and facts.get("event") != "start")
+        pause_us = following[0] - sight.time_us if following else 0
         if facts.get("event") == "panic":
             yield self._down(server, "crashed", f"{name} ended with this error.")
-        elif shown.is_stopping and (is_last or following[0] - sight.time_us > self._shutdown_us):
+        elif shown.is_stopping and (is_last or pause_us > self._shutdown_us):
             yield self._down(server, "stopped", f"{name} was shut down.")
         elif following and is_last and shown.role:
             yield self._unknown(

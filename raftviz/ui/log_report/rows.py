@@ -60,7 +60,8 @@ class ReportRows:
             ("What to fetch next", [*map(ReportRow, report.advice())]),
         ):
             if rows:
-                yield from (title, *rows)
+                yield title
+                yield from rows
         for other in reversed(report.earlier):
             yield f"Another cluster or test ({other.story.log.title})"
             for one in (*other.headlines(), *other.suspicions(), *other.problems()):

@@ -367,12 +367,16 @@ def _gone(host: Host, last: Record | None) -> tuple[Log | None, int]:
 
     If the last event deleted no entries, return (None, 0).
     """
+    if "log" in host.unknown:  # entries that become unknown were not deleted
+        return None, 0
     if last is None or last.part != host.id or not isinstance(last.before, Host):
         return None, 0
     before, after = _held(last.before), _held(host)
     if before is after or before.last_index <= after.snapshot_index:
         return None, 0
     stayed = max(before.last_common_index(after), after.snapshot_index)
+    if "entries" in last.before.unknown and stayed < before.snapshot_index:
+        return None, 0  # the recording does not contain the deleted entries
     return (before, stayed) if stayed < before.last_index else (None, 0)
 
 

@@ -13,6 +13,7 @@ from raftviz.session.session import Session
 from raftviz.sim.settings import Settings
 from raftviz.ui.log_report.panel import LogReportView
 from raftviz.ui.log_report.rows import TOO_LONG
+from raftviz.ui.logs.model import table_at
 from raftviz.ui.widgets.row_list import ROW
 from tests.imports.sample_logs import etcd_lines, write_etcd_logs
 from tests.ui.user import Person, SharedWindow
@@ -100,6 +101,13 @@ def test_the_toolbar_shows_the_time_of_day(person: Person, tmp_path: Path) -> No
     open_logs(person, tmp_path)
     person.window.controller.end()
     assert person.window.transport.time.text() == "07:08:05.007"
+
+
+def test_a_log_that_becomes_unknown_has_lost_no_entries(person: Person, tmp_path: Path) -> None:
+    open_logs(person, tmp_path)
+    for number in range(len(person.session.branch)):
+        person.window.controller.seek_event(number)
+        assert all(row.gone is None for row in table_at(person.session.moment).rows)
 
 
 def test_a_violation_is_marked(person: Person, tmp_path: Path) -> None:
