@@ -44,7 +44,7 @@ def main(programs: tuple[str, ...], situations: tuple[str, ...], keep: Path | No
                     if folder.exists():
                         sys.exit(f"{folder} contains an incomplete run. Delete it.")
                     record(program, situation, folder)
-                found = differences(folder)
+                found = differences(folder, PROGRAMS[program].logged)
                 click.echo("\n  ".join([f"{folder.name}:", *found]) + ("" if found else " right"))
                 compared, failed = compared + 1, failed + bool(found)
     click.echo(f"{compared - failed} passed, {failed} failed")

@@ -52,6 +52,8 @@ class Cluster(ABC):
 
     programs: ClassVar[tuple[str, ...]]
     """The programs that must be installed."""
+    logged: ClassVar[tuple[str, ...]] = ("added", "removed", "stopped")
+    """The actions that the logs of this program show, so that a report must name them."""
 
     def __init__(self, folder: Path, data: Path, *, is_json: bool) -> None:
         self.folder, self.data, self.is_json = folder, data, is_json
@@ -146,11 +148,13 @@ class Cluster(ABC):
         def find() -> str | None:
             for name in self.others(other_than):
                 try:
-                    term = self.led_term(name)
+                    if term := self.led_term(name):
+                        time.sleep(1)  # a new leader can still tell the term of its last entry
+                        term = self.led_term(name)
                 except (OSError, HTTPException, LookupError, subprocess.SubprocessError):
                     continue
                 if term:
-                    self.leaders[term] = name
+                    assert self.leaders.setdefault(term, name) == name
                     return name
             return None
 

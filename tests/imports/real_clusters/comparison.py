@@ -63,11 +63,33 @@ def false_statements(told: Any, truth: Any) -> Iterator[str]:
         ):
             yield f"{one['server']}: {one['kind']} at {one['time']}"
     for one in told["outages"]:
-        if one["max_ms"] is not None and not 0 <= one["min_ms"] <= one["max_ms"]:
-            yield f"an outage of at least {one['min_ms']} and at most {one['max_ms']} ms"
+        if not _is_possible(one, truth):
+            yield f"no leader from {one['from']} to {one['to']}, for {one['min_ms']} to {one['max_ms']} ms"
 
 
-def omissions(told: Any, truth: Any) -> Iterator[str]:
+def _is_possible(outage: Any, truth: Any) -> bool:
+    """Return whether the bounds of an outage fit the times at which the servers were disturbed."""
+    least_ms, most_ms = outage["min_ms"] or 0, outage["max_ms"]
+    if least_ms < 0 or (most_ms is not None and most_ms < least_ms):
+        return False
+    if outage["to"] is None:
+        return outage["scope"] == "server" or truth["last_leader"] is None
+    end = _time(outage["to"])
+    earlier = [
+        one
+        for one in truth["actions"]
+        if one["kind"] not in ("started", "added") and _time(one["time"]) < end
+    ]
+    if not earlier or outage["scope"] == "server":
+        return True
+    longest = end - _time(earlier[0]["time"])
+    if timedelta(milliseconds=least_ms) > longest:
+        return False
+    is_exact = earlier[0]["kind"] == "crashed" and most_ms is not None
+    return not is_exact or timedelta(milliseconds=most_ms) >= longest - _SLACK / 10
+
+
+def omissions(told: Any, truth: Any, logged: Sequence[str]) -> Iterator[str]:
     """Yield what the report about all logs must say, but does not."""
     leaders = {str(one["term"]): one["leader"] for one in told["elections"]}
     for term, leader in truth["leaders"].items():
@@ -80,18 +102,18 @@ def omissions(told: Any, truth: Any) -> Iterator[str]:
     events = {(one["kind"], one["server"]) for one in told["events"]}
     for action in truth["actions"]:
         kind, server = action["kind"], action["server"]
-        if kind in ("added", "removed", "stopped") and events.isdisjoint(
-            {(kind, server), ("removed", server)}
-        ):
-            yield f"{server} was {kind}"
+        if kind in logged and events.isdisjoint({(kind, server), ("removed", server)}):
+            yield f"{server}: {kind}"
+        if kind == "transfer" and all(one["kind"] != kind for one in told["elections"]):
+            yield f"{server} handed over its role"
 
 
-def differences(folder: Path) -> Sequence[str]:
+def differences(folder: Path, logged: Sequence[str]) -> Sequence[str]:
     """Return the differences for all logs in a folder together, and for each log alone."""
     truth, logs = json.loads((folder / TRUTH).read_text()), sorted(folder.glob("*.log"))
     told = report(*logs).as_json()
     found = [f"false: {one}" for one in false_statements(told, truth)]
-    found += [f"missing: {one}" for one in omissions(told, truth)]
+    found += [f"missing: {one}" for one in omissions(told, truth, logged)]
     for log in logs:
         alone = report(log).as_json()
         found += [f"false, {log.name} alone: {one}" for one in false_statements(alone, truth)]

@@ -13,6 +13,7 @@ class Etcd(Cluster):
     """etcd 3.5 or later."""
 
     programs = ("etcd", "etcdctl")
+    logged = (*Cluster.logged, "slow_disk", "lost_data")
 
     def _url(self, name: str, port: int) -> str:
         return f"http://{HOST}:{self.ports[name][port]}"
