@@ -85,7 +85,7 @@ LINES = {
         (KAFKA + "Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=5, leader=2, voters=[1, 2, 3]) from Leader(epoch=4)", {"leader": "2", "term": "5", "members": "1, 2, 3"}),
         (KAFKA + "Completed transition to ProspectiveState(epoch=4, leaderId=OptionalInt[2])", {"role": "pre-candidate", "leader": None}),
         (KAFKA + "Completed transition to Voted(epoch=5, votedId=2, voters=[1, 2, 3])", {"voted_for": "2"}),
-        (KAFKA + "Completed transition to Unattached(epoch=6, votedKey=null) from Voted(epoch=5, votedId=2)", {"term": "6", "voted_for": None}),
+        (KAFKA + "Completed transition to Unattached(epoch=6, votedKey=null) from Voted(epoch=5, votedId=2)", {"term": "6", "voted_for": None, "event": "no-leader"}),
         (KAFKA + VOTE % "candidateEpoch=5, candidateId=12" + "with epoch 5 is rejected", {"refused": "12", "term": "5"}),
         (KAFKA + VOTE % "replicaEpoch=5, replicaId=2, preVote=true" + "with epoch 5 is granted", {"voted_for": None, "alive": "2"}),
         (KAFKA + "Connection to node 2 (k2/10.0.0.2:9093) could not be established.", {"unreachable": "2"}),
