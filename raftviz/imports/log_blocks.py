@@ -30,6 +30,8 @@ _GLANCE = 1 << 12
 
 def without_colors(text: bytes, *, is_large: bool = False) -> bytes:
     """Remove the codes for terminals. In a large text, only its beginning shows how they are written."""
+    if b"\xa0" in text:  # web pages and chats replace some spaces by no-break spaces
+        text = text.replace(b"\xc2\xa0", b" ")
     if b"\x1b" in text:
         text = _TERMINAL_CODES.sub(b"", text)
     if b"[" in (start := text[:_GLANCE] if is_large else text) and any(

@@ -60,7 +60,6 @@ LIMITS = {
         "highest term in a `server` line": ("scenario.cluster_grammar._MAX_TERM", ""),
     },
     "Limits of logs": {
-        "maximum length of a line": ("imports.log_blocks.LONGEST_LINE", "bytes"),
         "maximum number of files, including those in folders and archives": (
             "imports.source_search.MAX_FILES",
             "",

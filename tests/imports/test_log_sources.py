@@ -229,6 +229,11 @@ def test_other_encodings_are_converted_piece_by_piece(tmp_path, encoding):
     assert peak < len(text)
 
 
+def test_no_break_spaces_count_as_spaces(tmp_path):
+    paths = write(tmp_path, {name: text.replace(b" ", b"\xc2\xa0") for name, text in LOGS.items()})
+    assert leaders_in(opened(*paths).report.as_json()) == LEADERS
+
+
 def test_zeros_before_a_rotated_log_are_skipped(tmp_path):
     assert texts_in(*write(tmp_path, {"a": bytes(500_000) + b"one\n"})) == {"a": b"one\n"}
 

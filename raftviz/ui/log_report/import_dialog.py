@@ -55,9 +55,7 @@ _COLORED = (
 )  # fmt: skip
 """Facts with a similar meaning have the same color. All other facts share one more color."""
 
-UNKNOWN_LOG = (
-    "raftviz knows these logs: {}. This log is none of them, so describe its lines in the pattern."
-)
+UNKNOWN_LOG = "raftviz knows these logs: {}. None fits these lines, so write a pattern."
 
 _PATTERNS = "Patterns (*.toml)"
 
