@@ -27,6 +27,8 @@ UNRELATED_CLOCKS = (
     "The clocks of {} cannot be compared, because {}. So the order of their lines is uncertain."
 )
 
+AMBIGUOUS_CLOCKS = "The lines show only how the clocks differ, and not which of them is wrong."
+
 _NUMBERS = ("term", "message_term", "index", "log_term", "commit")
 
 
@@ -162,6 +164,8 @@ class ClusterLog:
         have_zones = all(part.log.utc_offset_us is not None for part in parts)
         suspects = set() if have_zones else in_other_zones(spans)
         self._clocks = Clocks(causes, sorted(timed), self.precision_us, suspects)
+        if self._clocks.is_ambiguous:
+            self.notes.append(AMBIGUOUS_CLOCKS)
         pairs = [pair for pair in combinations(timed, 2) if self.clock_error_us(*pair) is None]
         if unrelated := sorted({server for pair in pairs for server in pair}):
             names = ", ".join(self.servers[server - 1] for server in unrelated)

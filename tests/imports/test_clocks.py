@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.imports.cluster_log import AMBIGUOUS_CLOCKS
 from tests.imports.sample_logs import cluster_logs, etcd_lines
 
 HOUR_S = 3_600
@@ -43,7 +44,7 @@ def test_without_a_sign_of_a_wrong_clock_the_clocks_only_count_as_equal(tmp_path
 
 def test_a_clock_that_is_wrong_by_an_unknown_time_gives_no_error(tmp_path):
     log = two_servers(tmp_path, ASKS, [("09:59:58.000001", VOTES)])
-    assert (log.clock_error_us(1, 2), len(log.notes)) == (None, 1)
+    assert (log.clock_error_us(1, 2), AMBIGUOUS_CLOCKS in log.notes) == (None, True)
     assert [one.server for one in log.sights()] == [1, 2]
 
 
@@ -54,3 +55,16 @@ def test_local_times_that_are_hours_apart_are_not_compared(tmp_path):
 def test_the_lines_of_each_server_in_a_common_file_have_their_own_clock(tmp_path):
     text = etcd_lines("n1") + etcd_lines("n2", -8 * HOUR_S) + etcd_lines("n3")
     assert cluster_logs(tmp_path, all=text)[0].shifted_clocks == {"n2": -8 * HOUR_S * 1_000_000}
+
+
+def test_two_servers_that_notice_a_leader_late_show_that_its_clock_is_behind(tmp_path):
+    lines = {
+        "n1": ("01.000", 'entering leader state: leader="Node at a:1 [Leader]"'),
+        "n2": ("04.100", "New leader elected: payload=n1"),
+        "n3": ("04.200", "New leader elected: payload=n1"),
+    }
+    texts = {
+        name: f"2026-05-06T07:08:{at}Z [INFO]  storage.raft: {text}\n"
+        for name, (at, text) in lines.items()
+    }
+    assert cluster_logs(tmp_path, **texts)[0].shifted_clocks == {"n1.log": -3_000_000}

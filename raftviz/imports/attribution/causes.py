@@ -1,8 +1,10 @@
 """Find pairs of lines of two servers in which the first one certainly precedes the second one."""
 
+from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice, pairwise, product
+from math import isqrt
 
 from raftviz.imports.observations import Sight
 
@@ -17,11 +19,17 @@ _MOST_PAIRS = 300
 _NOTICE_US = 500_000
 """The time in µs in which servers usually notice a new leader."""
 
+_LATE_US = 10_000
+"""The time in µs after its event in which a line is usually written."""
+
 _AGREEING = 2
 """How many more uncertain pairs must fit a difference of two clocks than fit equal clocks."""
 
 _Limit = tuple[int, int, int]
 """Two servers, and how many µs the clock of the second one can be ahead at most."""
+
+_Range = tuple[int, int]
+"""How many µs one clock is ahead of another one at least and at most."""
 
 _Vote = tuple[int, int, int]
 """A candidate, a voter and a term."""
@@ -94,10 +102,7 @@ class Causes:
             if (candidate, voter, term) in self._voted:
                 yield voter, candidate, time_us - self._voted[candidate, voter, term]
         yield from self._successions()
-        for (one, other), ranges in self._probable_ranges().items():
-            if found := _agreed(ranges):
-                yield one, other, found[1]
-                yield other, one, -found[0]
+        yield from _agreed_limits(self._probable_ranges())
 
     def _successions(self) -> Iterator[_Limit]:
         """A voter of both winners voted in the earlier term first, so the earlier election began first."""
@@ -106,7 +111,7 @@ class Causes:
             if term < next_term and (earlier, term) in self._asked:
                 yield earlier, later, self._won[later, next_term] - self._asked[earlier, term]
 
-    def _probable_ranges(self) -> dict[tuple[int, int], list[tuple[int, int]]]:
+    def _probable_ranges(self) -> dict[tuple[int, int], list[_Range]]:
         """Return ranges for the clocks of two servers from lines that can belong to the same election."""
         found: dict[tuple[int, int], list[tuple[int, int]]] = defaultdict(list)
 
@@ -126,19 +131,37 @@ class Causes:
         return found
 
 
-def _agreed(ranges: Sequence[tuple[int, int]]) -> tuple[int, int] | None:
-    """Return the range in which clearly more ranges agree than at 0, or None."""
+def _agreed_limits(ranges: Mapping[tuple[int, int], Sequence[_Range]]) -> Iterator[_Limit]:
+    """If clearly more ranges fit after some clocks are moved, yield the limits of those that fit."""
+    offsets = dict.fromkeys((server for pair in ranges for server in pair), 0)
 
-    def around(value: int) -> Iterable[tuple[int, int]]:
-        return [one for one in ranges if one[0] <= value <= one[1]]
+    def seen_from(server: int) -> Iterator[_Range]:
+        for (one, other), found in ranges.items():
+            ahead = offsets[other] - offsets[one]
+            if server == other:
+                yield from ((low - ahead, high - ahead) for low, high in found)
+            elif server == one:
+                yield from ((ahead - high, ahead - low) for low, high in found)
 
-    best = max(
-        (list(around(low)) for low, _ in sorted(ranges, key=lambda one: abs(one[0]))),
-        key=len,
-        default=[],
+    for _ in offsets:
+        (gain, shift_us), server = max((_best_shift([*seen_from(one)]), one) for one in offsets)
+        if gain < _AGREEING:
+            break
+        offsets[server] += shift_us
+    for (one, other), found in ranges.items() if any(offsets.values()) else ():
+        for low, high in found:
+            if low <= offsets[other] - offsets[one] <= high:
+                yield from ((one, other, high), (other, one, -low))
+
+
+def _best_shift(ranges: Sequence[_Range]) -> tuple[int, int]:
+    """Return how many more ranges contain the best value than are near 0, and this value."""
+    lows, highs = sorted(low for low, _ in ranges), sorted(high for _, high in ranges)
+    count, _, shift_us = max(
+        ((bisect_right(lows, low) - bisect_left(highs, low), -abs(low), low) for low in lows),
+        default=(0, 0, 0),
     )
-    # A line can be written a moment after its event.
-    equal = sum(low - _NOTICE_US // 50 <= 0 <= high + _NOTICE_US // 50 for low, high in ranges)
-    if len(best) < equal + _AGREEING:
-        return None
-    return max(low for low, _ in best), min(high for _, high in best)
+    shift_us = (shift_us + highs[bisect_left(highs, shift_us)]) // 2 if ranges else 0
+    # Among many ranges, some agree by chance.
+    count -= isqrt(len(ranges)) // 4
+    return count - sum(low - _LATE_US <= 0 <= high + _LATE_US for low, high in ranges), shift_us

@@ -46,11 +46,16 @@ class Clocks:
         while (limits := _closed(known, servers, self._drift_us)) is None:
             self._drift_us = max(US_PER_MS, 2 * self._drift_us)
         self._limits = limits
-        choices = (self._offsets_from(root) for root in servers)
+        choices = [self._offsets_from(root) for root in servers]
         self.offsets_us: Mapping[int, int] = min(
             choices, key=lambda offsets: sum(map(bool, offsets.values())), default={}
         )
         """For each server, how far its clock is ahead of the clocks of most other servers."""
+        moved = [
+            {one for one in servers if offsets[one]} for offsets in (self.offsets_us, *choices)
+        ]
+        self.is_ambiguous = any(len(one) == len(moved[0]) and one != moved[0] for one in moved)
+        """Whether correcting as many other clocks would also fit the lines."""
         self._suspects = {*suspects}
         if self._drift_us or any(self.offsets_us.values()):
             self._suspects.update(servers)
