@@ -28,6 +28,11 @@ _HEADLINES = 3
 
 _MOST_PROBLEMS = 12
 
+_MOST_PRINTED = 60
+"""The number of statements of the history that a terminal shows."""
+
+SHORTENED = "The window and the option --json also show earlier statements."
+
 
 def marked(one: Statement) -> str:
     """Return the text of a statement, with a mark if it is a guess."""
@@ -90,8 +95,7 @@ class LogReport:
 
     def sentences(self) -> list[Statement]:
         """Return what happened, in the order of time."""
-        elections = self.story.elections[-_MOST_SENTENCES:]
-        found = [sentence for one in elections for sentence in self._leaders.election(one)]
+        found = list(self._leaders.elections(self.story.elections))
         termless = [one for one in self.story.leaderships if not one.term]
         found += map(self._leaders.victory, termless[-_MOST_SENTENCES:])
         found += history(self._words)
@@ -165,11 +169,13 @@ class LogReport:
 
     def _own_text(self) -> Iterator[str]:
         yield from [*map(_with_lines, self.headlines())] or [UNKNOWN_STATE]
-        timed = (f"{self.time_of(one)}  {_with_lines(one)}".lstrip() for one in self.sentences())
+        timed = [f"{self.time_of(one)}  {_with_lines(one)}".lstrip() for one in self.sentences()]
+        if len(timed) > _MOST_PRINTED:
+            timed = [SHORTENED, *timed[-_MOST_PRINTED:]]
         for title, lines in (
             (SUSPICIONS, [*self._suspicious_text()]),
             ("Problems", [*map(_with_lines, self.problems())]),
-            ("History", [*timed]),
+            ("History", timed),
             ("About the logs", [*self.summary(), self.unchecked()]),
             ("What to fetch next", self.advice()),
             ("A pattern for your log", self._draft_text()),

@@ -56,7 +56,7 @@ class Story:
         self.last_lines: dict[int, Evidence] = {}
         """For each server, its last line about Raft."""
         self.shows_roles: set[int] = set()
-        """The servers whose logs contain a line about a role."""
+        """The servers whose logs contain a line about a role or a leader."""
 
     def reading(self) -> Iterator[None]:
         """Use all lines, in small steps."""
@@ -70,7 +70,7 @@ class Story:
             line = self.last_lines[sight.server] = self.evidence(sight)
             leaders.note(line, sight.facts, elections.note(line, sight.facts))
             events.note(line, sight.facts)
-            if "role" in sight.facts:
+            if "role" in sight.facts or "leader" in sight.facts:
                 self.shows_roles.add(sight.server)
             if number % STEP == 0:
                 yield

@@ -281,6 +281,10 @@ class TestText:
             for one in statement["lines"]:
                 assert one["line"] <= len((tmp_path / one["file"]).read_text().splitlines())
 
+    def test_many_elections_without_a_winner_are_one_statement(self, tmp_path):
+        lines = [line for term in range(3, 40) for line in campaign(term, "A", term)]
+        assert len(etcd(tmp_path, *lines).sentences()) == 3
+
     def test_the_report_ends_with_the_missing_logs(self, tmp_path):
         *_, last = etcd(tmp_path, *only("A", A_LEADS), *GIVES_UP).as_text()
         assert B in last

@@ -142,7 +142,7 @@ class ElectionFinder:
         """The lowest term for which a server won a pre-vote, or 0."""
         self._removals: dict[int, Evidence] = {}
         """For each server, the first line about its removal."""
-        self._has_timeouts = False
+        self._has_timeouts = self._has_whole_leadership = False
         self._has_changes = False
         """Whether the members changed."""
         self.members: Sequence[int] = ()
@@ -268,6 +268,7 @@ class ElectionFinder:
 
     def finish(self, leaderships: Sequence[Leadership]) -> list[Election]:
         """Return the elections in the order of their terms."""
+        self._has_whole_leadership = any(one.is_victory for one in leaderships[:-1])
         for one in leaderships:
             if one.term and (one.is_announced or one.term in self._elections):
                 election = self._election(one.term, one.first)
@@ -319,10 +320,11 @@ class ElectionFinder:
     def _failure(self, election: Election) -> Sequence[Evidence]:
         """Return the lines that prove that no server won an election. Without a proof, return no line."""
         size = min((one.size for one in election.candidates.values() if one.size), default=0)
+        size = size or self._logged_size()
         if not size or any(file.pattern.vote_can_move for file in self._log.files):
             return ()
         servers = range(1, len(self._log.servers) + 1)
-        unnamed = max(0, size - len(self._log.distinct_servers)) + self._has_changes
+        unnamed = max(0, size - len(self._log.distinct_servers))
         needed = majority(max(1, size - self._has_changes))
         losses = {server: self._loss(server, election) for server in servers}
         voted = set().union(*election.votes.values())
@@ -333,6 +335,15 @@ class ElectionFinder:
             if not has_lost and len(own) + free >= needed:
                 return ()
         return [*filter(None, losses.values()), *election.vote_lines]
+
+    def _logged_size(self) -> int:
+        """Return the number of servers if the logs of all are there, and otherwise 0.
+
+        A leader names its followers. So no server is missing if the logs show a whole leadership.
+        """
+        count = len(self._log.servers)
+        is_complete = all(self._log.has_own_log(server) for server in range(1, count + 1))
+        return count if count >= 3 and is_complete and self._has_whole_leadership else 0
 
     def _loss(self, server: int, election: Election) -> Evidence | None:
         """Return the line with which a server left a term, if its log shows that it did not win the term."""

@@ -57,7 +57,7 @@ def end_state(
     ]
     if last is None:
         return EndState(None, lasting, without, None)
-    doubts = [
+    doubts: list[Election | Outage | ServerEvent] = [
         *(one for one in elections[-1:] if _is_later(one, last)),
         *(one for one in outages[-1:] if one.previous is last and one.next is None),
         *(one for one in events if _is_against(one, last)),

@@ -96,7 +96,7 @@ class OutageFinder:
         self, previous: Leadership | None, following: Leadership | None
     ) -> list[LeaderlessView]:
         """Return the views that begin after one leader has won, and before the next one has."""
-        found = []
+        found: list[LeaderlessView] = []
         for views in self._views.values():
             low = bisect_left(views, previous.first.time_us, key=_begin) if previous else 0
             high = bisect_right(views, following.first.time_us, key=_begin) if following else None
@@ -320,9 +320,8 @@ def _is_first(election: Election | None, views: Sequence[LeaderlessView]) -> boo
     """Return whether an election can be the first one of a new cluster."""
     if any(view.last_leader for view in views):
         return False
-    return any(0 < view.asked_term <= FIRST_TERM for view in views) or bool(
-        election and election.term <= FIRST_TERM
-    )
+    terms = [view.asked_term for view in views if view.asked_term]
+    return min([*terms, *([election.term] if election else [])], default=0) <= FIRST_TERM
 
 
 def _begin(view: LeaderlessView) -> int:

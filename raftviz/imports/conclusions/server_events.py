@@ -205,8 +205,8 @@ class EventFinder:
 
     def _note_others(self, line: Evidence, facts: Mapping[str, Any]) -> None:
         server, how = line.server, facts.get("how", "")
-        other = facts.get("unreachable")
-        closed = facts.get("gone") or (other if how == "closed" else 0)
+        other: int = facts.get("unreachable", 0)
+        closed: int = facts.get("gone") or (other if how == "closed" else 0)
         has_left = self._processes[server].is_stopped or self._changes.get(server) == "removed"
         if (other or closed) and not has_left and self._changes.get(other or closed) != "removed":
             self._repeat("unreachable", other or closed, line, how if other else "closed")

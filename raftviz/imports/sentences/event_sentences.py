@@ -8,6 +8,7 @@ from raftviz.imports.conclusions.leaders import LeaderlessView
 from raftviz.imports.conclusions.server_events import EventKind, ServerEvent
 from raftviz.imports.sentences.wording import Wording, names_text, span_text
 from raftviz.raft.plurals import counted
+from raftviz.sim.units import US_PER_S
 
 HOW = {
     "refused": "connection refused",
@@ -50,7 +51,7 @@ def problems(words: Wording) -> Iterator[Statement]:
             groups[_PROBLEMS.index(one.kind), one.server].append(one)
     for _, events in sorted(groups.items()):
         if events[0].kind != "refused" or sum(one.count for one in events) >= _AGAIN:
-            yield _problem(words, events)
+            yield _problem(words, [one for one in events if not one.is_over] or events)
     longest = {view.server: view for view in sorted(story.views, key=lambda view: view.attempts)}
     yield from (_attempts(words, view) for view in longest.values() if view.attempts >= _AGAIN)
 
@@ -70,7 +71,7 @@ def _problem(words: Wording, events: Sequence[ServerEvent]) -> Statement:
     details = sorted(set().union(*(one.details for one in events)))
     longest_us = max(one.longest_us for one in events)
     when = words.when("at", first)
-    if count > 1:
+    if count > 1 and (last.time_us - first.time_us >= US_PER_S or not first.is_timed):
         when = f", {count:,} times{words.when('from', first)}{words.when('to', last)}"
     match events[0].kind:
         case "unreachable":
@@ -117,7 +118,7 @@ def history(words: Wording) -> Iterator[Statement]:
             starts.append(one)
         else:
             text = f"{words.name(one.server)} {_CHANGES.get(one.kind) or _end(words, one)}."
-            yield Statement(text, one.basis, [one.first, one.closing, one.last], one.server)
+            yield Statement(text, one.basis, [one.closing, one.first, one.last], one.server)
     if starts:
         yield _starts(words, starts)
 
@@ -126,7 +127,9 @@ def _joins(words: Wording, starts: Sequence[ServerEvent], one: ServerEvent) -> b
     """Return whether a server started together with others."""
     between = time_between(words.story.log, starts[0].first, one.first)
     is_other = all(start.server != one.server for start in starts)
-    return one.kind == "started" and is_other and between is not None and between.min_us < 2_000_000
+    return (
+        one.kind == "started" and is_other and between is not None and between.min_us < 2 * US_PER_S
+    )
 
 
 def _starts(words: Wording, starts: Sequence[ServerEvent]) -> Statement:
@@ -142,10 +145,8 @@ def _end(words: Wording, one: ServerEvent) -> str:
     if one.first.server != one.server:
         return f"probably ended here. Its log ends, and {words.name(one.first.server)} lost its connection"
     end = "crashed or was killed" if one.kind == "crashed" else "ended"
-    until = words.when("and before its next start at", one.last) or " and before its next start"
-    text = f"{end} after this {'time' if one.first.is_timed else 'line'}{until}"
+    after = words.when("after", one.first) or " after its last line"
+    text = f"{end}{after} and before its next start{words.when('at', one.last)}"
     if one.closing:
-        text += (
-            f". {words.name(one.closing.server)} lost its connection{words.when('at', one.closing)}"
-        )
+        text += f". {words.name(one.closing.server)} lost its connection to it here"
     return text

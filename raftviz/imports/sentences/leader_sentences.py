@@ -1,6 +1,7 @@
 """Write the sentences about the state at the end, about outages, and about elections."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import groupby
 
 from raftviz.imports.conclusions.elections import Election
 from raftviz.imports.conclusions.evidence import Evidence, Interval, Statement
@@ -100,7 +101,7 @@ class LeaderSentences:
         story, words = self._story, self._words
         views = story.state.views
         since = words.when("since", outage.first)
-        length = f" ({interval_text(outage.duration)})" if _is_long(outage.duration) else ""
+        length = f" ({interval_text(outage.duration or Interval())})" * _is_long(outage.duration)
         if outage.view is None:
             text = f"At the end, the cluster has no leader. The first server has known none{since}."
             if length and outage.duration:
@@ -170,7 +171,8 @@ class LeaderSentences:
         most_us = one.duration.max_us if one.duration else None
         if one.duration is None or most_us is None or 2 * one.duration.min_us > most_us:
             return "Then"
-        return f"{span_text(end.time_us - one.first.time_us)} after the first sign,"
+        span_us = end.time_us - one.first.time_us
+        return f"{span_text(span_us)} after the first sign," if span_us >= 1_000 else "Then"
 
     def _length(self, one: Outage) -> str:
         duration, view = one.duration, one.view
@@ -251,7 +253,28 @@ class LeaderSentences:
             return self._silence(view)
         return f"The election timer of {self._name(server)} had expired.", [one.reason]
 
-    def election(self, one: Election) -> Iterator[Statement]:
+    def elections(self, elections: Sequence[Election]) -> Iterator[Statement]:
+        """Describe elections. Of many elections without a winner in a row, only the first one has details."""
+        for outcome, group in groupby(
+            elections, key=lambda one: "" if one.is_doubtful else one.outcome
+        ):
+            first, *rest = group
+            is_folded = outcome in ("failed", "unknown") and len(rest) > 1
+            for one in (first, *([] if is_folded else rest)):
+                yield from self._election(one)
+            if is_folded:
+                yield self._series(rest)
+
+    def _series(self, elections: Sequence[Election]) -> Statement:
+        first, last = elections[0], elections[-1]
+        text = f"{len(elections):,} more elections followed, from term {first.term} to term {last.term}"
+        text += f"{self._words.when('at', last.first)}."
+        if candidates := {server for one in elections for server in one.candidates}:
+            text += f" {self._words.names(candidates)} asked for votes."
+        text += " No server won them." if first.failure else " The logs do not show a winner."
+        return Statement(text, "concluded", [first.first, *last.lines], first.first.server)
+
+    def _election(self, one: Election) -> Iterator[Statement]:
         """Say who started an election, and how it ended."""
         names, server = self._words.names, one.first.server
         if one.is_doubtful:
