@@ -36,6 +36,7 @@ class Oracle:
         self._truth, self._logs, self._program = run.truth, logs, run.log.program
         shifts = [logs.shifts_us[line.server] for line in logs.lines]
         self._earliest_shift, self._latest_shift = min(shifts), max(shifts)
+        self._is_shifted = min(shifts) < max(shifts)
 
     def falsehoods(self, report):
         """Return the statements that are false for the run, unless they are marked as guesses."""
@@ -60,7 +61,8 @@ class Oracle:
             for one in [statements] if isinstance(statements, dict) else statements:
                 if any(self._line(cited) is None for cited in one.get("lines", ())):
                     found.append(Falsehood("cited line does not exist", one))
-                elif one.get("basis") != "guess":
+                # An outage is a guess if it assumes that the clocks agree. So it must be true if they do.
+                elif one.get("basis") != "guess" or (key == "outages" and not self._is_shifted):
                     found += [Falsehood(kind, one) for kind in check(one)]
         return found
 
@@ -98,7 +100,9 @@ class Oracle:
             return _EVER
         time_us = (datetime.fromisoformat(time) - self._logs.origin) / timedelta(microseconds=1)
         span = Span(time_us - self._latest_shift, time_us - self._earliest_shift)
-        return span.widened(self._logs.precision_us + _SLACK_US)
+        # Only messages show how two clocks differ, so a corrected time is wrong by up to their latency.
+        correction_us = _LONGEST_LATENCY_US if self._is_shifted else 0
+        return span.widened(self._logs.precision_us + _SLACK_US + correction_us)
 
     def _is_about(self, statement, servers):
         aliases = [alias for server in servers for alias in self._truth.identities[server].aliases]
