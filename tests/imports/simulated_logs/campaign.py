@@ -8,8 +8,8 @@ from pathlib import Path
 
 import attrs
 
+from raftviz.files.log_files import LogOpening
 from raftviz.files.scenario_files import UnreadableError
-from tests.imports.sample_logs import report
 from tests.imports.simulated_logs.coverage import count_findings
 from tests.imports.simulated_logs.damage import clean_logs, damaged_logs
 from tests.imports.simulated_logs.oracle import Falsehood, Oracle
@@ -35,13 +35,23 @@ class Trial:
         return self.name.endswith(".0")
 
 
+class _ReportOnly(LogOpening):
+    """Opens logs without a session for the window, which would take a third of the time."""
+
+    def _create_session(self, story, *, is_shown):
+        return ()
+
+
 def report_about(logs):
     """Return the JSON data of the report about these logs, or None if raftviz refuses them."""
     with tempfile.TemporaryDirectory() as folder:
+        opening = _ReportOnly([str(path) for path in logs.save(Path(folder))])
         try:
-            return report(*logs.save(Path(folder))).as_json()
+            for _ in opening.working():
+                pass
         except UnreadableError:
             return None
+        return opening.report.as_json()
 
 
 def logs_of(run, seed, number):

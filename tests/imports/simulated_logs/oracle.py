@@ -204,6 +204,7 @@ class Oracle:
         yield from self._check_text(statement["text"], statement)
 
     def _check_text(self, text, statement):
+        text = text.replace(", part ", "-part-")  # the name of an unknown writer in a common file
         for claim in false_claims(
             text, self._truth, self.servers_named, self.cited_span(statement)
         ):
