@@ -187,17 +187,23 @@ class ClusterLog:
     @property
     def shifted_clocks(self) -> dict[str, int]:
         """How many µs the corrected clocks are ahead, for their files, or for the servers in a common file."""
+        return {name: self._offset_us(server) for name, server in self._corrected().items()}
+
+    @property
+    def shift_errors_us(self) -> dict[str, int | None]:
+        """How wrong each of the ``shifted_clocks`` can be. None means that the true shift can be any larger one."""
+        return {name: self._clocks.shift_error_us(one) for name, one in self._corrected().items()}
+
+    def _corrected(self) -> dict[str, int]:
         writers: dict[int, set[int]] = defaultdict(set)
         for server, parts in self._parts.items():
             for part in parts:
                 writers[part.stream.file].add(server)
         return {
-            self.files[file].source.name
-            if len(servers) == 1
-            else self.servers[server - 1]: offset_us
+            self.files[file].source.name if len(servers) == 1 else self.servers[server - 1]: server
             for file, servers in sorted(writers.items())
             for server in sorted(servers)
-            if (offset_us := self._offset_us(server))
+            if self._offset_us(server)
         }
 
     def _offset_us(self, server: int) -> int:

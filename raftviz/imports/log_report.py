@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Any
 
+from raftviz.imports.attribution.clocks import ROUGH_CLOCK_US
 from raftviz.imports.conclusions.evidence import Statement
 from raftviz.imports.conclusions.outages import Outage
 from raftviz.imports.conclusions.proofs import Finding
@@ -123,8 +124,13 @@ class LogReport:
             found.append(f"The history contains only the last {_MOST_SENTENCES} statements.")
         for name, offset in log.shifted_clocks.items():
             direction = "ahead of" if offset > 0 else "behind"
+            size, error_us = span_text(abs(offset)), log.shift_errors_us[name]
+            if error_us is None or error_us > ROUGH_CLOCK_US:
+                size = (
+                    f"at least {size}" if error_us is None else f"{size} (± {span_text(error_us)})"
+                )
             found.append(
-                f"The clock of {name} is {span_text(abs(offset))} {direction} the other clocks. All times "
+                f"The clock of {name} is {size} {direction} the other clocks. All times "
                 "here are corrected."
             )
         if self.earlier:

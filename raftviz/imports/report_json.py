@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from typing import Any
 
+from raftviz.imports.attribution.clocks import ROUGH_CLOCK_US
 from raftviz.imports.conclusions.elections import Election
 from raftviz.imports.conclusions.evidence import Evidence, Statement, basis_of
 from raftviz.imports.conclusions.outages import Outage
@@ -46,6 +47,7 @@ class JsonWriter:
             "elections": self._elections(),
             "events": [self._event(one) for one in self._events()],
             "clocks": {name: _ms(offset) for name, offset in story.log.shifted_clocks.items()},
+            "clock_errors_ms": {name: _ms(one) for name, one in story.log.shift_errors_us.items()},
             "lines": {"read": read, "recognised": recognized, "ignored": read - recognized},
         }
 
@@ -128,6 +130,10 @@ class JsonWriter:
             return outage.duration.min_us
         if outage.sign is None or outage.duration.max_us is None:
             return None
+        if (
+            self._story.log.clock_error_us(outage.sign.server, outage.end.server) or 0
+        ) > ROUGH_CLOCK_US:
+            return outage.duration.max_us
         precision_us = self._story.log.precision_us
         span_us = (
             outage.end.time_us - outage.sign.time_us + precision_us * (precision_us >= US_PER_S)

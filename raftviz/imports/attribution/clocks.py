@@ -14,6 +14,9 @@ from math import inf
 from raftviz.imports.attribution.causes import Causes
 from raftviz.sim.units import US_PER_MS, US_PER_S
 
+ROUGH_CLOCK_US = 100 * US_PER_MS
+"""If the error of a clock is larger, a report must not pass its corrected times off as exact."""
+
 _NARROW_US = US_PER_S // 2
 """Wider limits say little about clocks that seem to be right."""
 
@@ -68,6 +71,13 @@ class Clocks:
         if self._suspects.isdisjoint((one, other)):
             return int(error_us) if error_us <= _NARROW_US else 0
         return None if error_us == inf else int(error_us) + self._drift_us
+
+    def shift_error_us(self, server: int) -> int | None:
+        """Return how wrong the offset of a clock can be, or None if nothing limits this."""
+        errors = (
+            self.error_us(server, one) for one, offset in self.offsets_us.items() if not offset
+        )
+        return min((error for error in errors if error is not None), default=None)
 
     def are_checked(self, one: int, other: int) -> bool:
         """Return whether lines prove the error of two clocks. Otherwise, the clocks only count as equal."""

@@ -51,7 +51,8 @@ class DamagedLogs:
 
     @property
     def precision_us(self):
-        return SECOND if "seconds" in self.damages else 1_000
+        has_only_journal = "unreadable times" in self.damages and "journal" in self.layout
+        return SECOND if "seconds" in self.damages or has_only_journal else 1_000
 
     def save(self, folder):
         """Write the files to a folder, and return their paths."""

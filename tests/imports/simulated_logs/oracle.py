@@ -3,6 +3,7 @@
 import math
 import re
 from datetime import datetime, timedelta
+from functools import cache
 
 import attrs
 
@@ -26,7 +27,7 @@ class Falsehood:
 
 
 def _has_word(text, word):
-    return re.search(rf"(?<![a-z0-9]){re.escape(word)}(?![a-z0-9])", text) is not None
+    return word in text and re.search(rf"(?<![a-z0-9]){re.escape(word)}(?![a-z0-9])", text)
 
 
 class Oracle:
@@ -36,6 +37,7 @@ class Oracle:
         self._truth, self._logs, self._program = run.truth, logs, run.log.program
         shifts = [logs.shifts_us[line.server] for line in logs.lines]
         self._earliest_shift, self._latest_shift = min(shifts), max(shifts)
+        self.servers_named = cache(self._servers_named)
         self._is_shifted = min(shifts) < max(shifts)
 
     def falsehoods(self, report):
@@ -43,9 +45,7 @@ class Oracle:
         found = [
             Falsehood(kind, report["servers"]) for kind in self._check_servers(report["servers"])
         ]
-        found += [
-            Falsehood(kind, report["clocks"]) for kind in self._check_clocks(report["clocks"])
-        ]
+        found += [Falsehood(kind, report["clocks"]) for kind in self._check_clocks(report)]
         if len(report.get("clusters", ())) > 1:
             found.append(Falsehood("several clusters", len(report["clusters"])))
         parts = {
@@ -61,14 +61,14 @@ class Oracle:
             for one in [statements] if isinstance(statements, dict) else statements:
                 if any(self._line(cited) is None for cited in one.get("lines", ())):
                     found.append(Falsehood("cited line does not exist", one))
-                # An outage is a guess if it assumes that the clocks agree. So it must be true if they do.
-                elif one.get("basis") != "guess" or (key == "outages" and not self._is_shifted):
+                # The limits of an outage are a guess if the clocks may differ. They must hold if the clocks agree.
+                elif one.get("basis") != "guess" or (one.get("max_ms") and not self._is_shifted):
                     found += [Falsehood(kind, one) for kind in check(one)]
         return found
 
     # What the names, times and lines of a report mean
 
-    def servers_named(self, name):
+    def _servers_named(self, name):
         """Return the true servers to which a name in the report can refer."""
         named = {
             server
@@ -246,12 +246,20 @@ class Oracle:
             r"became (leader|candidate|follower) at|entering leader state", line.message
         )
 
-    def _check_clocks(self, clocks):
+    def _check_clocks(self, report):
+        """Check the shifted clocks. If the error of a shift is None, the shift is a lower limit."""
         shifts = self._logs.shifts_us
-        for name, shift_ms in clocks.items():
-            differences = [
+        for name, shift_ms in report["clocks"].items():
+            error_ms = report.get("clock_errors_ms", {}).get(name, 0)
+            error_us = max((error_ms or 0) * 1_000, self._logs.precision_us + _LONGEST_LATENCY_US)
+            told = Span(
+                abs(shift_ms) * 1_000, math.inf if error_ms is None else abs(shift_ms) * 1_000
+            )
+            true = [
                 shifts[one] - other for one in self.servers_named(name) for other in shifts.values()
             ]
-            error_us = self._logs.precision_us + _LONGEST_LATENCY_US
-            if not any(one and abs(one - shift_ms * 1_000) <= error_us for one in differences):
+            if not any(
+                one * shift_ms > 0 and told.widened(error_us).overlaps(Span(abs(one), abs(one)))
+                for one in true
+            ):
                 yield "wrong clock"
