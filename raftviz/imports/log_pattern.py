@@ -141,6 +141,8 @@ class LogPattern:
     """Whether the role “candidate” can mean only a pre-vote. Its ``term`` is then only the proposed one."""
     replays_members: bool = False
     """Whether a server repeats old ``added``, ``removed`` and ``members`` between “start” and “ready”."""
+    counts_from_zero: bool = False
+    """Whether 0 is always the name of a server. Otherwise, it can mean no server."""
     hiding_level: str = ""
     """The most detailed level of the log that hides elections, such as “warn”."""
     cluster: LinePattern | None = None
@@ -236,7 +238,7 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
     )
 
 
-_RULES = ("vote_can_move", "candidate_may_pre_vote", "replays_members")
+_RULES = ("vote_can_move", "candidate_may_pre_vote", "replays_members", "counts_from_zero")
 
 
 @attrs.frozen

@@ -9,7 +9,7 @@ from raftviz.files.log_files import LogOpening
 from raftviz.imports.attribution.writers import MIXED, NO_WRITERS, OVERLAPPING
 from raftviz.imports.log_pattern import read_pattern
 from raftviz.scenario.errors import ScriptError
-from tests.imports.sample_logs import ETCD, IDS, START, cluster_logs, etcd_lines
+from tests.imports.sample_logs import ETCD, IDS, START, cluster_logs, etcd_lines, report
 
 NAMES = ["n1", "n2", "n3"]
 
@@ -306,3 +306,43 @@ def test_servers_with_different_members_are_different_clusters(tmp_path):
         for name in "ab"
     }
     assert [winners(log) for log in cluster_logs(tmp_path, **texts)] == [[(2, "a")], [(2, "b")]]
+
+
+# Members that are replaced
+
+
+def member(at, name, number):
+    told = (
+        f'starting an etcd server","name":"{name}","initial-advertise-peer-urls":["http://h:1"],"x":"',
+        f'starting local member","local-member-id":"{number}","cluster-id":"c0',
+        f"{number} became leader at term {at}",
+        "the member has been permanently removed from the cluster",
+    )
+    return "".join(
+        f'{{"level":"info","ts":"2026-05-06T07:{at:02}:0{second}.001Z","msg":"{text}"}}\n'
+        for second, text in enumerate(told)
+    )
+
+
+@pytest.mark.parametrize("name", ["old", "new"])
+def test_a_member_with_the_address_of_a_removed_one_has_its_own_name(tmp_path, name):
+    text = member(2, "old", "b2b2b2b2") + member(3, name, "d4d4d4d4")
+    assert summary(cluster_logs(tmp_path, host=text)) == [
+        (sorted({"old", name}), [(2, "old"), (3, name)])
+    ]
+
+
+def test_a_member_that_is_removed_and_added_again_did_not_crash(tmp_path):
+    added = '{"level":"info","ts":"2026-05-06T07:02:30.001Z","msg":"added member","added-peer-id":"d4d4d4d4"}\n'
+    path = tmp_path / "host.log"
+    path.write_text(member(2, "old", "b2b2b2b2") + added + member(3, "old", "d4d4d4d4"))
+    assert "crashed" not in [one["kind"] for one in report(path).as_json()["events"]]
+
+
+def test_0_is_a_server_if_the_program_counts_from_0(tmp_path):
+    path = tmp_path / "kafka.log"
+    path.write_text(
+        "[2026-05-06 07:08:01,000] INFO [RaftManager id=1] Completed transition to "
+        "FollowerState(fetchTimeoutMs=2000, epoch=4, leaderId=0)\n"
+    )
+    assert report(path).as_json()["servers"] == ["0", "1"]

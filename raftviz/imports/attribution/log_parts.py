@@ -8,7 +8,7 @@ from array import array
 from bisect import bisect_left
 from collections.abc import Generator, Iterable, Mapping, Sequence
 from heapq import merge
-from itertools import pairwise
+from itertools import groupby, pairwise
 from typing import NamedTuple
 
 import attrs
@@ -200,28 +200,30 @@ def parts_of(log: LogFile, file: int) -> Generator[None, None, list[LogPart]]:
     running: set[LogPart] = set()
     elected: set[LogPart] = set()
     known: dict[tuple[object, ...], Signature] = {}
-    run, order = 0, log.observations.in_order()
-    for at, (number, one) in enumerate(zip(order, log.observations.chosen(order), strict=True)):
-        facts = one.facts
+
+    def signature_of(facts: Mapping[str, str]) -> Signature:
         key = (*facts, *(facts[key] for key in facts if key in _SIGNED))
-        signature = known.get(key) or known.setdefault(key, _signature(facts, log.pattern.trust))
-        run += signature.event == "boundary"
-        place = one.writer, sections.get((one.writer, one.section), one.section)
+        return known.get(key) or known.setdefault(key, _signature(facts, log.pattern.trust))
+
+    run, order = 0, log.observations.in_order()
+    numbered = zip(order, log.observations.chosen(order), strict=True)
+    for at, (_, same) in enumerate(groupby(numbered, lambda pair: pair[1].line)):
+        line = [(number, one, signature_of(one.facts)) for number, one in same]
+        events, first = [signature.event for *_, signature in line], line[0][1]
+        run += "boundary" in events
+        place = first.writer, sections.get((first.writer, first.section), first.section)
         part = before = current.get(place)
-        is_start = (
-            part in running
-            if signature.event == "start"
-            else part in elected and facts.get("term") == "0"
-        )
-        if part is None or part.run != run or is_start:
+        is_reset = part in elected and first.facts.get("term") == "0"
+        if part is None or part.run != run or is_reset or ("start" in events and part in running):
             signs = before.signs if before else _signs_of(log, place, sections)
             part = current[place] = LogPart(log, Stream(file, *place), run, signs=signs)
             parts.append(part)
             if before:
-                before.last_sign = part.first_sign = bisect_left(signs, one.time_us)
-        part.add(number, one, signature)
-        if signature.role or signature.event == "stop" or "term" in facts:
-            running.add(part)
+                before.last_sign = part.first_sign = bisect_left(signs, first.time_us)
+        for number, one, signature in line:
+            part.add(number, one, signature)
+            if signature.role or signature.event == "stop" or "term" in one.facts:
+                running.add(part)
             if part.terms[-1] > 1:
                 elected.add(part)
         if at % STEP == 0:

@@ -39,6 +39,7 @@ class ServerNames:
         has_zero = any("0" in (*one.members, *one.about) for one in signatures) or any(
             name == "0" or re.fullmatch(r"[A-Za-z]0", name) for _, name in own
         )
+        has_zero |= any(part.log.pattern.counts_from_zero for part in parts)
         self._nobody = {*shared, *(() if has_zero else ("0",))}
         self._parents: dict[str, str] = {}
         self._groups: dict[str, set[str]] = {}

@@ -79,6 +79,7 @@ class _Process:
     """The last line before the lines of the next start."""
     start: ServerEvent | None = None
     is_running: bool = False
+    was_removed: bool = False
     is_stopped: bool = False
     has_failed: bool = False
     is_leader: bool = False
@@ -167,7 +168,7 @@ class EventFinder:
             old.start.count += 1  # each start has several lines
             return
         start = self._add("started", server, line)
-        is_expected = old.is_stopped or self._changes.get(server) == "removed"
+        is_expected = old.is_stopped or old.was_removed or self._changes.get(server) == "removed"
         if old.last and old.last != line and (old.is_running or old.has_failed) and not is_expected:
             last = self._last_sign(old.last, line)
             end = ServerEvent(
@@ -191,6 +192,7 @@ class EventFinder:
             is_own = removed == line.server
             if self._changes.get(removed) != "removed" and (is_own or not is_replay):
                 self._add("removed", removed, line)
+                self._processes[removed].was_removed = True
             self._changes[removed] = "removed"
             self._removals.setdefault(removed, line)
         if added := facts.get("added"):
