@@ -108,18 +108,19 @@ class JsonWriter:
         return found[::-1]
 
     def _election(self, one: Election, outage: Outage | None) -> Json:
+        cause, reasons = self._sentences.cause(one)
         return {
             "term": one.term,
             "time": self.time(one.first),
             "leader": self._names[one.leader],
             "votes": [self._names[server] for server in one.voters],
-            "cause": self._sentences.cause(one)[0],
+            "cause": cause,
             "without_leader_ms": _ms(self._without_leader_us(outage)),
             **({"at_least": True} if outage and outage.end is None else {}),
             "outcome": one.outcome,
             "kind": one.kind,
             "basis": one.basis,
-            "lines": lines_json(one.lines),
+            "lines": lines_json([*one.lines, *filter(None, reasons)]),
         }
 
     def _without_leader_us(self, outage: Outage | None) -> int | None:
@@ -130,6 +131,8 @@ class JsonWriter:
             return outage.duration.min_us
         if outage.sign is None or outage.duration.max_us is None:
             return None
+        if outage.previous and not outage.previous.is_own and outage.sign.line != outage.first.line:
+            return None  # without the log of the leader, only a closed connection is a sign of life
         if (
             self._story.log.clock_error_us(outage.sign.server, outage.end.server) or 0
         ) > ROUGH_CLOCK_US:

@@ -190,6 +190,14 @@ class TestOutages:
         found = etcd(tmp_path, *A_LEADS, (4, "A", STOP), *victory(30, "B", 9, "C"))
         assert found.as_json()["outages"][-1]["min_ms"] < 10
 
+    def test_a_stalled_leader_can_learn_late_that_it_was_replaced(self, tmp_path):
+        late = [
+            (9, "A", "A became follower at term 6"),
+            (9, "A", "raft.node: A elected leader B at term 6"),
+        ]
+        (outage,) = etcd(tmp_path, *only("A", A_LEADS), *late).as_json()["outages"]
+        assert outage["max_ms"] > 7_900
+
     def test_an_outage_that_lasts(self, tmp_path):
         (outage,) = etcd(tmp_path, *A_LEADS, *GIVES_UP).as_json()["outages"]
         assert (seconds(outage["from"]), outage["to"], outage["max_ms"]) == (10, None, None)

@@ -27,6 +27,9 @@ _CANDIDATES = ("pre-candidate", "candidate")
 _MOMENT_US = 10 * US_PER_MS
 """The time in which a server writes the lines about one event."""
 
+_TIMEOUTS_US = 3 * US_PER_S
+"""The usual time within which an election timer expires."""
+
 _SILENCE_US = 30 * US_PER_S
 """A server without a leader writes a line about this at least this often."""
 
@@ -60,8 +63,6 @@ class Leadership:
     end: Evidence | None = None
     """The first line of the leader after it lost its role."""
     why: Ending = ""
-    is_end_exact: bool = False
-    """Whether it led until ``end``. In a filtered log, the line of a follower can be the first one after a start."""
     stop: Evidence | None = None
     """The line in which the leader was told to stop."""
     hand_over: Evidence | None = None
@@ -190,9 +191,6 @@ class LeaderFinder:
             return
         if why != "start" or one.end is None:
             one.end = line
-        one.is_end_exact = why in ("no-majority", "stop") or (
-            why == "follower" and term > one.term > 0
-        )
         one.why = one.why or why
         one.stop = one.stop or (line if why == "stop" else None)
         if why != "stop":  # a leader that is told to stop can first transfer its role
@@ -279,7 +277,9 @@ class LeaderFinder:
         if self._announces and not last.next_leader:
             last.end, last.is_end_seen = None, False
         elif last.end is None and self._roles.get(last.server) not in _CANDIDATES:
-            later_us = self._log.next_line_after(last.server, last.last.time_us + _SILENCE_US)
+            # A server without a leader would time out again.
+            silence_us = _TIMEOUTS_US if last.attempts == 1 else _SILENCE_US
+            later_us = self._log.next_line_after(last.server, last.last.time_us + silence_us)
             last.end = None if later_us is None else last.last
             if self._log.next_line_after(last.server, last.last.time_us + _MOMENT_US) is not None:
                 last.last = last.last._replace(is_certain=False)  # it can have found a leader since

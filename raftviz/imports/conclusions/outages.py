@@ -125,7 +125,8 @@ class OutageFinder:
         is_direct = previous is not None and self._is_direct(previous, following, own)
         if not is_direct:
             yield from self._ended_views(previous, [view for view in views if view not in last])
-        if previous is None and (not last or _is_first(election, last)):
+        is_hearsay = not (following.term or following.is_own or last)
+        if is_hearsay or (previous is None and (not last or _is_first(election, last))):
             return
         view, end = None, self._role_end(previous, win) if previous and is_direct else None
         if end and following.is_victory:
@@ -191,17 +192,34 @@ class OutageFinder:
         self, one: Leadership, trouble: Evidence, election: Election | None
     ) -> Evidence | None:
         """Return a line at whose time a leader still worked, or had not won yet."""
-        if not one.is_own:  # its followers can notice its messages long after it has failed
-            won = self._elections.get(one.term)
-            return won.first if won and won.first is not one.first else None
+        if not one.is_own:
+            return self._foreign_sign(one, trouble)
         end, until_us = one.end, trouble.time_us
         if end and one.why != "start" and election and election.kind == "transfer":
             return one.hand_over or min(end, trouble, key=_time)
         if one.stop and one.stop.is_timed and one.stop.time_us <= until_us:
             return one.stop
-        if end and end.is_timed and one.is_end_exact and end.time_us <= until_us:
-            lost_us = self._notice_us if one.why == "no-majority" else 0
-            return end._replace(time_us=max(one.first.time_us, end.time_us - lost_us))
+        if end and end.is_timed and one.why == "no-majority" and end.time_us <= until_us:
+            return end._replace(time_us=max(one.first.time_us, end.time_us - self._notice_us))
+        return self._last_line(one, trouble)
+
+    def _foreign_sign(self, one: Leadership, trouble: Evidence) -> Evidence | None:
+        """Guess when a leader without a log still worked. A follower can handle its messages much later."""
+        won = self._elections.get(one.term)
+        sign = won.first if won and won.first is not one.first else None
+        if closing := self._closing(one, one.last.time_us, trouble):
+            sign = closing._replace(time_us=closing.time_us - _DELAY_US)
+        return sign._replace(is_certain=False) if sign else None
+
+    def _last_line(self, one: Leadership, trouble: Evidence) -> Evidence:
+        """Return the last line of a leader before the other servers can have missed it."""
+        end, until_us = one.end, trouble.time_us
+        if one.why == "follower" and one.term:
+            # A stalled leader can write lines long after it was replaced. Only its rivals show when that was.
+            rivals = self._elections.get(one.term + 1)
+            if not (rivals and (rivals.candidates or (rivals.victory and rivals.victory.is_own))):
+                return one.first
+            until_us = min(until_us, rivals.first.time_us)
         if end and (one.why == "start" or end.time_us <= until_us):
             until_us = min(until_us, end.time_us - US_PER_S)
         elif self._log.next_line_after(one.leader, until_us) is not None:

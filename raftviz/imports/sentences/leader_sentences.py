@@ -233,15 +233,23 @@ class LeaderSentences:
             return f"{leader} {deed}{' in a planned transfer' * (one.kind == 'transfer')}.", [
                 one.reason
             ]
-        if one.term == 1:
+        if one.term == 1 and self._is_new_cluster(one):
             return NO_LEADER_YET, []
         if one.kind == "start":
-            return f"{self._name(server)} had known no leader since its first start.", [one.reason]
+            return f"{self._name(server)} had known no leader since its start.", [one.reason]
         if earlier and earlier.outcome == "failed":
             return f"The election of term {earlier.term} had no winner.", [*earlier.failure]
         if old and _has_ended(old, one.first) and (old.why != "follower" or old.leader == server):
             return self._ending(old)
         return self._timeout(one)
+
+    def _is_new_cluster(self, one: Election) -> bool:
+        """Return whether an election is the first in the logs of all servers. A wiped server also begins term 1."""
+        log = self._story.log
+        others = [other.first for other in (*self._story.elections, *self._story.leaderships)]
+        is_first = all(line.time_us >= one.first.time_us for line in others)
+        servers = range(1, len(log.servers) + 1)
+        return is_first and len(servers) > 1 and all(map(log.has_own_log, servers))
 
     def _timeout(self, one: Election) -> Cause:
         server = one.first.server
