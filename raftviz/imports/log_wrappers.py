@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from raftviz.imports.json_lines import flattened, object_in, usual_form
 from raftviz.imports.log_blocks import without_colors
+from raftviz.imports.log_times import read_time
 from raftviz.imports.observations import NO_WRITER, Writer
 
 
@@ -139,15 +140,19 @@ class Unwrapper:
             self._writer = Writer(file=header[1].decode("utf-8", "replace"))
             return [Layer(b"", NO_WRITER)]
         layers = [Layer(line, self._writer)]
-        while len(layers) < _MOST_LAYERS and (inner := self._inside(layers[-1])):
+        can_be_row = True
+        while len(layers) < _MOST_LAYERS and (
+            inner := self._inside(layers[-1], can_be_row=can_be_row)
+        ):
             layers.append(inner)
+            can_be_row = can_be_row and not inner.is_decoded
         return layers
 
-    def _inside(self, layer: Layer) -> Layer | None:
+    def _inside(self, layer: Layer, *, can_be_row: bool) -> Layer | None:
         text = layer.text
         if text.startswith(b"{"):
             return None if is_own_json(text) else _inside_json(layer)
-        if not layer.is_decoded and (inner := self._inside_row(layer)):
+        if can_be_row and (inner := self._inside_row(layer)):
             return inner
         for prefix, is_sure in _PREFIXES:
             if found := prefix.match(text):
@@ -178,28 +183,33 @@ class Unwrapper:
     def _inside_row(self, layer: Layer) -> Layer | None:
         """Return the message in a row of a CSV file. If the row is the header, note its columns."""
         text = layer.text
-        if not self._columns and (row := _CSV_ROW.match(text)):
+        is_other = set(self._columns).isdisjoint(_TIME_KEYS)
+        if is_other and (row := _CSV_ROW.match(text)):
             time, *cells = _cells(text, (row[1] or row[2]).decode()) or [""]
             return _message_in({"time": time, "log": max(cells, key=len, default="")}, layer)
         if len(text) < _LONGEST_HEADER and b":" not in text:
             for separator in (one for one in ",;\t" if one.encode() in text):
                 cells = [one.strip('\ufeff" ').lower() for one in _cells(text, separator)]
-                if _first(dict.fromkeys(cells, "x"), _MESSAGE_KEYS) and all(cells):
+                if _first(dict.fromkeys(cells, "x"), _MESSAGE_KEYS):
                     self._columns, self._separator = cells, separator
                     return None
         if self._columns and len(cells := _cells(text, self._separator)) > 1:
             told: dict[str, Any] = dict(zip(self._columns, cells, strict=False))
             labels = object_in(told.get("labels", "").encode()) or {}
-            if len(cells) <= len(self._columns) and re.search(
-                r"\d", _first(told, _TIME_KEYS) or "0"
-            ):
+            time = _first(told, _TIME_KEYS).encode()
+            # A cell with a line break ends its row early.
+            is_whole = len(cells) == len(self._columns) and bool(
+                re.fullmatch(rb"|.{0,40}\d.{0,6}", time)
+            )
+            if is_whole or (len(cells) < len(self._columns) and read_time(time)):
                 return _message_in(labels | told, layer)
         return None
 
 
 def _cells(text: bytes, separator: str) -> list[str]:
     try:
-        return next(csv.reader([text.decode("utf-8-sig", "replace")], delimiter=separator), [])
+        row = text.decode("utf-8-sig", "replace")
+        return next(csv.reader([row], delimiter=separator, skipinitialspace=True), [])
     except csv.Error:
         return []
 

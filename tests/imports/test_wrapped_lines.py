@@ -103,6 +103,7 @@ WRAPPERS = {
     "JSON in JSON in JSON": lambda line: json.dumps({"_source": {"message": docker(line)}}),
     "Kibana": lambda line: f'"@timestamp",message\n{row("May 6, 2026 @ 09:08:09.123", line)}',
     "Grafana": lambda line: f"labels,Time,Line\n{row('{}', '2026-05-06 07:08:09', line)}",
+    "CSV with spaces": lambda line: f"Host, Message,\nn1, {row(line)},",
     "CSV without header": lambda line: row(TIME, "n1", line),
     "CRLF": lambda line: f"{line}\r",
     "terminal": lambda line: f"\x1b]0;title\x07\x1b[?25l\x1b(B\x1b[2K{line}\x1b[0m",
