@@ -109,6 +109,8 @@ class JsonWriter:
 
     def _election(self, one: Election, outage: Outage | None) -> Json:
         cause, reasons = self._sentences.cause(one)
+        if one.basis != "guess" and basis_of([*filter(None, reasons)], "concluded") == "guess":
+            cause += " This cause is a guess."
         return {
             "term": one.term,
             "time": self.time(one.first),

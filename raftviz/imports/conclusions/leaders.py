@@ -281,7 +281,12 @@ class LeaderFinder:
             silence_us = _TIMEOUTS_US if last.attempts == 1 else _SILENCE_US
             later_us = self._log.next_line_after(last.server, last.last.time_us + silence_us)
             last.end = None if later_us is None else last.last
-            if self._log.next_line_after(last.server, last.last.time_us + _MOMENT_US) is not None:
+            is_rough = not last.last.is_timed or self._log.precision_us > _MOMENT_US
+            if (
+                is_rough
+                or self._log.next_line_after(last.server, last.last.time_us + _MOMENT_US)
+                is not None
+            ):
                 last.last = last.last._replace(is_certain=False)  # it can have found a leader since
         return found
 

@@ -76,7 +76,7 @@ class OutageFinder:
         members: Sequence[int],
     ) -> None:
         self._log, self._elections, self._members = log, elections, members
-        self._closings = events.closings
+        self._closings, self._prompt_closings = events.closings, events.prompt_closings
         self._notice_us = 2 * (events.timeout_us or _USUAL_TIMEOUT_US)
         """The longest time that servers need to notice that they have lost contact."""
         self._views: dict[int, list[LeaderlessView]] = {}
@@ -186,7 +186,11 @@ class OutageFinder:
         # After the signal to stop, the leader still runs.
         until_us = min(win.time_us, end.time_us + 5 * self._notice_us)
         time_us = self._log.last_line_until(end.server, until_us) or end.time_us
-        return end._replace(time_us=max(time_us, end.time_us))
+        # Its last lines can be missing, but others notice when it closes its connections.
+        closings = self._closings.get(end.server, [])
+        at = bisect_left(closings, end.time_us, key=_time)
+        closed = [line.time_us for line in closings[at : at + 1] if line in self._prompt_closings]
+        return end._replace(time_us=min(until_us, max(time_us, end.time_us, *closed)))
 
     def _last_sign(
         self, one: Leadership, trouble: Evidence, election: Election | None
@@ -197,6 +201,8 @@ class OutageFinder:
         end, until_us = one.end, trouble.time_us
         if end and one.why != "start" and election and election.kind == "transfer":
             return one.hand_over or min(end, trouble, key=_time)
+        if end and not one.is_victory and end.time_us - one.first.time_us < US_PER_MS:
+            return None  # the log shows only how its role ended
         if one.stop and one.stop.is_timed and one.stop.time_us <= until_us:
             return one.stop
         if end and end.is_timed and one.why == "no-majority" and end.time_us <= until_us:
@@ -229,7 +235,10 @@ class OutageFinder:
         time_us = max(one.first.time_us, self._log.last_line_until(one.leader, until_us) or 0)
         closing = self._closing(one, time_us, trouble)
         return one.last._replace(
-            time_us=max(time_us, closing.time_us - _DELAY_US if closing else 0)
+            time_us=max(
+                time_us,
+                closing.time_us - _DELAY_US if closing and closing in self._prompt_closings else 0,
+            )
         )
 
     def _closing(self, one: Leadership, after_us: int, trouble: Evidence) -> Evidence | None:

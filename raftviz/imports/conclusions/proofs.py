@@ -298,6 +298,9 @@ class ProofFinder:
             return False
         file = self._log.files[first.file]
         has_order = file.pattern.time is None or (first.is_timed and second.is_timed)
+        spans = self._log.covered_us(first.server)
+        if first.is_timed and spans and spans[0][0] == spans[-1][1]:
+            return False  # all lines have the same time
         return has_order and file.is_reversed == (first.line > second.line)
 
 

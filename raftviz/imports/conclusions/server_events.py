@@ -116,6 +116,8 @@ class EventFinder:
         """The servers that have known a leader, and so have stored a term."""
         self.closings: dict[int, list[Evidence]] = defaultdict(list)
         """For each server, the lines in which others notice that it has closed a connection."""
+        self.prompt_closings: set[Evidence] = set()
+        """The closings that are logged at once. A request can fail long after its connection was closed."""
         self.timeout_us = 0
         """The longest election timeout in the logs, or 0."""
 
@@ -216,6 +218,8 @@ class EventFinder:
             closings = self.closings[closed]
             if not closings or line.time_us - closings[-1].time_us > _STARTUP_US:
                 closings.append(line)
+                if "gone" in facts:
+                    self.prompt_closings.add(line)
         alive = facts.get("alive")
         if alive and (event := self._episodes[alive].pop(("unreachable", server), None)):
             event.is_over = True

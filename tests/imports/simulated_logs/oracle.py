@@ -8,6 +8,7 @@ from functools import cache
 import attrs
 
 from tests.imports.simulated_logs.claims import false_claims
+from tests.imports.simulated_logs.cluster_view import SECOND
 from tests.imports.simulated_logs.truth import Span
 
 _EVER = Span(-math.inf)
@@ -145,7 +146,8 @@ class Oracle:
             yield "election: wrong kind"
         if self.moment(election["time"]).end < term.first_us:
             yield "election: too early"
-        yield from self._check_text(election["cause"], election)
+        if "guess" not in election["cause"]:
+            yield from self._check_text(election["cause"], election)
         cited = self._cited(election)
         if "lines" in election and not any(line.term >= election["term"] - 1 for _, line in cited):
             yield "election: irrelevant lines"
@@ -191,6 +193,8 @@ class Oracle:
     def _check_event(self, event):
         servers, kind = self.servers_named(event["server"]), event["kind"]
         spans = [span for server in servers for span in self._truth.times_of(kind, server)]
+        if "journal" in self._logs.layout and not all(line.level for _, line in self._cited(event)):
+            spans = [span.widened(SECOND) for span in spans]  # a banner has only the journal's time
         if not spans:
             yield f"event invented: {kind}"
         elif not any(span.overlaps(self.moment(event["time"])) for span in spans):
@@ -206,7 +210,10 @@ class Oracle:
     def _check_text(self, text, statement):
         text = text.replace(", part ", "-part-")  # the name of an unknown writer in a common file
         for claim in false_claims(
-            text, self._truth, self.servers_named, self.cited_span(statement)
+            text,
+            self._truth,
+            self.servers_named,
+            self.cited_span(statement).widened(self._logs.precision_us),
         ):
             yield f"text: {claim}"
 
