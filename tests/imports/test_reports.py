@@ -40,7 +40,7 @@ def test_the_clock_of_a_server_is_corrected(tmp_path, name, shift_s):
 def test_a_corrected_clock_changes_nothing_else(logs, tmp_path):
     (tmp_path / "shifted").mkdir()
     shifted = report(*write_etcd_logs(tmp_path / "shifted", n2=3)).as_json()
-    assert shifted | {"clocks": {}} == report(*logs).as_json()
+    assert shifted | {"clocks": {}, "clock_errors_ms": {}} == report(*logs).as_json()
 
 
 def test_two_leaders_of_one_term_violate_raft(tmp_path):
