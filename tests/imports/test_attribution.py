@@ -100,6 +100,15 @@ def test_the_timeout_just_before_a_campaign_is_that_of_the_candidate(tmp_path):
     assert [(one.server, one.is_certain) for one in log.sights(frozenset({"event"}))] == [(2, True)]
 
 
+def test_a_shutdown_without_a_name_is_not_guessed(tmp_path):
+    text = library(
+        (1, "1 became leader at term 2"),
+        (1, "received signal; shutting down"),
+        (9, "2 became leader at term 3"),
+    )
+    assert not list(cluster_logs(tmp_path, all=text)[0].sights(frozenset({"event"})))
+
+
 def test_a_victory_is_not_guessed_if_two_servers_are_candidates(tmp_path):
     first, won, _ = campaign(1, "a:1", 2)
     (log,) = cluster_logs(tmp_path, all=hclog(first, campaign(1.01, "b:1", 2)[0], won))

@@ -117,8 +117,8 @@ def _guess(
     one: Signature, time_us: int, neighbors: Sequence[tuple[str, int]], names: ServerNames
 ) -> str:
     """Return the server that probably wrote a line, according to the lines before and after it, or ""."""
-    if one.is_campaign:
-        return ""  # a wrong guess would name a wrong winner
+    if one.is_campaign or one.event not in ("", "timeout"):
+        return ""  # a wrong guess would name a wrong winner, or stop a server that runs
     others = {names.key(name, time_us) for name in one.others}
     possible = [(server, at_us) for server, at_us in neighbors if server not in others]
     near = {server for server, at_us in possible if abs(at_us - time_us) <= _MOMENT_US}
