@@ -243,12 +243,17 @@ class Writers:
             own = [one for part in log.parts for one in part.first_us if one.members]
             is_member = any(one.role == "leader" for part in log.parts for one in part.first_us)
             if own and (is_member or len({one.members for one in own}) == 1):
-                self._join_one_of(log, keys, is_proof=True)
+                # A leader that removes itself is no longer in the list.
+                mentioned = (
+                    name for part in log.parts for one in part.first_us for name in one.names
+                )
+                keys |= {names.key(name, log.end_us) for name in mentioned} - {""}
+                self._join_one_of(log, keys)
 
-    def _join_one_of(self, log: OwnLog, servers: set[str], *, is_proof: bool = False) -> None:
+    def _join_one_of(self, log: OwnLog, servers: set[str]) -> None:
         """Join a log with a server if no other of these servers can have written it."""
         possible = [server for server in servers if self._can_be(log.server, server)]
-        if len(possible) == 1 and (not is_proof or len(servers) > 1):
+        if len(possible) == 1:
             self.names.join(log.server, possible[0])
 
     def _can_be(self, one: str, other: str) -> bool:
