@@ -300,7 +300,8 @@ class ElectionFinder:
         if first and first.kind == "unknown" and old and self._is_requested(first, old):
             return "transfer", first.line
         removal = self._removals.get(old.leader if old else first.last_leader if first else 0)
-        if removal and not (first and first.kind == "transfer"):
+        is_own = not old and first is not None and first.last_leader == first.line.server
+        if removal and not is_own and not (first and first.kind == "transfer"):
             since_us = old.first.time_us if old else election.first.time_us - _LATELY_US
             if since_us <= removal.time_us <= election.first.time_us:
                 return "removal", removal

@@ -201,7 +201,7 @@ class OutageFinder:
         end, until_us = one.end, trouble.time_us
         if end and one.why != "start" and election and election.kind == "transfer":
             return one.hand_over or min(end, trouble, key=_time)
-        if end and not one.is_victory and end.time_us - one.first.time_us < US_PER_MS:
+        if not one.is_victory and one.first.time_us > trouble.time_us:
             return None  # the log shows only how its role ended
         if one.stop and one.stop.is_timed and one.stop.time_us <= until_us:
             return one.stop
@@ -213,11 +213,12 @@ class OutageFinder:
         """Guess when a leader without a log still worked. A follower can handle its messages much later."""
         won = self._elections.get(one.term)
         sign = won.first if won and won.first is not one.first else None
-        if closing := self._closing(one, one.last.time_us, trouble):
+        closing = self._closing(one, one.last.time_us, trouble)
+        if closing and closing in self._prompt_closings:
             sign = closing._replace(time_us=closing.time_us - _DELAY_US)
         return sign._replace(is_certain=False) if sign else None
 
-    def _last_line(self, one: Leadership, trouble: Evidence) -> Evidence:
+    def _last_line(self, one: Leadership, trouble: Evidence) -> Evidence | None:
         """Return the last line of a leader before the other servers can have missed it."""
         end, until_us = one.end, trouble.time_us
         if one.why == "follower" and one.term:
@@ -231,7 +232,8 @@ class OutageFinder:
         elif self._log.next_line_after(one.leader, until_us) is not None:
             until_us -= self._notice_us  # it still ran, but the others did not hear it
         if not one.is_victory:  # such a log does not have to show the end of the role
-            return one.last if one.last.time_us <= until_us else one.first
+            first = one.first if one.first.time_us <= trouble.time_us else None
+            return one.last if one.last.time_us <= until_us else first
         time_us = max(one.first.time_us, self._log.last_line_until(one.leader, until_us) or 0)
         closing = self._closing(one, time_us, trouble)
         return one.last._replace(

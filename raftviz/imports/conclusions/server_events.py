@@ -40,8 +40,8 @@ _EPISODE_US = 60 * US_PER_S
 _STARTUP_US = US_PER_S
 """A process can write lines for this time before the first line that shows its start."""
 
-_REMOVAL_US = 2 * US_PER_S
-"""The time in which all servers apply a removal."""
+_APPLYING_US = 2 * US_PER_S
+"""The time in which all servers apply a change of the members."""
 
 _RAFT = frozenset({"role", "term", "leader", "voter", "voted_for", "refused", "unreachable"})
 """The facts that a server only writes while its Raft runs."""
@@ -75,6 +75,7 @@ class ServerEvent:
 class _Process:
     """What the lines say about a server since its last start."""
 
+    first: Evidence | None = None
     last: Evidence | None = None
     """The last line before the lines of the next start."""
     start: ServerEvent | None = None
@@ -128,7 +129,7 @@ class EventFinder:
             self._note_start(line)
         process = self._processes[server]
         if event != "start":
-            process.last = line
+            process.first, process.last = process.first or line, line
             process.is_running |= not _RAFT.isdisjoint(facts)
         if role := facts.get("role"):
             process.is_leader = role == "leader"
@@ -199,7 +200,12 @@ class EventFinder:
             self._removals.setdefault(removed, line)
         if added := facts.get("added"):
             is_new = self._changes.get(added) != "added" and added != line.server
-            event = ServerEvent("added", added, line, line)
+            # An excerpt can begin in the middle of a start.
+            is_early = line.time_us - (process.first or line).time_us < _APPLYING_US
+            is_doubtful = (
+                self._replays and is_early and not process.is_ready and line.server not in self._led
+            )
+            event = ServerEvent("added", added, line, line, "guess" if is_doubtful else "seen")
             other, self._additions[line.server] = self._additions.get(line.server), event
             if other and not process.is_leader and line.time_us - other.first.time_us < _STARTUP_US:
                 other.count = event.count = 0  # Raft adds one server at a time
@@ -265,7 +271,7 @@ class EventFinder:
             return False
         removals = (self._removals.get(server) for server in (one.server, one.first.server))
         return any(
-            line and abs(line.time_us - one.first.time_us) < _REMOVAL_US for line in removals
+            line and abs(line.time_us - one.first.time_us) < _APPLYING_US for line in removals
         )
 
     def _silent_ends(self) -> list[ServerEvent]:
