@@ -26,6 +26,10 @@ class Evidence(NamedTuple):
     is_certain: bool = True
     """Whether the meaning and the writer of the line are certain."""
 
+    def is_same(self, other: "Evidence | None") -> bool:
+        """Return whether another evidence is the same line."""
+        return other is not None and (self.file, self.line) == (other.file, other.line)
+
 
 def basis_of(lines: Iterable[Evidence], basis: Basis) -> Basis:
     """Return the basis of a statement. What rests on an uncertain line is a guess."""

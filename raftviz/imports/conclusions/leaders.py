@@ -165,6 +165,9 @@ class LeaderFinder:
         term = facts.get("term", 0)
         term = term if is_announced else facts.get("message_term", term)
         if not term:
+            if "refused" in facts or "pre_refused" in facts:
+                # The server can still believe in a leader that was replaced long ago.
+                is_announced = not (self._known or self._termless)
             last = self._termless[-1] if self._termless else None
             if is_announced and not (last and last.leader == leader and not last.is_own):
                 self._termless.append(Leadership(leader, 0, line, line))

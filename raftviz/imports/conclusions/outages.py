@@ -105,7 +105,9 @@ class OutageFinder:
                 low -= views[low - 1].last.time_us > previous.first.time_us + self._notice_us
             # A view can begin with the only line about the next leader, in which it gives up its role.
             found += (
-                one for one in views[low:high] if not (following and one.first == following.end)
+                one
+                for one in views[low:high]
+                if not (following and one.first.is_same(following.end))
             )
         term = previous.term if previous else 0
         return sorted(
@@ -206,7 +208,10 @@ class OutageFinder:
         if one.stop and one.stop.is_timed and one.stop.time_us <= until_us:
             return one.stop
         if end and end.is_timed and one.why == "no-majority" and end.time_us <= until_us:
-            return end._replace(time_us=max(one.first.time_us, end.time_us - self._notice_us))
+            time_us = end.time_us - self._notice_us
+            if one.is_victory or trouble.server != one.leader:
+                time_us = max(time_us, one.first.time_us)
+            return end._replace(time_us=time_us)
         return self._last_line(one, trouble)
 
     def _foreign_sign(self, one: Leadership, trouble: Evidence) -> Evidence | None:
@@ -221,11 +226,11 @@ class OutageFinder:
     def _last_line(self, one: Leadership, trouble: Evidence) -> Evidence | None:
         """Return the last line of a leader before the other servers can have missed it."""
         end, until_us = one.end, trouble.time_us
-        if one.why == "follower" and one.term:
+        if one.why == "follower" and (one.term or not one.is_victory):
             # A stalled leader can write lines long after it was replaced. Only its rivals show when that was.
-            rivals = self._elections.get(one.term + 1)
+            rivals = self._elections.get(one.term + 1) if one.term else None
             if not (rivals and (rivals.candidates or (rivals.victory and rivals.victory.is_own))):
-                return one.first
+                return one.first if one.is_victory else None
             until_us = min(until_us, rivals.first.time_us)
         if end and (one.why == "start" or end.time_us <= until_us):
             until_us = min(until_us, end.time_us - US_PER_S)

@@ -40,6 +40,9 @@ _EPISODE_US = 60 * US_PER_S
 _STARTUP_US = US_PER_S
 """A process can write lines for this time before the first line that shows its start."""
 
+_MOMENT_US = 10_000
+"""The time in which a starting server applies the old changes of the members."""
+
 _APPLYING_US = 2 * US_PER_S
 """The time in which all servers apply a change of the members."""
 
@@ -194,7 +197,11 @@ class EventFinder:
         if removed := line.server if facts.get("event") == "removed-self" else facts.get("removed"):
             is_own = removed == line.server
             if self._changes.get(removed) != "removed" and (is_own or not is_replay):
-                self._add("removed", removed, line)
+                addition = self._additions.get(line.server)
+                is_old = is_replay or (
+                    addition and line.time_us - addition.first.time_us < _MOMENT_US
+                )
+                self._add("removed", removed, line._replace(is_timed=False) if is_old else line)
                 self._processes[removed].was_removed = True
             self._changes[removed] = "removed"
             self._removals.setdefault(removed, line)
