@@ -246,7 +246,8 @@ class LeaderSentences:
     def _is_new_cluster(self, one: Election) -> bool:
         """Return whether an election is the first in the logs of all servers. A wiped server also begins term 1."""
         log = self._story.log
-        others = [other.first for other in (*self._story.elections, *self._story.leaderships)]
+        others = [other.first for other in self._story.elections]
+        others += [other.first for other in self._story.leaderships]
         is_first = all(line.time_us >= one.first.time_us for line in others)
         servers = range(1, len(log.servers) + 1)
         return is_first and len(servers) > 1 and all(map(log.has_own_log, servers))
