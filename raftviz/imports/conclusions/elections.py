@@ -303,11 +303,20 @@ class ElectionFinder:
         is_own = not old and first is not None and first.last_leader == first.line.server
         if removal and not is_own and not (first and first.kind == "transfer"):
             since_us = old.first.time_us if old else election.first.time_us - _LATELY_US
-            if since_us <= removal.time_us <= election.first.time_us:
+            if since_us <= removal.time_us <= election.first.time_us and (
+                old or not self._has_winner_since(removal, election)
+            ):
                 return "removal", removal
         if first is None:
             return "unknown", None
         return ("unknown" if first.kind == "start" and old else first.kind), first.reason
+
+    def _has_winner_since(self, line: Evidence, election: Election) -> bool:
+        """Return whether a server won an earlier election after a line."""
+        return any(
+            one.term < election.term and one.victory and one.victory.first.time_us >= line.time_us
+            for one in self._elections.values()
+        )
 
     def _is_requested(self, attempt: Candidacy, old: Leadership) -> bool:
         """Return whether a candidate skipped the timeout and the pre-vote, which other elections show."""

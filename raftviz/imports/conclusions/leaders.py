@@ -277,6 +277,8 @@ class LeaderFinder:
             old.asked |= view.asked
             old.answered |= view.answered
         last = found[-1]
+        if not last.last.is_timed:  # without times, the newest line can be the first one
+            last.last = last.last._replace(is_certain=False)
         if self._announces and not last.next_leader:
             last.end, last.is_end_seen = None, False
         elif last.end is None and self._roles.get(last.server) not in _CANDIDATES:
@@ -284,7 +286,7 @@ class LeaderFinder:
             silence_us = _TIMEOUTS_US if last.attempts == 1 else _SILENCE_US
             later_us = self._log.next_line_after(last.server, last.last.time_us + silence_us)
             last.end = None if later_us is None else last.last
-            is_rough = not last.last.is_timed or self._log.precision_us > _MOMENT_US
+            is_rough = self._log.precision_us > _MOMENT_US
             if (
                 is_rough
                 or self._log.next_line_after(last.server, last.last.time_us + _MOMENT_US)

@@ -136,6 +136,12 @@ class EventFinder:
             process.is_running |= not _RAFT.isdisjoint(facts)
         if role := facts.get("role"):
             process.is_leader = role == "leader"
+        if (
+            event == "ready"
+            and not (process.start or process.is_ready)
+            and server in self._additions
+        ):
+            self._additions[server].count = 0  # the log begins in the middle of a start
         process.is_ready |= process.is_leader or event == "ready"
         if event == "stop" and not process.is_stopped:
             process.is_stopped = True

@@ -105,7 +105,10 @@ class _Damager:
         files = {
             name: [(self._text(line), line) for line in own[::step]] for name, own in groups.items()
         }
-        return DamagedLogs(self._damages, self._layout, files, self._origin, self._shifts_us)
+        origin = self._origin
+        if "unreadable times" in self._damages and "journal" in self._layout:
+            origin = origin.astimezone(self._zone).replace(tzinfo=UTC)  # the journal names no zone
+        return DamagedLogs(self._damages, self._layout, files, origin, self._shifts_us)
 
     def _excerpt(self):
         return sorted(self._chance.randint(-SECOND, self._run.end_us) for _ in range(2))
