@@ -303,7 +303,7 @@ class ElectionFinder:
         is_own = not old and first is not None and first.last_leader == first.line.server
         if removal and not is_own and not (first and first.kind == "transfer"):
             since_us = old.first.time_us if old else election.first.time_us - _LATELY_US
-            if since_us <= removal.time_us <= election.first.time_us and (
+            if since_us <= removal.time_us < election.first.time_us and (
                 old or not self._has_winner_since(removal, election)
             ):
                 return "removal", removal

@@ -256,7 +256,9 @@ class OutageFinder:
         closings = self._closings.get(one.leader, [])
         at = bisect_left(closings, after_us, key=_time)
         closing = closings[at] if at < len(closings) else None
-        return closing if closing and closing.time_us <= trouble.time_us else None
+        # A later closing is that of its next process.
+        until_us = min(trouble, one.end or trouble, key=_time).time_us
+        return closing if closing and closing.time_us <= until_us else None
 
     def _first_line(
         self, previous: Leadership, sign: Evidence, first: Evidence, *, is_direct: bool

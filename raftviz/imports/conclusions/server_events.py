@@ -87,6 +87,8 @@ class _Process:
     is_stopped: bool = False
     has_failed: bool = False
     is_leader: bool = False
+    is_alone: bool = False
+    """Whether it knows only one member, as it does when it begins to apply the earlier changes."""
     is_ready: bool = False
     """Whether it has applied the earlier changes of the members."""
 
@@ -199,7 +201,10 @@ class EventFinder:
         return last._replace(time_us=max(last.time_us, time_us or last.time_us))
 
     def _note_members(self, process: _Process, line: Evidence, facts: Mapping[str, Any]) -> None:
-        is_replay = self._replays and process.start is not None and not process.is_ready
+        if "members" in facts:
+            process.is_alone = len(facts["members"]) == 1
+        is_starting = process.start is not None or process.is_alone
+        is_replay = self._replays and is_starting and not process.is_ready
         if removed := line.server if facts.get("event") == "removed-self" else facts.get("removed"):
             is_own = removed == line.server
             if self._changes.get(removed) != "removed" and (is_own or not is_replay):
