@@ -128,7 +128,8 @@ class OutageFinder:
         if not is_direct:
             yield from self._ended_views(previous, [view for view in views if view not in last])
         is_hearsay = not (following.term or following.is_own or last)
-        is_unseen = all(one.first.is_same(win) for one in last)
+        # If the first line of a leader is the one in which it gives up, views of that time follow it.
+        is_unseen = not last or win.is_same(following.end)
         if is_hearsay or (previous is None and (is_unseen or _is_first(election, last))):
             return
         view, end = None, self._role_end(previous, win) if previous and is_direct else None
