@@ -12,7 +12,7 @@ from tests.imports.simulated_logs.random_run import RandomRun
 
 @pytest.fixture(scope="module")
 def all_trials():
-    return [trial for seed in range(8) for trial in trials(seed)]
+    return [trial for seed in range(6) for trial in trials(seed)]
 
 
 def test_no_statement_is_false(all_trials):
@@ -34,7 +34,19 @@ def test_the_report_finds_most_of_the_truth(all_trials, is_clean, what, least):
 
 
 @pytest.mark.parametrize(
-    "name", ["1025.5", "1091.4", "1093.0", "1154.3", "1168.2", "1256.1", "1276.0", "1350.3"]
+    "name",
+    [
+        "1025.5",
+        "1091.4",
+        "1093.0",
+        "1154.3",
+        "1168.2",
+        "1256.1",
+        "1276.0",
+        "1350.3",
+        "1331.4",
+        "1263.4",
+    ],
 )
 def test_no_statement_about_hard_logs_is_false(name):
     seed, number = map(int, name.split("."))

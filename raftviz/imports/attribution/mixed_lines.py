@@ -37,6 +37,8 @@ def has_impossible_roles(parts: Sequence[LogPart]) -> bool:
                 return True
             if (role, one.role or one.event) in _IMPOSSIBLE:
                 return True
+            if role == "candidate" and one.event == "timeout" and one.mentioned and not is_doubled:
+                return True  # only a follower has a last leader
             if one.role:
                 role, role_us = one.role, time_us
     return False
@@ -87,7 +89,7 @@ def _places(
                 candidates[term].add(server)
         elif len(one.about) == 1:
             places[names.key_of(one.about, part.end_us), True].append(at)
-        elif one.is_campaign and term >= 0 and len(candidates[term]) == 1:
+        elif one.is_campaign and part.is_timed and term >= 0 and len(candidates[term]) == 1:
             places[min(candidates[term]), True].append(at)
         elif one.event != "boundary":
             waiting.append(at)
