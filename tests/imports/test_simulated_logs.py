@@ -46,6 +46,8 @@ def test_the_report_finds_most_of_the_truth(all_trials, is_clean, what, least):
         "1350.3",
         "1331.4",
         "1263.4",
+        "1436.2",
+        "1505.4",
     ],
 )
 def test_no_statement_about_hard_logs_is_false(name):

@@ -281,6 +281,10 @@ class LeaderFinder:
             last.last = last.last._replace(is_certain=False)
         if self._announces and not last.next_leader:
             last.end, last.is_end_seen = None, False
+            if last.first == last.last and self._log.next_line_after(
+                last.server, last.last.time_us + _TIMEOUTS_US
+            ):
+                last.last = last.last._replace(is_certain=False)  # the level hides its elections
         elif last.end is None and self._roles.get(last.server) not in _CANDIDATES:
             # A server without a leader would time out again.
             silence_us = _TIMEOUTS_US if last.attempts == 1 else _SILENCE_US

@@ -139,7 +139,11 @@ class OutageFinder:
             least = time_between(self._log, view.first, min(view.last, win, key=_time))
         else:
             least = Interval() if win.is_timed else None
-        sign = self._last_sign(previous, trouble, election) if previous else None
+        # Without the log of the winner, its election can begin long after the leader was missed.
+        missed = trouble if own else min([trouble, *(one.first for one in last)], key=_time)
+        sign = self._last_sign(previous, missed, election) if previous else None
+        if not following.is_victory and following.why == "no-majority":
+            sign = None  # this can be an earlier leader, which learns late that it was replaced
         losses = (one.first for one in last if not sign or one.first.time_us >= sign.time_us)
         first, longest = min(trouble, win, *losses, key=_time), None
         if previous and sign:

@@ -45,7 +45,7 @@ def main(runs, seed, keep):
             for falsehood in trial.falsehoods:
                 failures[falsehood.kind].setdefault(trial.name, (trial, falsehood))
     for expression in sorted(unused):
-        click.echo(f"No sentence matches this expression of claims.py: {expression}")
+        click.echo(f"No sentence matched this expression of claims.py: {expression}")
     for kind, examples in sorted(failures.items()):
         trial, falsehood = min(examples.values(), key=lambda pair: len(pair[0].logs.lines))
         damages = ", ".join([trial.logs.layout, *sorted(trial.logs.damages)])

@@ -50,9 +50,12 @@ class DamagedLogs:
         return [line for pairs in self.files.values() for _, line in pairs]
 
     @property
+    def has_only_journal_times(self):
+        return "unreadable times" in self.damages and "journal" in self.layout
+
+    @property
     def precision_us(self):
-        has_only_journal = "unreadable times" in self.damages and "journal" in self.layout
-        return SECOND if "seconds" in self.damages or has_only_journal else 1_000
+        return SECOND if "seconds" in self.damages or self.has_only_journal_times else 1_000
 
     def save(self, folder):
         """Write the files to a folder, and return their paths."""

@@ -99,7 +99,10 @@ class Oracle:
         """Return the true times that a time in the report can mean. It may be that of any server's clock."""
         if not isinstance(time, str):
             return _EVER
-        time_us = (datetime.fromisoformat(time) - self._logs.origin) / timedelta(microseconds=1)
+        told, origin = datetime.fromisoformat(time), self._logs.origin
+        if self._logs.has_only_journal_times:  # they have no year
+            told = told.replace(year=origin.year + (told.month < origin.month))
+        time_us = (told - origin) / timedelta(microseconds=1)
         span = Span(time_us - self._latest_shift, time_us - self._earliest_shift)
         # Only messages show how two clocks differ, so a corrected time is wrong by up to their latency.
         correction_us = _LONGEST_LATENCY_US if self._is_shifted else 0
