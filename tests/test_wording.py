@@ -25,6 +25,7 @@ ALLOWED = {
     "raftviz/recordings": {"nobody", "anew"},  # words of the file format
     "assets/guides/recording-reference.md": {"nobody", "anew"},
     "assets/guides/debug-your-raft.md": {"nobody"},
+    "raftviz/imports/fact_values.py": {"nobody"},  # a word in logs
     "raftviz/ui/cluster": {"mend"},  # the id of a command
 }
 """The phrases that are allowed in a file or folder."""

@@ -302,7 +302,7 @@ def in_year(time_us: int, year: int) -> int:
 
 
 def _in_nearest_year(time_us: int, near_us: int) -> int:
-    """Move a time without a year to the year in which it is soon after another time, or a little before."""
+    """Give a time the year in which it is soon after another time, or a little before."""
     year = day_of(near_us).year
     moved = (in_year(time_us, one) for one in range(year - 1, year + 2))
     return next(one for one in moved if one > near_us - 120 * DAY_US)

@@ -114,12 +114,14 @@ class LogReport:
         elections = sum(not one.is_doubtful for one in story.elections)
         found = [
             f"The logs of {counted(len(log.files), 'file')} are about {servers}{self._span()}.",
-            f"They show {counted(elections, 'election')}, and the winner of {won:,}."
+            f"raftviz found {counted(elections, 'election')} with a known term, and the winner of {won:,}."
             if elections
-            else "They show no election.",
+            else "raftviz found no election with a known term.",
         ]
         if (ended := sum(one.end is not None for one in story.outages)) > _HEADLINES:
-            found.append(f"They show {ended:,} times without a leader. The longest ones are above.")
+            found.append(
+                f"raftviz found {ended:,} times without a leader. The longest ones are above."
+            )
         if len(self.sentences()) >= _MOST_SENTENCES:
             found.append(f"The history contains only the last {_MOST_SENTENCES} statements.")
         for name, offset in log.shifted_clocks.items():

@@ -196,12 +196,12 @@ class Unwrapper:
         if self._columns and len(cells := _cells(text, self._separator)) > 1:
             told: dict[str, Any] = dict(zip(self._columns, cells, strict=False))
             labels = object_in(told.get("labels", "").encode()) or {}
-            time = _first(told, _TIME_KEYS).encode()
+            stamp = _first(told, _TIME_KEYS).encode()
             # A cell with a line break ends its row early.
             is_whole = len(cells) == len(self._columns) and bool(
-                re.fullmatch(rb"|.{0,40}\d.{0,6}", time)
+                re.fullmatch(rb"|.{0,40}\d.{0,6}", stamp)
             )
-            if is_whole or (len(cells) < len(self._columns) and read_time(time)):
+            if is_whole or (len(cells) < len(self._columns) and read_time(stamp)):
                 return _message_in(labels | told, layer)
         return None
 

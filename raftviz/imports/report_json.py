@@ -46,6 +46,7 @@ class JsonWriter:
             "outages": [self._outage(one) for one in story.outages],
             "elections": self._elections(),
             "events": [self._event(one) for one in self._events()],
+            "date_is_guessed": story.has_dates and any(file.time_kind != "date" for file in files),
             "clocks": {name: _ms(offset) for name, offset in story.log.shifted_clocks.items()},
             "clock_errors_ms": {name: _ms(one) for name, one in story.log.shift_errors_us.items()},
             "lines": {"read": read, "recognised": recognized, "ignored": read - recognized},

@@ -1,4 +1,4 @@
-"""Write the times of a history for people: as ms since its start, or as the time of day in logs."""
+"""Write the times of a history: as ms since its start, or as the time of day in logs."""
 
 from raftviz.raft.immutable import value
 from raftviz.sim.units import US_PER_S, ms_text
@@ -45,7 +45,7 @@ class TimeDisplay:
         return f"{self.number(time_us)} {self.unit}".strip() or UNKNOWN_TIME
 
     def when(self, word: str, time_us: float) -> str:
-        """Return words such as “ at 1,284.20 ms” for the end of a sentence, or "" if the time is unknown."""
+        """Return words such as “ at 1,284.20 ms”, or "" if the time is unknown."""
         return f" {word} {self.text(time_us)}" if self.is_known else ""
 
 

@@ -186,7 +186,7 @@ def by_members(parts: Sequence[LogPart], names: ServerNames) -> list[list[LogPar
 
 
 def _wins(part: LogPart) -> Iterable[tuple[int, int]]:
-    """Yield the terms that the server of a part leads, each with the time of its first line as the leader."""
+    """Yield the terms that a part's server leads, each with the time of its first line as the leader."""
     if not (part.is_certain and any(one.role == "leader" for one in part.first_us)):
         return
     won = -1

@@ -68,7 +68,7 @@ class ServerNames:
         return name in self._holders
 
     def named(self, name: str) -> str:
-        """Return the key of the server that has this name or runs on this host, or "" if there is none."""
+        """Return the key of the server with this name or host, or "" if there is none."""
         if name in self._parents:
             return self.key(name)
         found = {

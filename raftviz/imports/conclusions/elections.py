@@ -356,7 +356,7 @@ class ElectionFinder:
         return count if count >= 3 and is_complete and self._has_whole_leadership else 0
 
     def _loss(self, server: int, election: Election) -> Evidence | None:
-        """Return the line with which a server left a term, if its log shows that it did not win the term."""
+        """Return the line with which a server left a term, if its log shows that it did not win."""
         if candidacy := election.candidates.get(server):
             before, after = candidacy.line, candidacy.loss
         else:

@@ -40,7 +40,7 @@ def limit_text(duration_us: int, *, is_upper: bool) -> str:
 
 
 def interval_text(interval: Interval) -> str:
-    """Return the limits of a duration, such as “at least 1.2 s and at most 3 s”, or “about 1.2 s”."""
+    """Return the limits of a duration, such as “at least 1.2 s and at most 3 s”."""
     low, high = interval.min_us, interval.max_us
     least = f"at least {limit_text(low, is_upper=False)}"
     if high is None:
