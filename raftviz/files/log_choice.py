@@ -136,7 +136,7 @@ class LogChoice:
 
 def known_programs() -> str:
     """Return the list of the logs that raftviz recognizes without a pattern of the user."""
-    return "; ".join(one.title for one in shipped_patterns())
+    return "; ".join(one.title + f" ({one.scope})" * bool(one.scope) for one in shipped_patterns())
 
 
 def _is_own(source: LogSource) -> bool:

@@ -31,6 +31,7 @@ _HOW = {
     "timeout": ("timeout", "timed out", "deadline exceeded"),
     "tls": ("tls:", "x509:", "certificate", "ssl"),
     "refused": ("refused",),
+    "route": ("no route to host", "is unreachable", "host is down"),
     "closed": ("eof", "reset by peer", "broken pipe", "closed"),
 }
 """The ways in which a connection can fail, with words of their errors. The first one that fits counts."""

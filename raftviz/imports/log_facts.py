@@ -67,7 +67,7 @@ FACTS: Mapping[str, str] = {
     "alive": "another server that was running at this time",
     "gone": "another server that closed its connection; this does not prove that it crashed",
     "unreachable": "another server that this server could not reach",
-    "how": "how the attempt failed: refused, timeout, tls, closed, or name (not found)",
+    "how": "how the attempt failed: refused, timeout, tls, closed, route (none to the host), or name (not found)",
     "error": "the text of an error; raftviz concludes `how` from it",
     "added": "a server that becomes a member, or a voting member",
     "removed": "a server that is removed from the members",

@@ -11,6 +11,7 @@ from raftviz.imports.line_matching import ReadLine, facts_of, plain_text, read_l
 from raftviz.imports.line_order import CLOCK_WENT_BACK, LineOrder
 from raftviz.imports.line_times import TIMED, LineTimes, in_year
 from raftviz.imports.log_blocks import blocks_of
+from raftviz.imports.log_levels import more_detailed_than
 from raftviz.imports.log_lines import LogLines
 from raftviz.imports.log_pattern import LogPattern, SlowPatternError, shipped_patterns
 from raftviz.imports.log_source import LogSource
@@ -43,6 +44,9 @@ _MOST_WRITERS = 1_000
 
 _MOST_SIGNS = 100_000
 """After this number of other lines with a time, only a sample of them counts as signs of life."""
+
+_LINES_WITH_LEVEL = 10_000
+"""This number of lines at the beginning shows the level of a log."""
 
 
 class UnknownLogError(ScriptError):
@@ -79,6 +83,8 @@ class LogFile:
     """The zone of the first line, if the log shows it. Then the times are in UTC."""
     is_reversed: bool = False
     """Whether the newest line is first."""
+    is_detailed: bool = False
+    """Whether some line has a more detailed level than the one that hides elections."""
     notes: list[str] = attrs.Factory(list)
     """Sentences about what could not be read, or had to be corrected."""
     quotes: dict[int, bytes] = attrs.Factory(dict)
@@ -190,11 +196,14 @@ class _LineReader:
         self._rows = LineTimes()
         self._rows_of_observations = array("Q")
         self._others = self._quoted = 0
+        self._detailed = more_detailed_than(file.pattern.hiding_level)
 
     def add(self, lines: Iterable[ReadLine]) -> None:
         """Add the next lines."""
         file, rows = self._file, self._rows
         for number, writer, own, outer, text, told in lines:
+            if self._detailed and not file.is_detailed and number <= _LINES_WITH_LEVEL:
+                file.is_detailed = bool(self._detailed.search(text))
             if told:
                 row = rows.add(number, writer, own, outer, told[0])
                 file.recognized += 1

@@ -145,6 +145,8 @@ class LogPattern:
     """Whether 0 is always the name of a server. Otherwise, it can mean no server."""
     hiding_level: str = ""
     """The most detailed level of the log that hides elections, such as “warn”."""
+    scope: str = ""
+    """Which part of the logs of the program the pattern reads, if it does not read all."""
     cluster: LinePattern | None = None
     """Finds the cluster in each recognized line, if a program runs several groups of Raft."""
 
@@ -208,7 +210,8 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
         raise ScriptError("the brackets in this pattern file are nested too deeply") from None
     reader = _Reader(text, limit_s)
     reader.known(
-        told, ("title", "time", "unit", "line", "cluster", "trust", "hiding_level", *_RULES)
+        told,
+        ("title", "time", "unit", "line", "cluster", "trust", "hiding_level", "scope", *_RULES),
     )
     unit = reader.text(told, "unit", "s")
     if unit not in UNITS_US:
@@ -234,6 +237,7 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
         trust=reader.choice(told, "trust", ("exact", "free-text")),
         cluster=reader.line({"expression": told["cluster"]}) if "cluster" in told else None,
         hiding_level=reader.text(told, "hiding_level", ""),
+        scope=reader.text(told, "scope", ""),
         **{rule: reader.switch(told, rule) for rule in _RULES},
     )
 

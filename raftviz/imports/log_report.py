@@ -156,7 +156,7 @@ class LogReport:
         if self._proofs.is_free_text:
             return WRITE_A_PATTERN
         if not self.story.violations and not any(one.victory for one in self.story.elections):
-            return "The logs do not say which server was the leader of which term, so nothing could be checked."
+            return "raftviz found no leader with a known term, so nothing could be checked."
         result = (
             "violate Raft, as described above"
             if self.story.violations

@@ -20,13 +20,13 @@ A, B, C = "a1a1a1a1a1a1a1a1", "b2b2b2b2b2b2b2b2", "c3c3c3c3c3c3c3c3"
 IDS = {"A": A, "B": B, "C": C}
 
 
-def etcd(folder: Path, *lines: tuple[float, str, str]) -> LogReport:
+def etcd(folder: Path, *lines: tuple[float, str, str], level: str = "info") -> LogReport:
     """Return the report about lines of etcd: seconds, server, and text. A, B and C become ids."""
     texts = {}
     for seconds, server, text in sorted(lines, key=lambda line: line[0]):
         message = re.sub(r"\b[ABC]\b", lambda name: IDS[name[0]], text)
         time = f"2026-05-06T07:{8 + int(seconds // 60):02}:{seconds % 60:06.3f}Z"
-        line = f'{{"level":"info","ts":"{time}","msg":"{message}"}}\n'
+        line = f'{{"level":"{level}","ts":"{time}","msg":"{message}"}}\n'
         texts[IDS[server]] = texts.get(IDS[server], "") + line
     story = Story(cluster_logs(folder, **texts)[-1])
     list(story.reading())
@@ -300,4 +300,5 @@ class TestText:
 
     def test_a_log_without_roles_can_have_the_wrong_level(self, tmp_path):
         slow = (5, "A", 'slow fdatasync","took":"3.1s","expected-duration":"1s')
-        assert etcd(tmp_path, slow).advice()[-1].startswith(LEVEL_HIDES.split("{}")[0])
+        advice = etcd(tmp_path, slow, level="warn").advice()
+        assert advice[-1].startswith(LEVEL_HIDES.split("{}")[0])

@@ -201,7 +201,10 @@ class LeaderFinder:
 
     def _note_without(self, line: Evidence, facts: Mapping[str, Any], led_term: int) -> None:
         views = self._views[line.server]
-        if views and not views[-1].end and self._roles.get(line.server) not in _CANDIDATES:
+        if views and line.is_same(views[-1].end) and not views[-1].next_leader:
+            # The line that made the server a follower also says that it has no leader.
+            views[-1].end, views[-1].is_end_seen = None, False
+        elif views and not views[-1].end and self._roles.get(line.server) not in _CANDIDATES:
             _continue(views[-1], line, facts)
         self._announces |= facts.get("event") == "lost-leader" and "term" in facts
         if not views or views[-1].end:

@@ -41,7 +41,12 @@ def advice(words: Wording) -> Iterator[str]:
         if short := [one for one in short if one != question.server]:
             yield f"Check whether {words.names(short)} still {'run' if len(short) > 1 else 'runs'}, and fetch newer lines{since}."
     level = log.files[0].pattern.hiding_level
-    quiet = [one for one in story.last_lines if one not in story.shows_roles]
+    detailed = {file.source.name for file in log.files if file.is_detailed}
+    quiet = [
+        one
+        for one, line in story.last_lines.items()
+        if one not in story.shows_roles and line.file not in detailed
+    ]
     if level and quiet:
         yield LEVEL_HIDES.format(level, f"the {_logs(words, quiet)}")
     if not all(line.is_timed for line in story.last_lines.values()):

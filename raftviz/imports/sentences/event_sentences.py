@@ -16,6 +16,7 @@ HOW = {
     "tls": "TLS error",
     "closed": "connection closed",
     "name": "name not found",
+    "route": "no route to the host",
 }
 """How a connection can fail."""
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 
 from raftviz.imports.conclusions.elections import Election
-from raftviz.imports.conclusions.evidence import Evidence, Interval, Statement
+from raftviz.imports.conclusions.evidence import Evidence, Interval, Statement, time_between
 from raftviz.imports.conclusions.leaders import LeaderlessView, Leadership
 from raftviz.imports.conclusions.outages import Outage
 from raftviz.imports.conclusions.server_events import ServerEvent
@@ -20,9 +20,9 @@ LEADER_STOPPED = "The leader {} was shut down."
 
 STEPPED_DOWN = "The leader {} had become a follower."
 
-UNKNOWN_STATE = "The logs do not show whether there is a leader at their end."
+UNKNOWN_STATE = "raftviz found no line that shows whether there is a leader at the end."
 
-UNKNOWN_CAUSE = "The logs do not say why."
+UNKNOWN_CAUSE = "raftviz found no line that says why."
 
 _ENDINGS = {
     "stop": LEADER_STOPPED,
@@ -60,7 +60,9 @@ class LeaderSentences:
                 yield Statement(text, "concluded", [view.last, view.first], view.server)
         elif state.last:
             why, lines = self._doubt(state.last)
-            text = f"{UNKNOWN_STATE} The last leader that they show is {self._title(state.last)}. {why}"
+            text = (
+                f"{UNKNOWN_STATE} The last leader that it found is {self._title(state.last)}. {why}"
+            )
             yield Statement(text, "concluded", [*lines, state.last.first], state.last.leader)
         elif lines := list(self._story.last_lines.values()):
             yield Statement(UNKNOWN_STATE, "concluded", [max(lines, key=lambda one: one.time_us)])
@@ -86,7 +88,7 @@ class LeaderSentences:
         if last.end:
             return self._ending(last)
         if isinstance(doubt, Election):
-            return f"They do not show a winner of term {doubt.term}.", [doubt.first]
+            return f"It found no winner of term {doubt.term}.", [doubt.first]
         if isinstance(doubt, Outage):
             return f"Later, {self._name(doubt.first.server)} lost contact with it.", [doubt.first]
         assert isinstance(doubt, ServerEvent)
@@ -139,7 +141,9 @@ class LeaderSentences:
         }
         members = {*(story.members or range(1, len(story.log.servers) + 1))}
         rest = members - without - away.keys() - silent.keys()
-        if len(members) > 1 and len(rest) < majority(len(members)) and (silent or len(without) > 1):
+        is_minority = len(members) > 1 and len(rest) < majority(len(members))
+        is_led = self._has_just_won(view, without | away.keys())
+        if is_minority and (silent or len(without) > 1) and not is_led:
             text = "The whole cluster probably has no leader."
             if quiet := silent.keys() & members - without:
                 text += f" The logs of {self._words.names(quiet)} end before that time."
@@ -147,6 +151,14 @@ class LeaderSentences:
         else:
             text = f"This is the view of {self._words.names(without)}. Other servers can have a leader."
             yield Statement(text, "concluded", [view.last], view.server)
+
+    def _has_just_won(self, view: LeaderlessView, lost: set[int]) -> bool:
+        """Return whether the last leader can have won so recently that its silence means nothing."""
+        last = self._story.state.last
+        if last is None or last.end or last.leader in lost or 0 < last.term < view.asked_term - 1:
+            return False
+        age = time_between(self._story.log, last.first, view.last)
+        return age is None or age.min_us < US_PER_S
 
     # Outages
 
@@ -161,7 +173,7 @@ class LeaderSentences:
                 f"{self._then(one, one.end)} {self._name(one.next.leader)} {verb} the leader{term}."
             )
         elif one.end:
-            then = "Then it became a follower. The logs do not show which server won."
+            then = "Then it became a follower. raftviz found no line that shows which server won."
         text = " ".join(filter(None, (self._length(one), why, then)))
         server = one.next.leader if one.next else one.first.server
         return Statement(text, "concluded", [one.end, *one.lines, *lines], server)
@@ -280,7 +292,7 @@ class LeaderSentences:
         text += f"{self._words.when('at', last.first)}."
         if candidates := {server for one in elections for server in one.candidates}:
             text += f" {self._words.names(candidates)} asked for votes."
-        text += " No server won them." if first.failure else " The logs do not show a winner."
+        text += " No server won them." if first.failure else " raftviz found no winner."
         return Statement(text, "concluded", [first.first, *last.lines], first.first.server)
 
     def _election(self, one: Election) -> Iterator[Statement]:
@@ -288,7 +300,8 @@ class LeaderSentences:
         names, server = self._words.names, one.first.server
         if one.is_doubtful:
             text = f"{names(one.candidates)} asked for votes or pre-votes for term {one.term}."
-            yield Statement(f"{text} The logs do not show the outcome.", "seen", one.lines, server)
+            text += " raftviz found no line that shows the outcome."
+            yield Statement(text, "seen", one.lines, server)
             return
         if one.candidates:
             why, lines = self.cause(one)
@@ -301,7 +314,7 @@ class LeaderSentences:
             text = f"No server won the election of term {one.term}.{self._votes(one)}"
             yield Statement(text, one.basis, one.lines, server)
         else:
-            text = f"The logs do not show whether a server won term {one.term}.{self._votes(one)}"
+            text = f"raftviz found no line that shows whether a server won term {one.term}.{self._votes(one)}"
             yield Statement(text, one.basis, [one.first, *one.vote_lines], server)
 
     def _victory(self, one: Election, victory: Leadership) -> Statement:
@@ -320,7 +333,8 @@ class LeaderSentences:
             text = f"{name} {'became' if one.is_victory else 'was'} the leader."
         else:
             text = f"{self._name(one.first.server)} regarded {name} as the leader."
-        return Statement(f"{text} The logs do not show its term.", "seen", [one.first], one.leader)
+        text += " raftviz found no line that shows its term."
+        return Statement(text, "seen", [one.first], one.leader)
 
     def _votes(self, one: Election) -> str:
         names = self._words.names
