@@ -149,7 +149,9 @@ class LogReport:
         times = f"{self.clock(story.start_us)} to {self.clock(story.end_us)}"
         if story.has_dates and story.log.files[0].time_kind == "date":
             times = f"{moment(story.start_us):%Y-%m-%d}, {times} UTC"
-        return f", and cover {span_text(story.end_us - story.start_us)} ({times})"
+        return (
+            f". Their recognized lines cover {span_text(story.end_us - story.start_us)} ({times})"
+        )
 
     def unchecked(self) -> str:
         """Return a sentence about the properties of Raft that the logs do not show."""
