@@ -48,6 +48,15 @@ def test_the_report_finds_most_of_the_truth(all_trials, is_clean, what, least):
         "1263.4",
         "1436.2",
         "1505.4",
+        "2022.3",
+        "3054.5",
+        "3272.4",
+        "3294.0",
+        "3276.5",
+        "3508.5",
+        "3578.5",
+        "3800.1",
+        "1335.4",
     ],
 )
 def test_no_statement_about_hard_logs_is_false(name):

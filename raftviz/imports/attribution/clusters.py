@@ -211,7 +211,7 @@ def by_fresh_starts(parts: Sequence[LogPart]) -> Generator[None, None, list[list
         won_us, winner = won.setdefault(term, (time_us, part.server))
         if won_us < part.start_us and part.has_start:
             cut = _fresh_start(ordered, winner, max(won.values())[0], time_us)
-            if cut is not None:
+            if cut is not None and not _keeps_term(ordered, cut, term):
                 cuts.append(cut)
                 won = {term: (time_us, part.server)}
     found = groupby(ordered, lambda part: bisect_right(cuts, part.start_us))
@@ -226,3 +226,25 @@ def _fresh_start(parts: Sequence[LogPart], winner: str, after_us: int, until_us:
         return None
     latest = {part.server: part.start_us for part in started if part.start_us <= until_us}
     return min(latest.values())
+
+
+def _keeps_term(parts: Sequence[LogPart], cut_us: int, won_again: int) -> bool:
+    """Return whether a server starts after the cut in the term that it had before. Its cluster then goes on."""
+    last_terms: dict[str, int] = {}
+    show_zero: set[str] = set()  # the servers whose lines show a start without data
+    for part in parts:
+        at = next((at for at, term in enumerate(part.terms) if term >= 0), None)
+        if at is None or not part.is_certain:
+            continue
+        term = part.terms[at]
+        if part.start_us < cut_us:
+            last_terms[part.server] = max(part.terms)
+            if term == 0:
+                show_zero.add(part.server)
+        elif (
+            last_terms.pop(part.server, None) == term
+            and part.signatures[at].role == "follower"
+            and term > (1 if part.server in show_zero else won_again)
+        ):
+            return True
+    return False

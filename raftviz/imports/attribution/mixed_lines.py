@@ -5,7 +5,7 @@ term, and the only timeout just before a server becomes a candidate. Any other l
 """
 
 from array import array
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Generator, Sequence
 
 from raftviz.imports.attribution.log_parts import STEP, LogPart, Signature
@@ -30,7 +30,7 @@ def has_impossible_roles(parts: Sequence[LogPart]) -> bool:
         return False
     for part in parts:
         role, role_us = "", 0
-        is_doubled = 2 * len(set(part.hashes)) <= len(part)
+        is_doubled = _is_doubled(part)
         for one, time_us in zip(part.signatures, part.times, strict=True):
             is_soon = part.is_timed and not is_doubled and time_us - role_us < _TWO_STARTS_US
             if role == one.role == "follower" and is_soon:
@@ -42,6 +42,13 @@ def has_impossible_roles(parts: Sequence[LogPart]) -> bool:
             if one.role:
                 role, role_us = one.role, time_us
     return False
+
+
+def _is_doubled(part: LogPart) -> bool:
+    """Return whether a part has its lines twice. Without times, many different lines look the same."""
+    if part.is_timed:
+        return 2 * len(set(part.hashes)) <= len(part)
+    return all(count % 2 == 0 for count in Counter(part.hashes).values())
 
 
 def divide(parts: Sequence[LogPart], names: ServerNames) -> Generator[None, None, list[LogPart]]:

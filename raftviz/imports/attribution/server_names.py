@@ -11,7 +11,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from operator import itemgetter
 
-from raftviz.imports.attribution.log_parts import LogPart
+from raftviz.imports.attribution.log_parts import LogPart, Stream
 from raftviz.imports.attribution.name_forms import form_of
 
 UNNAMED = "\0"
@@ -45,7 +45,8 @@ class ServerNames:
         self._groups: dict[str, set[str]] = {}
         self._holders: dict[str, list[tuple[int, str]]] = {}
         """For each address that several servers had, since when each of them had it."""
-        self._join_all([link for part in parts for link in self._links(part)])
+        alone = self._of_one_process(parts)
+        self._join_all([link for part in parts for link in self._links(part, alone)])
         self._join_numbers()
 
     def key(self, name: str, time_us: int = 0) -> str:
@@ -105,15 +106,38 @@ class ServerNames:
     def _sorts(self, key: str) -> set[str]:
         return set(map(self.sort, self.names(key)))
 
-    def _links(self, part: LogPart) -> Iterable[tuple[int, Sequence[str]]]:
+    def _own_names(self, part: LogPart) -> list[str]:
+        return [name for name in part.own_names if name not in self._nobody]
+
+    def _of_one_process(self, parts: Sequence[LogPart]) -> set[LogPart]:
+        """Return the parts whose own names all mean one server.
+
+        In a merged file, a part can have the name of a server that starts and the id of one that runs.
+        """
+        mixed: set[Stream] = set()
+        starting: dict[LogPart, set[str]] = {}
+        for part in parts:
+            own = self._own_names(part)
+            if len(set(map(self.sort, own))) < len(own):
+                mixed.add(part.stream)
+            starts = (one for one in part.first_us if one.event == "start")
+            starting[part] = {self.sort(name) for one in starts for _, name in one.own}
+        start_with_ids = {part.stream for part in parts if "id" in starting[part]}
+        return {
+            part
+            for part, sorts in starting.items()
+            if part.stream not in mixed
+            and ("id" in sorts or not sorts or part.stream not in start_with_ids)
+        }
+
+    def _links(self, part: LogPart, alone: set[LogPart]) -> Iterable[tuple[int, Sequence[str]]]:
         """Yield groups of names that mean one server, each with the time of a line that says so."""
         for one, time_us in part.first_us.items():
             for names in ([name for _, name in one.own], one.about, *one.mentioned):
                 yield time_us, names
             yield from ((time_us, (name,)) for name in one.members)
-        own = [name for name in part.own_names if name not in self._nobody]
-        if len(set(map(self.sort, own))) == len(own):
-            yield part.start_us, own
+        if part in alone:
+            yield part.start_us, self._own_names(part)
 
     def _join_all(self, links: Iterable[tuple[int, Sequence[str]]]) -> None:
         uses: dict[str, list[tuple[int, str]]] = defaultdict(list)

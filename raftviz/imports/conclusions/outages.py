@@ -127,7 +127,8 @@ class OutageFinder:
         is_direct = previous is not None and self._is_direct(previous, following, own)
         if not is_direct:
             yield from self._ended_views(previous, [view for view in views if view not in last])
-        is_hearsay = not (following.term or following.is_own or last)
+        # A leader of an unknown term can be an earlier one, which has not yet learned that it was replaced.
+        is_hearsay = not (following.term or following.is_victory or last)
         # If the first line of a leader is the one in which it gives up, views of that time follow it.
         is_unseen = not last or win.is_same(following.end)
         if is_hearsay or (previous is None and (is_unseen or _is_first(election, last))):
