@@ -57,6 +57,9 @@ def test_the_report_finds_most_of_the_truth(all_trials, is_clean, what, least):
         "3578.5",
         "3800.1",
         "1335.4",
+        "3038.4",
+        "3322.4",
+        "3548.2",
     ],
 )
 def test_no_statement_about_hard_logs_is_false(name):

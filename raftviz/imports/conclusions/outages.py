@@ -79,6 +79,8 @@ class OutageFinder:
         self._closings, self._prompt_closings = events.closings, events.prompt_closings
         self._notice_us = 2 * (events.timeout_us or _USUAL_TIMEOUT_US)
         """The longest time that servers need to notice that they have lost contact."""
+        self._replaced_us: dict[int, int] = {}
+        """When each server last learned that another leader had replaced it."""
         self._views: dict[int, list[LeaderlessView]] = {}
         for view in views:
             self._views.setdefault(view.server, []).append(view)
@@ -86,6 +88,8 @@ class OutageFinder:
     def outages(self, leaderships: Sequence[Leadership]) -> Iterator[Outage]:
         """Yield the outages in the order of time."""
         for previous, following in pairwise([None, *leaderships, None]):
+            if previous and previous.end and previous.why == "follower":
+                self._replaced_us[previous.end.server] = previous.end.time_us
             views = self._views_between(previous, following)
             if following is None:
                 yield from self._after(previous, views)
@@ -151,6 +155,8 @@ class OutageFinder:
             first = self._first_line(previous, sign, first, is_direct=is_direct)
             first = min(win, max(first, sign, key=_time), key=_time)
             longest = time_between(self._log, sign, win)
+            if longest and longest.max_us == 0:
+                longest = None  # an election takes time, so a clock is wrong
         duration = _limited(least, longest)
         is_assumed = bool(sign and longest and longest.max_us) and not self._is_checked(sign, win)
         yield Outage(
@@ -228,7 +234,13 @@ class OutageFinder:
         closing = self._closing(one, one.last.time_us, trouble)
         if closing and closing in self._prompt_closings:
             sign = closing._replace(time_us=closing.time_us - _DELAY_US)
-        return sign._replace(is_certain=False) if sign else None
+        if sign is None:
+            return None
+        # A leader that was stalled handles all the messages that have waited at once.
+        replaced_us = self._replaced_us.get(sign.server)
+        if replaced_us is not None and abs(sign.time_us - replaced_us) <= _DELAY_US:
+            return None
+        return sign._replace(is_certain=False)
 
     def _last_line(self, one: Leadership, trouble: Evidence) -> Evidence | None:
         """Return the last line of a leader before the other servers can have missed it."""
