@@ -52,7 +52,7 @@ def recording_of(story: Story, title: str, *, has_events: bool = True) -> Iterat
             f"these logs contain {counted(len(story.log), 'line')} about Raft, but a recording contains at "
             f"most {MAX_EVENTS:,}. Use only the part of the logs that matters, or read the report"
         )
-    for number, event in enumerate(_EventWriter(story).events(), 1):
+    for number, event in enumerate(_EventWriter(story).events()):
         if not times.is_known:
             event["time_us"] = number * _UNTIMED_US
         yield json.dumps(event, ensure_ascii=False)

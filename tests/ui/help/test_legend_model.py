@@ -33,7 +33,7 @@ PLAIN = {
     },
     TimelinePicture: {
         *("scale", "lanes", "head_x", "legs", "ticks", "arrows", "bands", "density"),
-        *("tracks", "flags", "end_note", "begin_x", "begins_later"),  # shown as text
+        *("tracks", "flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
     },
 }
 
