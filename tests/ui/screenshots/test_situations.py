@@ -92,10 +92,9 @@ def test_the_tolerance_distinguishes_different_reference_images() -> None:
 
 
 def changed_share(image: QImage, reference: QImage) -> float:
-    """The share of blocks that differ. The higher lines of another font can move everything down by a pixel."""
-    moved = (image.copy(0, down, image.width(), image.height()) for down in (0, 1))
-    differences = (np.abs(blocks_of(one) - blocks_of(reference)).max(axis=2) for one in moved)
-    return min(float((one > _DIFFERS).mean()) for one in differences)
+    """The share of blocks that differ."""
+    differences = np.abs(blocks_of(image) - blocks_of(reference)).max(axis=2)
+    return float((differences > _DIFFERS).mean())
 
 
 def blocks_of(image: QImage) -> np.ndarray:
