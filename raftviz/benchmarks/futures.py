@@ -1,6 +1,5 @@
 """Measure how fast the possible futures of an election are simulated."""
 
-import os
 import statistics
 import time
 from collections.abc import Iterator
@@ -12,6 +11,7 @@ from raftviz.futures.question import FuturesQuestion
 from raftviz.scenario.parser import parse_scenario
 from raftviz.session.session import Session
 from raftviz.system.garbage_collection import relax_gc
+from raftviz.system.platforms.installation import usable_cpus
 
 RUNS = 1_000
 _REPEATS = 3
@@ -26,7 +26,7 @@ def measure(runs: int = RUNS, repeats: int = _REPEATS) -> Figures:
     session.go_to_end()
     question = FuturesQuestion(runs, fresh_timers=True, until_leader=True)
     begin = partial(Futures, session.moment, session.checker, question)
-    workers = (os.cpu_count() or 1) - 1
+    workers = usable_cpus() - 1
 
     def first_result() -> None:
         futures = begin(jobs=0)

@@ -1,7 +1,6 @@
 """Options that several commands have, and types of options that accept words as people type them."""
 
 import itertools
-import os
 import re
 from collections.abc import Iterator
 from pathlib import Path
@@ -13,6 +12,7 @@ from raftviz.cli.exit_codes import exit_on_any_error
 from raftviz.cli.file_arguments import with_files_expanded
 from raftviz.scenario import typed_text
 from raftviz.sim.units import in_ms
+from raftviz.system.platforms.installation import usable_cpus
 
 
 class IntRange(click.IntRange):
@@ -67,7 +67,7 @@ json_option = click.option("--json", "json_wanted", is_flag=True, help="Print th
 jobs_option = click.option(
     "--jobs",
     type=IntRange(1, 512),
-    default=os.cpu_count() or 1,
+    default=usable_cpus(),
     help="The number of processes that work at the same time.",
 )
 

@@ -4,7 +4,6 @@ The experiment repeats Figure 16 of the Raft paper (§9.3): many trials for each
 has its own seed, so the results do not depend on the computer or on the number of processes.
 """
 
-import os
 from collections.abc import Iterable, Iterator, Sequence
 
 from raftviz.experiments.failover_trial import (
@@ -16,6 +15,7 @@ from raftviz.experiments.failover_trial import (
 )
 from raftviz.raft.immutable import value
 from raftviz.search.worker_pools import ProcessPool, TaskDispatcher, WorkerPool, WorkerPoolError
+from raftviz.system.platforms.installation import usable_cpus
 
 TRIALS = 300
 """The default number of trials for each range of election timeouts."""
@@ -206,7 +206,7 @@ class Measurement:
         self, request: tuple[Sequence[TimeoutRange], int], pool: WorkerPool | None = None
     ) -> None:
         ranges, trials = request
-        self._pool = pool or ProcessPool(os.cpu_count() or 1)
+        self._pool = pool or ProcessPool(usable_cpus())
         self._work = measure(ranges, self._pool, trials=trials, wait_s=0)
         self._error = ""
 

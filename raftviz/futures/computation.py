@@ -5,7 +5,6 @@ and starts workers only if they save time. The workers count up from the first f
 counts down from the last one. An outcome depends only on its number, so it does not matter where they meet.
 """
 
-import os
 import time
 from collections.abc import Callable, Iterator
 
@@ -17,6 +16,7 @@ from raftviz.futures.start import FutureStart
 from raftviz.futures.summary import Summary, Tally
 from raftviz.search.worker_pools import ProcessPool, TaskDispatcher, WorkerPool, WorkerPoolError
 from raftviz.sim.history import Moment
+from raftviz.system.platforms.installation import usable_cpus
 
 SLICE_S = 0.004
 """The time for which ``poll`` simulates by default. This is a quarter of a frame."""
@@ -60,7 +60,7 @@ class Futures:
     ) -> None:
         self._start = FutureStart(moment, checker, question)
         self._tally = Tally(self._start)
-        jobs = (os.cpu_count() or 1) if jobs is None else jobs
+        jobs = usable_cpus() if jobs is None else jobs
         is_repeatable = moment.history.is_repeatable
         self._jobs = min(jobs, _PAST_EVENTS // max(1, moment.count)) if is_repeatable else 0
         self._pool: WorkerPool | None = None

@@ -1,6 +1,5 @@
 """Read several large logs at the same time, in other processes."""
 
-import os
 import signal
 from collections.abc import Generator, Mapping, Sequence
 from multiprocessing.connection import Connection, wait
@@ -11,6 +10,7 @@ from raftviz.imports.log_pattern import LogPattern
 from raftviz.imports.log_source import LogSource
 from raftviz.scenario.errors import ScriptError
 from raftviz.system.garbage_collection import relax_gc
+from raftviz.system.platforms.installation import usable_cpus
 from raftviz.system.process_context import process_context
 
 _LARGE = 50_000_000
@@ -50,7 +50,7 @@ def _read_in_processes(
     context = process_context()
     try:
         while len(files) < len(sources):
-            while begun < len(sources) and len(running) <= (os.cpu_count() or 1):
+            while begun < len(sources) and len(running) <= usable_cpus():
                 news, theirs = context.Pipe(duplex=False)
                 process = context.Process(
                     target=_report, args=(theirs, sources[begun], patterns[begun]), daemon=True

@@ -4,7 +4,6 @@ Only a few files are in memory at a time. Of each graded file, only the points, 
 code of exercises remain.
 """
 
-import os
 import threading
 from collections.abc import Generator, Sequence
 from contextlib import closing
@@ -29,6 +28,7 @@ from raftviz.lessons.source import LessonNotFoundError
 from raftviz.scenario.errors import ScriptError
 from raftviz.search.worker_pools import InlinePool, ProcessPool, TaskDispatcher, WorkerPoolError
 from raftviz.system.garbage_collection import collect_finished_runs
+from raftviz.system.platforms.installation import usable_cpus
 from raftviz.system.text_rules import words_in
 
 _WAIT_S = 0.01
@@ -54,7 +54,7 @@ def grade_files(
     of worker processes, by default one for each core. With 0, this process does the work, and a step can
     take seconds. Raises GradingError.
     """
-    jobs = (os.cpu_count() or 1) if jobs is None else jobs
+    jobs = usable_cpus() if jobs is None else jobs
     total, done, results = 0, 0, ClassResults(assignment)
     for total, _ in enumerate(find_files(paths), 1):
         if total % _COUNTED_AT_ONCE == 0:

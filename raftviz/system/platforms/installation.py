@@ -22,7 +22,9 @@ def is_root() -> bool:
 
 def usable_cpus() -> int:
     """Return the number of processor cores that this process may use."""
-    return len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1
+    if sys.platform == "linux":
+        return len(os.sched_getaffinity(0))
+    return os.cpu_count() or 1  # noqa: TID251
 
 
 def is_too_old_for_qt() -> bool:

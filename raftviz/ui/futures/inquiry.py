@@ -1,6 +1,5 @@
 """One question about the futures of one branch, or of two branches at the same time."""
 
-import os
 import time
 from collections.abc import Sequence
 
@@ -18,6 +17,7 @@ from raftviz.raft.messages import ClientRequest
 from raftviz.session.selection import Picked, PickedClient, PickedEntry, PickedMessage
 from raftviz.session.session import Session
 from raftviz.sim.history import Branch, Moment
+from raftviz.system.platforms.installation import usable_cpus
 
 OF_FILE = "recordings and logs have no futures, because only a simulated cluster can continue"
 OPEN_QUESTION = "futures would reveal the answer to the lesson's question. Answer it first"
@@ -97,7 +97,7 @@ class Inquiry:
         if obstacle := obstacle_in(origins[0].session):
             raise FuturesError(obstacle)
         self.origins, self.question, self.winner = tuple(origins), question, winner
-        jobs = max(1, ((os.cpu_count() or 1) - 1) // len(origins))  # The window keeps one core.
+        jobs = max(1, (usable_cpus() - 1) // len(origins))  # The window keeps one core.
         self._sides = [
             Futures(origin.moment, origin.session.checker, question, jobs=jobs)
             for origin in origins

@@ -289,7 +289,7 @@ def test_cancel_keeps_the_finished_runs(shared_window) -> None:
 
 def test_another_document_stops_the_workers(shared_window, qtbot, monkeypatch) -> None:
     monkeypatch.setattr("raftviz.futures.computation.Futures._are_workers_useful", lambda _: True)
-    monkeypatch.setattr("os.cpu_count", lambda: 1)
+    monkeypatch.setattr("raftviz.ui.futures.inquiry.usable_cpus", lambda: 1)
     before = set(multiprocessing.active_children())
     person, view = opened(shared_window, session_of(CRASH))
     view.form.runs.setItemData(0, 100_000)
