@@ -3,6 +3,9 @@
 If a branch has many new events, an index reads them in small steps, so that the window stays
 responsive. A branch shares its first events with its parent branch. For these events, the index of
 the parent branch is used.
+
+An index has all its tables as soon as it exists, and ``Indexes`` returns only indexes that have read
+the requested events. So no panel can show an index that is half built.
 """
 
 from abc import abstractmethod
@@ -23,25 +26,19 @@ class BranchIndex:
     """The base class for indexes of the events in a branch. An index reads each event once, in order.
 
     ``read`` is the number of events that were read so far. ``parent`` is the index of the parent
-    branch, or None.
+    branch, or None. It has read all events that both branches share, so the ``__init__`` of a subclass
+    can copy its rows.
     """
 
     def __init__(self, branch: Branch, parent: Self | None) -> None:
+        if parent is not None and not parent.knows(branch.fork):
+            parent.extend(branch.fork - parent.read)
         self.branch = branch
         self.parent = parent
         self.read = branch.fork
-        self._begun = False
 
     def extend(self, most: int = NEVER) -> bool:
         """Read up to ``most`` more events of the branch. Return whether the index now contains all events."""
-        if not self._begun:
-            parent = self.parent
-            if parent is not None and not parent.knows(self.branch.fork):
-                parent.extend(most)
-                if not parent.knows(self.branch.fork):
-                    return False
-            self._begun = True
-            self._begin()
         first, last = self.read, min(len(self.branch), self.read + most)
         for number, record in enumerate(self.branch.records(first, last), first):
             self._note(number, record)
@@ -50,18 +47,7 @@ class BranchIndex:
 
     def knows(self, count: int) -> bool:
         """Return whether the index has already read the first ``count`` events of the branch."""
-        return self._begun and self.read >= count
-
-    @property
-    def progress_text(self) -> str:
-        """A text that says how many events of the branch have been read."""
-        return f"Reading the events: {self.read:,} of {counted(len(self.branch), 'event')} …"
-
-    def _begin(self) -> None:
-        """Initialize the index before it reads its first event.
-
-        The index of the parent branch has already read all events that both branches share.
-        """
+        return self.read >= count
 
     @abstractmethod
     def _note(self, number: int, record: Record) -> None:
@@ -129,10 +115,40 @@ class Indexes(Generic[Index]):
         self._make = make
         self._known: dict[int, Index] = {}
 
-    def of(self, branch: Branch) -> Index:
-        """Return the index for a branch. Before you search in it, call ``extend`` to read new events."""
-        known = self._known.get(branch.number)
-        if known is None or known.branch is not branch:
-            parent = self.of(branch.parent) if branch.parent is not None else None
-            known = self._known[branch.number] = self._make(branch, parent)
-        return known
+    def of(self, branch: Branch, count: int = NEVER) -> Index:
+        """Return the index of a branch, after it has read the first ``count`` events. By default, it reads all."""
+        index = self.read_on(branch, NEVER, count)
+        assert index is not None
+        return index
+
+    def read_on(self, branch: Branch, most: int, count: int = NEVER) -> Index | None:
+        """Like ``of``, but read at most ``most`` events of each branch. If events remain, return None."""
+        index = self._existing(branch)
+        if index is None:
+            parent = None
+            if branch.parent is not None:
+                parent = self.read_on(branch.parent, most, branch.fork)
+                if parent is None:
+                    return None
+            index = self._known[branch.number] = self._make(branch, parent)
+        count = min(count, len(branch))
+        if not index.knows(count):
+            index.extend(min(most, count - index.read))
+        return index if index.knows(count) else None
+
+    def unread(self, branch: Branch, count: int = NEVER) -> int:
+        """Return the number of events that ``of`` would have to read."""
+        index, count = self._existing(branch), min(count, len(branch))
+        if index is not None:
+            return max(0, count - index.read)
+        shared = 0 if branch.parent is None else self.unread(branch.parent, branch.fork)
+        return shared + max(0, count - branch.fork)
+
+    def progress_text(self, branch: Branch) -> str:
+        """Return a text that says how many events of a branch have been read."""
+        read = max(0, len(branch) - self.unread(branch))
+        return f"Reading the events: {read:,} of {counted(len(branch), 'event')} …"
+
+    def _existing(self, branch: Branch) -> Index | None:
+        index = self._known.get(branch.number)
+        return index if index is not None and index.branch is branch else None

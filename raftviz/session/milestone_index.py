@@ -47,15 +47,12 @@ class _Index(BranchIndex):
         """The clients that wait for the response to an own command."""
         self._foreground: Milestone | None = None
         """The last milestone that was told and is not background traffic."""
+        if parent is not None:
+            self._take_over(parent)
 
-    def _begin(self) -> None:
-        if self.parent is None:
-            return
+    def _take_over(self, parent: "_Index") -> None:
         branch, fork = self.branch, self.branch.fork
-        self.all, self.told = (
-            _between(self.parent.all, 0, fork),
-            _between(self.parent.told, 0, fork),
-        )
+        self.all, self.told = _between(parent.all, 0, fork), _between(parent.told, 0, fork)
         self._waiting = {
             one for one in branch.parts(fork) if own_request(branch, fork, one) is not None
         }
@@ -107,27 +104,18 @@ class Milestones:
         self.checker = checker
         self._indexes: Indexes[_Index] = Indexes(partial(_Index, history))
 
-    def _index(self, branch: Branch, count: int) -> _Index:
-        index = self._indexes.of(branch)
-        if not index.knows(count):
-            if branch.parent is not None:
-                self._index(branch.parent, branch.fork)
-            index.extend(max(0, count - index.read))
-        return index
-
     def is_near(self, branch: Branch, count: int) -> bool:
         """Return whether a question about ``count`` events needs to read only a few more of them."""
-        lines = branch.with_ancestors(count)
-        return sum(max(0, end - self._indexes.of(one).read) for one, end in lines) <= READ_AT_ONCE
+        return self._indexes.unread(branch, count) <= READ_AT_ONCE
 
     def read_on(self, branch: Branch) -> None:
         """Read the next part of a long branch."""
-        self._indexes.of(branch).extend(READ_AT_ONCE)
+        self._indexes.read_on(branch, READ_AT_ONCE)
 
     def at(self, branch: Branch, number: int) -> Milestone | None:
         """Return ``milestone_at`` for an event. This is faster if the event has already been read."""
-        index = self._indexes.of(branch)
-        if not index.knows(number + 1):
+        index = self._indexes.read_on(branch, 0, number + 1)
+        if index is None:
             return milestone_at(self.history, branch, number)
         at = bisect_left(index.all, number, key=_number)
         return index.all[at] if at < len(index.all) and index.all[at].number == number else None
@@ -137,12 +125,12 @@ class Milestones:
 
         Of the violations, only the first one of each property is a milestone.
         """
-        found = _between(self._index(branch, last).all, first, last)
+        found = _between(self._indexes.of(branch, last).all, first, last)
         return self._with_violations(found, branch, first, last)
 
     def told_between(self, branch: Branch, first: int, last: int) -> list[Milestone]:
         """Return the milestones from the event ``first`` to ``last - 1`` that the sentence tells."""
-        found = _between(self._index(branch, last).told, first, last)
+        found = _between(self._indexes.of(branch, last).told, first, last)
         return self._with_violations(found, branch, first, last)
 
     def _with_violations(
@@ -163,7 +151,7 @@ class Milestones:
 
     def told(self, branch: Branch, count: int) -> Milestone | None:
         """Return the milestone that the sentence tells after ``count`` events, or None if there is none."""
-        told = self._index(branch, count).told
+        told = self._indexes.of(branch, count).told
         at = bisect_left(told, count, key=_number)
         return max(
             [*self._violations(branch, count), *told[max(0, at - 1) : at]],
@@ -211,7 +199,7 @@ class Milestones:
 
         If ``server`` is not 0, search only the events of this server.
         """
-        known = self._index(branch, count).all
+        known = self._indexes.of(branch, count).all
         numbers = (
             known[at].number for at in reversed(range(bisect_left(known, count, key=_number)))
         )

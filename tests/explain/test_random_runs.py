@@ -220,6 +220,4 @@ class TestIncrementalIndex:
         world = World.at(history, history.root, count=fork, new_branch="another")
         RandomUser(world, swarm=True).visit(5)
         causality = causality_indexes(history).of(world.branch)
-        while not causality.extend(50):
-            pass
         assert any(causality.effects(n) for n in range(fork))

@@ -42,7 +42,6 @@ def test_the_index_finds_the_same_events_as_a_search_through_all_records(
 ) -> None:
     branch = tree.branches[number]
     index = Indexes(make).of(branch)
-    assert index.extend()
     for part in (1, 2, 3):
         there = events_of_part(branch, part)
         for count in range(0, len(branch) + 1, 7):
@@ -54,7 +53,6 @@ def test_the_index_finds_the_same_events_as_a_search_through_all_records(
 
 def test_the_index_finds_no_events_for_an_unknown_server(tree: History) -> None:
     index = Indexes(make).of(tree.branches[2])
-    index.extend()
 
     assert index.last(77, 100) is index.following(77, 0) is None
     assert index.how_many(77, 100) == 0
@@ -62,13 +60,11 @@ def test_the_index_finds_no_events_for_an_unknown_server(tree: History) -> None:
 
 def test_an_index_that_is_built_in_small_steps_is_complete(tree: History) -> None:
     indexes = Indexes(make)
-    index = indexes.of(tree.branches[2])
     turns = 1
-    while not index.extend(25):
+    while (index := indexes.read_on(tree.branches[2], 25)) is None:
         turns += 1
         assert turns < 50
     whole = Indexes(make).of(tree.branches[2])
-    whole.extend()
 
     assert turns > 4
     assert [index.how_many(p, 500) for p in range(6)] == [whole.how_many(p, 500) for p in range(6)]
@@ -83,7 +79,7 @@ def test_the_indexes_of_all_branches_read_each_record_only_once(tree: History) -
 
     indexes: Indexes[EventIndex] = Indexes(lambda b, p: EventIndex(keys, b, p))
     for branch in tree.branches * 2:
-        indexes.of(branch).extend()
+        indexes.of(branch)
 
     assert len(read) == sum(len(branch) - branch.fork for branch in tree.branches)
     assert indexes.of(tree.branches[1]) is indexes.of(tree.branches[1])
@@ -96,11 +92,24 @@ def test_the_index_of_a_parent_branch_is_built_before_that_of_its_child(
     begun: list[int] = []
 
     class Index(EventIndex):
-        def _begin(self) -> None:
+        def __init__(self, keys, branch, parent) -> None:
+            super().__init__(keys, branch, parent)
             begun.append(self.branch.number)
 
     parent = tree.branches[0 if fork == 0 else 1]
     inner = tree.open_branch(parent, fork, parent.time_at(fork))
-    Indexes(lambda b, p: Index(parts, b, p)).of(inner).extend()
+    Indexes(lambda b, p: Index(parts, b, p)).of(inner)
 
     assert begun == [*([0, 1] if fork else [0]), inner.number]
+
+
+def test_the_progress_counts_the_events_of_the_parent_branches(tree: History) -> None:
+    indexes, branch = Indexes(make), tree.branches[2]
+
+    indexes.read_on(branch, 25)
+
+    assert indexes.unread(branch) == len(branch) - 25
+
+
+def test_an_index_reads_no_more_events_than_requested(tree: History) -> None:
+    assert Indexes(make).of(tree.root, 30).read == 30

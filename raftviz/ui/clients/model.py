@@ -89,13 +89,11 @@ class Operations(BranchIndex):
         self._answers = array("q")
         self.changes = 0
         """A number that increases whenever an operation changes."""
+        if parent is not None:
+            self._take_over(parent, branch.fork)
 
-    def _begin(self) -> None:
+    def _take_over(self, parent: "Operations", fork: int) -> None:
         """Copy the operations of the parent branch that began before this branch."""
-        parent, fork = self.parent, self.branch.fork
-        if parent is None:
-            return
-        assert isinstance(parent, Operations)
         for operation in parent.all[: bisect_left(parent.all, fork, key=lambda o: o.call)]:
             self._add(operation.before(fork))
         self._open = {o.client: o for o in self.all if o.answer is None}

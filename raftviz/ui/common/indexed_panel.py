@@ -71,11 +71,11 @@ class IndexedView(View, Generic[Index]):
         If all events have been read, show the collected data instead.
         """
         moment = self._without_hidden_events(moment)
-        index = self._indexes.of(moment.branch)
-        if index.extend(self.SLICE):
+        index = self._indexes.read_on(moment.branch, self.SLICE)
+        if index is not None:
             self._show_moment(moment, index)
             return
-        self._show_progress(index.progress_text)
+        self._show_progress(self._indexes.progress_text(moment.branch))
         self._next_slice.start(0)
 
     def _without_hidden_events(self, moment: Moment) -> Moment:

@@ -54,7 +54,7 @@ class LiveController(QObject):
         self._cluster: BackgroundCluster | None = None
         self._reader: EventReader | None = None
         self._session: LiveSession | None = None
-        self._indexes: Indexes[TimelineIndex] | None = None
+        self._prepared: tuple[History, Indexes[TimelineIndex]] | None = None
         self._timer = QTimer(self, interval=FRAME_MS)
         self._timer.timeout.connect(self._read_events)
         self._slow_timer = QTimer(self, interval=_SLOW_MS)
@@ -147,10 +147,10 @@ class LiveController(QObject):
         """
         from raftviz.ui.timeline.index import timeline_indexes
 
-        indexes = self._indexes
-        if indexes is None or indexes.of(history.root).history is not history:
-            indexes = self._indexes = timeline_indexes(history)
-        indexes.of(history.root).extend()
+        if self._prepared is None or self._prepared[0] is not history:
+            self._prepared = history, timeline_indexes(history)
+        indexes = self._prepared[1]
+        indexes.of(history.root)
         return indexes
 
     @property

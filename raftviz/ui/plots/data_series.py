@@ -76,13 +76,12 @@ class Measures(BranchIndex):
         self._flights: set[int] = set()
         self._committed = 0
         self._waiting: dict[tuple[int, int], int] = {}
-
-    def _begin(self) -> None:
-        parent, fork = self.parent, self.branch.fork
         if parent is None:
             self._begin_fresh()
-            return
-        assert isinstance(parent, Measures)
+        else:
+            self._take_over(parent, branch.fork)
+
+    def _take_over(self, parent: "Measures", fork: int) -> None:
         self.all, self.flying, self.appends, self.commits = (
             _until(columns, fork)
             for columns in (parent.all, parent.flying, parent.appends, parent.commits)

@@ -112,7 +112,6 @@ class PlotsView(IndexedPage[Measures]):
         if moment is None:
             return
         measures = self._indexes.of(moment.branch)
-        measures.extend()
         until = max(moment.time_us, moment.branch.time_at(len(moment.branch)))
         write_atomically(path, csv(measures, until).encode())
 

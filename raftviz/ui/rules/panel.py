@@ -160,20 +160,19 @@ class RulesView(IndexedView[EventIndex]):
 
     def _show_progress(self, text: str) -> None:
         assert self._moment is not None
-        self._show_standings(self._moment, text)
+        self._show_standings(self._moment, {}, text)
 
-    def _show_moment(self, moment: Moment, _: EventIndex) -> None:
-        self._show_standings(moment, "")
+    def _show_moment(self, moment: Moment, index: EventIndex) -> None:
+        self._show_standings(moment, standings(index, moment), "")
 
-    def _show_standings(self, moment: Moment, text: str) -> None:
+    def _show_standings(self, moment: Moment, seen: dict[str, Standing], text: str) -> None:
         self._note.setText(text)
         self._note.setVisible(bool(text))
         self._show_steps()
         self._show_broken(moment)
-        seen = standings(self._indexes.of(moment.branch), moment)
         self.list.rules.set_standings(seen)
         here = (moment.branch, moment.count)
-        if here != self._shown:
+        if seen and here != self._shown:
             self._shown = here
             if not self._playing:
                 self._bring_into_view(seen)
@@ -237,7 +236,6 @@ class RulesView(IndexedView[EventIndex]):
             self.said.emit(NO_RULE)
             return
         index = self._indexes.of(moment.branch)
-        index.extend()
         is_back = where == "last"
         number = (
             index.last(rule.id, moment.count - 1)

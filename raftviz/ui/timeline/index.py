@@ -95,6 +95,10 @@ class TimelineIndex(BranchIndex):
         self._flying: dict[int, int] = {}
         self._cover: Floats = np.zeros((len(history.start.hosts) + 1, 1))
         self._covered = 0
+        if parent is None:
+            self._begin_fresh()
+        else:
+            self._take_over(parent, branch.fork)
 
     @property
     def servers(self) -> int:
@@ -120,14 +124,11 @@ class TimelineIndex(BranchIndex):
     def extend(self, most: int = NEVER) -> bool:
         """Read up to ``most`` more events of the branch. Return whether the index contains all events."""
         is_read = super().extend(most)
-        if self._begun and not is_read:
+        if not is_read:
             self.cover()  # At the end, calculating all totals at once would take too long.
         return is_read
 
-    def _begin(self) -> None:
-        if self.parent is not None:
-            self._take_over(self.parent, self.branch.fork)
-            return
+    def _begin_fresh(self) -> None:
         self.legs = Columns(
             "id", "source", "target", "kind", "term", "since", "end", "arrives", "part", "event",
             "ended", "fate", "planned", "held", room=len(self.branch),

@@ -83,6 +83,8 @@ class TimelineView(TimeChart):
         self._chart, self._kept = Chart(), PixmapCache()
         self._history: History | None = None
         self._indexes: Indexes[TimelineIndex] | None = None
+        self._index: TimelineIndex | None = None
+        """The index of the shown branch, or None while events must still be read."""
         self._progress_text = ""
         """How many events have been read. If all events have been read, this text is empty."""
         self._next_slice = QTimer(self, singleShot=True)
@@ -114,7 +116,7 @@ class TimelineView(TimeChart):
         """Show the branch of ``moment``, with a vertical line at the time of ``moment``."""
         if moment.history is not self._history:
             self._history, self._indexes = moment.history, None
-            self._moment = None
+            self._moment = self._index = None
             self._reset_window()
         if not self._ready and not len(moment.branch):
             self._first = moment
@@ -126,11 +128,10 @@ class TimelineView(TimeChart):
         before, self._moment = self._moment, moment
         if self._indexes is None:
             self._indexes = timeline_indexes(moment.history)
-        index = self._indexes.of(moment.branch)
         if not self._next_slice.isActive():  # otherwise, ``_read_on`` reads the next events soon
-            is_read = index.extend(SLICE)
-            self._progress_text = "" if is_read else index.progress_text
-            if not is_read:
+            self._index, self._progress_text = self._indexes.read_on(moment.branch, SLICE), ""
+            if self._index is None:
+                self._progress_text = self._indexes.progress_text(moment.branch)
                 self._next_slice.start(0)
         same = before is not None and before.branch is moment.branch
         at_end = moment.count >= len(moment.branch)
@@ -146,8 +147,9 @@ class TimelineView(TimeChart):
         if (
             sheet is None
             or not same
+            or sheet.index is not self._index
             or sheet.scale is not self.scale
-            or not sheet.still_shows(head, len(index), self._context)
+            or not sheet.still_shows(head, len(sheet.index), self._context)
         ):
             self._forget()
         self.viewport().update()
@@ -233,7 +235,7 @@ class TimelineView(TimeChart):
         """Reuse the data of another timeline, so that each branch is read only once."""
         if known[0] is not None and known[1] is not self._indexes:
             self._history, self._indexes = known
-            self._moment = None
+            self._moment = self._index = None
 
     def _grain(self) -> int:
         """Return the smallest distance by which the timeline can scroll without becoming blurred.
@@ -259,12 +261,12 @@ class TimelineView(TimeChart):
         If nothing has been shown yet, or if events must still be read, return None.
         """
         ratio = self.devicePixelRatioF()
-        if self._moment is None or self._indexes is None or self._progress_text:
+        if self._moment is None or self._index is None:
             return None
         if self._sheet is None or self._sheet.ratio != ratio:
             from raftviz.ui.timeline.renderer import TimelineRenderer
 
-            index, height = self._indexes.of(self._moment.branch), self.viewport().height()
+            index, height = self._index, self.viewport().height()
             look = (self.scale, self._style, height, ratio, self._chart, self._kept)
             marks = (self._violations, self._context, self._marks)
             self._sheet = TimelineRenderer(index, self.head_us, *look, *marks)

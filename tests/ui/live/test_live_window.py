@@ -208,6 +208,27 @@ def test_a_shorter_history_changes_nothing_else_in_the_window(
     assert person.session.playback.playing
 
 
+def test_the_timeline_paints_while_a_second_shorter_history_is_prepared(
+    person: Person, cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(live_session, "KEPT_EVENTS", 50)
+    monkeypatch.setattr(live_session, "MAX_EVENTS", 100)
+    session, timeline, serials = person.session, person.window.timeline, iter(range(1, 100))
+
+    def request_until(condition) -> None:
+        while not condition():
+            cluster.request(2, "x=1", next(serials))
+            person.window.context.get(LiveController)._read_events()
+
+    request_until(lambda: session.branch.begins_us > 0)
+    person.window.command_actions["home"].trigger()  # This delays the next shorter history.
+    request_until(lambda: session.tail is not None)
+    timeline.fit_all()
+
+    assert timeline._shown().index.branch is session.branch
+    assert timeline._shown().index.legs
+
+
 def test_a_session_that_opens_before_the_servers_run_stays_open(
     simulation: Person, processes: FakeCluster
 ) -> None:

@@ -211,9 +211,8 @@ def test_a_long_history_is_read_in_slices(
     session.advance_to(ms(4_000))
     person.window.controller.refresh()
     person.press("F2")
-    index = rules(person)._indexes.of(session.branch)
-    assert index.read < len(session.branch)
-    qtbot.waitUntil(lambda: index.read == len(session.branch))
+    assert standing(person, "heartbeat").times == 0  # A part of the events gives a wrong number.
+    qtbot.waitUntil(lambda: not rules(person)._indexes.unread(session.branch))
     assert standing(person, "heartbeat").times > 10
 
 
