@@ -133,8 +133,12 @@ class LogFile:
 
     def is_cut(self, one: int, other: int) -> bool:
         """Return whether a mark for left-out lines, or prose in a log with times, is between two lines."""
-        marks = (self.omissions, self.prose if self.alive else ())
-        return any(bisect_left(lines, one) != bisect_left(lines, other) for lines in marks)
+        has_prose = bisect_left(self.prose, one) != bisect_left(self.prose, other)
+        return self.omits(one, other) or (has_prose and bool(self.alive))
+
+    def omits(self, one: int, other: int) -> bool:
+        """Return whether a mark for left-out lines is between two lines."""
+        return bisect_left(self.omissions, one) != bisect_left(self.omissions, other)
 
     def error(self, message: str, line: int = 0) -> ScriptError:
         """Return an error that names the file and the line."""

@@ -154,6 +154,11 @@ class LogPattern:
     cluster: LinePattern | None = None
     """Finds the cluster in each recognized line, if a program runs several groups of Raft."""
 
+    @property
+    def is_own(self) -> bool:
+        """Whether the user has written this pattern. The shipped patterns have no time limit."""
+        return self.limit_s is not None
+
     def knows(self, event: str) -> bool:
         """Return whether some lines of this kind of log state an event."""
         return any(one.constants.get("event") == event for _, group in self.lines for one in group)

@@ -4,7 +4,6 @@ The absence of a line proves nothing: a server without a log did not lose, and a
 modules in ``conclusions`` state their rules, and why these hold for every correct Raft.
 """
 
-from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 
 import attrs
@@ -143,9 +142,7 @@ class Story:
     def _follows_omission(self, sight: Sight) -> bool:
         """Return whether the file says that lines are left out since the previous line of a server."""
         file, last = self.log.files[sight.file], self.last_lines.get(sight.server)
-        if not (file.omissions and last and last.file == file.source.name):
-            return False
-        return bisect_left(file.omissions, last.line) != bisect_left(file.omissions, sight.line)
+        return bool(last and last.file == file.source.name and file.omits(last.line, sight.line))
 
     def evidence(self, sight: Sight) -> Evidence:
         """Return the line of a sight."""

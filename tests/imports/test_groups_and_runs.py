@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.imports.conclusions import continuity
+from raftviz.imports.conclusions import continuity, proofs
 from raftviz.imports.log_report import LogReport
 from raftviz.imports.sentences.leader_sentences import MIXED_GROUPS
 from tests.imports.test_excerpts import at
@@ -48,6 +48,38 @@ def test_terms_of_two_runs_are_no_violation(tmp_path):
 )
 def test_two_leaders_in_a_continuous_log_are_a_violation(tmp_path, lines):
     assert len(story_of(tmp_path, "etcd", *lines).violations) == 1
+
+
+def member(seconds, server, term=None):
+    lines = [at(seconds, f"restarting member {server} in cluster e5", "etcdserver")]
+    return lines + [at(seconds, f"{server} became follower at term {term}")] * (term is not None)
+
+
+NAMED = [*member(0, "a1"), *member(0, "c3"), *FIRST, at(1, "c3 became follower at term 4")]
+
+
+@pytest.mark.parametrize(
+    "rest",
+    [
+        [*member(3, "c3"), wins(5)],
+        [*member(3, "c3", 3), wins(5)],
+        [*member(2, "a1", 4), *member(3, "c3", 3), wins(5)],
+        [*member(900, "c3"), wins(905)],
+    ],
+)
+def test_two_leaders_of_a_named_cluster_are_a_violation_across_a_restart(tmp_path, rest):
+    story = story_of(tmp_path, "etcd", *NAMED, *rest)
+    assert [one.property.name for one in story.violations] == ["election_safety"]
+
+
+@pytest.mark.parametrize(
+    "starts",
+    [member(3, "c3", 0), [*member(2, "a1", 3), *member(3, "c3", 3)]],
+    ids=["wipe", "backup"],
+)
+def test_lost_data_explains_two_leaders_of_a_named_cluster(tmp_path, starts):
+    story = story_of(tmp_path, "etcd", *NAMED, *starts, wins(5))
+    assert (story.violations, story.suspicions[-1].doubt) == ([], proofs.LOST_DATA)
 
 
 @pytest.mark.parametrize(

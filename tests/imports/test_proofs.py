@@ -34,6 +34,8 @@ def read(folder: Path, lines: str, rules: str = "", pattern: str = PATTERN) -> L
 
 PROVED = {
     "S1 leader T2, S2 leader T2": "election_safety",
+    "S1 leader T2, S2 start, S2 leader T2": "election_safety",
+    "S1 leader T2, S1 start, S2 start, S2 leader T2": "election_safety",
     "S1 T2 VS2, S1 T2 VS3": "vote_once",
     "S1 T2 VS2, S1 T2 V-1": "vote_once",
     "S1 T2 VS2, S2 T2 GS1, S1 start, S1 T2 VS3": "vote_once",
@@ -71,6 +73,23 @@ def test_a_suspicion_is_no_violation(tmp_path, lines, doubt):
     opening = read(tmp_path, lines)
     assert [one.doubt for one in opening.report.story.suspicions] == [doubt]
     assert opening.report.violations == opening.session.checker.violations == []
+
+
+def test_a_term_that_was_not_stored_does_not_excuse_two_leaders(tmp_path):
+    story = read(tmp_path, "S1 leader T2, S2 T2, S2 start, S2 T0, S2 leader T2").report.story
+    assert [one.property.name for one in story.violations] == ["election_safety"]
+
+
+@pytest.mark.parametrize(("between", "count"), [("the test restarts a server", 1), ("...", 0)])
+def test_only_a_mark_interrupts_a_log_with_an_own_pattern(tmp_path, between, count):
+    lines = f"1.5 S1 leader T2, {between}, 900.5 S2 leader T2"
+    assert len(read(tmp_path, lines, r"time = '^(?P<time>[\d.]+)'").report.violations) == count
+
+
+def test_a_restart_of_all_servers_is_no_new_cluster_if_one_keeps_its_term(tmp_path):
+    texts = "S1 leader T1", "S1 start", "S1 follower T1", "S2 start", "S2 leader T1"
+    lines = ", ".join(f"2026-05-06T07:08:0{at} {text}" for at, text in enumerate(texts))
+    assert len(read(tmp_path, lines, r"time = '^(?P<time>\S+)'").report.violations) == 1
 
 
 CLEAN = {

@@ -247,6 +247,7 @@ def _first_term(parts: Sequence[LogPart]) -> int:
 
 def _keeps_term(parts: Sequence[LogPart], cut_us: int, won_again: int) -> bool:
     """Return whether a server starts after the cut in the term that it had before. Its cluster then goes on."""
+    is_own = parts[0].log.pattern.is_own  # some known programs begin in a term above 0
     last_terms: dict[str, int] = {}
     show_zero: set[str] = set()  # the servers whose lines show a start without data
     for part in parts:
@@ -261,7 +262,7 @@ def _keeps_term(parts: Sequence[LogPart], cut_us: int, won_again: int) -> bool:
         elif (
             last_terms.pop(part.server, None) == term
             and part.signatures[at].role == "follower"
-            and term > (1 if part.server in show_zero else won_again)
+            and (term > (1 if part.server in show_zero else won_again) or (term and is_own))
         ):
             return True
     return False

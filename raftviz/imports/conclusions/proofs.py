@@ -6,6 +6,7 @@ weaken it to a suspicion:
 - Free text, and a line whose server or cluster is uncertain, prove nothing.
 - A value that decreases is a proof only within one run of one process, and only if the order of the lines is known.
 - Raft assumes that disks keep their data. If a server has lost a term, its guarantees for this term do not hold.
+  But a term that a program fails to store looks the same, so this does not excuse two leaders of one cluster.
 - A program can log a vote before it stores the vote. So a vote before a restart counts only if it has arrived.
 - Lines that can be from different runs of a cluster prove nothing.
 - Some programs have other documented rules, which their patterns state.
@@ -20,6 +21,7 @@ from raftviz.checks import properties
 from raftviz.checks.properties import Property
 from raftviz.imports.cluster_log import ClusterLog
 from raftviz.imports.conclusions.continuity import Continuity
+from raftviz.imports.conclusions.elections import FIRST_TERM
 from raftviz.imports.observations import Sight
 
 MOST_FINDINGS = 200
@@ -105,8 +107,10 @@ class ProofFinder:
         """For each term, the line with the highest commit index."""
         self._leader_logs: dict[int, Sight] = {}
         """For each term, the first line with the end of the leader's log."""
-        self._lost_term = 0.0
-        """The highest term that a server has lost."""
+        self._lost_terms: dict[int, int] = defaultdict(int)
+        """For each server, the highest term that it has lost."""
+        self._wiped_term = 0.0
+        """The highest term of a server that has then lost all its data."""
 
     def note(self, line: Sight) -> None:
         """Compare a line with the earlier ones."""
@@ -117,7 +121,7 @@ class ProofFinder:
             self._runs[server] = _Run(self._runs[server].number + 1)
             self._started |= {server} if event == "start" else set()
         elif event == "lost-data":
-            self._lost_term = float("inf")
+            self._wiped_term = float("inf")
         run = self._runs[server]
         is_proposed = self._pattern.candidate_may_pre_vote and (
             role == "candidate" or event == "pre-vote"
@@ -141,7 +145,9 @@ class ProofFinder:
             else:
                 doubt = UNSEEN_START if not term or self._can_be_start(line) else ""
             if doubt:
-                self._lost_term = max(self._lost_term, old)
+                self._lost_terms[server] = max(self._lost_terms[server], old)
+                if term < FIRST_TERM and not self._pattern.is_own:
+                    self._wiped_term = max(self._wiped_term, old)
                 run.commit = run.own_entries = None
             text = f"The term of {self._name(server)} decreased from {old} to {term}."
             self._add(Finding(properties.MONOTONIC_TERM, text, last, line, doubt), old)
@@ -283,11 +289,24 @@ class ProofFinder:
             return FREE_TEXT
         if not (one.first.is_certain and one.second.is_certain):
             return UNCERTAIN
-        if 0 < one.term <= self._lost_term:
+        if 0 < one.term <= self._lost_term(one):
             return LOST_DATA
+        if one.property is properties.ELECTION_SAFETY:
+            return one.doubt or self._continuity.leaders_doubt(one.first, one.second, one.term)
         needs_order = not one.term or one.second.facts.get("voted_for") == 0
         doubt = one.doubt or self._continuity.doubt(one.first, one.second)
         return doubt or ("" if not needs_order or self._is_ordered(one) else UNKNOWN_ORDER)
+
+    def _lost_term(self, one: Finding) -> float:
+        """Return the highest term in which a loss of data explains a finding."""
+        lost = [*self._lost_terms.values()]
+        if one.property is properties.ELECTION_SAFETY:
+            if self._pattern.is_own:
+                lost = []
+            elif self._continuity.is_named(one.first, one.second):
+                # If both leaders have older data, the whole cluster can be restored from a backup.
+                lost = [min(self._lost_terms[line.server] for line in (one.first, one.second))]
+        return max([self._wiped_term, *lost])
 
     def _is_ordered(self, one: Finding) -> bool:
         """Return whether the first line was certainly written first. A file can have the newest line first."""
