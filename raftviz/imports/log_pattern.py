@@ -145,6 +145,8 @@ class LogPattern:
     """Whether 0 is always the name of a server. Otherwise, it can mean no server."""
     groups_share_ids: bool = False
     """Whether a process can run several groups of Raft with one id, without naming the group in its lines."""
+    logs_each_leader: bool = False
+    """Whether a server logs each leader that it finds, so that it has none until such a line."""
     hiding_level: str = ""
     """The most detailed level of the log that hides elections, such as “warn”."""
     scope: str = ""
@@ -261,6 +263,7 @@ _RULES = (
     "replays_members",
     "counts_from_zero",
     "groups_share_ids",
+    "logs_each_leader",
 )
 
 

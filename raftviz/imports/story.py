@@ -105,7 +105,9 @@ class Story:
         self.outages = list(finder.outages(self.leaderships))
         found = events.finish()
         self.events = sorted([*found, *self._pauses(found)], key=lambda one: one.first.time_us)
-        self.state = end_state(self.leaderships, self.elections, self.outages, self.views, found)
+        self.state = end_state(
+            log, self.leaderships, self.elections, self.outages, self.views, found
+        )
 
     def _sights(self) -> Iterator[Sight]:
         """Yield the lines that tell the story. The banner of a start has no time, so a later line replaces it."""

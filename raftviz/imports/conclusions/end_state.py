@@ -1,17 +1,21 @@
 """Find the state at the end of the logs: the leader, and the servers that know none.
 
 No line can show that a leader still runs after this line. So a leader is only the last one that the logs show.
-It counts as replaced if it lost its role, if a later term has begun, or if an outage lasts.
+It counts as replaced if it lost its role, if a later term has begun, or if an outage lasts. It is doubtful if a
+server has lost contact after its last sign.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 import attrs
 
+from raftviz.imports.cluster_log import ClusterLog
 from raftviz.imports.conclusions.elections import Election
 from raftviz.imports.conclusions.outages import Outage
 from raftviz.imports.conclusions.periods import LeaderlessView, Leadership
 from raftviz.imports.conclusions.server_events import ServerEvent
+
+Doubt = Election | Outage | LeaderlessView | ServerEvent
 
 
 @attrs.frozen
@@ -24,7 +28,7 @@ class EndState:
     """The outage that lasts."""
     views: Sequence[LeaderlessView]
     """The views of the servers that know no leader at their last line."""
-    doubt: Election | Outage | ServerEvent | None
+    doubt: Doubt | None
     """What makes it doubtful that the last leader still leads."""
 
     @property
@@ -40,6 +44,7 @@ class EndState:
 
 
 def end_state(
+    log: ClusterLog,
     leaderships: Sequence[Leadership],
     elections: Sequence[Election],
     outages: Sequence[Outage],
@@ -57,15 +62,28 @@ def end_state(
     ]
     if last is None:
         return EndState(None, lasting, without, None)
-    doubts: list[Election | Outage | ServerEvent] = [
+    doubts: list[Doubt] = [
         *(one for one in elections[-1:] if _is_later(one, last)),
         *(one for one in outages[-1:] if one.previous is last and one.next is None),
         *(one for one in events if _is_against(one, last)),
+        *_last_losses(log, views, last),
     ]
     if not last.term and any(_is_rival(one, last) for one in leaderships):
         # Without a term, only the clocks say which of the two has replaced the other.
         last = attrs.evolve(last, first=last.first._replace(is_certain=False))
     return EndState(last, lasting, without, doubts[0] if doubts else None)
+
+
+def _last_losses(
+    log: ClusterLog, views: Sequence[LeaderlessView], last: Leadership
+) -> Iterator[LeaderlessView]:
+    """Yield the views after which no line shows that the last leader still runs."""
+    found_us = (one.end.time_us for one in views if one.end and one.next_leader == last.leader)
+    sign_us = max(last.last.time_us, max(found_us, default=0))
+    for one in views:
+        is_newer = one.first.time_us > sign_us and not 0 < one.asked_term <= last.term
+        if is_newer and log.next_line_after(last.leader, one.first.time_us) is None:
+            yield one
 
 
 def _is_rival(one: Leadership, last: Leadership) -> bool:

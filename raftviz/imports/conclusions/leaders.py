@@ -4,11 +4,13 @@ The rules, and why they hold:
 
 - A server that follows a leader in a term proves that this leader won the term. It does not prove that the
   leader still runs, because followers learn this only by a timeout.
-- Only the log of the leader shows when it lost its role. A leader that starts again is a follower.
+- Only the log of the leader shows when it lost its role. A leader that starts again is a follower, and so is a
+  leader that knows no leader.
 - A server that times out or asks for votes knows no leader. This is its own view: it can be cut off while
   the others have a leader.
 - Some programs do not log that a follower has found a leader. There, a view ends when the server becomes a
   follower. But a former leader cannot follow another leader of its own term.
+- A server loses a leader only once. If it loses one again, it has had a leader in between.
 - A server without a leader writes about this again and again. After a long gap, or where lines are left out,
   it can have had a leader.
 """
@@ -64,6 +66,8 @@ class LeaderFinder:
         """For each server, its leadership that a line has shown last."""
         self._followed: dict[int, int] = {}
         """For each server, the leader that it has named since its last view and its last start."""
+        self._named: dict[int, int] = {}
+        """For each server, the last leader that it has named."""
         self._is_member: dict[int, bool] = {}
         """Whether each server is still a voting member according to its own log."""
         self._closings: dict[int, Evidence] = {}
@@ -74,8 +78,11 @@ class LeaderFinder:
         self._yields: dict[int, Evidence] = {}
         """For each server, the last line in which it gave up a candidacy without a higher term."""
         self._views: dict[int, list[LeaderlessView]] = defaultdict(list)
-        self._announces = False
-        """Whether followers log each new leader with its term."""
+        self._logs_each_leader = log.files[0].pattern.logs_each_leader
+        self._announces = self._logs_each_leader
+        """Whether followers log each new leader. Their lines show this if they contain its term."""
+        self._changes: set[Evidence] = set()
+        """The lines without a term in which a server changes from one leader to another one, or finds one again."""
 
     def note(self, line: Evidence, facts: Mapping[str, Any], term: int) -> None:
         """Note what a line says. ``term`` is the term of its server, or 0 if this is unknown."""
@@ -98,7 +105,7 @@ class LeaderFinder:
         elif leader or role == "follower" or event in ("start", "stop"):
             self._end_view(line, leader, is_proof=event not in ("start", "stop"))
         if leader or event == "start":
-            self._followed[server] = leader
+            self._followed[server] = self._named[server] = leader
         self._note_requests(line, facts)
         self._note_removal(line, facts)
         self._note_closing(line, facts.get("gone", 0))
@@ -159,8 +166,11 @@ class LeaderFinder:
             if "refused" in facts or "pre_refused" in facts:
                 # The server can still believe in a leader that was replaced long ago.
                 is_announced = not (self._known or self._termless)
+            elif is_announced and self._is_change(line, facts, leader):
+                self._changes.add(line)
             last = self._termless[-1] if self._termless else None
-            if is_announced and not (last and last.leader == leader and not last.is_own):
+            is_known = last and last.leader == leader and not last.is_own
+            if is_announced and (line in self._changes or not is_known):
                 self._termless.append(Leadership(leader, 0, line, line))
             return
         self._announces |= is_announced
@@ -173,6 +183,16 @@ class LeaderFinder:
         if not one.is_own:
             one.last = line
 
+    def _is_change(self, line: Evidence, facts: Mapping[str, Any], leader: int) -> bool:
+        """Return whether a server gives up the last leader that the logs show, or finds it again after a view."""
+        last = self._termless[-1] if self._termless else None
+        if last is None or not (self._logs_each_leader or "elected" in facts):
+            return False
+        if last.leader != leader:
+            return line.server == last.first.server or last.leader == self._named.get(line.server)
+        is_without = self._views.get(line.server) and not self._views[line.server][-1].next_leader
+        return bool(is_without) and line.server == last.first.server and not last.is_own
+
     def _note_end(self, one: Leadership, line: Evidence, facts: Mapping[str, Any]) -> None:
         event, term = facts.get("event"), facts.get("term", 0)
         if event == "hand-over":
@@ -180,7 +200,9 @@ class LeaderFinder:
             return
         if event in ("no-majority", "stop", "start"):
             why: Ending = event
-        elif (facts.get("role") and not 0 < term < one.term) or event in _WITHOUT_ROLE:
+        elif event in _WITHOUT_ROLE or (
+            (facts.get("role") or _denies_role(one, line, event)) and not 0 < term < one.term
+        ):
             why = "follower"
         else:
             return
@@ -218,7 +240,9 @@ class LeaderFinder:
         if views and line.is_same(views[-1].end) and not views[-1].next_leader:
             # The line that made the server a follower also says that it has no leader.
             views[-1].end, views[-1].is_end_seen = None, False
-        elif views and not views[-1].end and self._roles.get(line.server) not in _CANDIDATES:
+        elif views and not views[-1].end and _is_second_loss(views[-1], line, facts):
+            views[-1].end = views[-1].last
+        elif views and not views[-1].end and self._can_follow_silently(line.server):
             _continue(views[-1], line, facts)
         self._announces |= facts.get("event") == "lost-leader" and "term" in facts
         if not views or views[-1].end:
@@ -236,6 +260,9 @@ class LeaderFinder:
         if role in _CANDIDATES and facts.get("term"):
             view.asked_term = view.asked_term or facts["term"] + (role == "pre-candidate")
 
+    def _can_follow_silently(self, server: int) -> bool:
+        return not (self._logs_each_leader or self._roles.get(server) in _CANDIDATES)
+
     def _note_requests(self, line: Evidence, facts: Mapping[str, Any]) -> None:
         views = self._views.get(line.server)
         if not views or views[-1].end:
@@ -251,7 +278,7 @@ class LeaderFinder:
         view = views[-1]
         if view.end is None:
             view.end, view.next_leader = line, leader
-            if is_proof and self._roles.get(line.server) in _CANDIDATES:
+            if is_proof and not self._can_follow_silently(line.server):
                 view.last, view.is_end_seen = line, True
         elif leader and not view.next_leader and self._announces:
             view.end, view.next_leader = line, leader
@@ -268,9 +295,10 @@ class LeaderFinder:
         for one in self._termless:
             at = bisect_right(found, one.first.time_us, key=lambda other: other.first.time_us)
             # A follower can still believe in an earlier leader.
-            if one.is_own or all(
-                one.leader != other.leader for other in found[max(0, at - 2) : at + 1]
-            ):
+            near = found[max(0, at - 2) : at + 1]
+            if one.first in self._changes:
+                near = [other for other in found[max(0, at - 1) : at + 1] if other.is_own]
+            if one.is_own or all(one.leader != other.leader for other in near):
                 found.insert(at, one)
         views = [view for views in self._views.values() for view in self._joined(views)]
         return found, sorted(views, key=lambda view: view.first.time_us)
@@ -281,7 +309,8 @@ class LeaderFinder:
         for view in views[1:]:
             old = found[-1]
             is_same_term = not old.asked_term and 0 < old.led_term == view.asked_term - 1
-            is_silent = self._announces and view.last_leader in (0, view.server, old.last_leader)
+            is_first_loss = view.last_leader == view.server and not old.last_leader
+            is_silent = self._announces and (is_first_loss or not view.last_leader)
             if (
                 old.next_leader
                 or old.is_cut
@@ -310,7 +339,8 @@ class LeaderFinder:
             return found
         if self._announces and not last.next_leader:
             last.end, last.is_end_seen = None, False
-            if last.first == last.last and self._log.next_line_after(
+            is_single = last.first == last.last and not self._logs_each_leader
+            if is_single and self._log.next_line_after(
                 last.server, last.last.time_us + _TIMEOUTS_US
             ):
                 last.last = last.last._replace(is_certain=False)  # the level hides its elections
@@ -336,6 +366,18 @@ class LeaderFinder:
             return True  # without different times, the newest line can be the first one
         # The level hides the end of the view, and later lines without a name can be those of this server.
         return not self._roles.get(server) and log.shares_file(server)
+
+
+def _denies_role(one: Leadership, line: Evidence, event: str | None) -> bool:
+    """Return whether a leader writes that it knows no leader. Just after its victory, such a line can be late."""
+    is_late = line.is_timed and line.time_us - one.first.time_us <= CLOSING_US
+    return event in ("no-leader", "timeout") and one.is_own and not is_late
+
+
+def _is_second_loss(view: LeaderlessView, line: Evidence, facts: Mapping[str, Any]) -> bool:
+    """Return whether a server loses a leader again, so that it has had one since its view began."""
+    is_later = line.time_us - view.last.time_us >= _MOMENT_US
+    return bool(view.last_leader and facts.get("last_leader") and is_later)
 
 
 def _continue(view: LeaderlessView, line: Evidence, facts: Mapping[str, Any]) -> None:

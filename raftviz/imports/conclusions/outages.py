@@ -10,7 +10,8 @@ An *outage* lies between two leaders, or after the last one. Its limits mean thi
 - Otherwise, the lower limit is *the view of one server*: the time in which this server knew no leader. A
   leader that is cut off or paused can still believe that it leads, and a server without a log can lead.
 
-A follower that loses contact while the leader keeps its role causes no outage.
+A follower that loses contact while the leader keeps its role causes no outage. At the end of the logs, the newest
+lines decide whether this is so.
 """
 
 from bisect import bisect_left, bisect_right
@@ -31,7 +32,11 @@ from raftviz.imports.conclusions.evidence import (
 )
 from raftviz.imports.conclusions.last_signs import SignFinder
 from raftviz.imports.conclusions.periods import LeaderlessView, Leadership
-from raftviz.imports.conclusions.server_events import EventFinder
+from raftviz.imports.conclusions.server_events import EPISODE_US, EventFinder
+from raftviz.sim.units import US_PER_S
+
+_QUIET_US = 10 * US_PER_S
+"""A leader that cannot reach a follower writes a line at least this often."""
 
 
 @attrs.frozen
@@ -128,9 +133,7 @@ class OutageFinder:
         win, election = following.first, self._elections.get(following.term)
         own = [view for view in views if view.server == following.leader][-1:]
         trouble = own[0].first if own else election.first if election else win
-        last = [
-            view for view in views if (view.end or win).time_us >= min(trouble.time_us, win.time_us)
-        ]
+        last = [view for view in views if _reaches(view, min(trouble, win, key=time_of))]
         is_direct = previous is not None and self._is_direct(previous, following, own)
         if not is_direct:
             yield from self._ended_views(previous, [view for view in views if view not in last])
@@ -274,11 +277,7 @@ class OutageFinder:
         if not lasting:
             return
         view = max(lasting, key=self._length_us)
-        if (
-            previous
-            and self._outlasts(previous, view)
-            and 2 * len(lasting) <= len(self._log.servers)
-        ):
+        if previous and self._is_newer(previous, lasting):
             return
         latest = max((one.first for one in lasting), key=time_of)
         earliest = min((one.last for one in lasting), key=time_of)
@@ -294,6 +293,17 @@ class OutageFinder:
             yield Outage(first, None, Interval(shared.min_us), None, previous, last=earliest)
         else:
             yield self._of_view(view, previous)
+
+    def _is_newer(self, one: Leadership, views: Sequence[LeaderlessView]) -> bool:
+        """Return whether the signs of a leader are newer than the views that last until the end of their logs."""
+        newest_us = max(view.last.time_us for view in views)
+        if not one.end and one.last.is_timed and one.last.time_us > newest_us + _QUIET_US:
+            return True
+        return (
+            self._outlasts(one, max(views, key=self._length_us))
+            and self._log.next_line_after(one.leader, newest_us - _QUIET_US) is not None
+            and 2 * len(views) <= len(self._log.servers)
+        )
 
     def _outlasts(self, one: Leadership, view: LeaderlessView) -> bool:
         """Return whether the log of a leader shows it in its role after a server has lost contact."""
@@ -344,6 +354,13 @@ def _is_one(previous: Leadership, following: Leadership) -> bool:
         return previous.term == following.term
     # Lines of one moment can be in any order.
     return previous.leader == following.leader and previous.first.time_us == following.first.time_us
+
+
+def _reaches(view: LeaderlessView, line: Evidence) -> bool:
+    """Return whether a view lasts until a line. If its log ends long before, it is about an earlier failure."""
+    if view.end:
+        return view.end.time_us >= line.time_us
+    return view.last.time_us + EPISODE_US >= line.time_us
 
 
 def _follows(view: LeaderlessView, one: Leadership) -> bool:

@@ -1,0 +1,81 @@
+"""The newest lines decide the state at the end, and a leader between two failures keeps them apart."""
+
+import pytest
+
+from raftviz.imports.log_report import LogReport
+from tests.imports.test_conclusions import etcd, pre_vote
+from tests.imports.test_excerpts import at
+from tests.imports.test_short_logs import story_of
+
+LEADS = "Self is new JetStream cluster metadata leader"
+
+NONE = "JetStream cluster no metadata leader"
+
+FOLLOWS = "JetStream cluster new metadata leader: {}/c".format
+
+
+def nats(folder, *texts):
+    """Return the story of lines that are 10 s apart."""
+    lines = (f"[1] 2026/01/06 10:00:{step}0.000000 [INF] {one}" for step, one in enumerate(texts))
+    return story_of(folder, "nats", *lines)
+
+
+@pytest.mark.parametrize("first", [LEADS, FOLLOWS("n2")])
+@pytest.mark.parametrize("rest", [[NONE, NONE], ["other work", "other work"]])
+def test_a_server_of_nats_has_no_leader_until_it_names_one(tmp_path, first, rest):
+    state = LogReport(nats(tmp_path, first, NONE, *rest)).as_json()["state"]
+    assert (state["leader"], state["since"]) == (None, "2026-01-06T10:00:10.000")
+    assert state["basis"] == "concluded"
+
+
+def test_a_leader_of_consul_that_knows_no_leader_has_lost_its_role(tmp_path):
+    lines = (
+        '2026-01-06T10:00:00.000Z [INFO]  raft: entering leader state: leader="Node at a:1 [Leader]"',
+        "2026-01-06T10:00:20.000Z [ERROR] agent: No cluster leader",
+        '2026-01-06T10:00:22.000Z [INFO]  raft: aborting pipeline replication: peer="{Voter b b:1}"',
+    )
+    assert story_of(tmp_path, "hashicorp-raft", *lines).state.leader is None
+
+
+def test_a_leader_that_returns_is_the_last_one(tmp_path):
+    story = nats(tmp_path, FOLLOWS("n2"), FOLLOWS("n3"), FOLLOWS("n2"))
+    assert story.name(story.state.leader.leader) == "n2"
+
+
+@pytest.mark.parametrize("leader", [LEADS, FOLLOWS("n2")])
+def test_the_same_leader_between_two_failures_keeps_them_apart(tmp_path, leader):
+    story = nats(tmp_path, leader, NONE, leader, NONE, leader)
+    assert [(one.first.line, one.end.line) for one in story.outages] == [(2, 3), (4, 5)]
+
+
+def test_a_server_that_loses_its_leader_twice_has_had_one_in_between(tmp_path):
+    lines = (at(term, f"raft.node: a1 lost leader b2 at term {term}") for term in (5, 25))
+    assert story_of(tmp_path, "etcd", *lines).state.outage.first.line == 2
+
+
+def test_a_log_that_ends_without_a_leader_does_not_begin_a_much_later_outage(tmp_path):
+    later = (1800, "B", "B became candidate at term 9"), (1801, "B", "B became leader at term 9")
+    story = etcd(tmp_path, (1, "A", "A became candidate at term 5"), *later).story
+    assert [one.first.server for one in story.outages] == [2]
+
+
+@pytest.mark.parametrize(("last_line", "leads"), [(11, False), (49, True)])
+def test_a_leader_counts_only_if_its_log_is_as_new_as_the_failure(tmp_path, last_line, leads):
+    leader = (1, "A", "A became leader at term 5"), (last_line, "A", "other work")
+    attempts = (line for time in (10, 30, 50) for line in pre_vote(time, "B", 5))
+    assert bool(etcd(tmp_path, *leader, *attempts).story.state.leader) is leads
+
+
+def test_a_later_follower_outweighs_a_log_that_ends_without_a_leader(tmp_path):
+    follower = (100, "C", "raft.node: C elected leader A at term 5")
+    lines = (1, "B", "raft.node: B elected leader A at term 5"), *pre_vote(10, "B", 5), follower
+    assert etcd(tmp_path, *lines).story.state.leader.term == 5
+
+
+def test_a_loss_of_contact_after_the_last_sign_makes_a_leader_doubtful(tmp_path):
+    lines = (
+        "2026-01-06T10:00:00.000Z [INFO]  agent.server: New leader elected: payload=b",
+        "2026-01-06T10:00:20.000Z [WARN]  raft: heartbeat timeout reached, starting election",
+        "2026-01-06T10:00:59.000Z [WARN]  raft: failed to heartbeat to: peer=c:1 error=EOF",
+    )
+    assert story_of(tmp_path, "hashicorp-raft", *lines).state.leader is None
