@@ -10,9 +10,21 @@ code for each class, so that the app would start 20 % slower.
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from attrs import evolve as replace
+    from typing import TypeVar
+
     from attrs import frozen as frequent_value
     from attrs import frozen as value
+
+    class Replaceable:
+        """The base class of a ``frequent_value`` that ``replace`` can copy."""
+
+        __slots__ = ()
+
+    _Copied = TypeVar("_Copied", bound=Replaceable)
+
+    def replace(original: _Copied, /, **changes: object) -> _Copied:
+        """Return a copy with other values in some fields. For other classes, call the slower ``attrs.evolve``."""
+
 else:
     from functools import partial
     from operator import attrgetter
@@ -22,6 +34,9 @@ else:
     from msgspec.structs import replace
 
     from raftviz.raft.plain_class import LazyFields, plain_class
+
+    class Replaceable(msgspec.Struct, frozen=True, gc=False):
+        """Each subclass is a ``msgspec.Struct``, as ``replace`` requires."""
 
     def value(cls=None, /, *, eq=True):
         """Define an immutable class. With ``eq=False``, each instance is only equal to itself."""
@@ -49,8 +64,8 @@ else:
         """Define an immutable class for objects that a simulation creates at nearly every event.
 
         The class becomes a ``msgspec.Struct``, whose instances are created more than twice as fast. The functions
-        of attrs still work with it, and ``replace`` is a much faster ``attrs.evolve``. All fields are compared.
-        A default can be an ``attrs.Factory``.
+        of attrs still work with it. All fields are compared. A default can be an ``attrs.Factory``.
+        In a class with a base class, write ``msgspec.field(default_factory=…)`` instead.
 
         The garbage collector ignores the instances, so they must not be part of a reference cycle. ``isinstance``
         is slow for these classes if its result is False. So frequently used code tests ``type(role) is Leader``.
@@ -102,7 +117,7 @@ else:
         return show
 
 
-__all__ = ["NOTHING", "frequent_value", "replace", "value"]
+__all__ = ["NOTHING", "Replaceable", "frequent_value", "replace", "value"]
 
 NOTHING: frozenset[str] = frozenset()
 """An empty set of field names.

@@ -6,9 +6,10 @@ The simulated host stores whether a server has crashed or is paused: see ``raftv
 from collections.abc import Mapping
 
 import attrs
+import msgspec
 
 from raftviz.raft.extensions.leader_tasks import NO_TASKS, LeaderTasks
-from raftviz.raft.immutable import frequent_value, replace, value
+from raftviz.raft.immutable import Replaceable, frequent_value, replace, value
 from raftviz.raft.log import Command, Log
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.state_machine import Replica
@@ -111,7 +112,7 @@ class Transfer:
 
 
 @frequent_value
-class ReplicationWindow:
+class ReplicationWindow(Replaceable):
     """The requests that a leader has sent to one follower and that have no response yet.
 
     - ``in_flight``: the last index of each AppendEntries request, oldest first.
@@ -137,7 +138,7 @@ PROBING = ReplicationWindow(probing=True)
 
 
 @frequent_value
-class Leader:
+class Leader(Replaceable):
     """The role of a leader, and what a leader remembers about its followers (Figure 2).
 
     ``next_index[s]`` is the index of the next entry to send to server s. ``match_index[s]`` is the
@@ -169,17 +170,17 @@ class Persistent:
 
 
 @frequent_value
-class Server:
+class Server(Replaceable):
     """The state of one server. ``voted_for`` is 0 if the server has not voted in ``current_term``."""
 
     id: int
     current_term: int = 0
     voted_for: int = 0
-    log: Log = attrs.Factory(Log)
-    role: Role = attrs.Factory(Follower)
+    log: Log = msgspec.field(default_factory=Log)
+    role: Role = msgspec.field(default_factory=Follower)
     commit_index: int = 0
     last_applied: int = 0
-    replica: Replica = attrs.Factory(Replica)
+    replica: Replica = msgspec.field(default_factory=Replica)
     snapshot: Snapshot | None = None
 
     @property

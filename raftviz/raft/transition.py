@@ -7,7 +7,7 @@ import attrs
 
 from raftviz.raft import messages as message_types
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import frequent_value
+from raftviz.raft.immutable import Replaceable, frequent_value
 from raftviz.raft.messages import AppendEntriesRequest, Message, Outgoing
 from raftviz.raft.reasons import Explanation, Reason, explain
 from raftviz.raft.server import Persistent, Server
@@ -40,7 +40,7 @@ FOLLOW, SAME = Timer.FOLLOW, Timer.SAME
 
 
 @frequent_value
-class Transition:
+class Transition(Replaceable):
     """How a server reacts to an input: its new state, and what the simulator must do.
 
     - ``because`` explains the reaction in at least one sentence.

@@ -35,7 +35,7 @@ class BranchIndex:
             parent.extend(branch.fork - parent.read)
         self.branch = branch
         self.parent = parent
-        self.read = branch.fork
+        self.read: int = branch.fork
 
     def extend(self, most: int = NEVER) -> bool:
         """Read up to ``most`` more events of the branch. Return whether the index now contains all events."""

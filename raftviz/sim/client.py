@@ -5,7 +5,7 @@ in turn, and no response changes whose turn is next (dissertation §6.2).
 """
 
 from raftviz.raft.addresses import Address, name
-from raftviz.raft.immutable import NOTHING, frequent_value, replace
+from raftviz.raft.immutable import NOTHING, Replaceable, frequent_value, replace
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse, Message, NotLeader
 from raftviz.raft.reasons import Explanation, Reason
@@ -15,7 +15,7 @@ from raftviz.sim.units import NEVER, ms
 
 
 @frequent_value
-class Operation:
+class Operation(Replaceable):
     """A client request that has no response yet.
 
     ``asked`` is the server to which the client sent the request last. ``attempts`` is the number of
@@ -35,7 +35,7 @@ class Operation:
 
 
 @frequent_value
-class Client:
+class Client(Replaceable):
     """A simulated client. It sends its requests to the last leader that it knows.
 
     If no response has arrived at ``wake_us``, the client tries another server. If the client sends

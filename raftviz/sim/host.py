@@ -5,7 +5,7 @@ from enum import Enum
 from typing import Any
 
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import NOTHING, frequent_value, replace
+from raftviz.raft.immutable import NOTHING, Replaceable, frequent_value, replace
 from raftviz.raft.messages import Message
 from raftviz.raft.server import Persistent, Server, server_after_restart
 from raftviz.raft.state_machine import Replica
@@ -47,7 +47,7 @@ class PendingApply:
 
 
 @frequent_value
-class Disk:
+class Disk(Replaceable):
     """A disk: ``durable`` is the written data, and ``writes`` are the pending writes in order.
 
     - ``torn``: an incomplete record at the end of the data, after a crash during a write.
@@ -70,7 +70,7 @@ class Disk:
 
 
 @frequent_value
-class Host:
+class Host(Replaceable):
     """A server with its disk and timer. The timer runs from ``timer_from_us`` to ``timer_us``.
 
     - ``timer_cause``: the number of the event that set the timer.

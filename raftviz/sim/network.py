@@ -8,7 +8,7 @@ import attrs
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Options
-from raftviz.raft.immutable import NOTHING, frequent_value, value
+from raftviz.raft.immutable import NOTHING, Replaceable, frequent_value, value
 from raftviz.raft.messages import Message
 from raftviz.sim.units import NEVER
 
@@ -147,7 +147,7 @@ class Network:
 
 
 @frequent_value
-class Flight:
+class Flight(Replaceable):
     """A message in flight, with the time when it was sent, and the time when it arrives or is lost.
 
     ``progress`` is the position of the message on its link at ``since_us``, from 0 to 1. From then

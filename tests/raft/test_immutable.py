@@ -1,5 +1,6 @@
 """Tests that ``value`` and ``frequent_value`` work like ``attrs.frozen``."""
 
+import contextlib
 import copy
 import pickle
 from typing import ClassVar
@@ -7,7 +8,7 @@ from typing import ClassVar
 import attrs
 import pytest
 
-from raftviz.raft.immutable import frequent_value, replace, value
+from raftviz.raft.immutable import Replaceable, frequent_value, replace, value
 
 
 @value
@@ -157,6 +158,29 @@ def test_attrs_describes_the_fields_of_a_frequent_value() -> None:
 def test_replace_and_evolve_make_the_same_copy_of_a_frequent_value() -> None:
     reply = Reply(1, "a", [2], 3)
     assert replace(reply, text="b") == attrs.evolve(reply, text="b") == Reply(1, "b", [2], 3)
+
+
+def test_replace_copies_every_class_that_its_type_accepts() -> None:
+    class Undecorated(Replaceable):
+        x: int
+
+    assert replace(Undecorated(1), x=2) == Undecorated(2)
+
+
+def test_mypy_refuses_to_replace_a_field_of_another_class(clone, tmp_path) -> None:
+    mypy = pytest.importorskip("mypy.api")
+    program = """if True:
+        from raftviz.raft.immutable import replace, value
+        @value
+        class Point:
+            x: int
+        replace(Point(1), x=2)"""
+    options = ["--config-file=", "--follow-imports=silent", f"--cache-dir={tmp_path}"]
+
+    with contextlib.chdir(clone):
+        output, _, _ = mypy.run([*options, "-c", program])
+
+    assert "<string>:6:" in output
 
 
 def test_a_frequent_value_can_be_sent_to_another_process() -> None:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from math import hypot
 from operator import itemgetter
 
-from raftviz.raft.immutable import frequent_value
+from raftviz.raft.immutable import Replaceable, frequent_value
 from raftviz.session import selection
 from raftviz.ui.cluster.message_data import (
     CaptionSign,
@@ -35,7 +35,7 @@ Messages are small and move, so they are selected from farther away.
 
 
 @frequent_value
-class ClusterPicture:
+class ClusterPicture(Replaceable):
     """All data that the painter needs to draw the cluster diagram at one time.
 
     ``tags`` is False if there are so many messages that they have neither captions nor tails.
