@@ -22,7 +22,7 @@ def is_root() -> bool:
 
 def usable_cpus() -> int:
     """Return the number of processor cores that this process may use."""
-    if sys.platform == "linux":
+    if hasattr(os, "sched_getaffinity"):
         return len(os.sched_getaffinity(0))
     return os.cpu_count() or 1  # noqa: TID251
 
