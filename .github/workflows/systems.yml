@@ -1,4 +1,4 @@
-# Runs the tests and builds the app on Linux, Windows and macOS.
+# Checks the code, runs the tests and builds the app on Linux, Windows and macOS.
 name: Test and build
 
 on:
@@ -15,16 +15,10 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  system:
-    name: ${{ matrix.task }} on ${{ matrix.os }}
-    strategy:
-      fail-fast: false
-      matrix:
-        task: [test, build]
-        # An app starts only on systems that are at least as new as the one that built it.
-        os: [ubuntu-22.04, windows-latest, macos-latest]
-    runs-on: ${{ matrix.os }}
-    timeout-minutes: 90
+  check:
+    name: style, types and imports
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v6
         with:
@@ -33,7 +27,55 @@ jobs:
 
       - uses: actions/setup-python@v6
         with:
+          python-version: "3.11" # mypy checks the code for the oldest supported version.
+
+      - run: python3 -m pip install --editable ".[dev]"
+      - run: ruff check
+      - run: ruff format --check
+      - run: mypy
+      - run: lint-imports
+
+  system:
+    name: ${{ matrix.task }} on ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix:
+        task: [test, build]
+        os: [ubuntu-latest, windows-latest, macos-latest]
+        include:
+          # An app starts only on systems that are at least as new as the one that built it.
+          - { task: build, os: ubuntu-latest, container: "ubuntu:22.04" }
+    runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 90
+    steps:
+      - name: Prepare the container
+        if: matrix.container
+        env:
+          DEBIAN_FRONTEND: noninteractive
+        run: |
+          apt-get update
+          # python3-tk brings the libraries that the standard modules of Python need.
+          apt-get install --yes --no-install-recommends binutils ca-certificates git python3-tk sudo
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          # The Python in the runner's own cache needs a newer C library than the container has.
+          mkdir /opt/tools
+          echo AGENT_TOOLSDIRECTORY=/opt/tools >>"$GITHUB_ENV"
+
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # The version of raftviz counts all commits.
+          persist-credentials: false
+
+      - uses: actions/setup-python@v6
+        with:
           python-version: "3.14"
+
+      - uses: actions/setup-go@v6
+        if: matrix.task == 'test'
+        with:
+          go-version: stable
+          cache: false # The tests download no modules.
 
       - name: Install the libraries that Qt needs
         if: runner.os == 'Linux'
@@ -44,6 +86,8 @@ jobs:
 
       - name: Run the tests
         if: matrix.task == 'test'
+        env:
+          RAFTVIZ_REQUIRE_GO: 1 # A test that finds no Go fails instead of being skipped.
         run: python3 -m raftviz test
 
       - name: Build and check the app
