@@ -11,7 +11,7 @@ import sys
 from collections.abc import MutableMapping
 from pathlib import Path
 
-from raftviz.system.platforms import IS_LINUX
+from raftviz.system.platforms import IS_LINUX, IS_WINDOWS
 from raftviz.system.platforms.python_command import WINDOW_PROGRAM
 
 
@@ -20,6 +20,8 @@ def main() -> None:
     _replace_missing_streams()
     if IS_LINUX:
         restore_library_path(os.environ)
+    if IS_WINDOWS and hasattr(sys, "_MEIPASS"):
+        _reset_dll_folder(sys._MEIPASS)  # noqa: SLF001 - PyInstaller documents this name
     multiprocessing.freeze_support()  # in a process of multiprocessing, this does not return
     match sys.argv[1:]:
         case ["-P", "-m", module, *arguments]:
@@ -53,6 +55,18 @@ def restore_library_path(environment: MutableMapping[str, str]) -> None:
     if original := environment.pop("LD_LIBRARY_PATH_ORIG", None):
         environment["LD_LIBRARY_PATH"] = original
     environment["PYINSTALLER_RESET_ENVIRONMENT"] = "1"
+
+
+def _reset_dll_folder(folder: str) -> None:
+    """On Windows, keep other programs from loading the libraries in the folder of the app.
+
+    Children inherit the folder that PyInstaller sets, but not a folder that is added for Python's modules.
+    """
+    import ctypes  # noqa: PLC0415 - needed only on Windows
+
+    # mypy knows these names only on Windows.
+    getattr(os, "add_dll_directory")(folder)  # noqa: B009
+    getattr(ctypes, "windll").kernel32.SetDllDirectoryW(None)  # noqa: B009
 
 
 if __name__ == "__main__":

@@ -43,6 +43,16 @@ for name in sys.stdlib_module_names - {"antigravity", "this"}:  # these two act 
         print(name)
 """
 
+_SEARCH_PATHS_PROGRAM = """\
+import ctypes, os, sys, PySide6.QtCore
+from raftviz.system.platforms.other_programs import without_app_folders
+print(*[name for name, value in without_app_folders(os.environ).items() if sys._MEIPASS in value])
+if hasattr(ctypes, "windll"):
+    folder = ctypes.create_unicode_buffer(32768)
+    ctypes.windll.kernel32.GetDllDirectoryW(len(folder), folder)
+    print(folder.value)
+"""
+
 _MODULES_OF_SOME_SYSTEMS = {
     *("fcntl", "grp", "nis", "ossaudiodev", "posix", "pwd", "resource", "spwd", "syslog", "termios"),
     *("crypt", "curses", "pty", "tty"),
@@ -132,6 +142,12 @@ def _check_contents(app: UnpackedApp) -> None:
     _expect(not missing, f"these modules are missing: {', '.join(sorted(missing))}")
 
 
+def _check_search_paths(app: UnpackedApp) -> None:
+    """The app keeps its libraries away from other programs."""
+    inherited = app.run("-P", "-c", _SEARCH_PATHS_PROGRAM).strip()
+    _expect(not inherited, f"other programs would inherit these paths of the app: {inherited}")
+
+
 def _check_window(app: UnpackedApp) -> None:
     """The app draws its window."""
     app.run("screenshot", "window.png", "--session", "leader-crashes", "--at", "1500")
@@ -191,6 +207,7 @@ def _check_export(app: UnpackedApp) -> None:
 
 _CHECKS: tuple[Callable[[UnpackedApp], None], ...] = (
     _check_contents,
+    _check_search_paths,
     _check_window,
     _check_lesson,
     _check_lab,

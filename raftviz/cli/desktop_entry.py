@@ -16,6 +16,7 @@ from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.resources import asset_path
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.platforms import IS_MACOS, IS_WINDOWS
+from raftviz.system.platforms.other_programs import starting_other_program
 from raftviz.system.platforms.python_command import python_program
 
 _ENTRY = """\
@@ -99,6 +100,7 @@ def _quoted(program: str) -> str:
     return f'"{escaped}"'.replace("\\", "\\\\")
 
 
+@starting_other_program()
 def _update(data: Path) -> None:
     """Tell the desktop that the menu entry, the icon and the file types have changed."""
     for program, folder in _UPDATES:

@@ -1,10 +1,12 @@
 """Tests of how the programs of the app start, and of how they start their children."""
 
 import ast
+import ctypes
 import os
 import subprocess
 import sys
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -23,6 +25,7 @@ def window_program(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
     monkeypatch.setattr(python_command, "IS_APP", True)
     monkeypatch.setattr(terminal_command, "IS_APP", True)
     monkeypatch.setattr(launcher, "IS_LINUX", False)  # do not change the environment
+    monkeypatch.setattr(launcher, "IS_WINDOWS", False)
     return program
 
 
@@ -101,3 +104,19 @@ def test_other_programs_get_the_library_path_of_the_user(original: str | None) -
     launcher.restore_library_path(environment)
 
     assert environment.get("LD_LIBRARY_PATH") == original
+
+
+def test_on_windows_only_the_app_itself_searches_its_folder_for_libraries(
+    window_program: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    windows = Mock()
+    monkeypatch.setattr(launcher, "IS_WINDOWS", True)
+    monkeypatch.setattr(ctypes, "windll", windows, raising=False)
+    monkeypatch.setattr(os, "add_dll_directory", windows.add_dll_directory, raising=False)
+    monkeypatch.setattr(sys, "_MEIPASS", "_internal", raising=False)
+    monkeypatch.setattr(sys, "argv", ["raftviz", "-P", "-c", "pass"])
+
+    launcher.main()
+
+    windows.kernel32.SetDllDirectoryW.assert_called_once_with(None)
+    windows.add_dll_directory.assert_called_once_with("_internal")

@@ -436,7 +436,7 @@ def play(seed: int, actions: int, folder: Path) -> int:
         return user.random.choice(("", str(folder / "chosen.png"), *user.files)), ""
 
     QFileDialog.getOpenFileName = chosen
-    QDesktopServices.openUrl = lambda *_: True
+    QDesktopServices.openUrl = lambda *_: True  # noqa: TID251
     QFileDialog.getSaveFileName = lambda *_, **__: (str(folder / "saved.png"), "")
 
     def warned(kind: QtMsgType, _: QMessageLogContext, text: str) -> None:

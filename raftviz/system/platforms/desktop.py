@@ -7,6 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from raftviz.system.platforms import IS_LINUX, IS_MACOS, IS_WINDOWS
+from raftviz.system.platforms.other_programs import starting_other_program
 
 _TEXT_FAMILIES = ("Segoe UI", "Helvetica Neue", "Arial", "DejaVu Sans", "Segoe UI Symbol")
 _CODE_FAMILIES = ("Consolas", "Menlo", "DejaVu Sans Mono", "Courier New", "Segoe UI Symbol")
@@ -73,6 +74,7 @@ def dead_display() -> str | None:
     return display
 
 
+@starting_other_program()
 def open_text_editor(path: Path, open_by_type: Callable[[Path], bool]) -> bool:
     """Open a Python file in the user's editor. Return False if this has certainly failed.
 

@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from raftviz.system.platforms import IS_LINUX, IS_MACOS, IS_WINDOWS
+from raftviz.system.platforms.other_programs import without_app_folders
 from raftviz.system.platforms.processes import MACOS_LIBRARY, memory_of, processor_time_on_macos
 from raftviz.system.platforms.python_command import OWN_CONSOLE
 
@@ -44,6 +45,7 @@ class ProcessTree:
         self._guard: subprocess.Popen[bytes] | None = None
         self._is_ended = False
         pipe, nothing = subprocess.PIPE, subprocess.DEVNULL
+        environment = without_app_folders(os.environ if environment is None else environment)
         options: dict[str, Any] = {"cwd": folder, "env": environment, "bufsize": 0}
         if IS_WINDOWS:
             command = [_program_on_windows(command[0], folder), *command[1:]]

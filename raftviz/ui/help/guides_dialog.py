@@ -4,10 +4,11 @@ import re
 from collections.abc import Callable
 
 from PySide6.QtCore import QEvent, QUrl
-from PySide6.QtGui import QDesktopServices, QTextCursor
+from PySide6.QtGui import QTextCursor
 from PySide6.QtWidgets import QListWidget, QWidget
 
 from raftviz.resources import asset_path
+from raftviz.ui.common.default_program import open_in_default_program
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.widgets.dialog import Dialog
@@ -84,7 +85,7 @@ class GuidesDialog(Dialog):
             return
         link = _LINK.fullmatch(href)
         if link is None:
-            QDesktopServices.openUrl(url)
+            open_in_default_program(url)
             return
         self.list.setCurrentRow(self._guides.index(link["guide"] or self.guide))
         self.page.moveCursor(QTextCursor.MoveOperation.Start)

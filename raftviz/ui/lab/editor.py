@@ -2,10 +2,8 @@
 
 from pathlib import Path
 
-from PySide6.QtCore import QUrl
-from PySide6.QtGui import QDesktopServices
-
 from raftviz.system.platforms.desktop import open_text_editor
+from raftviz.ui.common.default_program import open_in_default_program
 
 
 def edit_file(path: Path) -> str:
@@ -13,10 +11,6 @@ def edit_file(path: Path) -> str:
 
     There is always a message, because desktops on Linux report success even if they have no editor.
     """
-    if open_text_editor(path, _open_by_type):
+    if open_text_editor(path, open_in_default_program):
         return f"If no editor appears, open this file in an editor of your choice: {path}"
     return f"No editor was found. Open this file in an editor of your choice: {path}"
-
-
-def _open_by_type(path: Path) -> bool:
-    return QDesktopServices.openUrl(QUrl.fromLocalFile(str(path)))

@@ -2,10 +2,9 @@
 
 from pathlib import Path
 
-from PySide6.QtCore import QUrl
-from PySide6.QtGui import QDesktopServices
 from PySide6.QtWidgets import QStatusBar, QWidget
 
+from raftviz.ui.common.default_program import open_in_default_program
 from raftviz.ui.widgets.buttons import tool_button
 from raftviz.ui.widgets.layouts import row_layout
 
@@ -44,5 +43,5 @@ class SavedFileButtons(QWidget):
         self.raise_()
 
     def _open(self, path: Path) -> None:
-        if not QDesktopServices.openUrl(QUrl.fromLocalFile(str(path))):
+        if not open_in_default_program(path):
             self._status_bar.showMessage(f"No program on this computer can open {path}.", _SHOWN_MS)
