@@ -13,6 +13,7 @@ from raftviz.imports.attribution.clocks import Clocks, in_other_zones
 from raftviz.imports.attribution.log_parts import STEP, LogPart, parts_of
 from raftviz.imports.attribution.name_forms import members_in, names_in
 from raftviz.imports.attribution.own_logs import hints_of
+from raftviz.imports.attribution.resets import by_resets
 from raftviz.imports.attribution.server_list import ServerList
 from raftviz.imports.attribution.writers import Writers
 from raftviz.imports.log_facts import IDENTITY, SERVERS, role_in
@@ -50,8 +51,9 @@ def clusters_in(files: Sequence[LogFile]) -> Generator[None, None, list["Cluster
             writers = Writers(group, hints)
             yield from writers.finding()
             for members in clusters.by_members(writers.parts, writers.names):
-                lives = yield from clusters.by_fresh_starts(members)
-                found += [ClusterLog(files, own, writers, name) for own in lives]
+                for period in (yield from by_resets(members, writers.names)):
+                    lives = yield from clusters.by_fresh_starts(period)
+                    found += [ClusterLog(files, own, writers, name) for own in lives]
     if not found:
         raise files[0].error(NO_SERVERS)
     if len(found) == 1:

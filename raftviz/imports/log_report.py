@@ -162,7 +162,7 @@ class LogReport:
             return ""
         ends = dict.fromkeys(map(self.clock, (story.start_us, story.end_us)))
         times = " to ".join(ends)
-        if story.has_dates and story.log.files[0].time_kind == "date":
+        if story.has_dates and story.log.files[0].time_kind == "date" and not self._words.has_years:
             times = f"{moment(story.start_us):%Y-%m-%d}, {times}"
         times += " UTC" if self._words.is_utc else ""
         if len(ends) == 1 and story.log.precision_us < US_PER_S:

@@ -23,6 +23,9 @@ _NARROW_US = US_PER_S // 2
 _ZONE_US = 15 * 60 * US_PER_S
 """Time zones differ by multiples of this."""
 
+ALL_ZONES_US = 27 * 4 * _ZONE_US
+"""No two time zones differ by as much."""
+
 _NEAR_ZONE_US = 60 * US_PER_S
 
 _Limits = dict[tuple[int, int], float]
@@ -148,11 +151,14 @@ def in_other_zones(spans_us: Mapping[int, tuple[int, int]]) -> set[int]:
     return {
         one
         for (one, mine), (_, theirs) in product(spans_us.items(), repeat=2)
-        if max(mine[0] - theirs[1], theirs[0] - mine[1]) >= _ZONE_US
+        if _ZONE_US <= max(mine[0] - theirs[1], theirs[0] - mine[1]) < ALL_ZONES_US
         or all(_is_zone(own - other) for own, other in zip(mine, theirs, strict=True))
     }
 
 
 def _is_zone(difference_us: int) -> bool:
     zones = round(difference_us / _ZONE_US)
-    return zones != 0 and abs(difference_us - zones * _ZONE_US) <= _NEAR_ZONE_US
+    return (
+        0 < abs(zones) * _ZONE_US < ALL_ZONES_US
+        and abs(difference_us - zones * _ZONE_US) <= _NEAR_ZONE_US
+    )

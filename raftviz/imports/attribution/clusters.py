@@ -11,12 +11,13 @@ from collections.abc import Generator, Iterable, Sequence
 from itertools import combinations, groupby
 from operator import attrgetter
 
+from raftviz.imports.attribution.clocks import ALL_ZONES_US
 from raftviz.imports.attribution.log_parts import LogPart, Signature
 from raftviz.imports.attribution.server_names import ServerNames
 
 _PROCESS_EVENTS = ("start", "stop", "panic")
 
-_FIRST_ELECTION = 2
+FIRST_ELECTION = 2
 """The highest term in which a new cluster holds its first election."""
 
 
@@ -184,8 +185,16 @@ def by_members(parts: Sequence[LogPart], names: ServerNames) -> list[list[LogPar
         for one, other in combinations(found, 2)
     )
     if have_members or (are_apart and any(one & other for one, other in combinations(won, 2))):
-        return sorted(found, key=lambda own: (own[0].stream.file, own[0].numbers[0]))
+        return _oldest_first(sorted(found, key=lambda own: (own[0].stream.file, own[0].numbers[0])))
     return [list(parts)]
+
+
+def _oldest_first(found: list[list[LogPart]]) -> list[list[LogPart]]:
+    """Move the clusters that ended days before the others to the beginning."""
+    if not all(has_dates(part) for own in found for part in own):
+        return found
+    recent_us = max(part.end_us for own in found for part in own) - ALL_ZONES_US
+    return sorted(found, key=lambda own: min(recent_us, max(part.end_us for part in own)))
 
 
 def _wins(part: LogPart) -> Iterable[tuple[int, int]]:
@@ -231,11 +240,11 @@ def _fresh_start(parts: Sequence[LogPart], winner: str, after_us: int, until_us:
     # A log can end early, or have a wrong clock. Then only a low term shows that the cluster is new.
     missing = {part.server for part in parts} - {part.server for part in started}
     terms = (term for part in started for term in part.terms if term >= 0)
-    if missing and min(terms, default=0) > _FIRST_ELECTION:
+    if missing and min(terms, default=0) > FIRST_ELECTION:
         return None
     cut_us = min(latest.values())
     # A new cluster begins with a low term. A single server without its data can show one later.
-    is_new = _first_term([part for part in started if part.start_us >= cut_us]) <= _FIRST_ELECTION
+    is_new = _first_term([part for part in started if part.start_us >= cut_us]) <= FIRST_ELECTION
     return cut_us if is_new else None
 
 

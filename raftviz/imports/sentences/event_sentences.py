@@ -257,6 +257,8 @@ def _newer_terms(words: Wording) -> Iterator[Statement]:
 def _joins(words: Wording, starts: Sequence[ServerEvent], one: ServerEvent) -> bool:
     """Return whether a server started together with others."""
     between = time_between(words.story.log, starts[0].first, one.first)
+    if between and between.max_us is None:
+        return False  # the clocks cannot be compared
     is_other = all(start.server != one.server for start in starts)
     return (
         one.kind == "started" and is_other and between is not None and between.min_us < 2 * US_PER_S

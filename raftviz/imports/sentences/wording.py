@@ -12,6 +12,9 @@ from raftviz.sim.units import US_PER_MS, US_PER_S, ms_words
 
 _HOUR_US = 3_600 * US_PER_S
 
+_DAYS_FROM_H = 100
+"""From this number of hours on, a duration is given in days."""
+
 _MOST_LINES = 4
 """The maximum number of lines that are named after a statement."""
 
@@ -31,13 +34,20 @@ def span_text(duration_us: int) -> str:
         return f"{seconds:g} s"
     minutes, rest = divmod(round(seconds), 60)
     hours, minutes = divmod(minutes, 60)
+    if hours >= _DAYS_FROM_H:
+        return "{} days {} h".format(*divmod(round(seconds / 3_600), 24))
     return f"{hours} h {minutes} min" if hours else f"{minutes} min {rest} s"
 
 
 def limit_text(duration_us: int, *, is_upper: bool) -> str:
     """Return a limit of a duration. It is rounded so that it still holds."""
-    steps = ((US_PER_S, 1_000), (60 * US_PER_S, 100_000), (_HOUR_US, US_PER_S))
-    step = next((step for below, step in steps if duration_us < below), 60 * US_PER_S)
+    steps = (
+        (US_PER_S, 1_000),
+        (60 * US_PER_S, 100_000),
+        (_HOUR_US, US_PER_S),
+        (_DAYS_FROM_H * _HOUR_US, 60 * US_PER_S),
+    )
+    step = next((step for below, step in steps if duration_us < below), _HOUR_US)
     return span_text((-(-duration_us // step) if is_upper else duration_us // step) * step)
 
 
@@ -68,6 +78,25 @@ def moment(time_us: int) -> datetime:
     return datetime.fromtimestamp(0, UTC) + timedelta(microseconds=time_us)
 
 
+def _day_format(story: Story) -> str:
+    """Return how to write the day of a time: so that it tells all days in the files apart, in all clusters."""
+    if not story.has_dates:
+        return ""
+    times = [story.start_us, story.end_us]
+    files = story.log.files
+    if story.log.title:
+        dated = (file for file in files if file.time_kind in ("date", "day without year"))
+        times += (one for file in dated for span in file.observations.span_us() for one in span)
+    if max(times) - min(times) < 24 * _HOUR_US:
+        return ""
+    has_years = all(file.time_kind == "date" for file in files)
+    return (
+        "%Y-%m-%d "
+        if has_years and moment(min(times)).year != moment(max(times)).year
+        else "%b %d "
+    )
+
+
 class Wording:
     """Writes the names and times of one cluster."""
 
@@ -75,7 +104,7 @@ class Wording:
         self.story = story
         self.name = story.name
         self._is_relative = story.log.files[0].time_kind == "relative" and not story.has_dates
-        self._has_days = story.has_dates and story.end_us - story.start_us >= 24 * _HOUR_US
+        self._day_format = _day_format(story)
         self._files: dict[str, list[LogFile]] = defaultdict(list)
         for file in story.log.files:
             self._files[file.source.name].append(file)
@@ -95,12 +124,17 @@ class Wording:
         roughest_us = self.story.log.precision_us
         precision_us = precision_us or roughest_us
         if not self._is_relative:
-            day = f"{moment(time_us):%b %d }" if self._has_days else ""
+            day = moment(time_us).strftime(self._day_format) if self._day_format else ""
             return day + clock_text(time_us, precision_us)
         if roughest_us <= US_PER_MS:
             return ms_words(time_us)
         seconds = (time_us - time_us % max(precision_us, US_PER_MS)) / US_PER_S
         return f"{seconds:,.{decimals_of(precision_us)}f} s"
+
+    @property
+    def has_years(self) -> bool:
+        """Whether each time contains its whole date."""
+        return "%Y" in self._day_format
 
     def time_of(self, line: Evidence) -> str:
         """Return the time of a line with the precision that the line has, or "" if the time is unknown."""
