@@ -131,8 +131,8 @@ def _kind_of(head: bytes) -> DocumentKind | None:
         return DocumentKind.HOMEWORK if _HOMEWORK.match(text) else kind
     if _PAGE.match(text) or _SCENARIO.match(text):
         return DocumentKind.PAGE if _PAGE.match(text) else DocumentKind.SCENARIO
-    lines = (plain(line).strip() for line in text.splitlines() if line.strip())
-    if not text or next(lines).strip("-"):
+    lines = filter(None, (plain(line).strip() for line in text.splitlines()))
+    if set(next(lines, "")) != {"-"}:
         return None
     # Lessons and class plans begin with settings between two lines “---”.
     for line in lines:

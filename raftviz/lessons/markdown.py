@@ -12,6 +12,7 @@ from pathlib import Path
 from urllib.parse import unquote
 
 from markdown_it import MarkdownIt
+from markdown_it.rules_block import StateBlock, blockquote, list_block, paragraph
 from markdown_it.rules_core import StateCore
 
 from raftviz.lessons.outline import CODE_IN_DIRECTIVE
@@ -23,6 +24,10 @@ PICTURES = (".png", ".svg", ".jpg", ".jpeg")
 """The file types of pictures that a lesson can show."""
 
 _MAX_NESTING = 12
+"""The maximum depth of nested lists. Deeper lists and quotes are shown as plain paragraphs."""
+
+_MAX_LEVEL = 2 * _MAX_NESTING
+"""The same depth as the parser counts it. A list and its item are two levels, and a quote is one."""
 
 
 # The length of the target is limited. Otherwise, parsing a long line of spaces would take quadratic
@@ -45,6 +50,22 @@ _HTML = re.compile(
 )
 
 
+def _new_parser() -> MarkdownIt:
+    # At “maxNesting”, the parser drops the rest of the text. ``_too_deep`` stays below this level.
+    parser = MarkdownIt("commonmark", {"html": False, "maxNesting": _MAX_LEVEL + 2})
+    parser.block.ruler.before("blockquote", "too-deep", _too_deep)
+    return parser.enable("table")
+
+
+def _too_deep(state: StateBlock, start: int, end: int, silent: bool) -> bool:  # noqa: FBT001 - the parser calls it
+    """Read a list or a quote as a paragraph if it is nested too deeply."""
+    return (
+        state.level >= _MAX_LEVEL
+        and any(rule(state, start, end, silent=True) for rule in (blockquote, list_block))
+        and paragraph(state, start, end, silent)
+    )
+
+
 @cache
 def markdown() -> MarkdownIt:
     """Return the Markdown parser for lessons. It ignores HTML and limits how deeply lists can be nested.
@@ -52,8 +73,7 @@ def markdown() -> MarkdownIt:
     Unlike in standard Markdown, the target of a link and the name of a picture can contain spaces:
     ``[this](word:split vote)``. They can also be written as ``%20``.
     """
-    parser = MarkdownIt("commonmark", {"html": False, "maxNesting": _MAX_NESTING})
-    parser.enable(["table", "strikethrough"])
+    parser = _new_parser().enable("strikethrough")
     parser.core.ruler.before("normalize", "several-words", _join_words)
     parser.normalizeLink = lambda url: unquote(url).replace("\\", "/")  # type: ignore[method-assign]
     return parser
@@ -65,10 +85,10 @@ def block_parser() -> MarkdownIt:
 
     Unlike in standard Markdown, the first line of a directive can contain code: ``{until} Press `K`.``
     """
-    parser = MarkdownIt("commonmark", {"html": False, "maxNesting": _MAX_NESTING})
+    parser = _new_parser()
     parser.core.ruler.before("block", "hide-code", _hide_code_in_directives)
     parser.core.ruler.after("block", "restore-code", _restore_code)
-    return parser.enable("table").disable("inline")
+    return parser.disable("inline")
 
 
 _DIRECTIVE_WITH_CODE = re.compile(rf"^( {{0,3}}{CODE_IN_DIRECTIVE})(.*`.*)", re.MULTILINE)

@@ -49,6 +49,17 @@ _MARK = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
 _LONGEST_TITLE = 200
 
 
+def front_matter_lines(lines: Sequence[str]) -> tuple[int, int]:
+    """Return the numbers of the two lines ``---`` around the settings, or (0, 0) if one is missing.
+
+    Only empty lines can come before the settings.
+    """
+    marks = (number for number, line in enumerate(lines, 1) if _MARK.fullmatch(line))
+    first = next((number for number, line in enumerate(lines, 1) if keyword(line)), 0)
+    begin, end = next(marks, 0), next(marks, 0)
+    return (begin, end) if end and begin == first else (0, 0)
+
+
 class FrontMatter:
     """The settings at the beginning of a lesson file: lines such as ``key: value`` between two lines ``---``.
 
@@ -60,9 +71,8 @@ class FrontMatter:
 
     def __init__(self, lines: Sequence[str], more_keys: Sequence[str] = ()) -> None:
         """Read the settings at the beginning of the text. If they are invalid, raise ScriptError."""
-        marks = (number for number, line in enumerate(lines, 1) if _MARK.fullmatch(line))
-        first, self.end = next(marks, 0), next(marks, 0)
-        if first != 1 or not self.end:
+        begin, self.end = front_matter_lines(lines)
+        if not self.end:
             message = "the file must begin with settings between two lines “---”"
             raise ScriptError(message, 1, 1)
         keys = (*_KEYS, *more_keys)
@@ -70,7 +80,8 @@ class FrontMatter:
         self._values: dict[str, list[str]] = {}
         value: list[str] = []
         is_in_brackets = False
-        for number, line in enumerate(dedent("\n".join(lines[1 : self.end - 1])).split("\n"), 2):
+        text = dedent("\n".join(lines[begin : self.end - 1]))
+        for number, line in enumerate(text.split("\n"), begin + 1):
             key, *rest = _COLON.split(line, maxsplit=1)
             key = keyword(key).strip(" \"'")
             is_setting = rest and key in keys and not (self._lines and _is_unfinished(value))

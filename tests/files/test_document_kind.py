@@ -10,6 +10,7 @@ from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import UnreadableError, read_scenario
 from raftviz.files.startup_document import open_session
 from raftviz.lessons.catalog import check_file, find_lesson, lessons_in, plans_in
+from raftviz.lessons.class_plan import read_plan
 from tests.lessons.sample_lessons import CRASH, HEAD
 
 PLAN = "---\ntitle: Monday\n---\n\n- 5 min: Vote.\n"
@@ -98,3 +99,11 @@ def test_a_lesson_can_have_another_ending(tmp_path: Path) -> None:
     path.write_text(HEAD + CRASH)
     assert find_lesson(str(path)) == path
     assert check_file(path, set(), 1) == []
+
+
+@pytest.mark.parametrize("before", ["\r\n\r\n", "\u200b\n \n"])
+def test_a_plan_can_begin_with_empty_lines(tmp_path: Path, before: str) -> None:
+    path = tmp_path / "monday.txt"
+    path.write_bytes((before + PLAN).encode())
+    assert kind_of_file(path) is DocumentKind.CLASS_PLAN
+    assert read_plan(path.read_bytes()).title == "Monday"

@@ -204,7 +204,10 @@ LIMITS = {
             "",
         ),
         "maximum number of words in a step": ("lessons.checker.MOST_WORDS", ""),
-        "maximum depth of nested lists and quotes": ("lessons.markdown._MAX_NESTING", ""),
+        "maximum depth of nested lists; deeper items are shown as plain text": (
+            "lessons.markdown._MAX_NESTING",
+            "",
+        ),
         "maximum number of pixels in all images": ("lessons.pictures.MAX_PIXELS", "million"),
         "maximum size of all images": ("lessons.pictures.MAX_BYTES", "MB"),
         "maximum number of elements and attributes in an SVG file": (

@@ -1,11 +1,12 @@
 """Tests that the parser reads lessons and reports errors with their line."""
 
+import re
 from contextlib import suppress
 from fractions import Fraction
 
 import pytest
 
-from raftviz.lessons.markdown import is_safe_link, is_safe_picture, references, words_in
+from raftviz.lessons.markdown import is_safe_link, is_safe_picture, markdown, references, words_in
 from raftviz.lessons.model import (
     Bugfix,
     Hint,
@@ -290,6 +291,41 @@ def test_the_work_to_read_a_short_lesson_is_small() -> None:
 def test_the_parser_reads_deeply_nested_quotes() -> None:
     read = lesson("\n# A step\n\n" + "> " * 2_000 + "deep\n")
     assert words_in(read.steps[0].blocks[0].text) <= 2_100
+
+
+NESTED = {
+    "list": lambda depth: "".join(f"{'  ' * at}- word{at};\n" for at in range(depth)),
+    "numbers": lambda depth: "".join(f"{'   ' * at}1. word{at};\n" for at in range(depth)),
+    "quotes": lambda depth: "".join(f"{'> ' * (at + 1)}word{at};\n" for at in range(depth)),
+    "both": lambda depth: "".join(f"> {'- ' * at}word{at};\n\n" for at in range(depth)),
+}
+
+
+@pytest.mark.parametrize("depth", [7, 40])
+@pytest.mark.parametrize("kind", ["list", "numbers"])
+def test_the_steps_after_a_deep_list_are_read(kind: str, depth: int) -> None:
+    read = lesson(f"\n# Deep\n\n{NESTED[kind](depth)}{CRASH}{PREDICTION}")
+    assert [step.title for step in read.steps] == ["Deep", "Crash it", "Who will lead?"]
+
+
+@pytest.mark.parametrize("kind", NESTED)
+def test_deep_nesting_removes_no_word(kind: str) -> None:
+    shown = markdown().render(f"{NESTED[kind](40)}\nword40;")
+    assert re.findall(r"word(\d+);", shown) == [*map(str, range(41))]
+
+
+def test_twelve_levels_are_shown_as_lists() -> None:
+    assert markdown().render(NESTED["list"](13)).count("<ul>") == 12
+
+
+@pytest.mark.parametrize("before", ["\n", " \t\n\r\n", "\xa0\n\u200b\n"])
+def test_empty_lines_can_come_before_the_front_matter(before: str) -> None:
+    assert lesson(CRASH, before + HEAD).title == "A test"
+
+
+def test_the_line_of_an_error_counts_empty_lines_before_the_front_matter() -> None:
+    with pytest.raises(ScriptError, match=r"^line 5\b"):
+        lesson(CRASH, "\n\n---\ntitle: A test\nsevers: 3\n---\n")
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from PySide6.QtCore import QEvent, QObject, QRect, Qt
 from PySide6.QtGui import QColor, QPainter, QResizeEvent, QTextCursor, QTextFormat
 from PySide6.QtWidgets import QPlainTextEdit, QTextEdit, QWidget
 
-from raftviz.lessons.outline import split_title, step_headings
+from raftviz.lessons.outline import front_matter_lines, split_title, step_headings
 from raftviz.ui.common.fonts import CODE_POINTS, mono_font
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import LIGHT, Theme
@@ -65,7 +65,7 @@ class LessonText(QPlainTextEdit):
         """
         lines = self.source.split("\n")
         # A line of the front matter can begin with “#”, too.
-        front = lines.index("---", 1) + 1 if lines[0] == "---" and "---" in lines[1:] else 0
+        front = front_matter_lines(lines)[1]
         headings = [(line, split_title(text)[0]) for line, text in step_headings(lines, front)]
         line = max(self.textCursor().blockNumber() + 1, headings[0][0] if headings else 0)
         line = next((start for start, title in headings if title == step), line)
