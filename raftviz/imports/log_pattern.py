@@ -5,7 +5,6 @@ some expressions need years for a single line.
 """
 
 import re
-import tomllib
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -32,6 +31,7 @@ from raftviz.imports.log_times import Stamp, read_time
 from raftviz.resources import asset_path
 from raftviz.scenario.errors import ScriptError, did_you_mean
 from raftviz.scenario.text_file import MAX_SIZE, decode_text
+from raftviz.scenario.toml_text import read_toml
 
 _LISTS = ("members", "other_name")
 """If the group of such a fact matches several times, all its texts count."""
@@ -213,12 +213,7 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
     """Read a pattern file. Raises ScriptError with the line of the mistake."""
     if len(text) > LARGEST_PATTERN:
         raise ScriptError(f"a pattern file can have at most {LARGEST_PATTERN:,} characters")
-    try:
-        told = tomllib.loads(text)
-    except ValueError as error:
-        raise ScriptError(f"this is not a valid TOML file: {error}") from error
-    except RecursionError:
-        raise ScriptError("the brackets in this pattern file are nested too deeply") from None
+    told = read_toml(text)
     reader = _Reader(text, limit_s)
     reader.known(
         told,

@@ -2,7 +2,6 @@
 
 import json
 import re
-import tomllib
 from collections.abc import Collection, Mapping
 from difflib import get_close_matches
 from typing import Any
@@ -18,6 +17,8 @@ from raftviz.conformance.dialect.dialect import (
     MessagePart,
 )
 from raftviz.conformance.program import ProgramError, Trouble
+from raftviz.scenario.errors import ScriptError
+from raftviz.scenario.toml_text import read_toml
 
 _NULL = "null"
 """TOML has no null, so this text stands for it."""
@@ -108,9 +109,10 @@ def _toml(value: Any) -> str:
 def read_mapping(text: str) -> dict[MessagePart, StatedPart]:
     """Return what a mapping states. Raises ProgramError with the line of the first mistake."""
     try:
-        tables = tomllib.loads(text.removeprefix("\ufeff"))
-    except (ValueError, RecursionError) as error:
-        sentence = f"The mapping is not valid TOML: {error}."
+        tables = read_toml(text)
+    except ScriptError as error:
+        place = f"Line {error.line}, column {error.column} of the" if error.line else "The"
+        sentence = f"{place} mapping: {error.message.removesuffix('.')}."
         raise ProgramError(Trouble.NOT_UNDERSTOOD, sentence) from None
     reader = _Reader(text)
     reader.check(tables, dict.fromkeys(MessagePart, (dict,)), ())
