@@ -11,6 +11,7 @@ from typing import Any, cast
 
 import attrs
 
+from raftviz.live.actions import input_of
 from raftviz.raft import inputs
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import step
@@ -155,12 +156,7 @@ def _inputs(moment: Moment, record: Record, before: Host, after: Host) -> Iterat
 
 def _request_to_leader(moment: Moment, act: acts.Action) -> inputs.Input:
     state = moment.history.state_at(moment.branch, moment.count - 1)
-    servers = tuple(resolve(state, target) for target in act.targets)
-    if isinstance(act, acts.ChangeMembers):
-        return inputs.ChangeMembers(servers)
-    if isinstance(act, acts.SetLearners):
-        return inputs.ChangeLearners(servers)
-    return inputs.TransferLeadership(servers[0])
+    return input_of(act.with_targets(lambda target: resolve(state, target)))
 
 
 def _heard_recently(moment: Moment, record: Record, host: Host, flight: Flight) -> tuple[bool, ...]:

@@ -146,7 +146,7 @@ class BackgroundCluster:
     # Perform actions
 
     def perform(self, act: acts.Action, leader: int) -> None:
-        """Perform an action in the background thread. ``leader`` is the current leader, or 0.
+        """Perform an action in the background thread. ``leader`` is the leader that the action asks, or 0.
 
         The action must name its servers by their numbers, not by words such as ``leader``.
         """

@@ -21,6 +21,7 @@ from raftviz.raft.state_machine import command_words
 from raftviz.scenario.tokens import (
     COMMAND_ENDS,
     MOST_CLIENTS,
+    Token,
     TokenStream,
     tokenize,
 )
@@ -139,10 +140,13 @@ def _message_words(choice: MessageSelector, naming: Naming) -> str:
     return f"{article if choice.nth == 1 else f'the {ordinal(choice.nth)}'} {kind}{source}{target}"
 
 
-def _read_times(line: TokenStream, *, what: str, least_us: int) -> tuple[int, int]:
+def _read_times(
+    line: TokenStream, word: Token | None = None, *, what: str, least_us: int
+) -> tuple[int, int]:
     """Read a range of durations for a setting of servers. ``what`` is the name of the setting."""
-    line.join_values()
-    word = line.take(f"{what}, such as 100ms")
+    if word is None:
+        line.join_values()
+        word = line.take(f"{what}, such as 100ms")
     limits = f"{what} must be from {duration_text(least_us)} to {duration_text(LONGEST_SETTING_US)}"
     span = None if word.keyword.startswith("-") else line.span(word, math.inf)
     if span is None or span[0] < least_us or span[1] > LONGEST_SETTING_US:
@@ -150,12 +154,22 @@ def _read_times(line: TokenStream, *, what: str, least_us: int) -> tuple[int, in
     return span
 
 
-def _read_time(line: TokenStream, *, what: str, least_us: int) -> int:
-    word = line.peek()
-    low, high = _read_times(line, what=what, least_us=least_us)
+def _read_time(line: TokenStream, word: Token | None = None, *, what: str, least_us: int) -> int:
+    first = word or line.peek()
+    low, high = _read_times(line, word, what=what, least_us=least_us)
     if low != high:
-        raise line.error(f"{what} is one duration, such as {duration_text(low)}, not a range", word)
+        raise line.error(
+            f"{what} is one duration, such as {duration_text(low)}, not a range", first
+        )
     return low
+
+
+# The line “cluster” uses these functions, too. So a setting has the same limits as its action.
+read_election_timeout = partial(
+    _read_times, what="the election timeout", least_us=SHORTEST_TIMER_US
+)
+read_heartbeat = partial(_read_time, what="the heartbeat interval", least_us=SHORTEST_TIMER_US)
+read_disk_time = partial(_read_times, what="the time of a disk write", least_us=0)
 
 
 def _read_speed(line: TokenStream) -> float:
@@ -179,7 +193,7 @@ def _read_interval(line: TokenStream) -> int:
 def _read_members(line: TokenStream) -> tuple[Target, ...]:
     line.split_links()
     voters = [line.server()]
-    while (word := line.peek()) is not None and word.keyword != "as":
+    while (word := line.peek()) is not None and word.keyword not in ("as", "to"):
         voters.append(line.server())
     return tuple(voters)
 
@@ -274,21 +288,21 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     (fields.TimeoutRange,): FieldSyntax(
         "RANGE",
         "100..110ms",
-        partial(_read_times, what="the election timeout", least_us=SHORTEST_TIMER_US),
+        read_election_timeout,
         span_text,
         span_words,
     ),
     (fields.HeartbeatInterval,): FieldSyntax(
         "DURATION",
         "80ms",
-        partial(_read_time, what="the heartbeat interval", least_us=SHORTEST_TIMER_US),
+        read_heartbeat,
         duration_text,
         ms_words,
     ),
     (fields.DiskRange,): FieldSyntax(
         "RANGE",
         "500ms",
-        partial(_read_times, what="the time of a disk write", least_us=0),
+        read_disk_time,
         span_text,
         span_words,
     ),
@@ -359,7 +373,8 @@ class ActionPart:
     """A part of an action: one field, or several fields that people write together.
 
     ``after`` is the word before the value, such as “by” in “delay Heartbeat S1 -> S2 by 20ms”. If an
-    optional part is missing, descriptions of the action contain ``absent`` instead.
+    optional part is missing, descriptions of the action contain ``absent`` instead. In descriptions,
+    ``said_after`` can replace ``after``.
     """
 
     names: tuple[str, ...]
@@ -367,6 +382,7 @@ class ActionPart:
     after: str
     is_optional: bool
     absent: str = ""
+    said_after: str = ""
 
     @property
     def syntax(self) -> FieldSyntax:
@@ -377,10 +393,10 @@ class ActionPart:
         """Return the value of each field. ``found`` is a tuple if the part has several fields."""
         return dict(zip(self.names, found if len(self.names) > 1 else (found,), strict=True))
 
-    def text(self, act: Action, write: Callable[..., str]) -> str:
+    def text(self, act: Action, write: Callable[..., str], after: str = "") -> str:
         """Return this part as text, or an empty text if the action does not have it."""
         values = [getattr(act, name) for name in self.names]
-        return "" if values[0] is None else f"{self.after} {write(*values)}".lstrip()
+        return "" if values[0] is None else f"{after or self.after} {write(*values)}".lstrip()
 
 
 def parts_of(kind: type[Action]) -> tuple[ActionPart, ...]:
@@ -397,8 +413,8 @@ def _parts_of(kind: type[Action]) -> tuple[ActionPart, ...]:
         first, after = left[0], left[0].metadata.get("after", "")
         names = tuple(field.name for field in left[:count])
         is_optional = first.default is not attrs.NOTHING
-        absent = first.metadata.get("absent", "")
-        parts.append(ActionPart(names, tuple(types[:count]), after, is_optional, absent))
+        absent, said = (first.metadata.get(key, "") for key in ("absent", "said_after"))
+        parts.append(ActionPart(names, tuple(types[:count]), after, is_optional, absent, said))
         del left[:count]
     return tuple(parts)
 
@@ -467,6 +483,6 @@ def act_phrase(act: Action, naming: Naming, **said: str) -> str:
     for part in parts_of(type(act)):
         syntax = part.syntax
         say = partial(syntax.say, naming=naming) if syntax.names_servers else syntax.say
-        text = said.get(part.names[0]) or part.text(act, say) or part.absent
+        text = said.get(part.names[0]) or part.text(act, say, part.said_after) or part.absent
         words[part.names[0]] = f" {text}" if text and part.is_optional else text
     return act.phrase.format(**words) or " ".join((act.word, *words.values()))

@@ -26,7 +26,8 @@ from raftviz.session.session import LiveState, Session
 from raftviz.session.undo import EditError
 from raftviz.sim.actions import types as acts
 from raftviz.sim.actions.action import ActionError, NoEffect
-from raftviz.sim.actions.targets import leader_of, resolve
+from raftviz.sim.actions.cluster import asked_leader
+from raftviz.sim.actions.targets import resolve
 from raftviz.sim.history import Branch
 from raftviz.sim.history_tail import HistoryTail
 from raftviz.sim.units import US_PER_S
@@ -248,16 +249,13 @@ class LiveSession(Session):
         act.check_names(self.history.settings.servers)
         if isinstance(act, acts.Request) and (act.target or act.client):
             raise ActionError("the clients of a real cluster find the leader themselves")
-        state = self.moment.state
-        leader = leader_of(state.hosts)
-        if leader is None and isinstance(
-            act, acts.ChangeMembers | acts.SetLearners | acts.TransferLeadership
-        ):
-            raise ActionError("the cluster has no leader now")
+        state, leader = self.moment.state, 0
         try:
+            if isinstance(act, acts.ChangeMembers | acts.SetLearners | acts.TransferLeadership):
+                leader = asked_leader(state, act.server).id
             resolved = act.with_targets(lambda target: resolve(state, target))
             act_from_text(act_to_text(resolved), self.history.settings.servers)
-            self._executor.perform(resolved, 0 if leader is None else leader.id)
+            self._executor.perform(resolved, leader)
         except NoEffect as reason:
             raise ActionError(str(reason)) from None
         except ScriptError as error:  # for example, the clients cannot send so many requests

@@ -121,14 +121,14 @@ def random_act(rng: RandomSource, world: World, kinds: Kinds | None = None) -> A
 
 
 def act_of_kind(kind: type[Action], rng: RandomSource, world: World) -> Action:
-    """Return an action of this kind with random values. A setting applies to all servers."""
+    """Return an action of this kind with random values, for all servers or for the newest leader."""
     if kind is acts.Request and world.cluster.options.reads != "log" and rng.happens(30):
         return _read(rng, world)
     if kind is acts.ChangeMembers:
         return random_members(rng, world)
     values: dict[str, Any] = {}
     for part in parts_of(kind):
-        if not part.is_optional or (part.after != "for" and rng.happens(50)):
+        if not part.is_optional or (part.names != ("server",) and rng.happens(50)):
             values |= part.values(_VALUES[part.types](rng, world))
     return kind(**values)
 

@@ -242,8 +242,8 @@ def _without(act: Action, server: int) -> Action | None:
         act = attrs.evolve(act, groups=tuple(group for group in groups if group))
         if len(act.groups) < 1 + act.one_way:
             return None
-    elif isinstance(act, acts.SetLearners):
-        act = acts.SetLearners(tuple(one for one in act.learners if one != server))
+    elif isinstance(act, acts.SetLearners) and act.server != server:
+        act = attrs.evolve(act, learners=tuple(one for one in act.learners if one != server))
     elif server in act.targets:
         return None
     return act.with_targets(lambda target: _moved_up(target, server))

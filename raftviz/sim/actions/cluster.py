@@ -26,32 +26,46 @@ from raftviz.sim.history import NETWORK
 from raftviz.sim.host import Host, Status
 from raftviz.sim.world import World
 
+_TO = {"after": "to", "said_after": "through"}
+"""The metadata of the field ``server``, which names the leader that receives a change of the members."""
 
-def _leader(scene: ActionContext) -> Host:
-    leader = leader_of(scene.hosts)
+
+def asked_leader(scene: ActionContext, chosen: Target | None) -> Host:
+    """Return the chosen leader, or else the leader with the highest term. Raise NoEffect without one."""
+    if chosen is None:
+        hosts, fault = scene.hosts, "the cluster has no leader now"
+    else:
+        server = resolve(scene, chosen)
+        hosts, fault = {server: scene.hosts[server]}, f"{name(server)} is not a running leader"
+    leader = leader_of(hosts)
     if leader is None:
-        raise NoEffect("this action needs a leader, but the cluster has no leader now")
+        raise NoEffect(f"this action needs a leader, but {fault}")
     return leader
 
 
 @value
 class ChangeMembers(Action):
-    """Ask the leader to make these servers the voting members of the cluster."""
+    """Ask the leader to make these servers the voting members of the cluster.
+
+    If several servers are leaders, “to” chooses one of them.
+    """
 
     voters: Targets
+    server: Target | None = attrs.field(default=None, metadata=_TO)
 
     word = "members"
-    phrase = "set the voting members to {voters}"
+    phrase = "set the voting members to {voters}{server}"
     activity = "change the members"
 
     def check(self, scene: ActionContext) -> None:
-        """Raise NoEffect if the cluster has no leader."""
-        _leader(scene)
+        """Raise NoEffect if there is no leader to ask."""
+        asked_leader(scene, self.server)
 
     def perform(self, world: World) -> None:
         """Ask the leader."""
         voters = tuple(resolve(world, voter) for voter in self.voters)
-        world.deliver_input(Acted(self), -1, _leader(world), inputs.ChangeMembers(voters))
+        leader = asked_leader(world, self.server)
+        world.deliver_input(Acted(self), -1, leader, inputs.ChangeMembers(voters))
 
 
 @value
@@ -62,39 +76,47 @@ class SetLearners(Action):
     """
 
     learners: Learners
+    server: Target | None = attrs.field(default=None, metadata=_TO)
 
     word = "learners"
-    phrase = "set the learners to {learners}"
+    phrase = "set the learners to {learners}{server}"
     activity = "change the learners"
 
     def check(self, scene: ActionContext) -> None:
-        """Raise NoEffect if the cluster has no leader."""
-        _leader(scene)
+        """Raise NoEffect if there is no leader to ask."""
+        asked_leader(scene, self.server)
 
     def perform(self, world: World) -> None:
         """Ask the leader."""
         learners = tuple(resolve(world, learner) for learner in self.learners)
-        world.deliver_input(Acted(self), -1, _leader(world), inputs.ChangeLearners(learners))
+        leader = asked_leader(world, self.server)
+        world.deliver_input(Acted(self), -1, leader, inputs.ChangeLearners(learners))
 
 
 @value
 class TransferLeadership(ServerAction):
-    """Ask the leader to make another server the leader."""
+    """Ask the leader to make another server the leader.
+
+    If several servers are leaders, “from” chooses one of them.
+    """
+
+    server: Target | None = attrs.field(default=None, metadata={"after": "from"})
 
     word = "transfer"
-    phrase = "transfer the leadership to {target}"
+    phrase = "transfer the leadership{server} to {target}"
     activity = "choose the next leader"
     statuses = tuple(Status)
 
     def host(self, scene: ActionContext) -> Host:
         """Return the host of the next leader. Raise NoEffect if it already leads, or without a leader."""
         host = ServerAction.host(self, scene)
-        if _leader(scene).id == host.id:
+        if asked_leader(scene, self.server).id == host.id:
             raise NoEffect(f"{name(host.id)} is already the leader")
         return host
 
     def _change(self, world: World, host: Host) -> None:
-        world.deliver_input(Acted(self), -1, _leader(world), inputs.TransferLeadership(host.id))
+        leader = asked_leader(world, self.server)
+        world.deliver_input(Acted(self), -1, leader, inputs.TransferLeadership(host.id))
 
 
 CHANGEABLE: dict[str, tuple[bool | int | str, ...]] = {
