@@ -15,10 +15,17 @@ from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.plurals import counted
 from raftviz.raft.server import Persistent
 from raftviz.raft.state_machine import MACHINES
-from raftviz.scenario.action_grammar import percent_text, span_text
+from raftviz.scenario.action_grammar import (
+    percent_text,
+    read_disk_time,
+    read_election_timeout,
+    read_heartbeat,
+    span_text,
+)
 from raftviz.scenario.errors import did_you_mean
 from raftviz.scenario.tokens import Token, TokenStream
 from raftviz.scenario.typed_text import keyword
+from raftviz.sim.server_settings import CLOCK_SPEEDS
 from raftviz.sim.settings import MAX_SERVERS, Settings
 from raftviz.sim.units import duration_text
 
@@ -34,7 +41,7 @@ class Setting:
 
     ``field`` is the name of the setting in the class ``Settings``, or in the class ``Options`` if
     ``of_options`` is True. If ``always`` is True, the setting is written even if it has its default
-    value.
+    value. ``read_saved`` replaces ``read`` in saved sessions, whose values can exceed the limits.
     """
 
     key: str
@@ -43,6 +50,7 @@ class Setting:
     write: Callable[[Any], str]
     of_options: bool = False
     always: bool = False
+    read_saved: Callable[[TokenStream, Token], object] | None = None
 
     @property
     def example(self) -> str:
@@ -89,6 +97,15 @@ def _positive(line: TokenStream, word: Token) -> int:
     return _positive_span(line, word)[0]
 
 
+def _drift(line: TokenStream, word: Token) -> float:
+    """Read a clock error with which no timer is shorter than with the fastest clock of the action “clock”."""
+    drift, most = line.probability(word), 1 - 1 / CLOCK_SPEEDS[1]
+    if drift > most:
+        message = f"the clock error must be at most {percent_text(most)}, but it is {word}"
+        raise line.error(message, word)
+    return drift
+
+
 def _every(line: TokenStream, word: Token) -> int:
     return 0 if word.text == "off" else line.interval(word)
 
@@ -109,18 +126,19 @@ SETTINGS = (
     Setting("seed", "seed", _count(0, 2**63), str, always=True),
     Setting("latency", "latency_us", TokenStream.span, span_text, always=True),
     Setting(
-        "election_timeout", "election_timeout_us", _positive_span, span_text, always=True
+        "election_timeout", "election_timeout_us", read_election_timeout, span_text, always=True,
+        read_saved=_positive_span,
     ),
-    Setting("heartbeat", "heartbeat_us", _positive, duration_text, always=True),
-    Setting("disk", "disk_us", TokenStream.span, span_text, always=True),
+    Setting("heartbeat", "heartbeat_us", read_heartbeat, duration_text, always=True, read_saved=_positive),
+    Setting("disk", "disk_us", read_disk_time, span_text, always=True, read_saved=TokenStream.span),
     Setting("loss", "loss", TokenStream.probability, percent_text),
     Setting("duplication", "duplicate", TokenStream.probability, percent_text),
     Setting("reordering", "reorder", TokenStream.probability, percent_text),
     Setting("requests", "requests_us", _every, _duration_or_off),
-    Setting("client_timeout", "client_timeout_us", _positive, duration_text),
+    Setting("client_timeout", "client_timeout_us", TokenStream.interval, duration_text, read_saved=_positive),
     Setting("retry_in_turn", "retries_in_turn", _switch, _on_or_off),
     Setting("batch_wait", "batch_us", _positive, duration_text),
-    Setting("drift", "drift", TokenStream.probability, percent_text),
+    Setting("drift", "drift", _drift, percent_text, read_saved=TokenStream.probability),
     Setting("no_op", "no_op", _switch, _on_or_off, of_options=True),
     Setting("skip_terms", "skip_terms", _switch, _on_or_off, of_options=True),
     Setting("batch", "batch", _count(1, 10_000), str, of_options=True),
@@ -154,14 +172,17 @@ the events, a setting enables it. Only scenarios and lessons get the correction 
 _BY_KEY = {setting.key: setting for setting in SETTINGS}
 
 
-def read_cluster(line: TokenStream, first: Token, usual: Settings) -> Settings:
-    """Read the rest of a ``cluster`` line. ``usual`` has the values of the missing settings."""
+def read_cluster(line: TokenStream, first: Token, *, is_saved: bool) -> Settings:
+    """Read the rest of a ``cluster`` line. ``is_saved`` says whether the line is from a saved session."""
     line.join_values()
     servers = line.count(1, MAX_SERVERS, "the number of servers")
-    return read_settings(line, first, attrs.evolve(usual, servers=servers))
+    usual = attrs.evolve(SAVED_DEFAULTS if is_saved else Settings(), servers=servers)
+    return read_settings(line, first, usual, is_saved=is_saved)
 
 
-def read_settings(line: TokenStream, first: Token, usual: Settings) -> Settings:
+def read_settings(
+    line: TokenStream, first: Token, usual: Settings, *, is_saved: bool = False
+) -> Settings:
     """Read settings such as ``batch=8 members=3``. All other settings are those of ``usual``."""
     changes: dict[str, Any] = {}
     options: dict[str, Any] = {}
@@ -176,7 +197,8 @@ def read_settings(line: TokenStream, first: Token, usual: Settings) -> Settings:
         into = options if setting.of_options else changes
         if setting.field in into:
             raise line.error(f"the setting “{key}” appears twice", word)
-        into[setting.field] = setting.read(line, Token(value, word.column))
+        read = (setting.read_saved if is_saved else None) or setting.read
+        into[setting.field] = read(line, Token(value, word.column))
     settings = attrs.evolve(usual, **changes, options=attrs.evolve(usual.options, **options))
     if settings.members > settings.servers:
         raise line.error(

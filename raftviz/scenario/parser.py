@@ -16,7 +16,6 @@ import attrs
 
 from raftviz.scenario import syntax_tree
 from raftviz.scenario.action_grammar import read_act
-from raftviz.scenario.cluster_grammar import SAVED_DEFAULTS
 from raftviz.scenario.errors import ScriptError, did_you_mean
 from raftviz.scenario.statement_grammar import NOTE_PLACE, STATEMENTS, ScenarioDraft
 from raftviz.scenario.text_file import MAX_SIZE
@@ -90,7 +89,7 @@ class ScenarioParser:
         self._is_saved = _TRACE.search(text) is not None
         # raftviz also saves sessions without traces, such as counterexamples.
         if self._is_saved or (_LOOK.search(text) and _FULL_CLUSTER.search(text)):
-            self._draft.defaults = SAVED_DEFAULTS
+            self._draft.is_saved = True
 
     def reading(self) -> Iterator[None]:
         """Parse the whole text. Raises ScriptError with the line and column of the first error.

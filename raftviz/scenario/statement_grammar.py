@@ -42,8 +42,8 @@ class ScenarioDraft:
     """The part of a scenario that the parser has read so far."""
 
     settings: Settings | None = None
-    defaults: Settings = attrs.field(factory=Settings)
-    """The values of the settings that the ``cluster`` line does not contain."""
+    is_saved: bool = False
+    """Whether raftviz has written the file. Then its ``cluster`` line has other defaults and limits."""
     title: str = ""
     look: syntax_tree.SavedCursor | None = None
     has_ended: bool = False
@@ -144,7 +144,7 @@ def _title(draft: ScenarioDraft, line: TokenStream) -> None:
 def _cluster(draft: ScenarioDraft, line: TokenStream) -> None:
     """Set the number of servers, and the settings of the servers, the network and the disks."""
     _check_single(draft.settings, line)
-    draft.settings = read_cluster(line, line.words[0], draft.defaults)
+    draft.settings = read_cluster(line, line.words[0], is_saved=draft.is_saved)
     if warning := heartbeat_warning(draft.settings, draft.settings.network):
         draft.warnings.append(syntax_tree.ScenarioWarning(line.number, warning, is_mistake=False))
 

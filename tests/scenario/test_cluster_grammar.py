@@ -111,14 +111,15 @@ def settings_text(of: Settings) -> str:
 
 @given(settings())
 def test_parsing_the_text_of_the_settings_returns_the_same_settings(of: Settings) -> None:
-    assert parse_scenario(settings_text(of)).settings == of
+    saved = ["raft 1", 'look "main" at 0ms', *cluster_lines(of), "end"]
+    assert parse_scenario("\n".join(saved)).settings == of
 
 
 @pytest.mark.parametrize(
     "key", [setting.key for setting in SETTINGS if setting.write is percent_text]
 )
 def test_a_probability_of_1_needs_a_unit(key: str) -> None:
-    for text in ("0", "0.01", "1%", "100%"):
+    for text in ("0", "0.01", "1%", "90%"):
         parse_scenario(f"raft 1\ncluster 3 {key}={text}")
     with pytest.raises(ScriptError, match="“1” has no unit"):
         parse_scenario(f"raft 1\ncluster 3 {key}=1")
@@ -173,3 +174,34 @@ def test_parsing_another_line_of_a_log_does_not_read_the_earlier_entries_again(
     lines = ["raft 1", "cluster 1", "server S1 term=2 log=1,1", "server S1 log=1,2"]
     disk = parse_scenario("\n".join(lines)).settings.start[1]
     assert (disk.log.last_index, disk.log.last_term) == (4, 2)
+
+
+def is_accepted(lines: str) -> bool:
+    try:
+        parse_scenario(f"raft 1\n{lines}")
+    except ScriptError:
+        return False
+    return True
+
+
+@pytest.mark.parametrize(
+    "action", ["election-timeout", "heartbeat", "disk", "latency", "requests every"]
+)
+def test_a_setting_has_the_limits_of_its_action(action: str) -> None:
+    key = action.split(maxsplit=1)[0].replace("-", "_")
+    values = ("0", "1us", "999us", "1ms", "0.5..9ms", "5..9ms", "3600s", "3601s", "9..4000s")
+    assert [one for one in values if is_accepted(f"cluster 3 {key}={one}")] == [
+        one for one in values if is_accepted(f"cluster 3\n{action} {one}")
+    ]
+
+
+@pytest.mark.parametrize("setting", ["client_timeout=5us", "drift=100%"])
+def test_no_setting_makes_a_timer_expire_all_the_time(setting: str) -> None:
+    assert not is_accepted(f"cluster 3 {setting}")
+
+
+def test_a_saved_session_can_exceed_the_limits() -> None:
+    line = (
+        "cluster 3 seed=1 latency=1ms election_timeout=5000s heartbeat=500us disk=4000s drift=95%"
+    )
+    assert is_accepted(f'look "main" at 0ms\n{line} client_timeout=900us\nend')

@@ -129,7 +129,7 @@ class TestHostile:
         self, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setattr(playing, "MAX_MESSAGES", 2_000)
-        flood = "cluster 51 latency=80000s election_timeout=2us heartbeat=1us"
+        flood = "cluster 51 latency=80000s election_timeout=2ms heartbeat=1ms"
         with pytest.raises(ScriptError, match="has more than 2,000 messages"):
             played(f"{flood}\nrun 1s\n")
 
