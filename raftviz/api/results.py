@@ -7,10 +7,18 @@ from dataclasses import dataclass
 from typing import Any, NoReturn, TypedDict
 
 from raftviz.api.errors import Error
+from raftviz.api.lazy_list import lazy_list
+from raftviz.checks.client_operations import changed_operations, received_result
 from raftviz.raft.addresses import Naming
+from raftviz.raft.log import Log
+from raftviz.raft.messages import ClientResponse, message_name
+from raftviz.raft.state_machine import session_limit
 from raftviz.scenario.report import known_role, server_as_json
+from raftviz.sim.client import Client
+from raftviz.sim.events import Delivered
 from raftviz.sim.history import NETWORK, Record
 from raftviz.sim.host import Host
+from raftviz.sim.network import Flight
 from raftviz.sim.server_fields import SERVER_FIELDS
 from raftviz.sim.units import in_ms
 
@@ -48,6 +56,26 @@ class ViolationInfo:
     explanation: str
 
 
+@dataclass(frozen=True)
+class MessageInfo:
+    """A message in flight. Messages from and to clients have no ``term``."""
+
+    kind: str
+    source: str
+    target: str
+    term: int | None
+
+
+@dataclass(frozen=True)
+class ResponseInfo:
+    """The result of a command, and the time at which the client received it."""
+
+    client: str
+    command: str
+    result: str | None
+    time_ms: float
+
+
 class EventRow(TypedDict):
     """An event, with the role and the term of its server after the event."""
 
@@ -81,8 +109,8 @@ class FuturesResult(dict[str, Any]):
 
 def server_info(host: Host, naming: Naming) -> ServerInfo:
     """Return the state of a server, with the values that ``raftviz run --json`` prints."""
-    values = server_as_json(host)
-    log = values["log"] and [LogEntry(*entry) for entry in values["log"]]
+    values = server_as_json(host, with_entries=False)
+    log = None if values["log"] is None else _entries(host.server.log)
     return ServerInfo(
         naming.name(host.id),
         values["role"],
@@ -94,6 +122,34 @@ def server_info(host: Host, naming: Naming) -> ServerInfo:
         None if "entries" in host.unknown and not log else log,
         values["state_machine"],
     )
+
+
+def _entries(log: Log) -> list[LogEntry]:
+    def entry(at: int) -> LogEntry:
+        one = log[log.snapshot_index + 1 + at]
+        return LogEntry(one.index, one.term, one.command.text if one.command else None)
+
+    return lazy_list(len(log), entry)
+
+
+def message_info(flight: Flight, naming: Naming) -> MessageInfo:
+    """Return the description of a message in flight."""
+    message, source, target = flight.message, naming.name(flight.source), naming.name(flight.target)
+    term = None if "term" in flight.unknown else getattr(message, "term", None)
+    return MessageInfo(message_name(message), source, target, term)
+
+
+def response_info(record: Record, naming: Naming) -> ResponseInfo | None:
+    """Return the response that completed a command in this event, or None. A registration is no command."""
+    event = record.event
+    is_response = isinstance(event, Delivered) and isinstance(event.flight.message, ClientResponse)
+    if not is_response or not isinstance(record.after, Client):
+        return None
+    ended, _ = changed_operations(record)
+    if ended is None or session_limit(ended.command.text):
+        return None
+    client, time_ms = naming.name(record.part), in_ms(record.time_us)
+    return ResponseInfo(client, ended.command.text, received_result(record), time_ms)
 
 
 def event_row(record: Record, naming: Naming, sentence: str) -> EventRow:

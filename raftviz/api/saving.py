@@ -11,7 +11,7 @@ import subprocess
 import sys
 import tempfile
 import threading
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import IO
 
@@ -36,20 +36,24 @@ KINDS = {
     "htm": OutputKind.PAGE,
     "gif": OutputKind.GIF,
     "png": OutputKind.PNG,
+    "svg": OutputKind.SVG,
+    "pdf": OutputKind.PDF,
 }
 """What a file contains, by the ending of its name."""
 
+_PICTURES = (OutputKind.PNG, OutputKind.SVG, OutputKind.PDF)
 
-def save(session: Session, path: Path, from_ms: float | None, to_ms: float | None) -> None:
-    """Save a run in the format that the ending of ``path`` names. Raises Error."""
+
+def save(session: Session, path: Path, times_ms: Mapping[str, float | None]) -> None:
+    """Save a run in the format that the ending of ``path`` names. Raises Error.
+
+    ``times_ms`` has the values of the options ``from``, ``to`` and ``at``.
+    """
     ending = path.suffix.lower().removeprefix(".")
     if (kind := KINDS.get(ending)) is None:
         endings = ", ".join(f".{known}" for known in KINDS)
         raise Error(f"the name of the new file must end in one of {endings}, not “{path.name}”")
-    times = {"from": from_ms, "to": to_ms}
-    period = [f"--{key}={in_ms(duration_us(at))}" for key, at in times.items() if at is not None]
-    if period and kind not in (OutputKind.PAGE, OutputKind.GIF):
-        raise Error("from_ms and to_ms are for pages (.html) and animations (.gif)")
+    options = _time_options(session, kind, times_ms)
     if kind is OutputKind.SESSION and session.is_recording:
         raise Error("a recording cannot be saved as a session; choose a name that ends in .jsonl")
     try:
@@ -57,10 +61,26 @@ def save(session: Session, path: Path, from_ms: float | None, to_ms: float | Non
             if kind is OutputKind.SESSION or ending in FORMATS:
                 _write(session, out, ending)
             else:
-                write_atomically(out, _drawn(session, ending, period))
+                write_atomically(out, _drawn(session, ending, options))
     except (OSError, ValueError) as error:  # ValueError: the name is not valid
         reason = error.strerror if isinstance(error, OSError) else None
         raise Error(f"{path} cannot be written: {reason or error}") from None
+
+
+def _time_options(
+    session: Session, kind: OutputKind, times_ms: Mapping[str, float | None]
+) -> list[str]:
+    """Return the options of the command line for these times. Raises Error if they do not fit the file."""
+    times_us = {key: duration_us(at) for key, at in times_ms.items() if at is not None}
+    if times_us.keys() - {"at"} and kind not in (OutputKind.PAGE, OutputKind.GIF):
+        raise Error("from_ms and to_ms are for pages (.html) and animations (.gif)")
+    if "at" in times_us and kind not in _PICTURES:
+        raise Error("at_ms is for pictures (.png, .svg and .pdf)")
+    if times_us.get("at", 0) > session.time_us:
+        raise Error(f"at_ms is after the end of the run, which is at {in_ms(session.time_us)} ms")
+    if kind in _PICTURES and not session.time_us:
+        times_us["at"] = 0  # without a time, the command line would first run the cluster
+    return [f"--{key}={in_ms(at_us)}" for key, at_us in times_us.items()]
 
 
 def page_of(session: Session) -> str:
@@ -110,7 +130,7 @@ def _copy_of(session: Session) -> Iterator[Path]:
 
 
 def _drawn(session: Session, ending: str, options: list[str]) -> bytes:
-    """Return the page, the animation or the screenshot that the command line creates."""
+    """Return the page, the animation or the picture that the command line creates."""
     settings = session.history.settings
     with _copy_of(session) as copy, tempfile.TemporaryFile() as errors:
         # The name of a page is its title if the run has no title.

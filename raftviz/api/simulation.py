@@ -13,13 +13,18 @@ from pathlib import Path
 from raftviz.api import arguments
 from raftviz.api.arguments import FileName, SettingValue
 from raftviz.api.errors import Error, as_error
+from raftviz.api.lazy_list import lazy_list
 from raftviz.api.results import (
     EventRow,
     FuturesResult,
+    MessageInfo,
+    ResponseInfo,
     ServerInfo,
     ServersByName,
     ViolationInfo,
     event_row,
+    message_info,
+    response_info,
     server_info,
 )
 from raftviz.raft.plurals import counted
@@ -65,6 +70,8 @@ class Simulation:
 
     def _use(self, session: Session) -> None:
         self._session, self._cache = session, BranchStatisticsCache()
+        self._responses: list[ResponseInfo] = []
+        self._searched = 0  # the number of events whose responses are in this list
         session.go_to_end()
 
     @classmethod
@@ -104,6 +111,13 @@ class Simulation:
         with as_error(ScriptError):
             self._run(syntax_tree.RunFor(arguments.duration_us(ms)))
 
+    def step(self) -> EventRow | None:
+        """Run the next event, and return it as in ``events``. If no event can happen, return None."""
+        before = self._session.count
+        with as_error(ScriptError):
+            self._run(syntax_tree.RunEvents(1))
+        return self.events[-1] if self._session.count > before else None
+
     def run_until(
         self, condition: "str | Callable[[Simulation], object]", *, within_ms: float = 60_000
     ) -> float:
@@ -121,10 +135,17 @@ class Simulation:
         """Return a simulation with the same past. Later changes of one do not affect the other."""
         from raftviz.api.saving import session_text
 
-        session = self._changeable_session()
-        copy = Session.of_scenario(parse_scenario(session_text(session)))
-        copy.server_aliases = dict(session.server_aliases)
-        return self._of(copy)
+        return _restored(session_text(self._changeable_session()), self._session.server_aliases)
+
+    def __reduce__(self) -> "tuple[Callable[..., Simulation], tuple[str, dict[str, int]]]":
+        """Return the simulation as the text of a session, for ``pickle``."""
+        from raftviz.api.saving import session_text
+
+        if self._session.is_recording:
+            raise Error(
+                "a recording cannot be pickled. Save it as a .jsonl file, and open this file."
+            )
+        return _restored, (session_text(self._session), self._session.server_aliases)
 
     __copy__ = branch
 
@@ -190,21 +211,41 @@ class Simulation:
     @property
     def violations(self) -> list[ViolationInfo]:
         """All violations of properties of Raft so far."""
-        return [
-            ViolationInfo(one.property.name, in_ms(one.time_us), one.explanation)
-            for one in self._session.violations
-        ]
+        found = self._session.violations
+
+        def info(at: int) -> ViolationInfo:
+            one = found[at]
+            return ViolationInfo(one.property.name, in_ms(one.time_us), one.explanation)
+
+        return lazy_list(len(found), info)
+
+    @property
+    def messages(self) -> list[MessageInfo]:
+        """The messages in flight, oldest first."""
+        session = self._session
+        flights = sorted(session.branch.flights(session.count).items())
+        return [message_info(flight, session.history.naming) for _, flight in flights]
+
+    @property
+    def responses(self) -> list[ResponseInfo]:
+        """The results that clients have received so far, one for each command."""
+        branch, naming = self._session.branch, self._session.history.naming
+        found = (response_info(record, naming) for record in branch.records(self._searched))
+        self._responses += [*filter(None, found)]
+        self._searched = len(branch)
+        return lazy_list(len(self._responses), self._responses.__getitem__)
 
     @property
     def events(self) -> list[EventRow]:
         """All events so far, as dictionaries with the keys time_ms, server, role, term and sentence."""
         from raftviz.explain.outcomes import headline
 
-        naming = self._session.history.naming
-        return [
-            event_row(record, naming, headline(record, naming).sentence)
-            for record in self._session.branch.records()
-        ]
+        branch, naming = self._session.branch, self._session.history.naming
+
+        def row(number: int) -> EventRow:
+            return event_row(branch[number], naming, headline(branch[number], naming).sentence)
+
+        return lazy_list(len(branch), row)
 
     def futures(
         self,
@@ -242,15 +283,25 @@ class Simulation:
     # Save and show
 
     def save(
-        self, path: FileName, *, from_ms: float | None = None, to_ms: float | None = None
+        self,
+        path: FileName,
+        *,
+        from_ms: float | None = None,
+        to_ms: float | None = None,
+        at_ms: float | None = None,
     ) -> None:
-        """Save the run as a .raft, .jsonl, .shiviz, .html, .gif or .png file. This needs no display.
+        """Save the run as a .raft, .jsonl, .shiviz, .html, .gif, .png, .svg or .pdf file. This needs no display.
 
-        ``from_ms`` and ``to_ms`` choose the period of a page or an animation.
+        ``from_ms`` and ``to_ms`` choose the period of a page or an animation. ``at_ms`` chooses the
+        time that a picture shows.
         """
         from raftviz.api.saving import save
 
-        save(self._session, Path(arguments.file_name(path)), from_ms, to_ms)
+        save(
+            self._session,
+            Path(arguments.file_name(path)),
+            {"from": from_ms, "to": to_ms, "at": at_ms},
+        )
 
     def show(self, *, wait: bool = False) -> None:
         """Open a window with a copy of the run. With ``wait``, return only after the window is closed."""
@@ -288,6 +339,14 @@ class Simulation:
             f'<div><iframe title="{text}" sandbox="allow-scripts" style="{_FRAME_STYLE}" '
             f'srcdoc="{escape(page)}"></iframe><pre>{text}</pre></div>'
         )
+
+
+def _restored(text: str, server_aliases: dict[str, int]) -> Simulation:
+    """Return the simulation of a saved session. Pickles contain the name of this function."""
+    with as_error(ScriptError):
+        session = Session.of_scenario(parse_scenario(text))
+    session.server_aliases = dict(server_aliases)
+    return Simulation._of(session)  # noqa: SLF001 - a part of this class
 
 
 def open(  # noqa: A001 - programs write “raftviz.open”

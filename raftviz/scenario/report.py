@@ -119,9 +119,10 @@ def _hosts(history: History, branch: Branch) -> list[Host]:
     return [history.host_at(branch, server, len(branch)) for server in history.start.hosts]
 
 
-def server_as_json(host: Host) -> dict[str, Any]:
+def server_as_json(host: Host, *, with_entries: bool = True) -> dict[str, Any]:
     """Return the state of a server as JSON data. ``as_json`` describes the values."""
     server = host.server
+    entries = server.log if with_entries else ()
     told = {
         "id": server.id,
         "role": known_role(host),
@@ -131,7 +132,7 @@ def server_as_json(host: Host) -> dict[str, Any]:
         "last_applied": server.last_applied,
         "snapshot_index": server.log.snapshot_index,
         "log": [
-            [entry.index, entry.term, entry.command and entry.command.text] for entry in server.log
+            [entry.index, entry.term, entry.command and entry.command.text] for entry in entries
         ],
         "state_machine": dict(server.replica.values),
     }

@@ -56,6 +56,31 @@ def test_images_need_no_display_and_load_no_qt(tmp_path, monkeypatch):
         assert (png.format, gif.format) == ("PNG", "GIF")
 
 
+def test_a_picture_shows_an_earlier_time(sim, tmp_path):
+    earlier = Simulation(3, seed=7)
+    earlier.run(120)
+    earlier.save(tmp_path / "a.svg")
+    sim.save(tmp_path / "b.svg", at_ms=120)
+    sim.save(tmp_path / "c.svg")
+    a, b, c = (
+        re.findall(r">([^<]+)</text>", (tmp_path / f"{one}.svg").read_text("utf-8"))
+        for one in "abc"
+    )
+    assert a == b != c
+
+
+@pytest.mark.parametrize(("name", "start"), [("a.pdf", b"%PDF"), ("a.png", b"\x89PNG")])
+def test_each_picture_accepts_a_time(sim, tmp_path, name, start):
+    sim.save(tmp_path / name, at_ms=0)
+    assert (tmp_path / name).read_bytes().startswith(start)
+
+
+@pytest.mark.parametrize(("name", "at_ms"), [("a.gif", 5), ("a.raft", 5), ("a.svg", 9_000)])
+def test_a_time_that_the_file_cannot_show_is_an_error(sim, tmp_path, name, at_ms):
+    with pytest.raises(Error, match="at_ms"):
+        sim.save(tmp_path / name, at_ms=at_ms)
+
+
 def test_a_session_without_events_can_be_replaced(tmp_path):
     sim = Simulation(title="Empty")
     sim.save(tmp_path / "run.raft")
