@@ -72,6 +72,17 @@ def test_playback_shows_the_current_time_of_the_cluster(
     assert session.is_present
 
 
+def test_only_a_leader_can_be_chosen_for_a_change_of_the_members(
+    session: LiveSession, cluster: LocalCluster, executor: Executor
+) -> None:
+    cluster.elect(2)
+    frame(session)
+    with pytest.raises(ActionError, match="S1"):
+        session.dispatch(acts.ChangeMembers((1, 2), 1))
+    session.dispatch(acts.ChangeMembers((1, 2), "leader"))
+    assert executor.performed == [acts.ChangeMembers((1, 2), 2)]
+
+
 def test_a_paused_session_keeps_its_time_while_new_events_arrive(
     session: LiveSession, cluster: LocalCluster
 ) -> None:
