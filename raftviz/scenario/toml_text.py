@@ -19,12 +19,12 @@ _UNUSUAL = re.compile(r"([^\t\n -~])\1*")
 _MOST_TRIALS = 30
 """The maximum number of characters that are replaced on trial. Each trial reads the file again."""
 
-_LOOK_ALIKES = {"´": "'", "`": "'", "′": "'", "ʼ": "'", "″": '"', "、": ",", "。": "."}
+_LOOK_ALIKES = {"´": "'", "′": "'", "ʼ": "'", "″": '"', "、": ",", "。": "."}
 
 
 def read_toml(text: str) -> dict[str, Any]:
     """Return the tables of a TOML file. Raises ScriptError with the line of the mistake, if it is known."""
-    text = text.removeprefix("\ufeff").replace("\r\n", "\n")
+    text = re.sub(r"\r\n?", "\n", text.removeprefix("\ufeff"))
     try:
         return tomllib.loads(text)
     except RecursionError:
@@ -73,7 +73,7 @@ def _is_cause(run: re.Match[str], fault: ScriptError) -> bool:
 
 def _replacement(character: str) -> str:
     """Return what a person probably means by a character. For an invisible character, this is nothing."""
-    if character in " \t\r\n":
+    if character in " \t\n":
         return character
     if unicodedata.category(character) == "Cf":
         return ""

@@ -242,6 +242,8 @@ NOT_FOR_USERS = {
     "recordings.reasons._MOST_KEPT",
     "scenario.cluster_grammar._LONGEST_LOG",
     "scenario.tokens.MOST_CLIENTS",
+    "scenario.toml_text._MOST_TRIALS",
+    "lessons.markdown._MAX_LEVEL",
     "lessons.checker.MAX_DELAY_US",
     "lessons.class_plan._LONGEST_LINE",
     "lessons.shared_run._MOST_ENTRIES",

@@ -44,3 +44,7 @@ def test_a_correct_character_is_not_blamed(line: str) -> None:
     with pytest.raises(ScriptError) as error:
         read_pattern(f"{BEFORE}{line}\n", "own")
     assert (error.value.line, "U+" in error.value.message) == (3, False)
+
+
+def test_lines_can_end_with_a_carriage_return() -> None:
+    assert read_mapping("[entry.fields]\rTerm = 'term'\r")
