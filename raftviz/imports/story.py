@@ -14,6 +14,7 @@ from raftviz.imports.conclusions.elections import Election, ElectionFinder
 from raftviz.imports.conclusions.end_state import EndState, end_state
 from raftviz.imports.conclusions.evidence import Evidence, line_at
 from raftviz.imports.conclusions.leaders import LeaderFinder
+from raftviz.imports.conclusions.likely_causes import LikelyCauses
 from raftviz.imports.conclusions.mixed_groups import mixed_groups
 from raftviz.imports.conclusions.outages import Outage, OutageFinder
 from raftviz.imports.conclusions.periods import LeaderlessView, Leadership
@@ -65,6 +66,7 @@ class Story:
         self.members: Sequence[int] = ()
         """The voting members at the end, if a line lists them."""
         self.silences = Silences()
+        self.causes = LikelyCauses(log.precision_us)
         self.newer_terms: list[tuple[Evidence, int]] = []
         """The lines in which a leader learns of a newer term, each with the server that has this term."""
         self.last_lines: dict[int, Evidence] = {}
@@ -90,6 +92,7 @@ class Story:
             leaders.note(line, sight.facts, elections.note(line, sight.facts))
             events.note(line, sight.facts)
             self.silences.note(line, sight.facts)
+            self.causes.note(line, sight.facts)
             if newer := sight.facts.get("newer"):
                 self.newer_terms.append((line, newer))
             if "role" in whole.facts or "leader" in whole.facts:
@@ -104,6 +107,7 @@ class Story:
         finder = OutageFinder(log, by_term, self.views, events, self.members)
         self.outages = list(finder.outages(self.leaderships))
         found = events.finish()
+        self.causes.note_events(found)
         self.events = sorted([*found, *self._pauses(found)], key=lambda one: one.first.time_us)
         self.state = end_state(
             log, self.leaderships, self.elections, self.outages, self.views, found

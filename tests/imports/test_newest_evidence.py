@@ -53,6 +53,22 @@ def test_a_server_that_loses_its_leader_twice_has_had_one_in_between(tmp_path):
     assert story_of(tmp_path, "etcd", *lines).state.outage.first.line == 2
 
 
+def test_two_slow_writes_that_are_far_apart_are_two_problems(tmp_path):
+    lines = (at(time, "sync duration of 2s, expected less than 1s", "wal") for time in (1, 900))
+    assert len(LogReport(story_of(tmp_path, "etcd", *lines)).problems()) == 2
+
+
+def test_the_return_of_the_same_leader_separates_two_failed_connections(tmp_path):
+    follows = "Completed transition to FollowerState(epoch={}, leaderId=2, voters=[1, 2, 3])".format
+    failure = "Connection to node 2 (h/10.0.0.2:9093) could not be established."
+    texts = follows(4), failure, "Completed transition to CandidateState(epoch=5, retries=1)"
+    lines = (
+        f"[2026-01-06 10:00:0{step},000] INFO [RaftManager id=1] {text}"
+        for step, text in enumerate((*texts, follows(6), failure))
+    )
+    assert len(LogReport(story_of(tmp_path, "kafka-kraft", *lines)).problems()) == 2
+
+
 def test_a_log_that_ends_without_a_leader_does_not_begin_a_much_later_outage(tmp_path):
     later = (1800, "B", "B became candidate at term 9"), (1801, "B", "B became leader at term 9")
     story = etcd(tmp_path, (1, "A", "A became candidate at term 5"), *later).story

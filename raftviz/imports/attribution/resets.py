@@ -17,7 +17,10 @@ from raftviz.imports.attribution.clocks import ALL_ZONES_US
 from raftviz.imports.attribution.clusters import FIRST_ELECTION, has_dates
 from raftviz.imports.attribution.log_parts import STEP, LogPart
 from raftviz.imports.attribution.server_names import ServerNames
-from raftviz.imports.log_times import HOUR_US
+from raftviz.imports.log_times import DAY_US, HOUR_US
+
+_SET_CLOCK_US = 3_650 * DAY_US
+"""Earlier times are from a clock that was not set."""
 
 
 class _TermUse(NamedTuple):
@@ -149,7 +152,7 @@ def _uses(part: LogPart, names: ServerNames) -> Iterator[tuple[int, _TermUse]]:
         term = asked if one.role == "leader" and told < 0 else told
         if one.role:
             asked = term if one.role == "candidate" else -1
-        if term < 0:
+        if term < 0 or time_us < _SET_CLOCK_US:
             continue
         use = _TermUse(
             part.server, term, "contact" if one.mentioned else "state", others.get(one, "")

@@ -309,6 +309,8 @@ class EventFinder:
     def _note_contacts(self, process: _Process, line: Evidence, facts: Mapping[str, Any]) -> None:
         """Note a refused connection, or a sign of a server: its vote, its victory, or a response."""
         heard = [facts.get("voter"), facts.get("pre_voter")]
+        if facts.get("role") in ("candidate", "pre-candidate"):
+            process.leader = 0  # it must hear from a leader again before it follows
         if (leader := facts.get("leader") or facts.get("elected")) and leader != process.leader:
             process.leader = leader
             heard.append(leader)

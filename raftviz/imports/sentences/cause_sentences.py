@@ -2,9 +2,10 @@
 
 from raftviz.imports.conclusions.elections import Election
 from raftviz.imports.conclusions.evidence import Evidence
+from raftviz.imports.conclusions.likely_causes import Problem
 from raftviz.imports.conclusions.outages import Outage
 from raftviz.imports.conclusions.periods import LeaderlessView, Leadership
-from raftviz.imports.sentences.wording import Wording
+from raftviz.imports.sentences.wording import Wording, span_text
 
 NO_LEADER_YET = "There was no leader yet."
 
@@ -15,6 +16,12 @@ LEADER_STOPPED = "The leader {} was shut down."
 STEPPED_DOWN = "The leader {} had become a follower."
 
 UNKNOWN_CAUSE = "raftviz found no line that says why."
+
+LIKELY = "The likely cause: "
+
+POSSIBLE = "A possible cause: "
+
+GUESSED = "A guess at the cause: "
 
 _ENDINGS = {
     "stop": LEADER_STOPPED,
@@ -31,11 +38,13 @@ class CauseSentences:
     """Writes the causes of outages and elections."""
 
     def __init__(self, words: Wording) -> None:
-        self._story, self._name = words.story, words.name
+        self._words, self._story, self._name = words, words.story, words.name
         story = self._story
         self._elections = {one.term: one for one in story.elections}
         self._leaders = {one.term: one for one in story.leaderships}
-        self._lost = {(one.server, one.asked_term): one for one in story.views if one.last_leader}
+        views = sorted(story.views, key=lambda one: bool(one.last_leader))
+        self._asking = {(one.server, one.asked_term): one for one in views}
+        """For each candidate and term, its view. A view that names the lost leader is preferred."""
         self._crashes = {
             one.last: one for one in story.events if one.kind == "crashed" and one.basis != "guess"
         }
@@ -51,14 +60,50 @@ class CauseSentences:
         if old and _has_ended(old, one.end if new and one.end and not is_follower else one.first):
             return self.ending(old)
         if one.view and one.view.last_leader not in (0, one.view.server):
-            return self._silence(one.view)
-        return "", []
+            return self._explained(self._silence(one.view), one.view.first, one.view.last_leader)
+        # Without the terms, the logs can lack another leader after the previous one.
+        is_last = old and (is_next or one.sign or (one.view and one.view.followed == old.leader))
+        return self._explained(("", []), one.first, old.leader if old and is_last else 0)
 
     def ending(self, old: Leadership) -> Cause:
         """Return how a leader lost its role."""
         crash = self._crashes.get(old.end) if old.end else None
         text = LEADER_CRASHED if crash else _ENDINGS[old.why]
-        return text.format(self._name(old.leader)), [old.stop or old.end]
+        cause: Cause = text.format(self._name(old.leader)), [old.stop or old.end]
+        if old.why == "start":
+            panic = crash and self._story.causes.panic(crash.first)
+            return self._with_problem(cause, panic, is_likely=True) if panic else cause
+        return self._explained(cause, old.end, old.leader) if old.end and not old.stop else cause
+
+    def _explained(self, cause: Cause, loss: Evidence, leader: int, otherwise: str = "") -> Cause:
+        """Add the problem that explains the loss of a leader. If there is none, add ``otherwise``."""
+        if found := self._story.causes.of(loss, leader):
+            return self._with_problem(cause, found[0], is_likely=found[1])
+        return f"{cause[0]} {otherwise}".strip(), cause[1]
+
+    def _with_problem(self, cause: Cause, one: Problem, *, is_likely: bool) -> Cause:
+        """Add a problem. If its line is uncertain, only this sentence is a guess, and not the whole statement."""
+        text, lines = cause
+        mark = GUESSED if not one.line.is_certain else LIKELY if is_likely else POSSIBLE
+        line = one.line._replace(is_certain=True)
+        return f"{text} {mark}{self._problem(one)}.".strip(), [line, *lines]
+
+    def _problem(self, one: Problem) -> str:
+        words, when = self._words, self._words.when("at", one.line)
+        name = self._name(one.server) if one.server else "a server"
+        length = span_text(one.length_us)
+        match one.kind:
+            case "slow_disk" if one.length_us:
+                start = words.time_of(one.line._replace(time_us=one.start_us))
+                return f"a write to the disk of {name} began at {start} and took {length}"
+            case "slow_disk":
+                return f"the disk of {name} was slow{when}"
+            case "late_heartbeat":
+                return f"{name} sent a heartbeat{f' {length}' * bool(one.length_us)} too late{when}"
+            case "panic":
+                return f"{name} ended with an error{when}"
+            case _:
+                return f"a connection of {self._name(one.line.server)} to {name} failed{when}"
 
     def _silence(self, view: LeaderlessView) -> Cause:
         server, leader = self._name(view.server), self._name(view.last_leader)
@@ -86,7 +131,7 @@ class CauseSentences:
             return f"The election of term {earlier.term} had no winner.", [*earlier.failure]
         if old and _has_ended(old, one.first) and (old.why != "follower" or old.leader == server):
             return self.ending(old)
-        return self._timeout(one)
+        return self._timeout(one, old)
 
     def _is_new_cluster(self, one: Election) -> bool:
         """Return whether an election is the first in the logs of all servers. A wiped server also begins term 1."""
@@ -106,15 +151,19 @@ class CauseSentences:
         servers = range(1, len(log.servers) + 1)
         return is_first and len(servers) > 1 and all(map(log.has_own_log, servers))
 
-    def _timeout(self, one: Election) -> Cause:
+    def _timeout(self, one: Election, old: Leadership | None) -> Cause:
         server = one.first.server
-        view = self._lost.get((server, one.term))
+        view = self._asking.get((server, one.term))
+        lost = view.last_leader if view else 0
+        leader = lost or (old.leader if old and old.term else view.followed if view else 0)
+        loss = view.first if view else one.first
+        cause: Cause = f"The election timer of {self._name(server)} had expired.", [one.reason]
         if one.kind != "timeout":
-            before = f"The leader before was {self._name(view.last_leader)}. " if view else ""
-            return before + UNKNOWN_CAUSE, [view.first] if view else []
-        if view and view.last_leader != server:
-            return self._silence(view)
-        return f"The election timer of {self._name(server)} had expired.", [one.reason]
+            cause = (f"The leader before was {self._name(lost)}.", [loss]) if lost else ("", [])
+            return self._explained(cause, loss, leader, UNKNOWN_CAUSE)
+        if view and lost not in (0, server):
+            cause = self._silence(view)
+        return self._explained(cause, loss, leader)
 
 
 def _has_ended(one: Leadership, line: Evidence) -> bool:

@@ -34,6 +34,9 @@ _PROBLEMS: Sequence[EventKind] = (
 )  # fmt: skip
 """The kinds of events that can be causes, the most serious first."""
 
+_EPISODIC = ("panic", "slow_disk", "late_heartbeat")
+"""The problems that a server logs about itself. It has worked or started between two events of these kinds."""
+
 _AGAIN = 3
 """From this number on, refusals and attempts are a problem. Single ones are normal."""
 
@@ -43,7 +46,7 @@ _LONG_SILENCE_US = 5 * US_PER_S
 """A time without a response is told if it began this long before the first line about it."""
 
 _MOST_PERIODS = 3
-"""The number of periods in which one server could not be reached that get a statement."""
+"""The number of periods of one problem that get a statement each."""
 
 _CHANGES = {
     "started": "started",
@@ -67,8 +70,14 @@ def problems(words: Wording) -> Iterator[Statement]:
             *before, last = _last_periods(words, events)
             earlier += before
             yield last
+        elif events[0].kind in _EPISODIC and len(events) <= _MOST_PERIODS:
+            *others, worst = sorted(events, key=lambda one: one.longest_us)
+            earlier += (_problem(words, [one]) for one in others)
+            yield _problem(words, [worst])
         elif not is_usual or _is_unresolved(words, events[-1]):
-            yield _problem(words, events)
+            told = _problem(words, events)
+            more = f" These lines are from {len(events):,} separate periods."
+            yield attrs.evolve(told, text=told.text + more * (events[0].kind in _EPISODIC))
     longest = {view.server: view for view in sorted(story.views, key=lambda view: view.attempts)}
     for server, view in longest.items():
         own = [one for one in story.views if one.server == server and one.attempts]

@@ -68,6 +68,9 @@ CLAIMS = {
         "unreachable"
     ),
     rf"The disk of (?P<names>{_NAME}) was slow": _had("slow_disk"),
+    rf"(?:likely|possible) cause: a write to the disk of (?P<names>{_NAME}) began": _had(
+        "slow_disk"
+    ),
     rf"(?P<names>{_NAME}) (?:has lost|lacks) data": _had("lost_data"),
 }
 """Expressions, each with the function that says whether the claim is true for one of the named servers."""
