@@ -3,7 +3,8 @@
 import re
 from array import array
 from bisect import bisect_left
-from collections.abc import Generator, Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Generator, Iterable, Iterator, Mapping, Sequence
 from itertools import chain, islice
 from typing import IO, NamedTuple
 
@@ -17,10 +18,11 @@ from raftviz.imports.log_levels import more_detailed_than
 from raftviz.imports.log_lines import LogLines
 from raftviz.imports.log_pattern import LogPattern, SlowPatternError, shipped_patterns
 from raftviz.imports.log_source import LogSource
-from raftviz.imports.log_times import DAY_US, TimeKind, day_of
+from raftviz.imports.log_times import DAY_US, HOUR_US, Stamp, TimeKind, day_of
 from raftviz.imports.observations import Observations, Writer
 from raftviz.imports.required_texts import texts_of
 from raftviz.imports.shiviz_log import is_shiviz
+from raftviz.imports.zone_names import ZONE_HOURS, hours_by_season
 from raftviz.scenario.errors import ScriptError
 
 NO_TIMES = "raftviz cannot read the times in {file}. So it knows only the order of its lines, and no durations."
@@ -30,6 +32,10 @@ SOME_TIMES = "raftviz cannot use the time of line {line} in {file}. Lines about 
 NO_ZONE = (
     "Some times have a zone, but times in {files} have none. raftviz assumes that these are in UTC, unless the "
     "votes show that a clock differs."
+)
+
+UNKNOWN_ZONE = (
+    "{file} has times of several zones, and raftviz does not know which zone “{zone}” means."
 )
 
 _TEST_STARTS = (b"=== RUN ", b"Test (", b"Test: ")
@@ -100,6 +106,8 @@ class LogFile:
     other_precisions_us: "array[int]" = attrs.Factory(lambda: array("L"))
     zones: frozenset[bool] = frozenset()
     """Whether the times of day have a zone. A file can contain times of both kinds."""
+    zone_names: set[tuple[bool, str]] = attrs.Factory(set)
+    """The zones in the lines, each with whether the program wrote it, and not a wrapper."""
     utc_offset_us: int | None = None
     """The zone of the first line, if the log shows it. Then the times are in UTC."""
     is_reversed: bool = False
@@ -169,6 +177,21 @@ def align_days(files: Sequence[LogFile]) -> None:
                 times[:] = array("q", (one + shift_us for one in times))
 
 
+def zone_meanings(file: LogFile, files: Sequence[LogFile]) -> dict[str, int | None]:
+    """Return the hours of the unclear names of zones in a file, as far as the other names decide them.
+
+    None means that the times with this name cannot be compared with the other times of the file.
+    """
+    others = {name for other in files for _, name in other.zone_names}
+    writers = Counter(is_own for is_own, _ in file.zone_names)
+    unusable = {
+        name: None
+        for is_own, name in file.zone_names
+        if name.isalpha() and name not in ZONE_HOURS and writers[is_own] > 1
+    }
+    return {**unusable, **hours_by_season({name for _, name in file.zone_names}, others)}
+
+
 def note_zones(files: Sequence[LogFile]) -> None:
     """If only some times have a zone, say what raftviz assumes for the others."""
     local = [file for file in files if False in file.zones]
@@ -211,10 +234,15 @@ def find_pattern(source: LogSource) -> Generator[None, None, LogPattern]:
     return best
 
 
-def read_log(source: LogSource, pattern: LogPattern) -> Iterator[LogFile]:
-    """Read a log. Regularly yield the part that has been read so far. Its times are known only at the end."""
+def read_log(
+    source: LogSource, pattern: LogPattern, zones: Mapping[str, int | None] | None = None
+) -> Iterator[LogFile]:
+    """Read a log. Regularly yield the part that has been read so far. Its times are known only at the end.
+
+    ``zones`` is the result of ``zone_meanings``.
+    """
     file = LogFile(source, pattern)
-    reader = _LineReader(file)
+    reader = _LineReader(file, zones or {})
     with source.open() as log:
         lines = _lines_for(log, pattern)
         for batch in lines:
@@ -236,14 +264,15 @@ def _lines_for(log: IO[bytes], pattern: LogPattern) -> LogLines:
     # Expressions of users can be slow. So match only a few lines before the window can respond again.
     at_a_time = 500 if pattern.limit_s is None else 10
     tests = _TEST_STARTS[:1] if pattern.limit_s is None else _TEST_STARTS
-    return LogLines(log, texts_of(pattern) | {*tests}, at_a_time=at_a_time)
+    texts = texts_of(pattern) | {*tests}
+    return LogLines(log, texts, at_a_time=at_a_time, uses_headings=pattern.trust == "exact")
 
 
 class _LineReader:
     """Adds the lines of a log to a ``LogFile``."""
 
-    def __init__(self, file: LogFile) -> None:
-        self._file = file
+    def __init__(self, file: LogFile, zones: Mapping[str, int | None]) -> None:
+        self._file, self._zones = file, zones
         self._rows = LineTimes()
         self._rows_of_observations = array("Q")
         self._others = self._quoted = 0
@@ -252,7 +281,9 @@ class _LineReader:
     def add(self, lines: Iterable[ReadLine]) -> None:
         """Add the next lines."""
         file, rows = self._file, self._rows
-        for number, writer, own, outer, text, told in lines:
+        for number, writer, own_time, outer_time, text, told in lines:
+            own = self._in_zone(own_time, is_own=True)
+            outer = self._in_zone(outer_time, is_own=False)
             if self._detailed and not file.is_detailed and number <= _LINES_WITH_LEVEL:
                 file.is_detailed = bool(self._detailed.search(text))
             if told:
@@ -275,6 +306,18 @@ class _LineReader:
             elif not (own or outer) and not writer.host and _PROSE.match(text):
                 file.prose.append(number)
 
+    def _in_zone(self, stamp: Stamp | None, *, is_own: bool) -> Stamp | None:
+        """Note the zone of a time, and apply what its name means in this log."""
+        if stamp is None or not stamp.zone:
+            return stamp
+        self._file.zone_names.add((is_own, stamp.zone))
+        if stamp.zone not in self._zones:
+            return stamp
+        if (hours := self._zones[stamp.zone]) is None:
+            return None
+        offset_us = hours * HOUR_US
+        return stamp._replace(time_us=stamp.time_us - offset_us, utc_offset_us=offset_us)
+
     def _is_sign_of_life(self, writer: Writer) -> bool:
         self._others += 1
         known = self._rows.writer_numbers
@@ -282,7 +325,7 @@ class _LineReader:
             return len(known) < _MOST_WRITERS
         return self._others % (1 + self._others // _MOST_SIGNS) ** 2 == 0
 
-    def _note(self, form: str, **values: float) -> None:
+    def _note(self, form: str, **values: float | str) -> None:
         """Add a sentence about the file."""
         self._file.notes.append(form.format(file=self._file.source.name, **values))
 
@@ -309,6 +352,8 @@ class _LineReader:
         file.boundaries = frozenset(order.boundaries)
         for form, values in order.notes.items():
             self._note(form, **values)
+        if unknown := [name for name, hours in self._zones.items() if hours is None]:
+            self._note(UNKNOWN_ZONE, zone=min(unknown))
         untimed = rows.untimed_states()
         if file.recognized and not file.alive:
             self._note(NO_TIMES)

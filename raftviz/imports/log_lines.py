@@ -11,6 +11,7 @@ from typing import IO, TYPE_CHECKING, NamedTuple
 
 from raftviz.imports.json_lines import objects_in
 from raftviz.imports.log_blocks import BLOCK, LONGEST_LINE, Block, blocks_of, record_at
+from raftviz.imports.log_headings import headings_in
 from raftviz.imports.log_wrappers import TAIL_MARK, Layer, Unwrapper
 from raftviz.imports.observations import Writer
 from raftviz.imports.shiviz_log import is_shiviz, shiviz_events
@@ -62,9 +63,19 @@ class RawLine(NamedTuple):
 class LogLines:
     """The lines of a log that can be about Raft, and a sample of the others. Iterate once, over batches."""
 
-    def __init__(self, log: IO[bytes], texts: Collection[bytes], *, at_a_time: int) -> None:
-        """Choose the lines that contain one of some texts."""
-        self._log = log
+    def __init__(
+        self,
+        log: IO[bytes],
+        texts: Collection[bytes],
+        *,
+        at_a_time: int,
+        uses_headings: bool = False,
+    ) -> None:
+        """Choose the lines that contain one of some texts. Headings can name the writers of a short log."""
+        self._log, self._uses_headings = log, uses_headings
+        self._headings: dict[int, str] = {}
+        self._server = ""
+        """The name in the last heading."""
         self._texts = {form for text in texts for form in _forms(text)}
         self._takes_all = min(map(len, self._texts), default=0) < _SHORTEST
         self._count = at_a_time
@@ -85,6 +96,8 @@ class LogLines:
             yield from self._batches(self._events(chain([first], blocks)))
             return
         unwrapper = Unwrapper(first.data[:_EDGE])
+        if self._uses_headings and first.is_last and first.size <= BLOCK:
+            self._headings = headings_in(first.data)
         for block in chain([first], blocks):
             self.size = block.size
             if block.skipped:
@@ -108,6 +121,12 @@ class LogLines:
                 # The last word can be the beginning of a number.
                 self._losses.setdefault(CUT_LINES, number)
                 layers = [one._replace(text=one.text.rpartition(b" ")[0]) for one in layers]
+            if number in self._headings:
+                self._server = self._headings[number]
+            elif self._server and not inner.writer.name:
+                layers = [
+                    one._replace(writer=one.writer._replace(host=self._server)) for one in layers
+                ]
             yield RawLine(number, layers)
 
     def _batches(self, lines: Iterator[RawLine]) -> Iterator[list[RawLine]]:

@@ -5,7 +5,7 @@ from collections.abc import Generator, Mapping, Sequence
 from multiprocessing.connection import Connection, wait
 from multiprocessing.context import SpawnProcess
 
-from raftviz.imports.log_file import LogFile, read_log
+from raftviz.imports.log_file import LogFile, read_log, zone_meanings
 from raftviz.imports.log_pattern import LogPattern
 from raftviz.imports.log_source import LogSource
 from raftviz.scenario.errors import ScriptError
@@ -38,6 +38,12 @@ def read_logs(
                 yield done + file.size
             files[source] = file
             done += file.size
+    for source, pattern in patterns.items():
+        # Only all lines of all files show what a name such as “CST” means. Few logs need this.
+        if zones := zone_meanings(files[source], list(files.values())):
+            for file in read_log(source, pattern, zones):
+                files[source] = file
+                yield done
     return [files[source] for source in patterns]
 
 

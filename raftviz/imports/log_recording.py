@@ -16,7 +16,7 @@ from raftviz.imports.log_states import LogStates, StateChange
 from raftviz.imports.observations import Sight
 from raftviz.imports.story import Story
 from raftviz.raft.plurals import counted
-from raftviz.recordings.schema import MAX_EVENTS, SCHEMA, VERSION
+from raftviz.recordings.schema import MAX_EVENTS, MAX_TIME_US, SCHEMA, VERSION
 from raftviz.recordings.settings import encode_log_times
 from raftviz.scenario.errors import ScriptError
 from raftviz.sim.time_display import DAY_US, TimeDisplay
@@ -60,7 +60,7 @@ def recording_of(story: Story, title: str, *, has_events: bool = True) -> Iterat
 
 def _times_of(story: Story) -> TimeDisplay:
     kinds = {file.time_kind for file in story.log.files}
-    if "none" in kinds:
+    if "none" in kinds or story.end_us - story.zero_us > MAX_TIME_US:
         return TimeDisplay(is_known=False)
     precision_us = max(US_PER_MS, story.log.precision_us)
     if "relative" in kinds and not story.has_dates:

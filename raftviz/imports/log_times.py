@@ -5,6 +5,7 @@ from datetime import date
 from functools import lru_cache
 from typing import Literal, NamedTuple
 
+from raftviz.imports.zone_names import ZONE_HOURS, is_zone_name
 from raftviz.sim.units import US_PER_MS, US_PER_S
 
 TimeKind = Literal["date", "day without year", "time of day", "relative", "none"]
@@ -31,6 +32,8 @@ class Stamp(NamedTuple):
     kind: TimeKind
     precision_us: int
     utc_offset_us: int | None = None
+    zone: str = ""
+    """The name of the zone, or its offset as the line has it. The offset of a name can be unknown."""
 
 
 _MONTHS = (
@@ -48,13 +51,6 @@ _MONTHS = (
     "dec dez déc dic des joulu gru pro дек гру ara δεκ",
 )
 """How the names of the months begin in the languages in which journalctl and syslog write them."""
-
-_ZONE_HOURS = {
-    "Z": 0, "UTC": 0, "GMT": 0, "WET": 0, "WEST": 1, "CET": 1, "CEST": 2, "EET": 2, "EEST": 3,
-    "MSK": 3, "HKT": 8, "JST": 9, "KST": 9, "AEST": 10, "AEDT": 11, "NZST": 12, "NZDT": 13,
-    "EST": -5, "EDT": -4, "MST": -7, "MDT": -6, "PDT": -7,
-}  # fmt: skip
-"""The names of zones that have only one meaning. For example, “CST” has three."""
 
 _LONGEST = 80
 
@@ -113,7 +109,8 @@ def read_time(text: bytes, unit_us: float = US_PER_S) -> Stamp | None:
         if (minute := _minute(head, tail)) is None:
             return None
         time_us = minute.time_us + int(seconds + fraction[:6].ljust(6, b"0"))
-        return Stamp(time_us, minute.kind, 10 ** max(0, 6 - len(fraction)), minute.utc_offset_us)
+        precision_us = 10 ** max(0, 6 - len(fraction))
+        return Stamp(time_us, minute.kind, precision_us, minute.utc_offset_us, minute.zone)
     return _rare_time(text)
 
 
@@ -156,14 +153,15 @@ def _minute(head: bytes, tail: bytes) -> Stamp | None:
     hour = int(clock[2]) % 12 + 12 * (after["half"] == "PM") if after["half"] else int(clock[2])
     if (day := _day(clock[1].removesuffix("T").strip(" \t@,:_-"), after["year"])) is None:
         return None
-    offset_us = None
+    offset_us, zone = None, after["zone"] if is_zone_name(after["zone"] or "") else ""
     if after["sign"]:
+        zone = after["sign"] + after["hours"]
         offset_us = int(after["hours"]) * HOUR_US + int(after["minutes"] or 0) * MINUTE_US
         offset_us *= -1 if after["sign"] == "-" else 1
-    elif after["zone"] in _ZONE_HOURS:
-        offset_us = _ZONE_HOURS[after["zone"]] * HOUR_US
+    elif zone in ZONE_HOURS:
+        offset_us = round(ZONE_HOURS[zone] * HOUR_US)
     time_us = day[0] + hour * HOUR_US + int(clock[3]) * MINUTE_US - (offset_us or 0)
-    return Stamp(time_us, day[1], MINUTE_US, offset_us)
+    return Stamp(time_us, day[1], MINUTE_US, offset_us, zone)
 
 
 def _day(text: str, year: str | None) -> tuple[int, TimeKind] | None:

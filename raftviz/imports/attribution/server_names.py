@@ -48,6 +48,7 @@ class ServerNames:
         alone = self._of_one_process(parts)
         self._join_all([link for part in parts for link in self._links(part, alone)])
         self._join_numbers()
+        self._join_hosts()
 
     def key(self, name: str, time_us: int = 0) -> str:
         """Return the key of the server that has this name at this time, or "" if it means no server."""
@@ -167,6 +168,19 @@ class ServerNames:
             if not self.differences(one, other):
                 self.join(one, other)
         self._holders[address] = users
+
+    def _join_hosts(self) -> None:
+        """Join “beta” with “beta:8201” if this is the only address on a host with this name."""
+        addresses: dict[str, list[str]] = defaultdict(list)
+        for name in self._parents:
+            if form_of(name) == "address":
+                addresses[name.rpartition(":")[0].partition(".")[0]].append(name)
+        for host, (address, *others) in addresses.items():
+            is_name = host in self._parents and not host.isdecimal()
+            if is_name and not (
+                others or self.is_reused(address) or self.differences(host, address)
+            ):
+                self.join(host, address)
 
     def _join_numbers(self) -> None:
         """Join “1” with “S1” if the servers write their names in this way."""
