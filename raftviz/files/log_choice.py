@@ -4,6 +4,7 @@ from collections.abc import Generator, Sequence
 from pathlib import Path
 
 from raftviz.files.document_kind import is_own_document
+from raftviz.imports.known_programs import KnownProgram
 from raftviz.imports.log_file import LogFile, UnknownLogError, find_pattern
 from raftviz.imports.log_pattern import LogPattern, shipped_patterns
 from raftviz.imports.log_source import DAMAGED_FILE, DamageError, LogSource
@@ -18,6 +19,9 @@ QUIET_FILES = "Skipped, because no line about Raft was recognized: {}."
 OWN_FILE = "{} is a document of raftviz or a web page, not a log"
 OTHER_FORM = "{} has another form than the other logs"
 OTHER_PROGRAMS = "{} is a log of {}, but {} is a log of {}. Open only the logs of one cluster"
+NO_ELECTIONS = (
+    "the lines in {1} are from {0}, but raftviz recognizes none about elections or problems"
+)
 
 _MOST_REASONS = 5
 
@@ -35,6 +39,8 @@ class LogChoice:
         self._quiet: list[LogSource] = []
         self._causes: list[str] = []
         """Sentences about text in the quiet files that could not be read."""
+        self._programs: dict[str, KnownProgram] = {}
+        """For the names of the quiet files, the known programs that wrote them."""
 
     def patterns(self) -> Generator[None, None, dict[LogSource, LogPattern]]:
         """Return the files that are worth reading, with their patterns. Also raises OSError."""
@@ -68,6 +74,7 @@ class LogChoice:
             except UnknownLogError as error:
                 self._quiet.append(source)
                 self._causes += error.causes
+                self._programs |= {source.name: error.program} if error.program else {}
             except DamageError as error:
                 self._search.skipped.append(error)
             yield
@@ -77,6 +84,9 @@ class LogChoice:
         """Return the files in which lines were recognized."""
         self._quiet += [file.source for file in files if not file.recognized]
         self._causes += [note for file in files if not file.recognized for note in file.notes]
+        for file in files:
+            if not (file.recognized or self._pattern) and file.pattern.fetch:
+                self._programs[file.source.name] = KnownProgram(file.pattern, [file.pattern.fetch])
         files = [file for file in files if file.recognized]
         if not files:
             raise self._no_log()
@@ -111,6 +121,10 @@ class LogChoice:
             return damaged[0]
         if cut := self._cut():
             return ScriptError(DAMAGED_FILE.format(cut[0], "it ends before any line about Raft"))
+        for pattern, sentences in self._programs.values():
+            names = [name for name, one in self._programs.items() if one.pattern is pattern]
+            start = NO_ELECTIONS.format(pattern.title, some_names(names))
+            return ScriptError(". ".join([start, *sentences, *self._causes[:1]]))
         if self._quiet:
             return UnknownLogsError(". ".join([self._unknown_text(), *self._causes[:1]]))
         reasons = self._reasons()

@@ -3,6 +3,7 @@
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Generator, Iterator, Mapping, Sequence
+from functools import partial
 from heapq import merge
 from itertools import combinations
 from typing import Any, NamedTuple
@@ -18,11 +19,21 @@ from raftviz.imports.attribution.server_list import ServerList
 from raftviz.imports.attribution.writers import Writers
 from raftviz.imports.log_facts import IDENTITY, SERVERS, role_in
 from raftviz.imports.log_file import LogFile
+from raftviz.imports.log_times import DAY_US
 from raftviz.imports.observations import Sight
+from raftviz.imports.source_names import some_names
 
 NO_SERVERS = "no line says which server wrote it. Write a pattern with the group “server”."
 
+ONLY_NAMES = "the lines are from {}, but they say nothing about elections or problems. {}"
+
 MAY_BE_DOUBLE = "No line says whether {} is another name of {}."
+
+MAY_BE_DOUBLES = "No line says whether these are other names of {1}: {0}."
+
+UNSET_CLOCK = (
+    "Some times in {} are in the 1970s, because a clock was not set. raftviz does not use them."
+)
 
 UNRELATED_CLOCKS = (
     "The clocks of {} cannot be compared, because {}. So the order of their lines is uncertain."
@@ -34,6 +45,9 @@ CLOCKS_BY_TERMS = (
     "Only the order of the terms suggests a wrong clock. If a server has lost its data, an earlier term can "
     "have been won later. Then the clocks can be right, and the corrected times wrong."
 )
+
+_SET_CLOCK_US = 3_650 * DAY_US
+"""A computer without a clock counts from 1970 on. It learns the time long before this one."""
 
 _NUMBERS = ("term", "message_term", "index", "log_term", "commit")
 
@@ -50,15 +64,27 @@ def clusters_in(files: Sequence[LogFile]) -> Generator[None, None, list["Cluster
         for name, group in sorted(groups.items(), key=lambda pair: _importance(pair[1])):
             writers = Writers(group, hints)
             yield from writers.finding()
+            first = len(found)
             for members in clusters.by_members(writers.parts, writers.names):
                 for period in (yield from by_resets(members, writers.names)):
                     lives = yield from clusters.by_fresh_starts(period)
                     found += [ClusterLog(files, own, writers, name) for own in lives]
+            for part in writers.left_out if found[first:] else ():
+                min(found[first:], key=partial(_distance, part)).strays.append(part)
     if not found:
-        raise files[0].error(NO_SERVERS)
+        pattern = files[0].pattern
+        raise files[0].error(
+            ONLY_NAMES.format(pattern.title, pattern.fetch) if pattern.fetch else NO_SERVERS
+        )
     if len(found) == 1:
         found[0].title = ""
     return found
+
+
+def _distance(part: LogPart, log: "ClusterLog") -> int:
+    """Return how far some lines are from the time of a cluster, in µs."""
+    start_us, end_us = log.span_us()
+    return max(0, start_us - part.end_us, part.start_us - end_us)
 
 
 def _importance(parts: Sequence[LogPart]) -> tuple[int, int]:
@@ -96,9 +122,11 @@ class ClusterLog:
         distinct = self._list.distinct()
         self.distinct_servers = [self.servers[server - 1] for server in distinct]
         """The names of the servers, without those that may only be other names of them."""
-        for server in sorted(set(range(1, len(self.servers) + 1)) - {*distinct}):
-            same = (self.servers[one - 1] for one in distinct if self.may_be_same(one, server))
-            self.notes.append(MAY_BE_DOUBLE.format(self.servers[server - 1], " or ".join(same)))
+        self.notes += self._doubles(distinct)
+        self.strays: list[LogPart] = []
+        """The lines whose writer is unknown."""
+        self._set_clock_us: int | None = None
+        """If a clock was not set, earlier times than this one are unknown."""
         self._clocks = Clocks(Causes(), (), 0)
         self._alive = {server: _signs(own) for server, own in self._parts.items()}
 
@@ -106,6 +134,16 @@ class ClusterLog:
         return sum(len(part) for parts in self._parts.values() for part in parts)
 
     # Servers
+
+    def _doubles(self, distinct: Sequence[int]) -> list[str]:
+        """Return one sentence about all names that may only be other names of the distinct servers."""
+        doubles = [one for one in range(1, len(self.servers) + 1) if one not in distinct]
+        same = [one for one in distinct if any(self.may_be_same(one, other) for other in doubles)]
+        form = MAY_BE_DOUBLES if doubles[1:] else MAY_BE_DOUBLE
+        names = ", ".join(self.servers[one - 1] for one in doubles)
+        return [form.format(names, " or ".join(self.servers[one - 1] for one in same))] * bool(
+            doubles
+        )
 
     def has_own_log(self, server: int) -> bool:
         """Return whether a server wrote some of the lines. Other servers are only mentioned."""
@@ -160,7 +198,23 @@ class ClusterLog:
     # Clocks
 
     def correct_clocks(self) -> Iterator[None]:
-        """Find out how much the clocks differ, in small steps."""
+        """Find out how much the clocks differ, and which ones were not set. Work in small steps."""
+        yield from self._compare_clocks()
+        dated = [
+            (part.log.source.name, part.end_us - self._offset_us(server) < _SET_CLOCK_US)
+            for server, parts in self._parts.items()
+            for part in parts
+            if part.is_timed and part.log.time_kind == "date"
+        ]
+        unset = [name for name, is_unset in dated if is_unset]
+        if 0 < len(unset) < len(dated):
+            self._set_clock_us = _SET_CLOCK_US
+            self.notes.append(UNSET_CLOCK.format(some_names([*dict.fromkeys(unset)])))
+
+    def _is_set(self, time_us: int) -> bool:
+        return self._set_clock_us is None or time_us >= self._set_clock_us
+
+    def _compare_clocks(self) -> Iterator[None]:
         timed = {
             server: parts
             for server, parts in self._parts.items()
@@ -239,7 +293,11 @@ class ClusterLog:
         every = [
             (part, self._offset_us(server)) for server, own in self._parts.items() for part in own
         ]
-        timed = [pair for pair in every if pair[0].is_timed] or every
+        timed = [
+            (part, offset_us)
+            for part, offset_us in every
+            if part.is_timed and self._is_set(part.end_us - offset_us)
+        ] or every
         return (
             min(part.start_us - offset_us for part, offset_us in timed),
             max(part.end_us - offset_us for part, offset_us in timed),
@@ -255,13 +313,19 @@ class ClusterLog:
         steps = [-1 if file.is_reversed else 1 for file in self.files]
         return merge(*found, key=lambda one: (one.time_us, one.file, steps[one.file] * one.line))
 
+    def stray_sights(self) -> Iterator[Sight]:
+        """Yield what the lines without a known writer say, in the order of time. Their server is 0."""
+        found = (self._sights_in(part.in_order(), 0, None) for part in self.strays)
+        return merge(*found, key=lambda one: one.time_us)
+
     def _sights_in(
         self, part: LogPart, server: int, keys: frozenset[str] | None
     ) -> Iterator[Sight]:
         offset_us, file = self._offset_us(server), part.stream.file
         for one in part.log.observations.chosen(part.numbers, keys):
             time_us, facts = one.time_us - offset_us, self._facts(one.facts, one.time_us)
-            yield Sight(time_us, server, file, one.line, facts, one.is_timed, part.is_certain)
+            is_timed = one.is_timed and self._is_set(time_us)
+            yield Sight(time_us, server, file, one.line, facts, is_timed, part.is_certain)
 
     def _facts(self, told: Mapping[str, str], time_us: int) -> dict[str, Any]:
         """Return what a line says, with servers and other numbers as integers."""
@@ -276,7 +340,7 @@ class ClusterLog:
             elif key == "role":
                 facts[key] = role_in(text)
             elif key not in IDENTITY:
-                facts[key] = text if key == "error" else text.lower()
+                facts[key] = text if key in ("error", "subject") else text.lower()
         return facts
 
 

@@ -10,7 +10,8 @@ from typing import IO, NamedTuple
 
 import attrs
 
-from raftviz.imports.line_matching import ReadLine, facts_of, plain_text, read_lines
+from raftviz.imports.known_programs import KnownProgram, known_program
+from raftviz.imports.line_matching import LONGEST_MATCH, ReadLine, facts_of, plain_text, read_lines
 from raftviz.imports.line_order import CLOCK_WENT_BACK, LineOrder
 from raftviz.imports.line_times import TIMED, LineTimes, in_year
 from raftviz.imports.log_blocks import blocks_of
@@ -25,7 +26,7 @@ from raftviz.imports.shiviz_log import is_shiviz
 from raftviz.imports.zone_names import ZONE_HOURS, hours_by_season
 from raftviz.scenario.errors import ScriptError
 
-NO_TIMES = "raftviz cannot read the times in {file}. So it knows only the order of its lines, and no durations."
+NO_TIMES = "raftviz cannot read the times in {file}. So it knows only the order of the lines, and no durations."
 
 SOME_TIMES = "raftviz cannot use the time of line {line} in {file}. Lines about Raft without a usable time: {count:,}."
 
@@ -35,7 +36,7 @@ NO_ZONE = (
 )
 
 UNKNOWN_ZONE = (
-    "{file} has times of several zones, and raftviz does not know which zone “{zone}” means."
+    "The times in {file} have several zones, and raftviz does not know which zone “{zone}” means."
 )
 
 _TEST_STARTS = (b"=== RUN ", b"Test (", b"Test: ")
@@ -48,6 +49,9 @@ _ENOUGH = 50
 
 _FAR_ENOUGH = 4_000_000
 """After this number of bytes, a few recognized lines also make it clear."""
+
+_MOST_SAMPLED = 500
+"""If no line is recognized, this number of lines shows which program wrote a log."""
 
 _MOST_QUOTED = 4_000_000
 """The number of bytes of recognized lines that are kept, so that most logs are read only once."""
@@ -65,10 +69,14 @@ _LINES_WITH_LEVEL = 10_000
 class UnknownLogError(ScriptError):
     """No pattern recognizes a line of a log."""
 
-    def __init__(self, name: str, causes: Sequence[str] = ()) -> None:
+    def __init__(
+        self, name: str, causes: Sequence[str] = (), program: KnownProgram | None = None
+    ) -> None:
         super().__init__(f"{name} contains no line about Raft that raftviz recognizes")
         self.causes = causes
         """Sentences about text that could not be read."""
+        self.program = program
+        """The known program that wrote the log."""
 
 
 _OMISSION = re.compile(
@@ -216,21 +224,34 @@ def find_pattern(source: LogSource) -> Generator[None, None, LogPattern]:
     counts = dict.fromkeys((pattern.name for pattern in patterns), 0)
     # A pattern without texts fits most lines of its logs, so the sample is enough for it.
     texts = {text for pattern in patterns for text in texts_of(pattern) if len(text) > 3}
-    causes: set[str] = set()
+    panics: set[str] = set()
+    sample: list[bytes] = []
     with source.open() as log:
         lines = LogLines(log, texts, at_a_time=_ENOUGH)
         for batch in lines:
             for pattern in patterns:
-                counts[pattern.name] += len(facts_of(batch, pattern))
-                text = pattern.outside_scope.encode()
-                if text and any(text in line.layers[-1].text for line in batch):
-                    causes.add(f"This is a log of {pattern.title}. raftviz reads {pattern.scope}")
+                for at, (_, (facts, *_)) in facts_of(batch, pattern).items():
+                    # All programs in Go end with the same line.
+                    if facts.get("event") == "panic" and plain_text(batch[at]).startswith(
+                        b"panic: "
+                    ):
+                        panics.add(pattern.name)
+                    else:
+                        counts[pattern.name] += 1
+            sample += (
+                plain_text(line)[:LONGEST_MATCH] for line in batch[: _MOST_SAMPLED - len(sample)]
+            )
             if max(counts.values()) >= (_ENOUGH if lines.size < _FAR_ENOUGH else 3):
                 break
             yield
     best = max(patterns, key=lambda pattern: counts[pattern.name])
-    if not counts[best.name]:
-        raise UnknownLogError(source.name, [*lines.losses(source.name), *causes])
+    if counts[best.name] and best.trust == "exact":
+        return best
+    program = known_program(sample, patterns)
+    if program and program.pattern.name in panics:
+        return program.pattern
+    if program or not counts[best.name]:
+        raise UnknownLogError(source.name, lines.losses(source.name), program)
     return best
 
 

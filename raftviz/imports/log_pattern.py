@@ -117,6 +117,18 @@ def _field(key: str) -> re.Pattern[str]:
 
 
 @attrs.frozen
+class Topic:
+    """Lines that the report describes, although nothing about leaders follows from them."""
+
+    says: str
+    """Sentences with the placeholders {server}, {subject}, {delay} and {when}."""
+    fetch: str = ""
+    """A sentence that says which lines tell more."""
+    is_frequent: bool = False
+    """Whether large logs have so many of these lines that only a sample is read."""
+
+
+@attrs.frozen
 class LogPattern:
     """What the lines of one kind of log mean."""
 
@@ -160,6 +172,13 @@ class LogPattern:
     def is_own(self) -> bool:
         """Whether the user has written this pattern. The shipped patterns have no time limit."""
         return self.limit_s is not None
+
+    topics: tuple[Topic, ...] = ()
+    """The ``lines`` of a topic have its number as the fact “topic”."""
+    signs: regex.Pattern[str] | None = None
+    """Fits any line of the program. The group “subject” is the part of the program that wrote the line."""
+    fetch: str = ""
+    """A sentence that says which lines of the program show its elections."""
 
     def knows(self, event: str) -> bool:
         """Return whether some lines of this kind of log state an event."""
@@ -219,7 +238,7 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
         told,
         (
             *("title", "time", "unit", "line", "cluster", "trust"),
-            *("hiding_level", "scope", "outside_scope", *_RULES),
+            *("hiding_level", "scope", "outside_scope", "topic", "signs", "fetch", *_RULES),
         ),
     )
     unit = reader.text(told, "unit", "s")
@@ -233,14 +252,17 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
         raise reader.error("a pattern file needs at least one “[[line]]” with an “expression”")
     if time and "time" not in reader.expression(time, ("time",)).groupindex:
         raise reader.error("the expression needs a group “(?P<time>…)”", time)
+    topics, signs = reader.tables(told, "topic"), reader.text(told, "signs", "")
+    read = [*map(reader.line, lines), *(reader.topic_line(*pair) for pair in enumerate(topics))]
+    texts = [reader.text(one, "contains", "").encode() for one in (*lines, *topics)]
     return LogPattern(
         name,
         reader.text(told, "title", name),
         reader.compiled(time.encode(), time) if time else None,
         UNITS_US[unit],
         tuple(
-            (text.encode(), tuple(map(reader.line, group)))
-            for text, group in groupby(lines, lambda line: reader.text(line, "contains", ""))
+            (text, tuple(line for _, line in group))
+            for text, group in groupby(zip(texts, read, strict=True), itemgetter(0))
         ),
         limit_s,
         trust=reader.choice(told, "trust", ("exact", "free-text")),
@@ -248,6 +270,9 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
         hiding_level=reader.text(told, "hiding_level", ""),
         scope=reader.text(told, "scope", ""),
         outside_scope=reader.text(told, "outside_scope", ""),
+        topics=tuple(map(reader.topic, topics)),
+        signs=reader.expression(signs, ("subject",)) if signs else None,
+        fetch=reader.text(told, "fetch", ""),
         **{rule: reader.switch(told, rule) for rule in _RULES},
     )
 
@@ -335,6 +360,26 @@ class _Reader:
         self.known(fields, tuple(FACTS))
         return tuple(
             (fact, _field(key)) for fact in fields for key in self.text(fields, fact, "").split()
+        )
+
+    def topic(self, told: Mapping[str, Any]) -> Topic:
+        if not (says := self.text(told, "says", "")):
+            raise self.error("a “[[topic]]” needs a sentence in “says”", "[[topic]]")
+        return Topic(says, self.text(told, "fetch", ""), self.switch(told, "frequent"))
+
+    def topic_line(self, number: int, told: Mapping[str, Any]) -> LinePattern:
+        self.known(told, ("contains", "expression", "says", "fetch", "frequent"))
+        text = self.text(told, "expression", "")
+        if not (text or self.text(told, "contains", "")):
+            raise self.error("a “[[topic]]” needs an “expression”", "[[topic]]")
+        return LinePattern(
+            self.expression(text, ("id", "subject", "delay")),
+            {"topic": str(number)},
+            is_repeated=False,
+            limit_s=self.limit_s,
+            fields=(),
+            forms={"subject": short_error, "delay": plain_duration},
+            also=(),
         )
 
     def line(self, told: dict[str, Any], *, is_inner: bool = False) -> LinePattern:

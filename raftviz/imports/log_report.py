@@ -1,6 +1,7 @@
 """Put the statements about the logs of a cluster in the order in which people need them."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Any
@@ -13,8 +14,10 @@ from raftviz.imports.report_json import JsonWriter, lines_json
 from raftviz.imports.sentences.advice import advice
 from raftviz.imports.sentences.event_sentences import history, problems
 from raftviz.imports.sentences.leader_sentences import UNKNOWN_STATE, LeaderSentences
+from raftviz.imports.sentences.line_sentences import LineSentences
 from raftviz.imports.sentences.proof_sentences import DRAFT, WRITE_A_PATTERN, ProofSentences
 from raftviz.imports.sentences.wording import Wording, lines_text, moment, names_text, span_text
+from raftviz.imports.source_names import some_names
 from raftviz.imports.story import Story, spoken_name
 from raftviz.raft.plurals import counted
 from raftviz.sim.units import US_PER_S
@@ -23,6 +26,8 @@ GUESS = "Guess: "
 
 SUSPICIONS = "Check these lines"
 
+ALL_CLUSTERS = "About all clusters"
+
 _MOST_SENTENCES = 200
 """If the history is longer, it contains only its last statements."""
 
@@ -30,6 +35,10 @@ _HEADLINES = 3
 """The maximum number of headlines about violations, and about outages."""
 
 _MOST_PROBLEMS = 12
+
+_LEADING_TOPICS = 4
+
+_GRAVE = ("lost_data", "panic", "crashed", "slow_disk")
 
 _CLOCK = re.compile(r"(?<![\w:\[])\d\d:\d\d:\d\d(?:\.\d+)?(?=[ ,.]|$)")
 
@@ -56,12 +65,19 @@ class LogReport:
         """``notes`` are about the files. ``earlier`` are the reports about the other clusters in them."""
         self.story, self.earlier = story, earlier
         files = (note for file in story.log.files for note in file.notes)
-        self.notes = list(dict.fromkeys([*notes, *files, *story.log.notes]))
+        names = [file.source.name for file in story.log.files]
+        self.notes = _once([*notes, *files, *story.log.notes], names)
         self.violations = [one for report in (self, *earlier) for one in report.story.violations]
         """The violations that the lines prove, in all clusters."""
         self._words = Wording(story)
         self._leaders = LeaderSentences(self._words)
         self._proofs = ProofSentences(story)
+        self._lines = LineSentences(self._words)
+        is_eventful = (
+            story.outages or story.elections or any(one.kind in _GRAVE for one in story.events)
+        )
+        self._leading_topics = 0 if is_eventful else _LEADING_TOPICS
+        """If nothing else happened, the topics are what the logs are about."""
 
     def _violations(self) -> Iterator[Statement]:
         yield from map(self._proofs.violation, self.story.violations)
@@ -90,13 +106,16 @@ class LogReport:
         longest.sort(key=lambda one: one.first.time_us)
         return [
             *islice(self._violations(), _HEADLINES),
+            *islice(self._lines.topics(), self._leading_topics),
             *self._leaders.state(),
             *map(self._leaders.outage, longest),
         ]
 
     def problems(self) -> list[Statement]:
         """Return what can have caused the outages, the most serious problem first."""
-        return list(problems(self._words))[:_MOST_PROBLEMS]
+        topics = islice(self._lines.topics(), self._leading_topics, None)
+        kinds = problems(self._words), self._lines.strays(), topics
+        return [one for kind in kinds for one in islice(kind, _MOST_PROBLEMS)]
 
     def sentences(self) -> list[Statement]:
         """Return what happened, in the order of time."""
@@ -119,17 +138,16 @@ class LogReport:
         won = sum(one.outcome == "won" for one in story.elections)
         elections = sum(not one.is_doubtful for one in story.elections)
         found = [
-            f"The logs of {counted(len(log.files), 'file')} are about {servers}{self._span()}.",
-            f"raftviz found {counted(elections, 'election')} with a known term, {won:,} with a known winner."
-            if elections
-            else "raftviz found no election with a known term.",
+            f"The logs of {counted(len(log.files), 'file')} are about {servers}{self._span()}."
         ]
-        if doubtful := len(story.elections) - elections:
-            found[1] += (
-                f" It also found {counted(doubtful, 'attempt')} that can be an election or a pre-vote."
+        if elections and not story.mixed_lines:
+            found.append(
+                f"raftviz found {counted(elections, 'election')} with a known term, {won:,} with a known winner."
             )
-        if story.mixed_lines:
-            found[1] = "raftviz does not count the elections, because their groups are unknown."
+        if doubtful := len(story.elections) - elections:
+            found.append(
+                f"raftviz found {counted(doubtful, 'attempt')} that can be an election or a pre-vote."
+            )
         if (ended := sum(one.end is not None for one in story.outages)) > _HEADLINES:
             found.append(
                 f"raftviz found {ended:,} times without a leader. The longest ones are above."
@@ -152,13 +170,19 @@ class LogReport:
             found.append(
                 f"The files contain {count} clusters or tests. This part is about {log.title}."
             )
-        if scope := log.files[0].pattern.scope:
-            found.append(f"This report covers {scope}.")
-        return [*found, *self.notes]
+        return found
+
+    def caveats(self) -> list[str]:
+        """Return what limits the report, each sentence once for all clusters."""
+        scope = self.story.log.files[0].pattern.scope
+        notes = (note for report in (self, *self.earlier) for note in report.notes)
+        about_scope = [f"For leaders and elections, raftviz reads {scope}."] * bool(scope)
+        return [*dict.fromkeys([*about_scope, *notes, self.unchecked()])]
 
     def _span(self) -> str:
         story = self.story
-        if not any(line.is_timed for line in story.last_lines.values()):
+        lines = story.last_lines.values()
+        if not any([line.is_timed for line in lines] or [file.alive for file in story.log.files]):
             return ""
         ends = dict.fromkeys(map(self.clock, (story.start_us, story.end_us)))
         times = " to ".join(ends)
@@ -180,29 +204,31 @@ class LogReport:
             return WRITE_A_PATTERN
         if self.story.mixed_lines:
             return "raftviz can check Raft only in the lines of one group and one run."
-        if not self.story.violations and not any(one.victory for one in self.story.elections):
+        elections = (one for report in (self, *self.earlier) for one in report.story.elections)
+        if not self.violations and not any(one.victory for one in elections):
             return (
                 "raftviz found no won election with a known term, so it could check little of Raft."
             )
         result = (
-            "violate Raft, as described above"
-            if self.story.violations
-            else "prove no violation of Raft"
+            "violate Raft, as described above" if self.violations else "prove no violation of Raft"
         )
         return f"The logs {result}. They do not contain the entries, so raftviz could not check all properties."
 
     def advice(self) -> list[str]:
         """Return what to fetch next."""
-        return list(advice(self._words))
+        return [*self._lines.advice(), *advice(self._words)]
 
     def as_text(self) -> Iterator[str]:
-        """Yield the lines of the report for a terminal. The last cluster comes first."""
-        yield from self._own_text()
+        """Yield the lines of the report for a terminal. The last cluster comes first, and the caveats last."""
+        yield from self.own_text()
         for other in reversed(self.earlier):
             yield from ("", f"Another cluster or test ({other.story.log.title}):", "")
-            yield from other.as_text()
+            yield from other.own_text()
+        yield from ("", f"{ALL_CLUSTERS}:") if self.earlier else ()
+        yield from (f"  {line}" for line in self.caveats())
 
-    def _own_text(self) -> Iterator[str]:
+    def own_text(self) -> Iterator[str]:
+        """Yield the lines about this cluster, without the caveats."""
         yield from self._with_zone([*map(_with_lines, self.headlines())]) or [UNKNOWN_STATE]
         timed = [f"{self.time_of(one)}  {_with_lines(one)}".lstrip() for one in self.sentences()]
         if len(timed) > _MOST_PRINTED:
@@ -211,9 +237,9 @@ class LogReport:
             (SUSPICIONS, [*self._suspicious_text()]),
             ("Problems", self._with_zone([*map(_with_lines, self.problems())])),
             ("History (times in UTC)" if self._words.is_utc else "History", timed),
-            ("About the logs", [*self.summary(), self.unchecked()]),
             ("What to fetch next", self.advice()),
             ("A pattern for your log", self._draft_text()),
+            ("About the logs", self.summary()),
         ):
             if lines:
                 yield from ("", f"{title}:", *(f"  {line}" for line in lines))
@@ -269,6 +295,19 @@ class LogReport:
             "explanation": one.explanation,
             "lines": lines_json([first, second]),
         }
+
+
+def _once(notes: Sequence[str], files: Sequence[str]) -> list[str]:
+    """Join the notes that differ only in the name of their file."""
+    groups: dict[tuple[str, str], list[str]] = defaultdict(list)
+    for note in dict.fromkeys(notes):
+        name = max((one for one in files if f" {one}" in note), key=len, default="")
+        before, found, after = note.partition(f" {name}") if name else (note, "", "")
+        groups[before, after].append(found[1:])
+    return [
+        f"{before} {some_names(names)}{after}" if any(names) else before
+        for (before, after), names in groups.items()
+    ]
 
 
 def _with_lines(one: Statement) -> str:

@@ -87,6 +87,8 @@ class Observations:
     ) -> Iterator[Observation]:
         """Yield the observations with these numbers, or all. With ``keys``: only those with such a fact."""
         known = [one if keys is None or not keys.isdisjoint(one) else None for one in self._keys]
+        if all(one is None for one in known):
+            return
         writers = list(self._writers)
         for at in (self._by_time or self.in_order()) if numbers is None else numbers:
             if (names := known[self._kinds[at]]) is not None:

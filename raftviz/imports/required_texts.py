@@ -19,11 +19,16 @@ _MOST_GROUPS = 100
 
 
 def texts_of(pattern: LogPattern) -> set[bytes]:
-    """Return texts of which each line that a pattern recognizes contains one. They can include the empty text."""
+    """Return texts of which each line that a pattern recognizes contains one. They can include the empty text.
+
+    The lines of frequent topics need not contain one.
+    """
+    frequent = {str(at) for at, topic in enumerate(pattern.topics) if topic.is_frequent}
     return {
         text.encode()
         for contained, group in pattern.lines
         for one in group
+        if one.constants.get("topic") not in frequent
         for text in _best(frozenset({contained.decode()}), required_texts(one.expression.pattern))
     }
 

@@ -293,8 +293,8 @@ class TestText:
         lines = [line for term in range(3, 40) for line in campaign(term, "A", term)]
         assert len(etcd(tmp_path, *lines).sentences()) == 3
 
-    def test_the_report_ends_with_the_missing_logs(self, tmp_path):
-        *_, last = etcd(tmp_path, *only("A", A_LEADS), *GIVES_UP).as_text()
+    def test_the_report_names_the_missing_logs(self, tmp_path):
+        *_, last = etcd(tmp_path, *only("A", A_LEADS), *GIVES_UP).advice()
         assert B in last
         assert "07:08:05" in last
 

@@ -118,7 +118,7 @@ def test_a_line_does_not_say_what_it_only_resembles(program, line, key):
 
 def test_a_report_on_nats_says_which_group_it_covers(tmp_path):
     report = LogReport(story_of(tmp_path, "nats", META + "Starting campaign"))
-    assert _patterns()["nats"].scope in " ".join(report.summary())
+    assert _patterns()["nats"].scope in " ".join(report.caveats())
 
 
 def test_a_log_about_a_stream_of_nats_is_refused_with_the_cause(tmp_path):
@@ -126,7 +126,7 @@ def test_a_log_about_a_stream_of_nats_is_refused_with_the_cause(tmp_path):
     path.write_text("[DBG] RAFT [aaaa - S-R3F-abcd] Switching to leader\n", encoding="utf-8")
     with pytest.raises(UnknownLogError) as raised:
         _result(find_pattern(LogSource.of(path)))
-    assert _patterns()["nats"].scope in raised.value.causes[0]
+    assert _patterns()["nats"].scope in " ".join(raised.value.program.sentences)
 
 
 def test_a_part_of_rqlite_is_no_server(tmp_path):

@@ -45,7 +45,7 @@ def candidate(second, term):
 def test_the_count_of_elections_mentions_doubtful_attempts(report):
     asks = '[INFO]  raft: entering candidate state: node="Node at a:8300 [Candidate]" term='
     text = report("hashicorp-raft", rough(1, f"{asks}5"), rough(3, f"{asks}6"))
-    assert "It also found 1 attempt that can be an election or a pre-vote." in text
+    assert "1 attempt that can be an election or a pre-vote." in text
 
 
 def test_a_voter_that_has_a_leader_is_named(report):

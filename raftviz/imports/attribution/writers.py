@@ -19,13 +19,13 @@ from raftviz.imports.attribution.unproven_lines import UnprovenLines
 from raftviz.imports.observations import Writer
 
 MIXED = (
-    "{} contains lines of several servers, and some lines do not say which server wrote them. They prove "
-    "nothing here. To use them, open one file for each server."
+    "Several servers wrote {}, and some lines do not name their server. These lines prove nothing. To use "
+    "them, put a heading with its name above the log of each server."
 )
 
 NO_WRITERS = (
     "this file contains lines of several servers, but they do not say which server wrote them. Open one file "
-    "for each server, or begin each line with the name of its server."
+    "for each server, or put a heading with its name above the log of each server."
 )
 
 OVERLAPPING = (
@@ -34,14 +34,11 @@ OVERLAPPING = (
 )
 
 UNPROVEN = (
-    "Some lines in {} do not say which server wrote them, so statements about them are guesses. To avoid "
-    "this, open one file for each server, and give it the name of its server."
+    "Some lines in {} do not name their server, so statements about them are guesses. To avoid this, give "
+    "each server a file or a heading with its name."
 )
 
-ONE_WRITER = (
-    "No line in {} names the server that wrote it, so raftviz assumes that one server wrote all lines, and "
-    "calls it {}. If they are from several servers, open one file for each server."
-)
+ONE_WRITER = "No line in {} names its server. raftviz assumes that one server wrote all lines, and calls it {}."
 
 _MOST_UNNAMED = 9
 """If the time jumps back more often in a file without names, its sections are not the logs of servers."""

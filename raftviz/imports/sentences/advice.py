@@ -42,7 +42,10 @@ def advice(words: Wording) -> Iterator[str]:
         if short := [one for one in short if story.last_lines[one].file != question.file]:
             since = _since(words, question, short)
             yield f"Check whether {words.names(short)} still {'run' if len(short) > 1 else 'runs'}, and fetch newer lines{since}."
-    level = log.files[0].pattern.hiding_level
+    pattern = log.files[0].pattern
+    if pattern.fetch and not (story.shows_roles or story.elections or story.views):
+        yield pattern.fetch
+    level = pattern.hiding_level
     detailed = {file.source.name for file in log.files if file.is_detailed}
     quiet = [
         one

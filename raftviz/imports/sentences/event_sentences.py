@@ -138,12 +138,7 @@ def _problem(words: Wording, events: Sequence[ServerEvent]) -> Statement:
     count = sum(one.count for one in events)
     details = sum((one.details for one in events), Counter[str]())
     longest_us = max(one.longest_us for one in events)
-    when = words.when("at", first)
-    if count > 1:
-        # One failure can have several lines, and some lines can be missing or unknown.
-        if words.when("at", last) != when:
-            when = _between(words, first, last)
-        when += f", as at least {count:,} lines show"
+    when = when_repeated(words, first, last, count)
     cited = [first, last]
     match events[0].kind:
         case "unreachable":
@@ -168,8 +163,24 @@ def _problem(words: Wording, events: Sequence[ServerEvent]) -> Statement:
             text = f"{name} has lost data that it had stored, as its log shows{words.when('at', first)}."
         case _:
             text = f"{name} ended with an error{when}."
-            text += f" The error: “{min(details)}”" if details else ""
+            if len(details) > 1:
+                text += _among(
+                    "errors", Counter({f"“{one}”": lines for one, lines in details.items()})
+                )
+            elif details:
+                text += f" The error: “{min(details)}”"
     return Statement(text, events[0].basis, cited, events[0].server)
+
+
+def when_repeated(words: Wording, first: Evidence, last: Evidence, count: int) -> str:
+    """Return words about the time and the number of some lines that say the same."""
+    when = words.when("at", first)
+    if count > 1:
+        # One failure can have several lines, and some lines can be missing or unknown.
+        if words.when("at", last) != when:
+            when = _between(words, first, last) or when
+        when += f", as at least {count:,} lines show"
+    return when
 
 
 def _unreachable(words: Wording, events: Sequence[ServerEvent], when: str) -> str:

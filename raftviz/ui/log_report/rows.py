@@ -51,12 +51,11 @@ class ReportRows:
         """Yield the state at the end, and then the other parts of the report with their titles."""
         report = self._report
         yield from (self._row(one, is_strong=True) for one in report.headlines())
-        about = [*report.summary(), report.unchecked(), *[TOO_LONG] * (not len(self._branch))]
+        about = [*report.summary(), *report.caveats(), *[TOO_LONG] * (not len(self._branch))]
         for title, rows in (
             (SUSPICIONS, [self._row(one) for one in report.suspicions()]),
             ("Problems", [self._row(one) for one in report.problems()]),
             ("History", [self._row(one, is_history=True) for one in report.sentences()]),
-            ("About the logs", [*map(ReportRow, about)]),
             ("What to fetch next", [*map(ReportRow, report.advice())]),
         ):
             if rows:
@@ -66,6 +65,8 @@ class ReportRows:
             yield f"Another cluster or test ({other.story.log.title})"
             for one in (*other.headlines(), *other.suspicions(), *other.problems()):
                 yield ReportRow(marked(one), sentence=one)
+        yield "About the logs"
+        yield from map(ReportRow, about)
 
     def _row(
         self, one: Statement, *, is_strong: bool = False, is_history: bool = False
