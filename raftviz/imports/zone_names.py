@@ -28,7 +28,7 @@ def is_zone_name(word: str) -> bool:
 
 
 def hours_by_season(own: Collection[str], others: Collection[str]) -> dict[str, int]:
-    """Return the hours of the names in a log whose other season is also in this log, or in the other logs."""
+    """Return the hours of the unclear names in a log whose other season is also in some log."""
     # Servers in all countries can write GMT.
     seasons = {*own, *(name for name in others if name != "GMT")}
     return {
