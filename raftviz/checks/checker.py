@@ -7,8 +7,9 @@ only a few comparisons.
 import copy
 from bisect import bisect_left
 from collections.abc import Sequence
+from functools import partial
 
-from raftviz.checks.assumptions import with_blame
+from raftviz.checks.assumptions import Blame
 from raftviz.checks.branch_facts import BranchFacts
 from raftviz.checks.check_context import Breach, CheckContext, note_initial_facts
 from raftviz.checks.check_table import CLIENT_CHECKS, checks_for
@@ -28,10 +29,12 @@ class Checker:
 
     Events that happened before the checker was created are not checked. In a history from logs, the state can
     change between two events. So it proves nothing, and only the violations that the events name count.
+    Without ``names_causes``, the violations do not say what caused them, which can save simulations.
     """
 
-    def __init__(self, history: History) -> None:
+    def __init__(self, history: History, *, names_causes: bool = True) -> None:
         self.history = history
+        self._blame = _new_blame(history) if names_causes else None
         self._is_from_logs = history.is_from_logs
         self.violations: list[Violation] = []
         self._by_branch: dict[int, list[Violation]] = {}
@@ -87,17 +90,18 @@ class Checker:
                     Violation(BY_NAME[event.violates], *place, event.text, servers, earlier)
                 )
 
-    def on_detached_branch(self, branch: Branch) -> "Checker":
+    def on_detached_branch(self, branch: Branch, *, names_causes: bool = True) -> "Checker":
         """Return a checker for a new, temporary branch. This checker does not change.
 
         The result knows all facts about the events before the branch, but lists only later violations.
         """
         other = copy.copy(self)
-        other._detach(branch)  # noqa: SLF001 - an object of this class
+        other._detach(branch, names_causes=names_causes)  # noqa: SLF001 - an object of this class
         return other
 
-    def _detach(self, branch: Branch) -> None:
+    def _detach(self, branch: Branch, *, names_causes: bool) -> None:
         self.violations, self._by_branch, self._events, self._sorted = [], {}, {}, 0
+        self._blame = _new_blame(self.history) if names_causes else None
         self._facts_by_branch = dict(self._facts_by_branch)
         self._facts = self._facts_of(branch, branch.fork)
 
@@ -135,8 +139,9 @@ class Checker:
                 broken.index,
                 broken.assumption,
             )
-            hosts = facts.hosts.values()
-            self.violations.append(with_blame(violation, self.history, hosts, facts.network))
+            if self._blame is not None:
+                violation = self._blame.explained(violation, facts.branch)
+            self.violations.append(violation)
 
     def violations_at(self, branch: Branch, count: int) -> list[Violation]:
         """Return the violations among the first ``count`` events of ``branch``."""
@@ -178,3 +183,7 @@ class Checker:
             facts = BranchFacts(self.history, branch, parent, hosts, network)
             self._facts_by_branch[branch.number] = facts
         return facts
+
+
+def _new_blame(history: History) -> Blame:
+    return Blame(history, partial(Checker, names_causes=False))

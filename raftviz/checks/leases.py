@@ -28,7 +28,8 @@ _Timing = tuple[Network, Timeouts]
 def broken_lease(facts: BranchFacts, number: int) -> BrokenAssumption | None:
     """If a leader answered a read with a lease in this event, return the assumption that made it unsafe.
 
-    Return None if the settings keep leases safe, or if a bug let the leader use an expired lease.
+    Return None if the settings keep leases safe, or if a bug let the leader use an expired lease. Only
+    the servers that had already moved on to a later term can have made the lease unsafe.
     """
     recording = facts.history.recording
     if number < 0 or (recording and "drift" in recording.untold):
@@ -52,7 +53,8 @@ def broken_lease(facts: BranchFacts, number: int) -> BrokenAssumption | None:
         (server, (network, timeouts))
         for server in configuration.members
         for network, timeouts in timings
-        if server != leader
+        if facts.history.host_at(facts.branch, server, number).server.current_term
+        > host.server.current_term
         and (
             timeouts.shortest_us[server] < lease_us
             or network.current_options(settings.options, server).reads != "lease"

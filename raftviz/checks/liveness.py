@@ -11,7 +11,7 @@ this. It reports a cluster with unusual settings only if usual settings do not h
 
 import attrs
 
-from raftviz.checks.assumptions import with_blame
+from raftviz.checks.assumptions import Blame
 from raftviz.checks.check_context import same_state
 from raftviz.checks.healing import heal_faults, latency_repairs, restore_settings, setting_repairs
 from raftviz.checks.properties import LIVENESS, Violation
@@ -96,7 +96,7 @@ def liveness_violation(world: World, explanation: str, servers: list[int], began
     violation = Violation(
         LIVENESS, world.branch.number, last, now_us, explanation, frozenset(servers), began
     )
-    return with_blame(violation, world.history, world.hosts.values(), world.network)
+    return Blame(world.history).explained(violation, world.branch)
 
 
 def _wait_for_progress(

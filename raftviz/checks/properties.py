@@ -216,8 +216,8 @@ class Violation:
 
     ``event`` is the number of the event in ``branch`` that violates the property. ``earlier`` is
     the number of an earlier event that contradicts this event, or -1. ``index`` is the log index
-    that the violation is about, or 0. If the run broke an assumption of Raft, so that even the correct
-    algorithm can violate the property, ``assumption`` describes it.
+    that the violation is about, or 0. If the violation can depend on a broken assumption of Raft,
+    ``assumption`` describes it.
     """
 
     property: Property

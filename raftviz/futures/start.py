@@ -100,7 +100,7 @@ class FutureStart:
         moment = self.moment
         branch = Branch(-1, "future", moment.branch, moment.count, moment.time_us)
         world = World.on_detached_branch(moment.history, branch, self._state)
-        world.watcher = checker = self._checker.on_detached_branch(branch)
+        world.watcher = checker = self._checker.on_detached_branch(branch, names_causes=False)
         return world, checker
 
     def _holds(self, world: World) -> bool:

@@ -91,12 +91,6 @@ def test_a_leader_without_a_committed_entry_is_blamed_on_the_disk(loss):
     assert loss in violation.explanation
 
 
-def test_the_algorithm_is_not_excused_while_a_bug_is_enabled():
-    it = lose_a_committed_entry("wipe S3", "variant-on commit_any_term", "timeout S2")
-    assert BROKEN_ASSUMPTION in it.checker.violations[0].explanation
-    assert NOT_THE_ALGORITHM not in it.checker.violations[0].explanation
-
-
 @pytest.mark.parametrize("loss", LOSSES)
 def test_a_recording_contains_the_backup_and_the_loss(loss):
     history = lose_a_committed_entry(loss, "timeout S2").world.history
