@@ -3,28 +3,71 @@
 from bisect import bisect_right
 from collections.abc import Iterable
 
-from raftviz.raft.cluster import Cluster
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Leader
-from raftviz.sim.history import Branch, History
+from raftviz.sim.history import Branch, History, Record, State
 from raftviz.sim.host import Host
 from raftviz.sim.network import Network
 from raftviz.sim.units import ms_text
 
 
+class WorkingLeaders:
+    """Follows the running leaders that can exchange messages with a majority, from a ``state`` on.
+
+    A cluster is *without a leader* while ``servers`` is empty. All measurements use this definition.
+    """
+
+    def __init__(self, history: History, state: State) -> None:
+        self._cluster = history.settings.cluster
+        self._hosts = dict(state.hosts)
+        self._network = state.network
+        self.servers = self._find()
+
+    def read(self, record: Record) -> None:
+        """Note the next event."""
+        after = record.after
+        if isinstance(after, Host):
+            before, self._hosts[after.id] = self._hosts[after.id], after
+            if after is not before and _standing(after) != _standing(before):
+                self.servers = self._find()
+        elif isinstance(after, Network) and after is not self._network:
+            self._network = after
+            self.servers = self._find()
+
+    def _find(self) -> list[int]:
+        up, loses_all = [h for h in self._hosts.values() if h.is_up], self._network.loses_all
+        return [
+            host.id
+            for host in up
+            if isinstance(host.server.role, Leader)
+            and is_quorum(
+                [
+                    other.id
+                    for other in up
+                    if other is host
+                    or not (loses_all(host.id, other.id) or loses_all(other.id, host.id))
+                ],
+                self._cluster.configuration_of(host.server),
+            )
+        ]
+
+
+def _standing(host: Host) -> tuple[bool, bool, object]:
+    leads = isinstance(host.server.role, Leader)
+    return host.is_up, leads, leads and host.server.log.configuration
+
+
 class LeaderlessTime:
-    """The times at which no running leader could exchange messages with a majority of the servers.
+    """The times at which a branch had no ``WorkingLeaders``.
 
     It reads each event once, also if the branch grows.
     """
 
     def __init__(self, history: History, branch: Branch) -> None:
         self.branch = branch
-        self._cluster = history.settings.cluster
-        self._hosts = dict(history.start.hosts)
-        self._network = history.start.network
+        self._leaders = WorkingLeaders(history, history.start)
         self._read = 0
-        self._changes = [0]
+        self._changes = [0, 0] if self._leaders.servers else [0]
         """The times at which the cluster lost or got a leader, in turn. It starts without a leader."""
 
     def between(self, start_us: int, end_us: int) -> int:
@@ -38,40 +81,10 @@ class LeaderlessTime:
 
     def _extend(self) -> None:
         for record in self.branch.records(self._read, len(self.branch)):
-            before, after = record.before, record.after
-            if isinstance(after, Network):
-                self._network = after
-            elif isinstance(after, Host):
-                self._hosts[after.id] = after
-                if isinstance(before, Host) and _role(before) == _role(after):
-                    continue
-            else:
-                continue
-            has_leader = has_working_leader(self._hosts.values(), self._network, self._cluster)
-            if has_leader == bool(len(self._changes) % 2):
+            self._leaders.read(record)
+            if bool(self._leaders.servers) == bool(len(self._changes) % 2):
                 self._changes.append(record.time_us)
         self._read = len(self.branch)
-
-
-def has_working_leader(hosts: Iterable[Host], network: Network, cluster: Cluster) -> bool:
-    """Return whether a running leader can exchange messages with a majority of the servers."""
-    up = [host for host in hosts if host.is_up]
-    return any(
-        is_quorum(
-            [other.id for other in up if not _are_separated(network, host.id, other.id)],
-            cluster.configuration_of(host.server),
-        )
-        for host in up
-        if isinstance(host.server.role, Leader)
-    )
-
-
-def _are_separated(network: Network, one: int, other: int) -> bool:
-    return network.is_cut(one, other) or network.is_cut(other, one)
-
-
-def _role(host: Host) -> tuple[bool, type]:
-    return host.is_up, type(host.server.role)
 
 
 def leaderless_text(times: Iterable[LeaderlessTime], start_us: int, end_us: int) -> str:

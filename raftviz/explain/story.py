@@ -10,12 +10,12 @@ from itertools import islice
 
 import attrs
 
+from raftviz.compare.leaderless_time import WorkingLeaders
 from raftviz.explain.action_text import act_sentence
 from raftviz.explain.milestone_text import MilestoneText, duration_words
 from raftviz.explain.outcomes import headline
 from raftviz.raft.immutable import value
 from raftviz.raft.plurals import counted
-from raftviz.raft.server import Leader
 from raftviz.session.milestone_index import Milestones
 from raftviz.session.milestones import Milestone, Topic, Weight
 from raftviz.sim.client import Client
@@ -84,7 +84,7 @@ class Story:
         self._responses: dict[int, int] = {}
         self._commits: set[int | None] = set()
         """The requests whose commit has a line."""
-        self._leaders = {host.id for host in hosts if isinstance(host.server.role, Leader)}
+        self._leaders = WorkingLeaders(milestones.history, milestones.history.start)
         self._leaderless_us: int | None = None
         self._leaderless_terms = 0
         self._texts: dict[tuple[int, bool], str] = {}
@@ -143,8 +143,8 @@ class Story:
             self._commits.add(request)
         if isinstance(record.after, Host):
             self._follow_term(milestone, record.after)
-            if not self.milestones.history.is_from_logs:  # a leader can be missing in logs
-                note = self._follow_leaders(record, record.after)
+        if not self.milestones.history.is_from_logs:  # a leader can be missing in logs
+            note = self._follow_leaders(record)
         if kind in _UNLISTED or (kind in _ON_THE_WAY and request is None):
             return
         key, items = _key(milestone, record), self._chapter.items
@@ -170,18 +170,16 @@ class Story:
             if len(self._chapter.terms) > 1:
                 self._chapter = _Chapter([chapter.terms[-1]], [milestone.number])
 
-    def _follow_leaders(self, record: Record, host: Host) -> str:
+    def _follow_leaders(self, record: Record) -> str:
         """If this event ends a time without a leader, return a remark about this time."""
-        since_us, had_leader = self._leaderless_us, bool(self._leaders)
-        if host.is_up and isinstance(host.server.role, Leader):
-            self._leaders.add(host.id)
+        since_us, had_leader = self._leaderless_us, bool(self._leaders.servers)
+        self._leaders.read(record)
+        if self._leaders.servers:
             self._leaderless_us = None
             if since_us is not None and self.milestones.history.times.is_exact:
                 return f"after {duration_words(record.time_us - since_us)} without a leader"
-        else:
-            self._leaders.discard(host.id)
-            if had_leader and not self._leaders:
-                self._leaderless_us = record.time_us
+        elif had_leader:
+            self._leaderless_us = record.time_us
         return ""
 
     # Write the lines

@@ -1,11 +1,11 @@
 """Read the events of one future, and note what its outcome needs."""
 
-from raftviz.compare.leaderless_time import has_working_leader
+from raftviz.compare.leaderless_time import WorkingLeaders
 from raftviz.futures.fate import new_entries
 from raftviz.futures.question import FollowedCommand, FollowedEntry
 from raftviz.raft.server import Candidate, Leader
 from raftviz.sim.actions.targets import leader_of
-from raftviz.sim.history import Record
+from raftviz.sim.history import Record, State
 from raftviz.sim.host import Host
 from raftviz.sim.world import World
 
@@ -32,8 +32,9 @@ class FutureObserver:
             if host.is_up and type(host.server.role) is Candidate
         }
         self._without_us = 0
-        self._without_since_us: int | None = None
-        self._note_leaders()
+        state = State(world.time_us, world.hosts, world.clients, world.network, world.flights)
+        self._leaders = WorkingLeaders(world.history, state)
+        self._without_since_us = None if self._leaders.servers else world.time_us
 
     @property
     def without_leader_us(self) -> int:
@@ -46,6 +47,7 @@ class FutureObserver:
         before, after = record.before, record.after
         if after is before or type(after) is not Host or type(before) is not Host:
             return
+        self._note_leaders(record)
         old, new = before.server, after.server
         if self._command is not None and new.log is not old.log:
             self.entries.update(new_entries(old.log, new.log, self._command))
@@ -57,12 +59,6 @@ class FutureObserver:
                 self._note_election(new.id, new.current_term)
             if type(old.role) is Leader and self._old_leader and self._old_leader.id == new.id:
                 self.loses_leader = True
-            if Leader in (role, type(old.role)):
-                self._note_leaders()
-        if after.status is not before.status or (
-            role is Leader and new.log.configurations is not old.log.configurations
-        ):
-            self._note_leaders()
 
     def _note_election(self, server: int, term: int) -> None:
         if self.new_leader is None:
@@ -71,8 +67,9 @@ class FutureObserver:
         if self._old_leader is not None and term >= self._old_leader.server.current_term:
             self.loses_leader = True
 
-    def _note_leaders(self) -> None:
-        world = self._world
-        self._without_us = self.without_leader_us
-        has_leader = has_working_leader(world.hosts.values(), world.network, world.cluster)
-        self._without_since_us = None if has_leader else world.time_us
+    def _note_leaders(self, record: Record) -> None:
+        had_leader = bool(self._leaders.servers)
+        self._leaders.read(record)
+        if had_leader != bool(self._leaders.servers):
+            self._without_us = self.without_leader_us
+            self._without_since_us = record.time_us if had_leader else None

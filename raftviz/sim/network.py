@@ -131,10 +131,14 @@ class Network:
         return self.links.get((source, target), self.quality) if self.links else self.quality
 
     def is_cut(self, source: Address, target: Address) -> bool:
-        """Return whether all messages from ``source`` to ``target`` are lost."""
+        """Return whether a cut or a partition blocks the messages from ``source`` to ``target``."""
         if self.cuts and (source, target) in self.cuts:
             return True
         return bool(self.groups) and self.is_parted(source, target)
+
+    def loses_all(self, source: Address, target: Address) -> bool:
+        """Return whether no message from ``source`` reaches ``target``, by a cut or by a loss of 100 %."""
+        return self.is_cut(source, target) or self.quality_of(source, target).loss >= 1
 
     def is_parted(self, source: Address, target: Address) -> bool:
         """Return whether two servers are on different sides of the partition.

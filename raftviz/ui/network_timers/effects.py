@@ -2,11 +2,10 @@
 
 from collections import deque
 
+from raftviz.compare.leaderless_time import WorkingLeaders
 from raftviz.explain.milestone_text import duration_words
-from raftviz.raft.server import Leader
 from raftviz.sim.client import Client
-from raftviz.sim.history import NETWORK, Branch, Moment, Record, hosts_at
-from raftviz.sim.host import Host
+from raftviz.sim.history import NETWORK, Branch, Moment, Record
 
 MOST_EVENTS = 4_000
 """After a jump in time, only so many events are read. Dragging the timeline then stays smooth."""
@@ -23,8 +22,12 @@ class Effects:
         """The response times of the last requests, the oldest first."""
         self._branch: Branch | None = None
         self._count = 0
-        self._leaders: set[int] = set()
+        self._working: WorkingLeaders | None = None
         self._since_us = self._read_us = self._led_us = 0
+
+    @property
+    def _leaders(self) -> list[int]:
+        return self._working.servers if self._working else []
 
     def follow(self, moment: Moment) -> None:
         """Read the events up to a moment."""
@@ -37,7 +40,7 @@ class Effects:
 
     def _begin(self, moment: Moment) -> None:
         self._branch, self._count = moment.branch, moment.count
-        self._leaders = {host.id for host in hosts_at(moment).values() if _leads(host)}
+        self._working = WorkingLeaders(moment.history, moment.state)
         self._since_us = self._read_us = moment.branch.time_at(moment.count)
         self._led_us = 0
         self.took_us.clear()
@@ -47,16 +50,16 @@ class Effects:
         if self._leaders:
             self._led_us += record.time_us - self._read_us
         self._read_us = record.time_us
-        if isinstance(after, Host):
-            (self._leaders.add if _leads(after) else self._leaders.discard)(after.id)
-        elif isinstance(after, Client):
+        assert self._working is not None
+        self._working.read(record)
+        if isinstance(after, Client):
             if isinstance(before, Client) and before.operation and after.answered > before.answered:
                 self.took_us.append(record.time_us - before.operation.invoked_us)
         elif record.part == NETWORK and after is not before:
             self._since_us, self._led_us = record.time_us, 0
 
     def leader_share(self, time_us: int) -> float:
-        """Return the fraction of the time since the last change of the settings in which a leader existed."""
+        """Return the fraction of the time since the last change of the settings in which a leader could work."""
         if time_us <= self._since_us:
             return float(bool(self._leaders))
         led_us = self._led_us + (time_us - self._read_us if self._leaders else 0)
@@ -78,7 +81,3 @@ class Effects:
             return now
         share, span = self.leader_share(moment.time_us), moment.time_us - self._since_us
         return f"{now} now, {share * 100:.0f} % of the last {duration_words(span)}"
-
-
-def _leads(host: Host) -> bool:
-    return host.is_up and isinstance(host.server.role, Leader)

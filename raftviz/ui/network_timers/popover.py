@@ -136,7 +136,7 @@ class NetworkTimers(QFrame):
         self.send.clicked.connect(self._send)
         self.took, self.leader = ElidedLabel(), ElidedLabel()
         self.took.setToolTip("The time from a request to its response. The latest request is last.")
-        self.leader.setToolTip("How often the cluster has had a leader since the last change.")
+        self.leader.setToolTip("How often a leader could reach a majority since the last change.")
         self._results = QFrame()
         self._results.setProperty("block", "plain")
         grid = QGridLayout(self._results)
