@@ -96,7 +96,7 @@ class WhyView(IndexedView[CausalityIndex]):
         self.how_likely = push_button(
             "How likely was this?",
             lambda: self.likelihood_wanted.emit(self._win),
-            tip="Go to the moment before this election, and simulate it many times.",
+            tip="Simulate this election many times.",
         )
         self.how_likely.setProperty("small", "true")
         self.how_likely.setAutoDefault(True)  # Enter presses this button while it has the focus.

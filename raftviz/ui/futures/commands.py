@@ -32,8 +32,7 @@ COMMANDS: tuple[Command, ...] = (
     ),
     Command(
         "how-likely", "How likely was this leader?", "Branch", ("Shift+F9",),
-        "Go to the moment before the leader's election, and simulate this election many times. "
-        "This shows whether the result was luck.",
+        "Simulate the leader's election many times. This shows whether the result was luck.",
         _ask_how_likely, _has_leader, short="How likely was this?",
     ),
     Command(

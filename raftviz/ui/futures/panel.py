@@ -11,7 +11,8 @@ from raftviz.futures.question import FollowedEntry, FuturesError, FuturesQuestio
 from raftviz.futures.summary import Summary
 from raftviz.session.selection import PickedEntry
 from raftviz.session.session import Session
-from raftviz.sim.history import Branch
+from raftviz.session.undo import Cursor
+from raftviz.sim.history import Branch, Moment
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.stylesheet import set_style_property
 from raftviz.ui.common.theme import Theme
@@ -50,6 +51,8 @@ class FuturesView(JobPanel):
         self._controller = controller
         self.inquiry: Inquiry | None = None
         """The question whose results are shown, or None."""
+        self._asked_at: Cursor | None = None
+        """Where the user was when asking. The futures of an election begin earlier."""
         self._opened: dict[TypicalRun, Branch] = {}
         self._message = ""
         self._seen: tuple[object, ...] = ()
@@ -215,15 +218,17 @@ class FuturesView(JobPanel):
         self._show_state()
 
     def ask_how_likely(self, win: int | None) -> None:
-        """Go to the moment before the election that ended in the event ``win``, and repeat this election."""
-        controller, session = self._controller, self._controller.session
+        """Repeat the election that ended in the event ``win``. The displayed moment does not change."""
+        session = self._controller.session
         if win is None or obstacle_in(session):
             self._fail(obstacle_in(session) or NOT_ELECTED)
             return
         start, won = election_start(session.moment, win), session.branch[win]
-        controller.go(start.branch, start.count, start.time_us)
+        before = Moment(session.history, start.branch, start.count, int(start.time_us))
+        self._controller.pause()
+        self._forget()  # Otherwise, each change of the form would repeat the previous question.
         self.form.ask_about_luck(won.time_us - int(start.time_us))
-        self._ask(Origin(session, session.moment), self.form.question, won.part)
+        self._ask(Origin(session, before), self.form.question, won.part)
 
     def compare_sides(self) -> None:
         """Compare the futures of the two branches that the window shows side by side."""
@@ -238,9 +243,10 @@ class FuturesView(JobPanel):
             self._ask_again()
 
     def _ask_again(self) -> None:
-        """Ask the changed question. In a run that was opened from the results, keep their moment."""
+        """Ask the changed question. Keep the moment of the results, unless the user has gone elsewhere."""
         inquiry, session = self.inquiry, self._controller.session
-        is_same = self._is_at_origin or session.branch in self._opened.values()
+        has_stayed = self._is_at_origin or session.cursor == self._asked_at
+        is_same = has_stayed or session.branch in self._opened.values()
         if inquiry is None or not is_same or self.form.compared is inquiry.origins[0].branch:
             self.begin()
             return
@@ -252,6 +258,7 @@ class FuturesView(JobPanel):
 
     def _ask(self, origin: Origin, question: FuturesQuestion, winner: int | None = None) -> None:
         self._forget()
+        self._asked_at = self._controller.session.cursor
         origins, other = [origin], self.form.compared
         try:
             if other is not None:

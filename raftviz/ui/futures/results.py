@@ -43,7 +43,7 @@ class ResultsView(QWidget):
         self.answer, self.uncertainty = text_label(bold=True, scale=1.1), text_label()
         self.origin = text_label(tone="muted")
         self._elsewhere = text_label(_ELSEWHERE, tone="strong")
-        self.back = push_button("Go back to their moment", self.origin_wanted.emit)
+        self.back = push_button("Go to their moment", self.origin_wanted.emit)
         self.back.setProperty("small", "true")
         self.back.setAutoDefault(True)  # Enter presses this button while it has the focus.
         self.card = QFrame()

@@ -169,11 +169,27 @@ def test_why_on_a_leader_repeats_its_election(shared_window) -> None:
     assert why.how_likely.isVisible()
     why.how_likely.click()
     finish(view)
-    assert person.session.time_us == ms(600)
+    assert view.inquiry.origins[0].moment.time_us == ms(600)
     assert view.inquiry.question.fresh_timers
     (bar,) = bars(view, Topic.LEADERS)[f"S{leader} ({WON})"]
     assert f"S{leader}" in view.results.answer.text()
     assert bar.bar.share.words in view.results.answer.text()
+
+
+def test_a_question_about_an_election_does_not_move_the_user(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH + "until leader\nrun 200ms\n"))
+    cursor = person.session.cursor
+    person.window.command_actions["how-likely"].trigger()
+    finish(view)
+    assert person.session.cursor == cursor
+
+
+def test_a_changed_question_is_still_about_the_election(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH + "until leader\nrun 200ms\n"))
+    person.window.command_actions["how-likely"].trigger()
+    view.form.luck.click()
+    finish(view)
+    assert view.inquiry.origins[0].moment.time_us == ms(600)
 
 
 def test_the_comparison_of_branches_compares_their_futures(shared_window) -> None:
