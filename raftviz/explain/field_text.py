@@ -82,6 +82,15 @@ def _option_text(option: tuple[str, bool | int | str]) -> str:
     return f"{title} {'on' if value is True else value or 'off'}"
 
 
+def log_size(log: Log) -> str:
+    """Return what a log contains, such as “2 entries”, or “a snapshot and 2 entries”."""
+    count = log.last_index - log.snapshot_index
+    entries = counted(count, "entry") if count else "no entries"
+    if not log.snapshot_index:
+        return entries
+    return f"a snapshot and {entries}" if count else "only a snapshot"
+
+
 def _log_words(log: Log) -> str:
     if not log.last_index:
         return "empty"

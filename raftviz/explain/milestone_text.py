@@ -1,5 +1,6 @@
 """The words for a milestone: a sentence for the band below the stage, and a shorter one for the story."""
 
+from raftviz.explain.field_text import log_size
 from raftviz.raft import reasons as why
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import ClientRequest, ClientResponse
@@ -202,7 +203,7 @@ class MilestoneText:
             return ""
         whom = "itself" if kept.voted_for == after.id else self._naming.name(kept.voted_for)
         vote = f"a vote for {whom}" if kept.voted_for else "no vote"
-        entries = counted(kept.log.last_index, "entry") if kept.log.last_index else "no entries"
+        entries = log_size(kept.log)
         return f"{self._me} restarted with only what its disk had: term {kept.current_term}, {vote} and {entries}."
 
     def _win(self) -> str:

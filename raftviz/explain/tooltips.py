@@ -9,6 +9,7 @@ from raftviz.explain.event_text import (
     message_field_text,
     message_fields,
 )
+from raftviz.explain.field_text import log_size
 from raftviz.explain.setting_text import differences_at
 from raftviz.explain.unknown_values import UNKNOWN, value_or_unknown
 from raftviz.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
@@ -91,7 +92,7 @@ def server_lines(
         return
     if host.status is Status.CRASHED:
         yield f"{naming.name(host.id)}, crashed"
-        yield f"on disk: term {disk.current_term}, {counted(disk.log.last_index, 'log entry')}"
+        yield f"on disk: term {disk.current_term}, {log_size(disk.log)}"
         return
     paused = ", paused" if host.status is Status.PAUSED else ""
     yield (
@@ -99,7 +100,7 @@ def server_lines(
         f"commit index {server.commit_index}"
     )
     voted = f"voted for {naming.name(server.voted_for)}" if server.voted_for else "has not voted"
-    yield f"{counted(server.log.last_index, 'log entry')}, {voted} in this term"
+    yield f"log: {log_size(server.log)}, {voted} in this term"
     if host.is_up and host.timer_us < NEVER:
         what = "next heartbeat" if isinstance(server.role, Leader) else "election timeout"
         yield f"{what} in {_ms_text(host.timer_us - time_us)}"
@@ -158,7 +159,7 @@ def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[str]:
         if isinstance(flight, HeldFlight):
             yield "held until you release, deliver or drop the message"
         else:
-            yield arrival_words(flight, time_us)
+            yield _arrival_words(moment, flight, time_us)
         return
     ending = moment.branch.ending_of(number)
     event = moment.branch[ending].event if ending is not None else None
@@ -167,10 +168,12 @@ def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[str]:
         yield lost_words(event.flight, event.why, moment.naming)
 
 
-def arrival_words(flight: Flight, time_us: float) -> str:
+def _arrival_words(moment: Moment, flight: Flight, time_us: float) -> str:
     """If it is known when a message in flight arrives, return a text with this time."""
     if flight.lost_why == "untold":
         return "the recording does not say whether the message arrives"
+    if flight.lost_us is not None and not moment.secrecy.hides_conclusions:
+        return f"is lost in {_ms_text(flight.lost_us - time_us)}"
     return f"arrives in {_ms_text(flight.arrives_us - time_us)}"
 
 

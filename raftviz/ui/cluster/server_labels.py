@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
+from raftviz.explain.field_text import log_size
 from raftviz.explain.vote_states import Votes, votes_for, votes_of
 from raftviz.raft.addresses import Naming
 from raftviz.raft.cluster import Cluster
@@ -142,7 +143,7 @@ def role_words(host: Host, context: LabelContext) -> tuple[str, ...]:
     role = "role unknown" if "role" in unknown else role_in_cluster(host, members)
     damage = DAMAGED_DISK if host.disk.bad_bits else ""
     if host.status is Status.CRASHED:
-        entries = counted(host.disk.durable.log.last_index, "entry")
+        entries = log_size(host.disk.durable.log)
         return host.status_word, damage or f"disk: {'unknown' if 'durable' in unknown else entries}"
     if host.status is Status.PAUSED:
         waiting = len(host.backlog)

@@ -11,7 +11,7 @@ from raftviz.explain.event_text import (
     message_field_text,
     message_fields,
 )
-from raftviz.explain.field_text import value_words
+from raftviz.explain.field_text import log_size, value_words
 from raftviz.explain.setting_text import setting_rows
 from raftviz.explain.unknown_values import UNKNOWN, value_or_unknown
 from raftviz.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
@@ -109,8 +109,10 @@ def _inspect_flight(moment: Moment, flight_id: int) -> Inspection | None:
             return _flight_page(
                 moment, flight, "held", InspectorRow("held", _since(flight, moment))
             )
-        left = f"{in_ms(max(0, flight.arrives_us - moment.time_us)):.1f} ms"
-        fate = InspectorRow("arrives in", left)
+        is_lost = flight.lost_us is not None and not moment.secrecy.hides_conclusions
+        left_us = (flight.due_us if is_lost else flight.arrives_us) - moment.time_us
+        left = f"{in_ms(max(0, left_us)):.1f} ms"
+        fate = InspectorRow("is lost in" if is_lost else "arrives in", left)
         if flight.lost_why == "untold":
             fate = InspectorRow("arrives", UNKNOWN)
         return _flight_page(moment, flight, "in flight", fate)
@@ -334,13 +336,16 @@ def _row(host: Host, field: str, text: str, title: str = "") -> InspectorRow:
 
 
 def log_words(host: Host) -> str:
-    """Return the length of a server's log and the term of its last entry."""
+    """Return what a server's log contains, and the term of its last entry."""
     log = host.server.log
-    hidden = ", contents unknown" if "entries" in host.unknown else ""
     if not log.last_index:
         return "empty"
-    entries = "1 entry," if log.last_index == 1 else f"{log.last_index:,} entries, last"
-    return f"{entries} term {log.last_term}{hidden}"
+    if "entries" in host.unknown:
+        return f"up to entry {log.last_index:,}, term {log.last_term}, contents unknown"
+    last = (
+        f" last index {log.last_index:,}," if log.snapshot_index else " last" * (log.last_index > 1)
+    )
+    return f"{log_size(log)},{last} term {log.last_term}"
 
 
 def _role_rows(host: Host, naming: Naming) -> Iterator[InspectorRow]:
@@ -397,5 +402,12 @@ def _disk_words(host: Host) -> str:
         kept = disk.log.last_common_index(server.log)
         if kept < server.log.last_index:
             missing.append(entries_text(kept + 1, server.log.last_index))
-    state = f"not yet: {', '.join(missing)}" if missing else "everything"
+        elif kept < disk.log.last_index:
+            missing.append(f"the deletion of {entries_text(kept + 1, disk.log.last_index)}")
+    if disk.log.snapshot_index < server.log.snapshot_index:
+        missing.append("the snapshot")
+    stored = "term, vote, log and snapshot" if disk.log.snapshot_index else "term, vote and log"
+    state = f"not yet: {', '.join(missing)}" if missing else stored
+    if host.disk.bad_bits:
+        state += " (damaged)"
     return f"{state} (disk full)" if host.disk.full else state

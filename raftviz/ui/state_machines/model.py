@@ -13,6 +13,7 @@ import attrs
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.immutable import value
 from raftviz.raft.log import Entry
+from raftviz.raft.phrases import entries_text
 from raftviz.raft.plurals import counted
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.state_machine import Replica
@@ -53,9 +54,9 @@ class MachineRow:
     ``values`` contains the values in the state machine, by name. ``sessions`` contains, for
     each client session, the number of its last command and the response to this command.
 
-    ``was`` contains the values that the last applied entry changed, as they were before.
-    ``applied_at`` is the number of the event in which the server applied this entry. If this
-    event was the latest one, ``just_now`` is True.
+    ``applied_at`` is the number of the last event in which the server applied entries or a snapshot, or None
+    if it has restarted since then. If this event was the latest one, ``just_now`` is True. ``was`` contains
+    the values that the event changed, as they were before, and ``changed_by`` names what changed them.
 
     ``stale`` contains the names of the values that differ because the server is behind.
     ``wrong`` contains the names of the values that differ for another reason.
@@ -75,6 +76,7 @@ class MachineRow:
     wrong: frozenset[str] = frozenset()
     entry: Entry | None = None
     was: Mapping[str, str | None] = attrs.field(factory=dict)
+    changed_by: str = ""
     applied_at: int | None = None
     just_now: bool = False
     naming: Naming = STANDARD_NAMING
@@ -107,7 +109,7 @@ class MachinesTable:
 def applications(branch: Branch, parent: EventIndex | None) -> EventIndex:
     """Return an object that finds the events in which a server applied entries.
 
-    The object also finds the events in which a server installed a snapshot.
+    The object also finds the events in which a server installed a snapshot, or restarted.
     """
     return EventIndex(_applied_on, branch, parent)
 
@@ -116,9 +118,7 @@ def _applied_on(record: Record) -> Iterable[int]:
     before, after = record.before, record.after
     if isinstance(before, Host) and isinstance(after, Host) and after.is_up:
         was, now = before.server, after.server
-        if was is not now and (
-            was.last_applied != now.last_applied or was.replica is not now.replica
-        ):
+        if was.last_applied != now.last_applied or before.status is Status.CRASHED:
             return (record.part,)
     return ()
 
@@ -178,10 +178,17 @@ def _row(host: Host, best: Server | None, moment: Moment, index: EventIndex) -> 
     number = index.last(host.id, moment.count)
     if number is None:
         return row
+    record = moment.branch[number]
+    assert isinstance(record.before, Host)
+    assert isinstance(record.after, Host)
+    if record.before.status is Status.CRASHED:
+        return row
+    was, now = record.before.server, record.after.server
     return attrs.evolve(
         row,
         entry=_entry(server),
-        was=_changed(moment.branch[number]),
+        was=_changed(was.replica.values, now.replica.values),
+        changed_by=entries_text(was.last_applied + 1, now.last_applied),
         applied_at=number,
         just_now=number == moment.count - 1,
     )
@@ -196,14 +203,11 @@ def _entry(server: Server) -> Entry | None:
     return found[0] if found else None
 
 
-def _changed(record: Record) -> dict[str, str | None]:
+def _changed(was: Mapping[str, str], now: Mapping[str, str]) -> dict[str, str | None]:
     """Return the values that an event changed in a state machine, as they were before the event.
 
     The keys are the names of the values.
     """
-    assert isinstance(record.before, Host)
-    assert isinstance(record.after, Host)
-    was, now = record.before.server.replica.values, record.after.server.replica.values
     return {name: was.get(name) for name in (*was, *now) if was.get(name) != now.get(name)}
 
 
@@ -285,14 +289,12 @@ def cell_words(row: MachineRow, name: str, yardstick: int) -> str:
         )
         return f"{me} has crashed and lost its memory. {kept}"
     lines = [f"{me}: {name} = {value}" if value is not None else f"{me}: {name} has no value"]
-    if name in row.was and row.entry is not None:
+    if name in row.was:
         before = row.was[name]
         was = "There was no previous value." if before is None else f"Previous value: {before}."
-        lines.append(f"Changed by entry {row.entry.index}. {was}")
+        lines.append(f"Changed by {row.changed_by}. {was}")
     if name in row.stale:
         lines.append(f"{me} is {counted(row.behind, 'entry')} behind {row.naming.name(yardstick)}.")
     if name in row.wrong:
-        lines.append(
-            f"{row.naming.name(yardstick)} has applied the same entries, but has a different value."
-        )
+        lines.append(f"After the same entries, {row.naming.name(yardstick)} has a different value.")
     return "\n".join(lines)

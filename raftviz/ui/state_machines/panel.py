@@ -227,7 +227,7 @@ class CellDelegate(QtWidgets.QStyledItemDelegate):
 
 
 _HINT = (
-    "Bold value: changed by the last entry that the server applied. Dashed frame: outdated, because "
+    "Bold value: changed when the server last applied entries. Dashed frame: outdated, because "
     "the server has not applied all committed entries yet.\n"
     "≠: another server has a different value after applying the same entries.\n"
     "Click a server to select it."
@@ -352,7 +352,7 @@ def _shown_of(host: Host) -> tuple[object, ...]:
 
 
 def _applying(index: EventIndex, moment: Moment) -> int:
-    """Return the number of events so far if a server applied an entry in the last event.
+    """Return the number of events so far if a server applied an entry or restarted in the last event.
 
     Otherwise, return -1.
     """
