@@ -6,6 +6,7 @@ from raftviz.compare.leaderless_time import LeaderlessTime
 from raftviz.explain.story import Story
 from raftviz.futures.question import FuturesQuestion
 from raftviz.futures.start import FutureStart
+from raftviz.scenario.parser import parse_scenario
 from raftviz.session.session import Session
 from raftviz.sim.units import ms
 from raftviz.ui.network_timers.effects import Effects
@@ -14,13 +15,13 @@ BLOCKED = [
     "partition S1 | S2 | S3",
     "loss 100%",
     "loss 100% on S1 <-> S2\nloss 100% on S1 <-> S3\nloss 100% on S2 <-> S3",
-    "loss 100% on S2 -> S1\nloss 100% on S3 -> S1\ncut S2 -> S3",
+    "loss 100% for S1\ncut S2 -> S3",
 ]
 
 
 def after(actions: str) -> Session:
     text = f"raft 1\ncluster 3\ntimeout S1\nrun 200ms\n{actions}\n"
-    session = OPEN
+    session = Session.of_scenario(parse_scenario(text))
     session.go_to_end()
     return session
 
