@@ -184,3 +184,22 @@ def test_other_kinds_of_state_machines_are_shown(
     assert seen.names == names
     assert seen.sessions == (-1,)
     assert row(seen, 1).sessions[-1][0] == 1
+
+
+def test_a_restarted_server_shows_no_change_from_before_its_crash() -> None:
+    world = led_by(1, 3)
+    for command in ("x=3", "x=4"):
+        do(world, f"request {command} to S1")
+        agreed(world)
+    do(world, "crash S2", "restart S2")
+    assert value_words(row(table(world), 2), "x") == "–"
+
+
+def test_a_change_by_several_entries_is_not_ascribed_to_the_last_one() -> None:
+    world = led_by(1, 3)
+    for command in ("x=3", "y=4"):
+        do(world, f"request {command} to S1")
+        agreed(world)
+    do(world, "crash S2", "restart S2")
+    wait(world, "S2.last_applied == 3")
+    assert "entry 3" not in cell_words(row(table(world), 2), "x", 1)
