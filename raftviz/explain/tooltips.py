@@ -11,6 +11,7 @@ from raftviz.explain.event_text import (
 )
 from raftviz.explain.field_text import log_size
 from raftviz.explain.setting_text import differences_at
+from raftviz.explain.termless_text import text_without_terms
 from raftviz.explain.unknown_values import UNKNOWN, value_or_unknown
 from raftviz.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
 from raftviz.raft import messages
@@ -35,6 +36,10 @@ HIDDEN_BUG = "A bug is enabled. The lesson explains it later."
 
 def item_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
     """Return the tooltip of an item. If the item no longer exists, the tooltip is empty."""
+    return text_without_terms(_all_lines(moment, time_us, picked), moment)
+
+
+def _all_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
     state = moment.state
     match picked:
         case selection.PickedServer(id=number) if number in state.hosts:
@@ -92,7 +97,7 @@ def server_lines(
         return
     if host.status is Status.CRASHED:
         yield f"{naming.name(host.id)}, crashed"
-        yield f"on disk: term {disk.current_term}, {log_size(disk.log)}"
+        yield f"on disk: {log_size(disk.log)}, term {disk.current_term}"
         return
     paused = ", paused" if host.status is Status.PAUSED else ""
     yield (

@@ -1,5 +1,6 @@
 """The texts of the field in which the user types a request."""
 
+from raftviz.explain.termless_text import text_without_terms
 from raftviz.raft.server import Leader, role_name
 from raftviz.sim.actions.targets import leader_of
 from raftviz.sim.history import Moment
@@ -40,7 +41,7 @@ def target_note(moment: Moment, server: int) -> str:
             sentences.append(
                 f"The side with {names} has no leader yet. Press ▶ to let it elect one."
             )
-    return " ".join(sentences)
+    return text_without_terms(" ".join(sentences), moment)
 
 
 def _about_server(moment: Moment, host: Host) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from raftviz.explain.bug_text import bug_sentence
+from raftviz.explain.termless_text import text_without_terms
 from raftviz.explain.tooltips import HIDDEN_BUG, item_lines
 from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import message_name
@@ -37,7 +38,7 @@ def summary(moment: Moment) -> str:
         parts.append(bug_sentence(moment))
     elif moment.hides_bug:
         parts.append(HIDDEN_BUG)
-    return " ".join(parts)
+    return text_without_terms(" ".join(parts), moment)
 
 
 def _state_words(moment: Moment) -> Iterator[str]:
@@ -92,7 +93,9 @@ def accessible_things(
             _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
             said = [f"“{sign.way.caption.face.words}”"] if sign.way.caption else []
             words = "\n".join([_message_name(flight, moment.naming), *said, *rest])
-            yield thing(sign.picked, words, sign.box, _on_message(flight))
+            yield thing(
+                sign.picked, text_without_terms(words, moment), sign.box, _on_message(flight)
+            )
 
 
 def _message_name(flight: Flight, naming: Naming) -> str:

@@ -15,6 +15,7 @@ from raftviz.explain.navigation import NavigationHistory, breadcrumb_text, subje
 from raftviz.explain.page import MAX_LINKS_SHOWN, ExplanationPage
 from raftviz.explain.page_builder import build_page
 from raftviz.explain.repetitions import without_repetitions
+from raftviz.explain.termless_text import page_without_terms
 from raftviz.session.selection import (
     Picked,
     PickedEvent,
@@ -203,13 +204,20 @@ class WhyView(IndexedView[CausalityIndex]):
             self._explain_field(moment, causality, asked)
         violations = self._session.checker.violations
         subject = self.walk.subject or subject_at(moment, self._selected())
-        shown = (moment.branch, moment.count, len(moment.branch), subject, len(violations))
+        shown = (
+            moment.branch,
+            moment.count,
+            len(moment.branch),
+            subject,
+            len(violations),
+            moment.secrecy,
+        )
         if shown != self._shown:
             if self.page is None or subject != self.page.subject:
                 self._most = MAX_LINKS_SHOWN
             self._shown = shown
             page = None if subject is None else build_page(causality, moment, subject, violations)
-            self._show_page(page and without_repetitions(page))
+            self._show_page(page and page_without_terms(without_repetitions(page), moment))
         elif self._note.text():
             say(self._note, "" if self.page is not None else NOTHING_YET)
         self._show_breadcrumbs(moment)

@@ -1,8 +1,12 @@
 """What the inspector shows about an item: a title, rows with values, and the last event."""
 
 from collections.abc import Iterable
+from functools import partial
+
+import attrs
 
 from raftviz.explain.event_text import event_sentence
+from raftviz.explain.termless_text import text_without_terms
 from raftviz.explain.unknown_values import UNKNOWN
 from raftviz.raft.immutable import value
 from raftviz.session.selection import PickedField
@@ -70,6 +74,20 @@ def field_row(part: Host | Client, field: PartField, text: str, title: str = "")
         return InspectorRow(title, UNKNOWN)
     can_ask = field.fact and text not in _UNSET
     return InspectorRow(title, text, PickedField(part.id, field.name) if can_ask else None)
+
+
+def without_terms(inspection: Inspection, moment: Moment) -> Inspection:
+    """If a lesson hides terms, remove them from all texts, and omit the rows about them."""
+    if not moment.secrecy.hides_terms:
+        return inspection
+    plain = partial(text_without_terms, moment=moment)
+    rows = (attrs.evolve(row, text=plain(row.text)) for row in inspection.rows if plain(row.title))
+    return attrs.evolve(
+        inspection,
+        subtitle=plain(inspection.subtitle),
+        rows=tuple(row for row in rows if row.text),
+        last=plain(inspection.last),
+    )
 
 
 def event_text(moment: Moment, number: int | None, label: str = "Last event") -> str:

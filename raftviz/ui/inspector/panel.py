@@ -27,7 +27,7 @@ from raftviz.ui.common.panel import View
 from raftviz.ui.common.qt_guard import guarded
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.inspector.cluster_model import ClusterState, cluster_state
-from raftviz.ui.inspector.inspection import Inspection
+from raftviz.ui.inspector.inspection import Inspection, without_terms
 from raftviz.ui.inspector.model import inspect
 from raftviz.ui.inspector.tables import FollowerTable, ValueTable
 from raftviz.ui.session.app_context import AppContext
@@ -139,7 +139,7 @@ class Inspector(PageArea):
 
         ``marked`` contains the bookmarks of the session.
         """
-        inspection = inspect(moment, picked, marked)
+        inspection = without_terms(inspect(moment, picked, marked), moment)
         if inspection.is_cluster:
             self.controls.show_state(cluster_state(moment))
         if inspection == self._shown:

@@ -6,6 +6,7 @@ import attrs
 from PySide6.QtCore import QEvent, QPointF, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QAccessible, QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QWheelEvent
 
+from raftviz.explain.termless_text import text_without_terms
 from raftviz.reference.panel_titles import panel_title
 from raftviz.session.selection import Picked, PickedEntry, PickedServer
 from raftviz.sim.history import Moment
@@ -389,8 +390,9 @@ class LogsView(PaintedArea):
     def accessible_things(self) -> list[Thing]:
         """Return the visible servers and entries for screen readers."""
         table, grid = self.table, self.grid
-        if table is None:
+        if table is None or self._moment is None:
             return []
+        plain = partial(text_without_terms, moment=self._moment)
         first, last = grid.columns
         things = []
         for at in grid.rows(len(table.rows)):
@@ -403,10 +405,10 @@ class LogsView(PaintedArea):
                 if self._selected == table.leader
                 else ""
             )
-            about = ". ".join(filter(None, (layout.row_words(row), marks)))
+            about = ". ".join(filter(None, (plain(layout.row_words(row)), marks)))
             things.append(Thing((server, 0), about, head, pick))
             for index in range(first, min(last, table.last_index) + 1):
-                words = layout.cell_words(table, row, index)
+                words = plain(layout.cell_words(table, row, index))
                 if words:
                     words = f"{row.naming.name(server)}: {words}"
                     box = Box(grid.x(index), y, grid.column, grid.pitch)
@@ -420,6 +422,7 @@ class LogsView(PaintedArea):
 
         If there is nothing at this position, return an empty text.
         """
-        if self.table is None:
+        if self.table is None or self._moment is None:
             return ""
-        return layout.tooltip_at(self.table, self.grid, position.x(), position.y())
+        words = layout.tooltip_at(self.table, self.grid, position.x(), position.y())
+        return text_without_terms(words, self._moment)

@@ -51,13 +51,18 @@ class NextModel(RowModel):
         due = due_words(row, self._time_us)
         return f"next, {due}" if row is self._first else due
 
+    def about_text(self, row: PendingEvent) -> str:
+        """Return the technical description of an event."""
+        assert self._next is not None
+        return about(row, hides_terms=self._next.moment.secrecy.hides_terms)
+
     def row_data(self, row: PendingEvent, role: int) -> object:
         """Return the text of a row."""
         assert self._next is not None
         if role == Qt.ItemDataRole.DisplayRole:
             return sentence(self._next, row)
         if role in (Qt.ItemDataRole.AccessibleTextRole, Qt.ItemDataRole.ToolTipRole):
-            return f"{sentence(self._next, row)}\n{about(row)}: {self.due_text(row)}"
+            return f"{sentence(self._next, row)}\n{self.about_text(row)}: {self.due_text(row)}"
         return None
 
 
@@ -139,7 +144,9 @@ class NextDelegate(RowDelegate):
         right = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop
         write(painter, QRectF(below), due, bold, theme.accent if is_first else theme.muted, right)
         wide = QFontMetrics(bold).horizontalAdvance(due)
-        _write_elided(painter, below.adjusted(0, 0, -wide - 12, 0), about(row), small, theme.muted)
+        _write_elided(
+            painter, below.adjusted(0, 0, -wide - 12, 0), model.about_text(row), small, theme.muted
+        )
 
 
 def _write_elided(painter: QPainter, room: QRect, words: str, font: QFont, color: str) -> None:

@@ -9,6 +9,7 @@ from collections.abc import Callable
 import attrs
 
 from raftviz.explain.event_text import flight_title, message_words
+from raftviz.explain.termless_text import text_without_terms
 from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions.rules import may_start_election
@@ -42,6 +43,7 @@ class Next:
     state: State
     rows: tuple[PendingEvent, ...]
     cluster: Cluster
+    moment: Moment
 
     def __len__(self) -> int:
         return len(self.rows)
@@ -49,7 +51,7 @@ class Next:
     def only(self, address: int) -> "Next":
         """Return the events that concern one server or client."""
         rows = tuple(row for row in self.rows if row.concerns(address))
-        return Next(self.state, rows, self.cluster)
+        return Next(self.state, rows, self.cluster, self.moment)
 
     def first(self) -> PendingEvent | None:
         """Return the event that happens next if the user does not choose an event.
@@ -62,7 +64,7 @@ class Next:
 def what_is_next(moment: Moment) -> Next:
     """Return all events that can happen next at this point of the simulation."""
     state = moment.state
-    return Next(state, tuple(pending_events(state)), cluster_at(moment))
+    return Next(state, tuple(pending_events(state)), cluster_at(moment), moment)
 
 
 # Describe events
@@ -77,7 +79,8 @@ def sentence(following: Next, row: PendingEvent) -> str:
         return _client(state.clients[row.address])
     options = state.network.current_options(following.cluster.options, row.address)
     cluster = attrs.evolve(following.cluster, options=options)
-    return _KINDS[row.kind].sentence(state.hosts[row.address], cluster)
+    words = _KINDS[row.kind].sentence(state.hosts[row.address], cluster)
+    return text_without_terms(words, following.moment)
 
 
 def _arrival(state: State, flight: Flight) -> str:
@@ -161,11 +164,11 @@ def due_words(row: PendingEvent, time_us: float) -> str:
     return f"lost {words}" if lost else words
 
 
-def about(row: PendingEvent) -> str:
+def about(row: PendingEvent, *, hides_terms: bool = False) -> str:
     """Return a technical description of an event, such as “RequestVote S1 → S3, term 2”."""
     flight = row.flight
     if flight is not None:
-        term = getattr(flight.message, "term", 0)
+        term = 0 if hides_terms else getattr(flight.message, "term", 0)
         return f"{flight_title(flight, STANDARD_NAMING)}{f', term {term}' if term else ''}"
     kind = f"{_KINDS[row.kind].name} of" if row.address > 0 else "client"
     return f"{kind} {name(row.address)}"

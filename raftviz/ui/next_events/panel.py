@@ -116,7 +116,7 @@ class NextView(View):
                     self._say(SECRET if is_secret else _LIVE if is_live else _RECORDING, None)
             return
         moment = session.moment
-        shown = (moment.branch, moment.count, moment.time_us)
+        shown = (moment.branch, moment.count, moment.time_us, moment.secrecy)
         if shown == self._shown:
             return
         self._shown, self._moment, self._every = shown, moment, what_is_next(moment)

@@ -10,6 +10,7 @@ from collections.abc import Callable
 from PySide6.QtCore import QSignalBlocker, QTimer, Signal
 from PySide6.QtGui import QUndoStack
 
+from raftviz.explain.termless_text import text_without_terms
 from raftviz.raft.addresses import Naming
 from raftviz.session.held_event import HeldEvent
 from raftviz.session.selection import (
@@ -452,5 +453,7 @@ class SessionController(SessionPlayer):
         violations = beside.all_violations if beside else self.session.violations
         if violations:
             last = sorted(violations, key=lambda violation: violation.time_us)[-1]
-            name = self.session.spoilers.secrecy.property_name(last.property.title)
-            self.show_status(f"{name} was violated: {last.explanation}")
+            moment = self.session.moment
+            name = moment.secrecy.property_name(last.property.title)
+            explanation = text_without_terms(last.explanation, moment)
+            self.show_status(f"{name} was violated{': ' if explanation else '.'}{explanation}")

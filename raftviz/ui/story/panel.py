@@ -11,6 +11,7 @@ from PySide6.QtWidgets import (
 )
 
 from raftviz.explain.story import EARLIER, Story, StoryLine
+from raftviz.explain.termless_text import story_without_terms
 from raftviz.session.milestone_index import moment_after
 from raftviz.session.session import Session
 from raftviz.sim.time_display import SINCE_START, TimeDisplay
@@ -188,7 +189,7 @@ class StoryView(View):
             self._end, self._visited = moment.count, None
         end = moment_after(moment, min(self._end, moment.known_count))
         is_read = session.milestones.is_near(end.branch, end.count)
-        lines = story.lines(end) if is_read else []
+        lines = story_without_terms(story.lines(end), moment) if is_read else []
         self.empty.setText(EMPTY if is_read else READING)
         self.empty.setVisible(not lines)
         self.list.setVisible(bool(lines))

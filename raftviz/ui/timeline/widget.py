@@ -8,6 +8,7 @@ import attrs
 from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, QTimer, Signal
 from PySide6.QtGui import QColor, QMouseEvent, QPainter, QResizeEvent
 
+from raftviz.explain.termless_text import text_without_terms
 from raftviz.reference.panel_titles import panel_title
 from raftviz.session.bookmarks import Bookmark
 from raftviz.session.branch_index import SLICE, Indexes
@@ -400,8 +401,14 @@ class TimelineView(TimeChart):
         sheet = self._shown()
         if sheet is None or self._moment is None:
             return []
+        plain = partial(text_without_terms, moment=self._moment)
         return [
-            Thing(key, words, box.moved(self._style.gutter, 0), partial(self._pick, sheet, found))
+            Thing(
+                key,
+                plain(words),
+                box.moved(self._style.gutter, 0),
+                partial(self._pick, sheet, found),
+            )
             for key, words, box, found in sheet.accessible_items(self._moment)
         ]
 
@@ -410,7 +417,8 @@ class TimelineView(TimeChart):
         sheet = self._shown()
         if sheet is None or self._moment is None:
             return ""
-        return sheet.words_at(position.x(), position.y(), self._moment)
+        words = sheet.words_at(position.x(), position.y(), self._moment)
+        return text_without_terms(words, self._moment)
 
     def _is_free(self, at: QPointF) -> bool:
         """Return whether there is nothing to select at a position.

@@ -1,0 +1,62 @@
+"""While a lesson hides terms, the descriptions of servers, messages and entries name none."""
+
+import re
+
+import pytest
+from PySide6.QtWidgets import QApplication, QLabel
+
+from raftviz.explain.tooltips import item_lines
+from raftviz.scenario.parser import parse_scenario
+from raftviz.session.selection import PickedEntry, PickedMessage, PickedServer
+from raftviz.session.session import Session
+from raftviz.sim.secrecy import Secrecy
+from raftviz.ui.cluster.request_text import target_note
+from raftviz.ui.cluster.screen_reader_text import summary
+from raftviz.ui.next_events.model import sentence, what_is_next
+
+RUN = "raft 1\ncluster 3\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 100ms\ncrash S3\nuntil messages > 0\n"
+
+
+def terms_in(*texts: str) -> list[str]:
+    return [text for text in texts if re.search(r"(?i)term \d|_term", text)]
+
+
+@pytest.fixture
+def session() -> Session:
+    session = Session.of_scenario(parse_scenario(RUN))
+    session.go_to_end()
+    session.spoilers.of_lesson = lambda: Secrecy(hides_terms=True)
+    return session
+
+
+def items(session: Session) -> list:
+    messages = map(PickedMessage, session.moment.state.flights)
+    return [*map(PickedServer, (1, 2, 3)), PickedEntry(1, 2, 1), *messages]
+
+
+def test_a_request_names_no_term(session):
+    note = target_note(session.moment, 1)
+    assert "S1" in note
+    assert not terms_in(note)
+
+
+def test_the_diagram_describes_no_term(session):
+    tips = (item_lines(session.moment, session.time_us, one) for one in items(session))
+    assert not terms_in(summary(session.moment), *tips)
+
+
+def test_the_next_events_name_no_term(session):
+    following = what_is_next(session.moment)
+    assert not terms_in(*(sentence(following, row) for row in following.rows))
+
+
+@pytest.mark.parametrize("panel", ["inspector", "why"])
+def test_a_panel_names_no_term(shared_window, session, panel):
+    window = shared_window.open(session).window
+    view = window.context.open_panel(panel)
+    for picked in (None, *items(session)):
+        window.controller.select(picked)
+        QApplication.processEvents()
+        labels = [one.text() for one in view.findChildren(QLabel) if one.isVisible()]
+        assert labels
+        assert not terms_in(*labels)
