@@ -7,25 +7,21 @@ conclusive, the explanation says so.
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import TYPE_CHECKING
 
 import attrs
 
 from raftviz.checks.data_losses import LOSSES, DataLoss, has_deleted_data
 from raftviz.checks.properties import BrokenAssumption, Violation
-from raftviz.checks.rerun import MOST_EVENTS, Rerun
+from raftviz.checks.rerun import MOST_EVENTS, NewChecker, Rerun
 from raftviz.checks.suspects import (
     Actions,
     Suspect,
-    actions_before,
     bug_suspects,
     lease_suspect,
     local_read_suspects,
+    suspect_actions,
 )
 from raftviz.sim.history import Branch, History
-
-if TYPE_CHECKING:
-    from raftviz.checks.checker import Checker
 
 BROKEN_ASSUMPTION = "An assumption of Raft was broken"
 
@@ -50,11 +46,11 @@ class Blame:
     ``new_checker`` creates the checker for a run without some suspects. If it is None, no run is repeated.
     """
 
-    def __init__(
-        self, history: History, new_checker: Callable[[History], "Checker"] | None = None
-    ) -> None:
+    def __init__(self, history: History, new_checker: NewChecker | None = None) -> None:
         self._history, self._new_checker = history, new_checker
         self._branch: Branch | None = None
+        self._read = 0
+        self._actions: Actions = {}
         self._losses: dict[int, DataLoss] = {}
         self._reruns: dict[frozenset[Suspect], Rerun] = {}
 
@@ -63,7 +59,9 @@ class Blame:
         history, count, lease = self._history, violation.event + 1, violation.assumption
         if branch is not self._branch:
             self._branch, self._losses, self._reruns = branch, {}, {}
-        actions = actions_before(branch, count)
+            self._read, self._actions = 0, {}
+        self._actions |= suspect_actions(branch, self._read, count)
+        self._read, actions = count, self._actions
         broken = self._harmful_losses(branch, count, actions)
         if lease is not None:
             broken.append(lease_suspect(lease, actions))

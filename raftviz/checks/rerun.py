@@ -1,24 +1,37 @@
 """Simulate a branch again without some possible causes of a violation, and see whether it happens again."""
 
-from collections.abc import Callable, Collection
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Collection, Sequence
+from typing import Protocol
 
 from raftviz.checks.properties import Violation
 from raftviz.checks.suspects import Suspect
 from raftviz.sim.actions.apply import perform
 from raftviz.sim.actions.messages import without_message_id
 from raftviz.sim.events import Acted
-from raftviz.sim.history import Branch, History
+from raftviz.sim.history import Branch, History, Record
 from raftviz.sim.world import VARIANT_ERRORS, World, new_history
-
-if TYPE_CHECKING:
-    from raftviz.checks.checker import Checker
 
 MOST_EVENTS = 100_000
 """A longer branch is not simulated again, because the window would wait for many seconds."""
 
 _EVENTS_AFTER = 2_000
 """The most events that are simulated after the time of a violation."""
+
+
+class RerunChecker(Protocol):
+    """The part of a ``Checker`` that a rerun needs."""
+
+    history: History
+    violations: list[Violation]
+
+    def __call__(self, branch: Branch, first: int, records: Sequence[Record]) -> None:
+        """Check the newest events."""
+
+    def on_detached_branch(self, branch: Branch, *, names_causes: bool) -> "RerunChecker":
+        """Return a checker for a temporary branch."""
+
+
+NewChecker = Callable[[History], RerunChecker]
 
 
 class Rerun:
@@ -32,7 +45,7 @@ class Rerun:
         history: History,
         branch: Branch,
         omitted: Collection[Suspect],
-        new_checker: Callable[[History], "Checker"],
+        new_checker: NewChecker,
     ) -> None:
         settings = history.settings
         for suspect in omitted:
@@ -75,7 +88,7 @@ class Rerun:
         self._read = max(self._read, count)
 
     def _run_before(self, number: int) -> None:
-        """Simulate up to the time of an event, with as many events at this time as the branch has before it."""
+        """Simulate up to the place of an event of the branch. Several events can have the same time."""
         world, branch = self._world, self._branch
         time_us = branch[number].time_us
         world.run_events(time_us - 1, MOST_EVENTS)

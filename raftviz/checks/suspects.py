@@ -5,6 +5,7 @@ from functools import partial
 
 import attrs
 
+from raftviz.checks.data_losses import LOSSES
 from raftviz.checks.leases import CLOCKS
 from raftviz.checks.properties import LINEARIZABILITY, BrokenAssumption, Property
 from raftviz.raft.immutable import value
@@ -15,6 +16,14 @@ from raftviz.sim.settings import Settings
 
 LOCAL_READS = (
     "the setting reads=local, with which a server answers reads without asking other servers"
+)
+
+_SUSPECT_KINDS = (
+    *LOSSES,
+    acts.SetClock,
+    acts.SetElectionTimeout,
+    acts.SetOption,
+    acts.EnableVariant,
 )
 
 Actions = dict[int, acts.Action]
@@ -36,10 +45,14 @@ class Suspect:
     start: Callable[[Settings], Settings] = attrs.field(default=lambda same: same, eq=False)
 
 
-def actions_before(branch: Branch, count: int) -> Actions:
-    """Return the actions with an effect among the first ``count`` events."""
-    events = ((number, branch[number].event) for number in branch.act_numbers(0, count))
-    return {n: event.act for n, event in events if isinstance(event, Acted) and not event.note}
+def suspect_actions(branch: Branch, first: int, count: int) -> Actions:
+    """Return the actions from event ``first`` to ``count - 1`` that can belong to a suspect."""
+    events = ((number, branch[number].event) for number in sorted(branch.act_numbers(first, count)))
+    return {
+        number: event.act
+        for number, event in events
+        if isinstance(event, Acted) and not event.note and isinstance(event.act, _SUSPECT_KINDS)
+    }
 
 
 def lease_suspect(broken: BrokenAssumption, actions: Actions) -> Suspect:
