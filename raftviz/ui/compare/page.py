@@ -21,6 +21,7 @@ from raftviz.checks.properties import Violation
 from raftviz.compare.event_differences import Comparison, Side
 from raftviz.compare.leaderless_time import LeaderlessTime, differ_visibly, leaderless_text
 from raftviz.compare.root_cause import cause_of_field
+from raftviz.explain.termless_text import text_without_terms
 from raftviz.reference.panel_titles import panel_title
 from raftviz.session.history_cursor import HistoryCursor
 from raftviz.session.linked_cursors import BOTH_SIDES, LinkedCursors
@@ -211,6 +212,7 @@ class CompareView(QWidget):
         broken = [beside.cursor(kind).violations for kind in BOTH_SIDES]
         violated = tuple(found[-1].property.title if found else "" for found in broken)
         text = summary(left, right, groups, sides, violated, have_diverged=passed > 0)
+        text = text_without_terms(text, left)
         cursors = [beside.cursor(kind) for kind in BOTH_SIDES]
         can_be_played = any(cursor.is_recording and not cursor.at_end for cursor in cursors)
         self.summary.setText(
@@ -219,7 +221,7 @@ class CompareView(QWidget):
         self._show_violation(beside, sides)
         # Before a recorded violation, its explanation is enough text.
         is_early = (can_be_played or left.secrecy.awaits_prediction) and not passed
-        text = "" if is_early else divergence_text(comparison, sides)
+        text = "" if is_early else text_without_terms(divergence_text(comparison, sides), left)
         text += self._leaderless_text(beside)
         if text and all(cursor.at_end and not cursor.is_recording for cursor in cursors):
             text += " Press Space to continue both branches."
@@ -258,7 +260,7 @@ class CompareView(QWidget):
             for kind in BOTH_SIDES
             if (violation := _violation_to_explain(beside.cursor(kind))) is not None
         ]
-        self.violation.setText("\n".join(texts))
+        self.violation.setText(text_without_terms("\n".join(texts), beside.session.moment))
         self.violation.setVisible(bool(texts))
         set_style_property(self._band, "broken", "true" if beside.all_violations else "false")
 

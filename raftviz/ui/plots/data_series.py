@@ -1,4 +1,4 @@
-"""The data of the plots: terms, commit indexes, log lengths, messages and commits over time."""
+"""The data of the plots: terms, commit indexes, last log indexes, messages and commits over time."""
 
 from collections.abc import Callable
 
@@ -320,7 +320,7 @@ class Plot:
 PLOTS = (
     Plot("term", "Term", "term"),
     Plot("commit", "Commit index", "commit_index"),
-    Plot("log", "Log length", "last_index"),
+    Plot("log", "Last log index", "last_index"),
     Plot("flying", "Messages in flight"),
     Plot("latency", "Commit latency (ms)", whole=False),
     Plot("throughput", "Commits per second", whole=False),
@@ -397,7 +397,7 @@ def _commits_per_second(measures: Measures, time_us: int) -> str:
     return f"{rates[at]:,.1f} (average of {in_ms(bin_us):,.0f} ms)"
 
 
-def summary(measures: Measures, time_us: int) -> str:
+def summary(measures: Measures, time_us: int, *, hides_terms: bool = False) -> str:
     """Describe the plotted values at a time in one line, for screen readers."""
     steps: list[tuple[str, Callable[[], Steps]]] = [
         ("term", lambda: measures.extreme("high", "term")),
@@ -405,4 +405,4 @@ def summary(measures: Measures, time_us: int) -> str:
         ("last index", lambda: measures.extreme("high", "last_index")),
         ("messages in flight", measures.in_flight),
     ]
-    return ", ".join(f"{words} {value_at(of(), time_us)}" for words, of in steps)
+    return ", ".join(f"{words} {value_at(of(), time_us)}" for words, of in steps[hides_terms:])

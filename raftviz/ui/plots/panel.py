@@ -78,11 +78,14 @@ class PlotsView(IndexedPage[Measures]):
             return
         cursor_only = self._playing and self._frame % _FRAMES_PER_REDRAW != 0
         head = moment.branch.time_at(len(moment.branch))
+        self.canvas.hides_terms = hides_terms = moment.secrecy.hides_terms
         self.canvas.show_measures(
             measures, moment.time_us, head, self._server, cursor_only=cursor_only
         )
         if not self._playing:
-            self.canvas.setAccessibleDescription(summary(measures, moment.time_us))
+            self.canvas.setAccessibleDescription(
+                summary(measures, moment.time_us, hides_terms=hides_terms)
+            )
 
     # Export
 

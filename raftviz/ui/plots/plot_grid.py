@@ -19,6 +19,7 @@ from raftviz.ui.plots.data_series import (
     FAR_BELOW,
     PLOTS,
     Measures,
+    Plot,
     bin_for,
     columns_for,
     origin_of,
@@ -63,6 +64,8 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         self._window: VisibleTimeRange | None = None
         self._columns = 0
         self._pressed = False
+        self.hides_terms = False
+        """Whether the plot of the terms stays empty, because a lesson has not introduced them."""
         self.panels = [Panel(plot.title, whole=plot.whole) for plot in PLOTS]
         self.ci.setContentsMargins(4, 0, 4, 2)
         self.ci.setSpacing(0)
@@ -82,7 +85,7 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         """
         self._now_us, self._head_us, self._server = now_us, max(head_us, now_us), server
         self._begins_us = measures.branch.begins_us
-        drawn = (measures, measures.read, server, self._whole_us)
+        drawn = (measures, measures.read, server, self._whole_us, self.hides_terms)
         if self._measures is not measures or (drawn != self._drawn and not cursor_only):
             self._measures, self._drawn = measures, drawn
             self._draw()
@@ -106,12 +109,15 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         self._window = None
         self._look()
 
+    def _is_hidden(self, plot: Plot) -> bool:
+        return self.hides_terms and plot.measure == "term"
+
     def _draw(self) -> None:
         measures = self._measures
         assert measures is not None
         until = max(self._head_us, 1)
         for plot, panel in zip(PLOTS, self.panels, strict=True):
-            if plot.measure and plot.measure not in measures.told:
+            if self._is_hidden(plot) or (plot.measure and plot.measure not in measures.told):
                 panel.clear()
             elif plot.measure:
                 high = measures.extreme("high", plot.measure)
@@ -284,7 +290,7 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         If there is no plot at this position, return an empty text.
         """
         found = self._panel_at(at)
-        if found is None or self._measures is None:
+        if found is None or self._measures is None or self._is_hidden(PLOTS[found[0]]):
             return ""
         time_us = min(max(round(found[1]), 0), self._head_us)
         return words_at(PLOTS[found[0]], self._measures, time_us, self._server)

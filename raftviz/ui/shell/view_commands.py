@@ -324,7 +324,7 @@ COMMANDS: tuple[Command, ...] = (
         "Show the requests of clients with their responses, and whether the responses are linearizable.",
     ),
     Command.for_panel(
-        "plots", "View", ("F6",), "Show terms, commits, log lengths and messages over time.",
+        "plots", "View", ("F6",), "Show terms, commits, log indexes and messages over time.",
     ),
     Command.for_panel(
         "election-timeouts", "View", ("Shift+F5",),

@@ -60,3 +60,11 @@ def test_a_panel_names_no_term(shared_window, session, panel):
         labels = [one.text() for one in view.findChildren(QLabel) if one.isVisible()]
         assert labels
         assert not terms_in(*labels)
+
+
+@pytest.mark.usefixtures("shared_plots")
+def test_the_plots_name_no_term(shared_window, session):
+    view = shared_window.open(session).window.context.open_panel("plots")
+    QApplication.processEvents()
+    assert view.canvas.accessibleDescription()
+    assert not terms_in(view.canvas.accessibleDescription())
