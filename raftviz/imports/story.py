@@ -4,7 +4,7 @@ The absence of a line proves nothing: a server without a log did not lose, and a
 modules in ``conclusions`` state their rules, and why these hold for every correct Raft.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Generator, Iterator, Sequence
 
 import attrs
 
@@ -13,7 +13,7 @@ from raftviz.imports.cluster_log import ClusterLog
 from raftviz.imports.conclusions.elections import Election, ElectionFinder
 from raftviz.imports.conclusions.end_state import EndState, end_state
 from raftviz.imports.conclusions.evidence import Evidence, line_at
-from raftviz.imports.conclusions.leaders import LeaderFinder
+from raftviz.imports.conclusions.leaders import WITHOUT_LEADER, LeaderFinder
 from raftviz.imports.conclusions.likely_causes import LikelyCauses
 from raftviz.imports.conclusions.mixed_groups import mixed_groups
 from raftviz.imports.conclusions.outages import Outage, OutageFinder
@@ -109,9 +109,22 @@ class Story:
         found = events.finish()
         self.causes.note_events(found)
         self.events = sorted([*found, *self._pauses(found)], key=lambda one: one.first.time_us)
+        stray_losses = yield from self._read_strays()
         self.state = end_state(
-            log, self.leaderships, self.elections, self.outages, self.views, found
+            log, self.leaderships, self.elections, self.outages, self.views, found, stray_losses
         )
+
+    def _read_strays(self) -> Generator[None, None, list[Evidence]]:
+        """Note the problems in the lines whose writer is unknown. Return the last one without a leader, if any."""
+        losses: list[Evidence] = []
+        for number, sight in enumerate(self.log.stray_sights()):
+            line = self.evidence(sight)
+            self.causes.note(line._replace(is_certain=False), sight.facts)
+            if sight.facts.get("event") in WITHOUT_LEADER:
+                losses = [line]
+            if number % STEP == 0:
+                yield
+        return losses
 
     def _sights(self) -> Iterator[Sight]:
         """Yield the lines that tell the story. The banner of a start has no time, so a later line replaces it."""

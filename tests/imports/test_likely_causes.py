@@ -2,7 +2,10 @@
 
 import pytest
 
+from raftviz.imports.log_report import LogReport
 from tests.imports.test_conclusions import closed, etcd, start, victory
+from tests.imports.test_excerpts import at
+from tests.imports.test_short_logs import story_of
 
 ELECTIONS = [*victory(1, "A", 5, "B"), *victory(20, "B", 6, "C")]
 
@@ -62,3 +65,14 @@ def test_the_cause_says_when_the_write_began(tmp_path):
 def test_an_error_is_the_cause_of_a_restart_before_the_election(tmp_path):
     lines = *start(0, "A", 4), (12, "A", PANIC), *start(15, "A", 5)
     assert "ended with an error" in cause(etcd(tmp_path, *ELECTIONS, *lines))
+
+
+def test_a_write_of_an_unknown_server_makes_only_the_cause_a_guess(tmp_path):
+    lines = (
+        at(20, "b2 became candidate at term 8"),
+        at(20, "a1 became follower at term 8"),
+        at(20.1, "b2 became leader at term 8"),
+        at(75, "sync duration of 1m, expected less than 1s", "wal"),
+    )
+    began = LogReport(story_of(tmp_path, "etcd", *lines)).sentences()[0]
+    assert ("guess" in began.text, began.basis) == (True, "concluded")

@@ -95,3 +95,10 @@ def test_a_loss_of_contact_after_the_last_sign_makes_a_leader_doubtful(tmp_path)
         "2026-01-06T10:00:59.000Z [WARN]  raft: failed to heartbeat to: peer=c:1 error=EOF",
     )
     assert story_of(tmp_path, "hashicorp-raft", *lines).state.leader is None
+
+
+def test_a_later_timeout_of_an_unknown_server_makes_a_leader_doubtful(tmp_path):
+    line = '2026-01-06T10:00:0{0}.000Z [INFO]  raft: entering {2} state: {2}="Node at {1}:1 [x]"'.format
+    lines = line(0, "b", "follower"), line(1, "a", "leader"), line(2, "c", "follower")
+    timeout = "2026-01-06T10:00:40.000Z [WARN]  raft: heartbeat timeout reached, starting election"
+    assert story_of(tmp_path, "hashicorp-raft", *lines, timeout).state.leader is None

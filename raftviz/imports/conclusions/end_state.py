@@ -11,11 +11,12 @@ import attrs
 
 from raftviz.imports.cluster_log import ClusterLog
 from raftviz.imports.conclusions.elections import Election
+from raftviz.imports.conclusions.evidence import Evidence
 from raftviz.imports.conclusions.outages import Outage
 from raftviz.imports.conclusions.periods import LeaderlessView, Leadership
 from raftviz.imports.conclusions.server_events import ServerEvent
 
-Doubt = Election | Outage | LeaderlessView | ServerEvent
+Doubt = Election | Outage | Evidence | ServerEvent
 
 
 @attrs.frozen
@@ -50,8 +51,9 @@ def end_state(
     outages: Sequence[Outage],
     views: Sequence[LeaderlessView],
     events: Sequence[ServerEvent],
+    stray_losses: Sequence[Evidence],
 ) -> EndState:
-    """Return the state at the end of the logs."""
+    """Return the state at the end of the logs. In ``stray_losses``, an unknown server knows no leader."""
     last = leaderships[-1] if leaderships else None
     lasting = next((one for one in outages[-1:] if one.end is None), None)
     since_us = last.first.time_us if last else None
@@ -66,7 +68,7 @@ def end_state(
         *(one for one in elections[-1:] if _is_later(one, last)),
         *(one for one in outages[-1:] if one.previous is last and one.next is None),
         *(one for one in events if _is_against(one, last)),
-        *_last_losses(log, views, last),
+        *_last_losses(log, views, stray_losses, last),
     ]
     if not last.term and any(_is_rival(one, last) for one in leaderships):
         # Without a term, only the clocks say which of the two has replaced the other.
@@ -75,15 +77,15 @@ def end_state(
 
 
 def _last_losses(
-    log: ClusterLog, views: Sequence[LeaderlessView], last: Leadership
-) -> Iterator[LeaderlessView]:
-    """Yield the views after which no line shows that the last leader still runs."""
+    log: ClusterLog, views: Sequence[LeaderlessView], strays: Sequence[Evidence], last: Leadership
+) -> Iterator[Evidence]:
+    """Yield the lines without a leader after which no line shows that the last leader still runs."""
     found_us = (one.end.time_us for one in views if one.end and one.next_leader == last.leader)
     sign_us = max(last.last.time_us, max(found_us, default=0))
-    for one in views:
-        is_newer = one.first.time_us > sign_us and not 0 < one.asked_term <= last.term
-        if is_newer and log.next_line_after(last.leader, one.first.time_us) is None:
-            yield one
+    firsts = (one.first for one in views if not 0 < one.asked_term <= last.term)
+    for line in (*firsts, *strays):
+        if line.time_us > sign_us and log.next_line_after(last.leader, line.time_us) is None:
+            yield line
 
 
 def _is_rival(one: Leadership, last: Leadership) -> bool:

@@ -42,7 +42,7 @@ CLOSING_US = 100 * US_PER_MS
 _APPENDS = ("appendentries", "msgapp", "msgheartbeat")
 """Only a leader sends these messages."""
 
-_WITHOUT_LEADER = frozenset({
+WITHOUT_LEADER = frozenset({
     "timeout", "transfer", "lost-leader", "no-leader", "no-majority",
     "pre-vote", "pre-vote-start", "pre-vote-failed", "election-failed",
 })  # fmt: skip
@@ -87,7 +87,7 @@ class LeaderFinder:
     def note(self, line: Evidence, facts: Mapping[str, Any], term: int) -> None:
         """Note what a line says. ``term`` is the term of its server, or 0 if this is unknown."""
         server, event, role = line.server, facts.get("event"), facts.get("role")
-        is_without = event in _WITHOUT_LEADER or role in _CANDIDATES
+        is_without = event in WITHOUT_LEADER or role in _CANDIDATES
         if is_without or role or _leader_in(facts):
             self._note_gap(line, role, term)
         elif facts.get("why") == "leader" and self._roles.get(server) not in _CANDIDATES:

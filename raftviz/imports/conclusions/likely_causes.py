@@ -4,7 +4,7 @@ A problem counts if it began before the loss, and lasted until shortly before it
 written when the stall ends, so it can be long after the election. No line proves a cause:
 
 - A problem of the lost leader is the *likely* cause. A stall must also be long enough for a timeout.
-- A stall of another server, or an error of any server if the leader is unknown, is only a *possible* cause.
+- A stall of another server, or an error if its server or the leader is unknown, is only a *possible* cause.
 """
 
 from bisect import bisect_left
@@ -58,7 +58,9 @@ class LikelyCauses:
         """For each kind, server and writer, the problems in the order of their ends."""
 
     def note(self, line: Evidence, facts: Mapping[str, Any]) -> None:
-        """Note a stall. Each has its own time, which an event of many lines does not keep."""
+        """Note a stall, because an event of many lines does not keep its time. Without a writer, also an error."""
+        if facts.get("event") == "panic" and not line.server:
+            self._add(Problem("panic", 0, line, line.time_us, line.time_us))
         if kind := _STALLS.get(facts.get("event", "")):
             start_us = line.time_us - (read_duration(facts.get("duration", "")) or 0)
             self._add(Problem(kind, line.server, line, start_us, line.time_us))
@@ -81,7 +83,7 @@ class LikelyCauses:
             for one in self._near(loss)
             if one.kind in _STALLS.values()
             or _is_likely(one, loss, leader)
-            or (one.kind == "panic" and not leader)
+            or (one.kind == "panic" and not (leader and one.server))
         ]
         return min(found, key=lambda pair: (not pair[1], *_rank(pair[0])), default=None)
 

@@ -99,11 +99,12 @@ class CauseSentences:
             case "slow_disk":
                 return f"the disk of {name} was slow{when}"
             case "late_heartbeat":
-                return f"{name} sent a heartbeat{f' {length}' * bool(one.length_us)} too late{when}"
+                delay = f" {length}" * bool(one.length_us)
+                return f"a stall of {name}, which sent a heartbeat{delay} too late{when}"
             case "panic":
                 return f"{name} ended with an error{when}"
             case _:
-                return f"a connection of {self._name(one.line.server)} to {name} failed{when}"
+                return f"a failed connection to {name}, which {self._name(one.line.server)} logged{when}"
 
     def _silence(self, view: LeaderlessView) -> Cause:
         server, leader = self._name(view.server), self._name(view.last_leader)

@@ -80,8 +80,9 @@ class LeaderSentences:
             return f"It found no winner of term {doubt.term}.", [doubt.first]
         if isinstance(doubt, Outage):
             return f"Later, {self._name(doubt.first.server)} lost contact with it.", [doubt.first]
-        if isinstance(doubt, LeaderlessView):
-            return f"Later, {self._name(doubt.server)} knew no leader.", [doubt.first]
+        if isinstance(doubt, Evidence):
+            name = self._name(doubt.server) if doubt.server else "a server"
+            return f"Later, {name} knew no leader.", [doubt]
         assert isinstance(doubt, ServerEvent)
         if doubt.kind == "unreachable" or doubt.basis == "guess":
             return f"Later, {self._name(doubt.first.server)} lost its connection to it.", [
