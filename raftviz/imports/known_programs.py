@@ -5,6 +5,8 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from raftviz.imports.line_matching import LONGEST_MATCH, plain_text
+from raftviz.imports.log_lines import RawLine
 from raftviz.imports.log_pattern import LogPattern
 from raftviz.system.text_rules import for_display
 
@@ -31,9 +33,13 @@ class KnownProgram(NamedTuple):
     sentences: Sequence[str]
 
 
-def known_program(lines: Sequence[bytes], patterns: Sequence[LogPattern]) -> KnownProgram | None:
+def known_program(lines: Sequence[RawLine], patterns: Sequence[LogPattern]) -> KnownProgram | None:
     """Return the program whose signs are in the most lines, or None."""
-    texts = [line.decode("utf-8", "replace") for line in lines]
+    # A wrapper can name the program.
+    forms = (
+        text for line in lines for text in dict.fromkeys((plain_text(line), line.layers[0].text))
+    )
+    texts = [text[:LONGEST_MATCH].decode("utf-8", "replace") for text in forms]
     found = [(pattern, [text for text in texts if _is_of(text, pattern)]) for pattern in patterns]
     pattern, own = max(found, key=lambda pair: len(pair[1]))
     if not own:

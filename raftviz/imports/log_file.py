@@ -11,12 +11,12 @@ from typing import IO, NamedTuple
 import attrs
 
 from raftviz.imports.known_programs import KnownProgram, known_program
-from raftviz.imports.line_matching import LONGEST_MATCH, ReadLine, facts_of, plain_text, read_lines
+from raftviz.imports.line_matching import ReadLine, facts_of, plain_text, read_lines
 from raftviz.imports.line_order import CLOCK_WENT_BACK, LineOrder
 from raftviz.imports.line_times import TIMED, LineTimes, in_year
 from raftviz.imports.log_blocks import blocks_of
 from raftviz.imports.log_levels import more_detailed_than
-from raftviz.imports.log_lines import LogLines
+from raftviz.imports.log_lines import LogLines, RawLine
 from raftviz.imports.log_pattern import LogPattern, SlowPatternError, shipped_patterns
 from raftviz.imports.log_source import LogSource
 from raftviz.imports.log_times import DAY_US, HOUR_US, Stamp, TimeKind, day_of
@@ -41,6 +41,9 @@ UNKNOWN_ZONE = (
 
 _TEST_STARTS = (b"=== RUN ", b"Test (", b"Test: ")
 """How `go test` and the tests of the labs of MIT announce a test. Each test has its own cluster."""
+
+_GO_PANIC = b"panic: "
+"""All programs in Go can end with such a line, so it does not show the program."""
 
 _BOUNDARY = {"event": "boundary"}
 
@@ -225,22 +228,19 @@ def find_pattern(source: LogSource) -> Generator[None, None, LogPattern]:
     # A pattern without texts fits most lines of its logs, so the sample is enough for it.
     texts = {text for pattern in patterns for text in texts_of(pattern) if len(text) > 3}
     panics: set[str] = set()
-    sample: list[bytes] = []
+    sample: list[RawLine] = []
     with source.open() as log:
         lines = LogLines(log, texts, at_a_time=_ENOUGH)
         for batch in lines:
             for pattern in patterns:
                 for at, (_, (facts, *_)) in facts_of(batch, pattern).items():
-                    # All programs in Go end with the same line.
                     if facts.get("event") == "panic" and plain_text(batch[at]).startswith(
-                        b"panic: "
+                        _GO_PANIC
                     ):
                         panics.add(pattern.name)
                     else:
                         counts[pattern.name] += 1
-            sample += (
-                plain_text(line)[:LONGEST_MATCH] for line in batch[: _MOST_SAMPLED - len(sample)]
-            )
+            sample += batch[: _MOST_SAMPLED - len(sample)]
             if max(counts.values()) >= (_ENOUGH if lines.size < _FAR_ENOUGH else 3):
                 break
             yield
@@ -297,6 +297,8 @@ class _LineReader:
         self._rows = LineTimes()
         self._rows_of_observations = array("Q")
         self._others = self._quoted = 0
+        self._errors: dict[Writer, str] = {}
+        """For each writer, the error in its last line about a panic."""
         self._detailed = more_detailed_than(file.pattern.hiding_level)
 
     def add(self, lines: Iterable[ReadLine]) -> None:
@@ -307,7 +309,7 @@ class _LineReader:
             outer = self._in_zone(outer_time, is_own=False)
             if self._detailed and not file.is_detailed and number <= _LINES_WITH_LEVEL:
                 file.is_detailed = bool(self._detailed.search(text))
-            if told:
+            if told and not self._is_echo(writer, text, told[-1]):
                 row = rows.add(number, writer, own, outer, told[0])
                 file.recognized += 1
                 if self._quoted < _MOST_QUOTED:
@@ -326,6 +328,16 @@ class _LineReader:
                 file.omissions.append(number)
             elif not (own or outer) and not writer.host and _PROSE.match(text):
                 file.prose.append(number)
+
+    def _is_echo(self, writer: Writer, text: bytes, facts: Mapping[str, str]) -> bool:
+        """Return whether Go only repeats the error of a logged panic, as it does before the stack."""
+        if facts.get("event") != "panic":
+            return False
+        error, before = facts.get("error", ""), self._errors.pop(writer, "")
+        if text.lstrip().startswith(_GO_PANIC):
+            return bool(before) and before in error
+        self._errors[writer] = error
+        return False
 
     def _in_zone(self, stamp: Stamp | None, *, is_own: bool) -> Stamp | None:
         """Note the zone of a time, and apply what its name means in this log."""

@@ -35,7 +35,8 @@ def writers(found):
         "{}", "{}:", "### {}", "**{}**", "=== {} ===", "----- {}.log -----", "[{}]", "`{}` logs:", "1. {}",
         "Here are the logs from {} (the old leader):", "<details><summary>{}</summary>", "> **Node {}:**",
         "$ kubectl -n prod logs -c vault {} --tail 20", "docker logs {}", "[root@{} ~]# journalctl -o cat",
-        "$ cat /var/log/{}.log", "## {} - follower",
+        "$ cat /var/log/{}.log", "## {} - follower", "Leader ({}):", "{} / 10.0.0.7",
+        "This is the log from {}, which had restarted:", "{}'s logs after the restart",
     ],
 )  # fmt: skip
 def test_a_heading_names_the_server_of_the_lines_below_it(pasted, form):
@@ -67,6 +68,21 @@ def test_a_sentence_ends_the_lines_of_a_server(pasted):
         "n1:", TIMEOUT(1), "n2:", TIMEOUT(2), "At the same time, another one logs", TIMEOUT(3)
     )
     assert writers(found).get(6) != "n2"
+
+
+def test_a_server_that_a_sentence_only_mentions_is_no_writer(pasted):
+    found = pasted("After I stopped n1:", TIMEOUT(1), "Logs after I started n2:", TIMEOUT(2))
+    assert set(writers(found).values()) == {"paste"}
+
+
+def test_a_remark_can_stand_between_a_heading_and_its_log(pasted):
+    found = pasted("# n1", "It was very slow, and logged this:", TIMEOUT(1), "# n2", TIMEOUT(2))
+    assert writers(found) == {3: "n1", 5: "n2"}
+
+
+def test_roles_tell_the_logs_of_one_time_apart(pasted):
+    found = pasted("Leader logs:", GIVES_UP, "Follower logs:", TIMEOUT(0), TIMEOUT(5))
+    assert writers(found) == {2: "“Leader”", 4: "“Follower”", 5: "“Follower”"}
 
 
 def test_a_prefix_wins_over_a_heading(pasted):

@@ -37,6 +37,7 @@ def refusal(path):
         ("hashicorp-raft", VAULT("core: vault is unsealed"), "core"),
         ("etcd", "2026-02-03 08:00:01.000000 I | etcdmain: stopping listening", "etcdmain"),
         ("etcd", '{"level":"info","ts":"2026-02-03T08:00:01Z","caller":"mvcc/index.go:1","msg":"compact"}', "compact"),
+        ("hashicorp-raft", "Feb 03 08:00:01 db vault[7]: Error initializing listener", ""),
         ("nats", NATS(1, "JetStream out of resources"), "out of resources"),
         ("openraft", "2026-02-03T08:00:01.000Z INFO openraft::core::sm: building", "openraft::core::sm"),
     ],

@@ -184,7 +184,7 @@ class EventFinder:
             and not process.is_ready
         ):
             process.stop.count = 0  # a start that fails also closes the server
-        if (kind := _PROBLEMS.get(event)) and not self._is_echo(kind, line, facts.get("error", "")):
+        if kind := _PROBLEMS.get(event):
             process.has_failed |= kind == "panic"
             problem = self._repeat(kind, server, line)
             _count(problem.details, facts.get("error", ""))
@@ -198,13 +198,6 @@ class EventFinder:
         self._note_members(process, line, facts)
         self._note_contacts(process, line, facts)
         self._note_others(line, facts)
-
-    def _is_echo(self, kind: EventKind, line: Evidence, error: str) -> bool:
-        """Return whether a line only repeats why its process ends. Go prints this again before the stack."""
-        before = self._episodes[line.server].get((kind, line.server))
-        if before is None or not any(map(error.startswith, before.details)):
-            return False
-        return not line.is_timed or line.time_us - before.last.time_us < _STARTUP_US
 
     def note_omission(self, server: int) -> None:
         """Note that lines of a server are missing before its next line."""
