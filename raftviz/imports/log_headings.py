@@ -147,7 +147,7 @@ def _heading(number: int, line: str) -> _Heading | None:
 
 
 def _numbered_name(words: Sequence[str]) -> str:
-    """Return a name such as “n1”, “b” or “node 2” if some words say that a log is from it, or else ""."""
+    """Return the name that some words give the writer of a log, such as “n1”, or ""."""
     rest = [at for at, word in enumerate(words) if not _FILLER.fullmatch(word)]
     rest = [at for at in rest if not _IP.fullmatch(words[at])] or rest
     names = {at: name for at in rest if (name := _name_at(words, at))}

@@ -148,6 +148,7 @@ class LogReport:
             found.append(
                 f"raftviz found {counted(doubtful, 'attempt')} that can be an election or a pre-vote."
             )
+        found += self._leaders.unknowns()
         if (ended := sum(one.end is not None for one in story.outages)) > _HEADLINES:
             found.append(
                 f"raftviz found {ended:,} times without a leader. The longest ones are above."

@@ -5,6 +5,8 @@ import pytest
 from raftviz.files.log_files import LogOpening
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.imports.log_pattern import read_pattern
+from raftviz.imports.sentences.cause_sentences import UNKNOWN_CAUSE
+from raftviz.imports.sentences.leader_sentences import UNKNOWN_CAUSES
 from raftviz.scenario.errors import ScriptError
 from tests.imports.sample_logs import _patterns, report
 
@@ -102,3 +104,13 @@ def test_the_caveats_of_several_clusters_stand_once_at_the_end(log):
     lines = [line.strip() for line in found.as_text()]
     assert lines[-1] == found.unchecked()
     assert {lines.count(note) for note in (*found.notes, found.unchecked())} == {1}
+
+
+def test_an_unknown_cause_is_one_caveat_for_all_elections(log):
+    found = report(
+        log(
+            *(f"2026-02-03 08:00:0{at} I | raft: a1 became candidate at term {at}" for at in (3, 7))
+        )
+    )
+    assert UNKNOWN_CAUSE not in " ".join(one.text for one in found.sentences())
+    assert UNKNOWN_CAUSES.format("2 elections") in found.summary()

@@ -8,12 +8,19 @@ from raftviz.imports.conclusions.evidence import Evidence, Interval, Statement, 
 from raftviz.imports.conclusions.outages import Outage
 from raftviz.imports.conclusions.periods import LeaderlessView, Leadership
 from raftviz.imports.conclusions.server_events import ServerEvent
-from raftviz.imports.sentences.cause_sentences import Cause, CauseSentences
+from raftviz.imports.sentences.cause_sentences import UNKNOWN_CAUSE, Cause, CauseSentences
 from raftviz.imports.sentences.wording import Wording, interval_text
+from raftviz.raft.plurals import counted
 from raftviz.raft.quorum import majority
 from raftviz.sim.units import US_PER_MS, US_PER_S
 
 UNKNOWN_STATE = "raftviz found no line that shows whether there is a leader at the end."
+
+UNKNOWN_CAUSES = "For {}, raftviz found no line with the cause."
+
+UNKNOWN_TERMS = (
+    "If the history names a leader without a term, raftviz found no line that shows the term."
+)
 
 MIXED_GROUPS = (
     "The lines of {} do not fit one group of Raft. They can be from several groups with the same id, or from "
@@ -243,6 +250,14 @@ class LeaderSentences:
             if is_folded:
                 yield self._series(rest)
 
+    def unknowns(self) -> Iterator[str]:
+        """Yield what the statements of the history leave open. This stands once, and not in each of them."""
+        started = (one for one in self._story.elections if one.candidates and not one.is_doubtful)
+        if count := sum(self._causes.election(one)[0].endswith(UNKNOWN_CAUSE) for one in started):
+            yield UNKNOWN_CAUSES.format(counted(count, "election"))
+        if not all(one.term for one in self._story.leaderships):
+            yield UNKNOWN_TERMS
+
     def _series(self, elections: Sequence[Election]) -> Statement:
         first, last = elections[0], elections[-1]
         text = f"At least {len(elections):,} more elections followed, from term {first.term} to term {last.term}"
@@ -267,6 +282,7 @@ class LeaderSentences:
         if one.candidates:
             why, lines = self._causes.election(one)
             text = f"{names(one.candidates)} started the election of term {one.term}. {why}"
+            text = text.removesuffix(f" {UNKNOWN_CAUSE}")  # see ``unknowns``
             firsts = [candidacy.line for candidacy in one.candidates.values()]
             yield Statement(text, "concluded", [one.first, *lines, *firsts], server)
         if one.victory:
@@ -294,7 +310,6 @@ class LeaderSentences:
             text = f"{name} {'became' if one.is_victory else 'was'} the leader."
         else:
             text = f"{self._name(one.first.server)} regarded {name} as the leader."
-        text += " raftviz found no line that shows its term."
         return Statement(text, "seen", [one.first], one.leader)
 
     def step_downs(self, leaderships: Sequence[Leadership]) -> Iterator[Statement]:

@@ -127,7 +127,7 @@ class LineSentences:
             if not one.first.server:
                 text += f" {WRITER_UNKNOWN}"
             if at == len(chosen) < len(episodes):
-                text += f" The logs show {len(episodes) - at:,} more of this kind."
+                text += f" The logs show at least {len(episodes) - at:,} more of this kind."
             yield Statement(text, "seen", [one.first, one.longest, one.last], one.first.server)
 
     def _text(self, topic: Topic, one: _Episode) -> str:
