@@ -31,10 +31,13 @@ NOT_THE_ALGORITHM = ", not the algorithm"
 
 MAYBE = ", which may be the cause"
 
-NOT_TRIED = "raftviz cannot repeat this run without it, so the cause is not known."
+NOT_TRIED = "The run was not repeated without this fault, so the cause is not known."
 
 _MOST_TRIED = 6
 """Only so many of the latest suspects are removed one at a time, because each needs a simulation."""
+
+_MOST_VIOLATIONS = 6
+"""Only so many violations of a branch are tried. One loss can cause hundreds, and users read the first."""
 
 _Repeats = Callable[[Iterable[Suspect]], bool]
 """Return whether the violation also happens without these suspects."""
@@ -49,7 +52,7 @@ class Blame:
     def __init__(self, history: History, new_checker: NewChecker | None = None) -> None:
         self._history, self._new_checker = history, new_checker
         self._branch: Branch | None = None
-        self._read = 0
+        self._read = self._tried = 0
         self._actions: Actions = {}
         self._losses: dict[int, DataLoss] = {}
         self._reruns: dict[frozenset[Suspect], Rerun] = {}
@@ -59,7 +62,7 @@ class Blame:
         history, count, lease = self._history, violation.event + 1, violation.assumption
         if branch is not self._branch:
             self._branch, self._losses, self._reruns = branch, {}, {}
-            self._read, self._actions = 0, {}
+            self._read, self._tried, self._actions = 0, 0, {}
         self._actions |= suspect_actions(branch, self._read, count)
         self._read, actions = count, self._actions
         broken = self._harmful_losses(branch, count, actions)
@@ -103,6 +106,10 @@ class Blame:
         history, new_checker = self._history, self._new_checker
         if new_checker is None or not history.is_repeatable or violation.event > MOST_EVENTS:
             return None
+        if self._tried == _MOST_VIOLATIONS:
+            self._reruns.clear()
+            return None
+        self._tried += 1
 
         def repeats(suspects: Iterable[Suspect]) -> bool:
             omitted = frozenset(suspects)
@@ -124,7 +131,9 @@ def _tried(
     broken = _needed(broken, repeats)
     if not others or repeats(others):
         return _assumption_sentence(broken, NOT_THE_ALGORITHM), broken
-    also = f"The violation also needs {_names(_needed(others, repeats))}."
+    also = (
+        f"The same actions do not cause this violation without {_names(_needed(others, repeats))}."
+    )
     return f"{_assumption_sentence(broken, MAYBE)} {also}", broken
 
 
