@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from raftviz.imports.attribution import clusters
 from raftviz.imports.attribution.causes import CAUSE_FACTS, Causes
-from raftviz.imports.attribution.clocks import Clocks, in_other_zones
+from raftviz.imports.attribution.clocks import SET_CLOCK_US, Clocks, in_other_zones
 from raftviz.imports.attribution.log_parts import STEP, LogPart, parts_of
 from raftviz.imports.attribution.name_forms import members_in, names_in
 from raftviz.imports.attribution.own_logs import hints_of
@@ -19,7 +19,6 @@ from raftviz.imports.attribution.server_list import ServerList
 from raftviz.imports.attribution.writers import Writers
 from raftviz.imports.log_facts import IDENTITY, SERVERS, role_in
 from raftviz.imports.log_file import LogFile
-from raftviz.imports.log_times import DAY_US
 from raftviz.imports.observations import Sight
 from raftviz.imports.source_names import some_names
 
@@ -45,9 +44,6 @@ CLOCKS_BY_TERMS = (
     "Only the order of the terms suggests a wrong clock. If a server has lost its data, an earlier term can "
     "have been won later. Then the clocks can be right, and the corrected times wrong."
 )
-
-_SET_CLOCK_US = 3_650 * DAY_US
-"""A computer without a clock counts from 1970 on. It learns the time long before this one."""
 
 _NUMBERS = ("term", "message_term", "index", "log_term", "commit")
 
@@ -201,14 +197,14 @@ class ClusterLog:
         """Find out how much the clocks differ, and which ones were not set. Work in small steps."""
         yield from self._compare_clocks()
         dated = [
-            (part.log.source.name, part.end_us - self._offset_us(server) < _SET_CLOCK_US)
+            (part.log.source.name, part.end_us - self._offset_us(server) < SET_CLOCK_US)
             for server, parts in self._parts.items()
             for part in parts
             if part.is_timed and part.log.time_kind == "date"
         ]
         unset = [name for name, is_unset in dated if is_unset]
         if 0 < len(unset) < len(dated):
-            self._set_clock_us = _SET_CLOCK_US
+            self._set_clock_us = SET_CLOCK_US
             self.notes.append(UNSET_CLOCK.format(some_names([*dict.fromkeys(unset)])))
 
     def _is_set(self, time_us: int) -> bool:

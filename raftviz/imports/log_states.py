@@ -65,6 +65,7 @@ class LogStates:
         """For each server, the times of its lines, and whether each one belongs to a start."""
         for sight in story.log.sights():
             self._lines[sight.server].append((sight.time_us, sight.facts.get("event") == "start"))
+        self._step_downs = {one.end for one in story.leaderships if one.why == "follower"}
         self._crashes = [
             one for one in story.events if one.kind == "crashed" and one.basis != "guess"
         ]
@@ -106,6 +107,8 @@ class LogStates:
     def _role_and_term(self, sight: Sight, shown: _Shown) -> Told:
         facts = sight.facts
         role, term = _role_in(sight), facts.get("term")
+        if not role and shown.role == "leader" and self._story.evidence(sight) in self._step_downs:
+            role = "follower"
         state: Told = {}
         if role == "candidate" and self._story.log.files[sight.file].pattern.candidate_may_pre_vote:
             shown.proposed_term, term = term or 0, None

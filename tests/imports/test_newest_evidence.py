@@ -3,6 +3,8 @@
 import pytest
 
 from raftviz.imports.log_report import LogReport
+from raftviz.raft.server import Follower
+from tests.imports.sample_logs import opened
 from tests.imports.test_conclusions import etcd, pre_vote
 from tests.imports.test_excerpts import at
 from tests.imports.test_short_logs import story_of
@@ -67,6 +69,20 @@ def test_the_return_of_the_same_leader_separates_two_failed_connections(tmp_path
         for step, text in enumerate((*texts, follows(6), failure))
     )
     assert len(LogReport(story_of(tmp_path, "kafka-kraft", *lines)).problems()) == 2
+
+
+def test_a_series_of_elections_ends_at_a_long_pause(tmp_path):
+    times = enumerate((1, 3, 5, 900, 902, 904), 5)
+    lines = (at(time, f"a1 became candidate at term {term}") for term, time in times)
+    told = LogReport(story_of(tmp_path, "etcd", *lines)).sentences()
+    assert [one.lines[0].line for one in told if "followed" in one.text] == [2, 5]
+
+
+def test_the_window_shows_no_leader_that_knows_none(tmp_path):
+    nats(tmp_path, LEADS, NONE)
+    session = opened(tmp_path / "one.log").session
+    host = session.history.host_at(session.branch, 1, len(session.branch))
+    assert isinstance(host.server.role, Follower)
 
 
 def test_a_log_that_ends_without_a_leader_does_not_begin_a_much_later_outage(tmp_path):

@@ -35,6 +35,7 @@ RESETS = {
     "a lower term": (wins("a1", 40), WINTER, wins("b2", 3)),
     "only candidates": (wins("a1", 7)[:1], WINTER, wins("b2", 7)[:1]),
     "only a follower": ([follows("c3", "a1", 9)], WINTER, [follows("c3", "b2", 4)]),
+    "another leader": ([follows("c3", "a1", 9)], WINTER, [follows("c3", "b2", 9)]),
     "the first term on the same day": (wins("a1", 2), LATER, wins("b2", 2)),
 }
 

@@ -12,10 +12,14 @@ from itertools import product
 from math import copysign, inf
 
 from raftviz.imports.attribution.causes import Causes
+from raftviz.imports.log_times import DAY_US
 from raftviz.sim.units import US_PER_MS, US_PER_S
 
 ROUGH_CLOCK_US = 100 * US_PER_MS
 """If the error of a clock is larger, a report must not pass its corrected times off as exact."""
+
+SET_CLOCK_US = 3_650 * DAY_US
+"""A computer without a clock counts from 1970 on. It learns the time long before this one."""
 
 _NARROW_US = US_PER_S // 2
 """Wider limits say little about clocks that seem to be right."""

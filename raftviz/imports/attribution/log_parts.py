@@ -43,6 +43,8 @@ class Signature:
     """The names of a server that the line only introduces. It can be the writer or another server."""
     mentioned: tuple[tuple[str, ...], ...]
     """For each server in the other facts, its names."""
+    leader: tuple[str, ...]
+    """The names of the server that the writer regards as the leader."""
     others: frozenset[str]
     """The names that certainly do not mean the writer."""
     members: tuple[str, ...]
@@ -79,6 +81,7 @@ def _signature(facts: Mapping[str, str], trust: str) -> Signature:
         own=() if is_introduced else identity,
         about=tuple(name for _, name in identity) if is_introduced else (),
         mentioned=tuple(names_in(facts[key]) for key in SERVERS if key in facts),
+        leader=names_in(facts.get("leader", "")),
         others=frozenset(name for key in _OTHERS for name in names_in(facts.get(key, ""))),
         members=members_in(facts.get("members", "")),
         cluster=facts.get("cluster", ""),

@@ -13,14 +13,11 @@ from typing import Literal, NamedTuple
 
 import attrs
 
-from raftviz.imports.attribution.clocks import ALL_ZONES_US
+from raftviz.imports.attribution.clocks import ALL_ZONES_US, SET_CLOCK_US
 from raftviz.imports.attribution.clusters import FIRST_ELECTION, has_dates
 from raftviz.imports.attribution.log_parts import STEP, LogPart
 from raftviz.imports.attribution.server_names import ServerNames
-from raftviz.imports.log_times import DAY_US, HOUR_US
-
-_SET_CLOCK_US = 3_650 * DAY_US
-"""Earlier times are from a clock that was not set."""
+from raftviz.imports.log_times import HOUR_US
 
 
 class _TermUse(NamedTuple):
@@ -29,9 +26,11 @@ class _TermUse(NamedTuple):
     server: str
     term: int
     kind: Literal["victory", "candidate", "proposal", "contact", "state"]
-    """A “proposal” can be only a pre-vote. A “contact” names a leader or a candidate."""
+    """A “proposal” can be only a pre-vote. A “contact” names another server."""
     other: str
     """The first server that the line mentions, or ""."""
+    leader: str
+    """The leader of the term according to the line, or ""."""
 
     @property
     def reached(self) -> int:
@@ -57,6 +56,7 @@ class _Terms:
         self._won: dict[str, int] = {}
         """For each server, the highest term that it has won."""
         self._won_terms: set[int] = set()
+        self._leaders: dict[int, str] = {}
         self._contacts: set[tuple[str, int, str]] = set()
         self._highest = -1
 
@@ -67,14 +67,19 @@ class _Terms:
             if use.kind == "victory":
                 self._won[use.server] = max(use.term, self._won.get(use.server, 0))
                 self._won_terms.add(use.term)
+            if use.leader:
+                self._leaders[use.term] = use.leader
             self._contacts.add((use.server, use.term, use.other))
 
     def are_reset(self, period: _Period, pause_us: int) -> bool:
         """Return whether a period after a pause belongs to another cluster."""
         firsts = {use.server: use for use in reversed(period.uses)}
+        is_long = pause_us > ALL_ZONES_US
+        leaders = ((use.leader, self._leaders.get(use.term)) for use in period.uses)
+        if is_long and any(new and old not in (None, new) for new, old in leaders):
+            return True
         if any(map(self._goes_on, firsts.values())) or self._is_other_clock(period):
             return False
-        is_long = pause_us > ALL_ZONES_US
         is_behind = max(use.reached for use in period.uses) < self._highest
         return any(
             self._is_won_again(use, is_long=is_long)
@@ -144,7 +149,7 @@ def _uses(part: LogPart, names: ServerNames) -> Iterator[tuple[int, _TermUse]]:
     """Yield the lines with a term. A candidate that becomes the leader wins its own term."""
     pattern, asked = part.log.pattern, -1
     others = {
-        one: names.key_of(one.mentioned[0], time_us)
+        one: (names.key_of(one.mentioned[0], time_us), names.key_of(one.leader, time_us))
         for one, time_us in part.first_us.items()
         if one.mentioned
     }
@@ -152,17 +157,16 @@ def _uses(part: LogPart, names: ServerNames) -> Iterator[tuple[int, _TermUse]]:
         term = asked if one.role == "leader" and told < 0 else told
         if one.role:
             asked = term if one.role == "candidate" else -1
-        if term < 0 or time_us < _SET_CLOCK_US:
+        if term < 0 or time_us < SET_CLOCK_US:
             continue
-        use = _TermUse(
-            part.server, term, "contact" if one.mentioned else "state", others.get(one, "")
-        )
+        other, leader = others.get(one, ("", ""))
+        use = _TermUse(part.server, term, "contact" if one.mentioned else "state", other, leader)
         if pattern.candidate_may_pre_vote and (one.role == "candidate" or one.event == "pre-vote"):
             use = use._replace(kind="proposal")
         elif one.role in ("leader", "candidate") and not one.mentioned:
             # Lines with further names can repeat the state of a server for months.
             use = use._replace(kind="victory" if one.role == "leader" else "candidate")
-        yield time_us, use
+        yield time_us, use._replace(leader=part.server) if use.kind == "victory" else use
 
 
 def _beginning(parts: Sequence[LogPart], first_term_us: int) -> int:

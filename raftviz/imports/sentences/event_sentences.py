@@ -238,6 +238,7 @@ def _attempts(words: Wording, views: Sequence[LeaderlessView]) -> Statement:
     span = _between(words, view.first, last)
     times = f"at least {counted(sum(one.attempts for one in views), 'time')}"
     text = f"{words.name(view.server)} asked for {what} {times}{span}."
+    text += " In between, it can have had a leader." * (len(views) > 1)
     if silent := view.asked.difference({view.server}, *(one.answered for one in views)):
         text += f" raftviz found no line with a response from {words.names(silent)}."
     return Statement(text, "seen", [view.first, last], view.server)

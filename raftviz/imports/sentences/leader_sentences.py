@@ -1,13 +1,13 @@
 """Write the sentences about the state at the end, about outages, and about elections."""
 
 from collections.abc import Iterator, Sequence
-from itertools import groupby
+from itertools import pairwise
 
 from raftviz.imports.conclusions.elections import Election
 from raftviz.imports.conclusions.evidence import Evidence, Interval, Statement, time_between
 from raftviz.imports.conclusions.outages import Outage
 from raftviz.imports.conclusions.periods import LeaderlessView, Leadership
-from raftviz.imports.conclusions.server_events import ServerEvent
+from raftviz.imports.conclusions.server_events import EPISODE_US, ServerEvent
 from raftviz.imports.sentences.cause_sentences import UNKNOWN_CAUSE, Cause, CauseSentences
 from raftviz.imports.sentences.wording import Wording, interval_text
 from raftviz.raft.plurals import counted
@@ -240,11 +240,8 @@ class LeaderSentences:
 
     def elections(self, elections: Sequence[Election]) -> Iterator[Statement]:
         """Describe elections. Of many elections without a winner in a row, only the first one has details."""
-        for outcome, group in groupby(
-            elections, key=lambda one: "" if one.is_doubtful else one.outcome
-        ):
-            first, *rest = group
-            is_folded = outcome in ("failed", "unknown") and len(rest) > 1
+        for first, *rest in _in_a_row(elections):
+            is_folded = not (first.victory or first.is_doubtful) and len(rest) > 1
             for one in (first, *([] if is_folded else rest)):
                 yield from self._election(one)
             if is_folded:
@@ -333,6 +330,18 @@ class LeaderSentences:
             for candidate, servers in votes.items()
             if servers - {candidate}
         )
+
+
+def _in_a_row(elections: Sequence[Election]) -> list[list[Election]]:
+    """Group the elections that follow each other with the same outcome. A long pause can hide a leader."""
+    groups = [[one] for one in elections[:1]]
+    for old, new in pairwise(elections):
+        is_alike = (old.outcome, old.is_doubtful) == (new.outcome, new.is_doubtful)
+        if is_alike and new.first.time_us - old.first.time_us <= EPISODE_US:
+            groups[-1].append(new)
+        else:
+            groups.append([new])
+    return groups
 
 
 def _is_long(duration: Interval | None) -> bool:
