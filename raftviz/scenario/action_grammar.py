@@ -21,7 +21,6 @@ from raftviz.raft.state_machine import command_words
 from raftviz.scenario.tokens import (
     COMMAND_ENDS,
     MOST_CLIENTS,
-    Token,
     TokenStream,
     tokenize,
 )
@@ -140,13 +139,10 @@ def _message_words(choice: MessageSelector, naming: Naming) -> str:
     return f"{article if choice.nth == 1 else f'the {ordinal(choice.nth)}'} {kind}{source}{target}"
 
 
-def _read_times(
-    line: TokenStream, word: Token | None = None, *, what: str, least_us: int
-) -> tuple[int, int]:
+def _read_times(line: TokenStream, *, what: str, least_us: int) -> tuple[int, int]:
     """Read a range of durations for a setting of servers. ``what`` is the name of the setting."""
-    if word is None:
-        line.join_values()
-        word = line.take(f"{what}, such as 100ms")
+    line.join_values()
+    word = line.take(f"{what}, such as 100ms")
     limits = f"{what} must be from {duration_text(least_us)} to {duration_text(LONGEST_SETTING_US)}"
     span = None if word.keyword.startswith("-") else line.span(word, math.inf)
     if span is None or span[0] < least_us or span[1] > LONGEST_SETTING_US:
@@ -154,22 +150,12 @@ def _read_times(
     return span
 
 
-def _read_time(line: TokenStream, word: Token | None = None, *, what: str, least_us: int) -> int:
-    first = word or line.peek()
-    low, high = _read_times(line, word, what=what, least_us=least_us)
+def _read_time(line: TokenStream, *, what: str, least_us: int) -> int:
+    word = line.peek()
+    low, high = _read_times(line, what=what, least_us=least_us)
     if low != high:
-        raise line.error(
-            f"{what} is one duration, such as {duration_text(low)}, not a range", first
-        )
+        raise line.error(f"{what} is one duration, such as {duration_text(low)}, not a range", word)
     return low
-
-
-# The line “cluster” uses these functions, too. So a setting has the same limits as its action.
-read_election_timeout = partial(
-    _read_times, what="the election timeout", least_us=SHORTEST_TIMER_US
-)
-read_heartbeat = partial(_read_time, what="the heartbeat interval", least_us=SHORTEST_TIMER_US)
-read_disk_time = partial(_read_times, what="the time of a disk write", least_us=0)
 
 
 def _read_speed(line: TokenStream) -> float:
@@ -288,21 +274,21 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     (fields.TimeoutRange,): FieldSyntax(
         "RANGE",
         "100..110ms",
-        read_election_timeout,
+        partial(_read_times, what="the election timeout", least_us=SHORTEST_TIMER_US),
         span_text,
         span_words,
     ),
     (fields.HeartbeatInterval,): FieldSyntax(
         "DURATION",
         "80ms",
-        read_heartbeat,
+        partial(_read_time, what="the heartbeat interval", least_us=SHORTEST_TIMER_US),
         duration_text,
         ms_words,
     ),
     (fields.DiskRange,): FieldSyntax(
         "RANGE",
         "500ms",
-        read_disk_time,
+        partial(_read_times, what="the time of a disk write", least_us=0),
         span_text,
         span_words,
     ),

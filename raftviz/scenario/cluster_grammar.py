@@ -15,17 +15,11 @@ from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.plurals import counted
 from raftviz.raft.server import Persistent
 from raftviz.raft.state_machine import MACHINES
-from raftviz.scenario.action_grammar import (
-    percent_text,
-    read_disk_time,
-    read_election_timeout,
-    read_heartbeat,
-    span_text,
-)
+from raftviz.scenario.action_grammar import percent_text, span_text
 from raftviz.scenario.errors import did_you_mean
 from raftviz.scenario.tokens import Token, TokenStream
 from raftviz.scenario.typed_text import keyword
-from raftviz.sim.server_settings import CLOCK_SPEEDS
+from raftviz.sim.server_settings import SHORTEST_TIMER_US
 from raftviz.sim.settings import MAX_SERVERS, Settings
 from raftviz.sim.units import duration_text
 
@@ -41,7 +35,7 @@ class Setting:
 
     ``field`` is the name of the setting in the class ``Settings``, or in the class ``Options`` if
     ``of_options`` is True. If ``always`` is True, the setting is written even if it has its default
-    value. ``read_saved`` replaces ``read`` in saved sessions, whose values can exceed the limits.
+    value. If ``is_timer`` is True, the value must not be shorter than actions allow, or a run would hang.
     """
 
     key: str
@@ -50,7 +44,7 @@ class Setting:
     write: Callable[[Any], str]
     of_options: bool = False
     always: bool = False
-    read_saved: Callable[[TokenStream, Token], object] | None = None
+    is_timer: bool = False
 
     @property
     def example(self) -> str:
@@ -97,15 +91,6 @@ def _positive(line: TokenStream, word: Token) -> int:
     return _positive_span(line, word)[0]
 
 
-def _drift(line: TokenStream, word: Token) -> float:
-    """Read a clock error with which no timer is shorter than with the fastest clock of the action “clock”."""
-    drift, most = line.probability(word), 1 - 1 / CLOCK_SPEEDS[1]
-    if drift > most:
-        message = f"the clock error must be at most {percent_text(most)}, but it is {word}"
-        raise line.error(message, word)
-    return drift
-
-
 def _every(line: TokenStream, word: Token) -> int:
     return 0 if word.text == "off" else line.interval(word)
 
@@ -126,19 +111,18 @@ SETTINGS = (
     Setting("seed", "seed", _count(0, 2**63), str, always=True),
     Setting("latency", "latency_us", TokenStream.span, span_text, always=True),
     Setting(
-        "election_timeout", "election_timeout_us", read_election_timeout, span_text, always=True,
-        read_saved=_positive_span,
+        "election_timeout", "election_timeout_us", _positive_span, span_text, always=True, is_timer=True
     ),
-    Setting("heartbeat", "heartbeat_us", read_heartbeat, duration_text, always=True, read_saved=_positive),
-    Setting("disk", "disk_us", read_disk_time, span_text, always=True, read_saved=TokenStream.span),
+    Setting("heartbeat", "heartbeat_us", _positive, duration_text, always=True, is_timer=True),
+    Setting("disk", "disk_us", TokenStream.span, span_text, always=True),
     Setting("loss", "loss", TokenStream.probability, percent_text),
     Setting("duplication", "duplicate", TokenStream.probability, percent_text),
     Setting("reordering", "reorder", TokenStream.probability, percent_text),
     Setting("requests", "requests_us", _every, _duration_or_off),
-    Setting("client_timeout", "client_timeout_us", TokenStream.interval, duration_text, read_saved=_positive),
+    Setting("client_timeout", "client_timeout_us", _positive, duration_text, is_timer=True),
     Setting("retry_in_turn", "retries_in_turn", _switch, _on_or_off),
     Setting("batch_wait", "batch_us", _positive, duration_text),
-    Setting("drift", "drift", _drift, percent_text, read_saved=TokenStream.probability),
+    Setting("drift", "drift", TokenStream.probability, percent_text),
     Setting("no_op", "no_op", _switch, _on_or_off, of_options=True),
     Setting("skip_terms", "skip_terms", _switch, _on_or_off, of_options=True),
     Setting("batch", "batch", _count(1, 10_000), str, of_options=True),
@@ -197,8 +181,12 @@ def read_settings(
         into = options if setting.of_options else changes
         if setting.field in into:
             raise line.error(f"the setting “{key}” appears twice", word)
-        read = (setting.read_saved if is_saved else None) or setting.read
-        into[setting.field] = read(line, Token(value, word.column))
+        token = Token(value, word.column)
+        into[setting.field] = setting.read(line, token)
+        # Earlier releases have saved sessions with shorter timers.
+        if setting.is_timer and not is_saved and line.span(token)[0] < SHORTEST_TIMER_US:
+            least = duration_text(SHORTEST_TIMER_US)
+            raise line.error(f"“{key}” must be at least {least}, but it is {token}", word)
     settings = attrs.evolve(usual, **changes, options=attrs.evolve(usual.options, **options))
     if settings.members > settings.servers:
         raise line.error(

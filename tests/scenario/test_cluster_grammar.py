@@ -119,7 +119,7 @@ def test_parsing_the_text_of_the_settings_returns_the_same_settings(of: Settings
     "key", [setting.key for setting in SETTINGS if setting.write is percent_text]
 )
 def test_a_probability_of_1_needs_a_unit(key: str) -> None:
-    for text in ("0", "0.01", "1%", "90%"):
+    for text in ("0", "0.01", "1%", "100%"):
         parse_scenario(f"raft 1\ncluster 3 {key}={text}")
     with pytest.raises(ScriptError, match="“1” has no unit"):
         parse_scenario(f"raft 1\ncluster 3 {key}=1")
@@ -187,17 +187,20 @@ def is_accepted(lines: str) -> bool:
 @pytest.mark.parametrize(
     "action", ["election-timeout", "heartbeat", "disk", "latency", "requests every"]
 )
-def test_a_setting_has_the_limits_of_its_action(action: str) -> None:
+def test_a_setting_has_the_lower_limit_of_its_action(action: str) -> None:
     key = action.split(maxsplit=1)[0].replace("-", "_")
-    values = ("0", "1us", "999us", "1ms", "0.5..9ms", "5..9ms", "3600s", "3601s", "9..4000s")
+    values = ("0", "1us", "999us", "1ms", "0.5..9ms", "3600s")
     assert [one for one in values if is_accepted(f"cluster 3 {key}={one}")] == [
         one for one in values if is_accepted(f"cluster 3\n{action} {one}")
     ]
 
 
-@pytest.mark.parametrize("setting", ["client_timeout=5us", "drift=100%"])
-def test_no_setting_makes_a_timer_expire_all_the_time(setting: str) -> None:
-    assert not is_accepted(f"cluster 3 {setting}")
+def test_the_timer_of_clients_cannot_expire_all_the_time() -> None:
+    assert not is_accepted("cluster 3 client_timeout=5us")
+
+
+def test_a_scenario_can_prevent_elections_with_a_very_long_timeout() -> None:
+    assert is_accepted("cluster 3 election_timeout=9999s")
 
 
 def test_a_saved_session_can_exceed_the_limits() -> None:
