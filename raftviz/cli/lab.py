@@ -11,7 +11,7 @@ from raftviz.checks.properties import PROPERTIES
 from raftviz.cli import option_types
 from raftviz.cli.output import exit_on, print_json, writing
 from raftviz.files.output_file import OutputFile, OutputKind
-from raftviz.lab.exercises import ERROR, MARKS, NOT_WRITTEN, SURVIVED, VIOLATES
+from raftviz.lab.exercises import ERROR, MARKS, NOT_CHECKED, NOT_WRITTEN, SURVIVED, VIOLATES
 from raftviz.lab.rule_file import RuleFileError, WrittenRule, find_rules, read_rules
 from raftviz.lab.rule_search import LIMIT_S, RuleResult, check_rules
 from raftviz.lab.starting_code import starting_file
@@ -98,8 +98,8 @@ def check(
     raftviz simulates clusters that use your function instead of the correct rule, and searches for a short
     run that violates a property of Raft.
 
-    The exit code is 0 if all rules pass the test. It is 1 if a rule is wrong or not written yet, and 2 if
-    FILE cannot be read.
+    The exit code is 0 if all rules pass the test. It is 1 if a rule is wrong, not written yet or not
+    checked, and 2 if FILE cannot be read.
     """
     text = read_rules(file)
     rules = _chosen(find_rules(text, str(file)), names)
@@ -135,6 +135,8 @@ def _text_of(result: RuleResult, file: Path, runs: int) -> str:
         message = f"survived {counted(result.runs, 'run')}"
         if result.runs < runs:
             message += f". The time limit was reached before {runs:,} runs; --limit changes it"
+    elif result.verdict == NOT_CHECKED:
+        message = f"{NOT_CHECKED}: {message}"
     elif result.verdict == VIOLATES:
         broken = next(one for one in PROPERTIES if one.name == result.property)
         message += f"\n  {broken.title} means: {broken.statement}"

@@ -17,10 +17,13 @@ from raftviz.raft.server import Leader, Server
 VIOLATES, SURVIVED, ERROR = "violates", "survived", "error"
 """The possible results of a student's rule: a run violates a property, no run does, or the rule cannot be used."""
 
+NOT_CHECKED = "not checked"
+"""The result if the test has ended for a reason that is not known to lie in the student's code."""
+
 UNTRIED, TRYING = "", "trying"
 """The states of a rule without a result."""
 
-MARKS = {UNTRIED: "○", TRYING: "…", VIOLATES: "✗", SURVIVED: "✓", ERROR: "✗"}
+MARKS = {UNTRIED: "○", TRYING: "…", VIOLATES: "✗", SURVIVED: "✓", ERROR: "✗", NOT_CHECKED: "?"}
 """The symbol for each result or state."""
 
 NOT_WRITTEN = "this rule is not written yet"

@@ -1,17 +1,17 @@
 """Search for runs in which a student's rules violate a property, in protected processes."""
 
 import os
-from collections.abc import Generator, Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
+import time
+from collections.abc import Generator, Iterable, Iterator, Sequence
+from contextlib import closing
 from functools import partial
 from multiprocessing.connection import Connection
-from threading import Event, Lock
 
 import attrs
 
 from raftviz.lab import own_rule
 from raftviz.lab.confinement import confine_to
-from raftviz.lab.exercises import ERROR, NOT_WRITTEN, SURVIVED, VIOLATES, wrong_example
+from raftviz.lab.exercises import ERROR, NOT_CHECKED, NOT_WRITTEN, SURVIVED, VIOLATES, wrong_example
 from raftviz.lab.rule_file import RuleError, WrittenRule, load_rule
 from raftviz.raft.immutable import value
 from raftviz.search.random.search import search_randomly
@@ -42,14 +42,18 @@ CALL_S = 1.0
 
 ENDLESS = "this code does not end. It may be an endless loop"
 CRASHED = "this code makes Python crash"
-VANISHED = "this code ends the program, or needs too much memory"
+VANISHED = "this code ends the program"
 TOO_MUCH_MEMORY = "this rule needs too much memory"
 
 _CONTROL_RUNS = 32
 
 _STARTED = "started;"
 
-_INTERNAL = "raftviz has an internal error: "
+_EXITED = "exited;"
+
+INTERNAL = "raftviz has an internal error: "
+
+INTERRUPTED = "the process of the test was ended or stopped, for example for lack of memory"
 
 RuleSearch = Generator[Progress, None, Finding | SearchFailed]
 
@@ -79,7 +83,9 @@ class RuleProcess(SearchProcess):
     """A process that tries a student's rule. It sends reports of its progress, and then the result."""
 
     def __init__(self, request: RuleRequest) -> None:
-        self._request = request
+        self.request = request
+        self.has_died = False
+        """Whether the process has ended without a result."""
         self._crash, theirs = crash_pipe()
         super().__init__((request, theirs), _work)
         theirs.close()
@@ -88,7 +94,8 @@ class RuleProcess(SearchProcess):
     def poll(self) -> News | None:
         """Return the latest report, or None if nothing is new."""
         news = super().poll()
-        return self._reason_of_end() if news == SearchFailed(LOST) else news
+        self.has_died = news == SearchFailed(LOST)
+        return self._reason_of_end() if self.has_died else news
 
     def stop(self) -> None:
         """End the search if it is still running, and free its resources."""
@@ -97,21 +104,20 @@ class RuleProcess(SearchProcess):
         self._crash.close()
 
     def _reason_of_end(self) -> SearchFailed:
-        """Return why the process ended without a report."""
+        """Return why the process ended without a report. Blame the student's code only with evidence."""
         _, has_started, text = read_crash_pipe(self._crash).partition(_STARTED)
         if not has_started:
-            return SearchFailed(f"{_INTERNAL}the process ended before it ran the rule")
-        own_line = own_rule.line_of_crash(text, self._request.file_name)
-        line = own_line or self._request.line
+            return SearchFailed(INTERRUPTED)
+        own_line = own_rule.line_of_crash(text, self.request.file_name)
+        line = own_line or self.request.line
         if self._watchdog.exceeded_memory:
             return SearchFailed(TOO_MUCH_MEMORY, line)
-        if text.startswith("Timeout"):
-            return SearchFailed(ENDLESS, line)
-        if text.startswith(("Current thread", "Thread", "Stack")):  # the process was terminated
+        if text.startswith(_EXITED):
             return SearchFailed(VANISHED, line)
-        if text and not own_line:
-            return SearchFailed(f"{_INTERNAL}{text.splitlines()[0]}")
-        return SearchFailed(CRASHED if text else VANISHED, line)
+        # The last three words begin the report of a process that another program has terminated.
+        if not own_line or text.startswith(("Current thread", "Thread", "Stack")):
+            return SearchFailed(INTERRUPTED)
+        return SearchFailed(ENDLESS if text.startswith("Timeout") else CRASHED, line)
 
 
 def search_with_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSearch:
@@ -173,10 +179,22 @@ def _work(news: Connection, order: tuple[RuleRequest, Connection]) -> None:
         )
         if request.folder:
             confine_to(request.folder)
+        _report_exits(pipe)
         os.write(pipe, _STARTED.encode())  # From now on, the student's code can end the process.
         report_search(news, request, partial(search_with_rule, clock=clock))
     except Exception as error:  # noqa: BLE001 - ``search_with_rule`` reports all errors of the student's code
-        news.send(SearchFailed(f"{_INTERNAL}{error!r}"))
+        news.send(SearchFailed(f"{INTERNAL}{error!r}"))
+
+
+def _report_exits(pipe: int) -> None:
+    """Make ``os._exit`` leave a mark. Without it, the end looks as if the system had killed the process."""
+    end = os._exit
+
+    def marked_exit(code: int) -> None:
+        os.write(pipe, _EXITED.encode())
+        end(code)
+
+    os._exit = marked_exit  # type: ignore[assignment]
 
 
 _LOOK_S = 0.01
@@ -186,8 +204,8 @@ _LOOK_S = 0.01
 class RuleResult:
     """What happened when raftviz tried a student's rule. JSON output has the same keys, in this order.
 
-    - ``verdict``: ``VIOLATES`` if a run violates a property, ``SURVIVED`` if none does, or ``ERROR`` if the
-      rule cannot be used.
+    - ``verdict``: ``VIOLATES`` if a run violates a property, ``SURVIVED`` if none does, ``ERROR`` if the
+      rule cannot be used, or ``NOT_CHECKED``.
     - ``property`` and ``actions``: the violated property, and the number of actions in the shortest run.
     - ``runs`` and ``seconds``: the number of random runs, and how long they took.
     - ``message`` and ``line``: a sentence for the student, and a line in the file.
@@ -205,22 +223,55 @@ class RuleResult:
     session: str = ""
 
 
-def result_of(rule: WrittenRule, news: Finding | SearchFailed) -> RuleResult:
+def result_of(name: str, line: int, news: Finding | SearchFailed) -> RuleResult:
     """Convert the result of a search with a student's rule to a ``RuleResult``."""
     if isinstance(news, SearchFailed):
-        return RuleResult(rule.name, ERROR, line=news.line or rule.line, message=news.sentence)
+        verdict = NOT_CHECKED if news.sentence.startswith((INTERRUPTED, INTERNAL, LOST)) else ERROR
+        return RuleResult(name, verdict, line=news.line or line, message=news.sentence)
     verdict = VIOLATES if news.found else SURVIVED
     return RuleResult(
-        rule.name,
+        name,
         verdict,
         news.property,
         news.acts,
         news.runs,
         news.seconds,
         news.says,
-        rule.line,
+        line,
         news.session,
     )
+
+
+def trying_rules(
+    requests: Iterable[RuleRequest], jobs: int = 1
+) -> Generator[tuple[RuleRequest, RuleResult] | None, None, None]:
+    """Yield each request with its result. While no test ends, regularly yield None.
+
+    ``jobs`` processes run at the same time, and closing the generator ends them. If a process dies, its
+    rule gets a second test, because a busy computer can also be the cause.
+    """
+    waiting = iter(requests)
+    running: dict[RuleProcess, bool] = {}  # whether this is the second test
+    try:
+        while True:
+            while len(running) < jobs and (request := next(waiting, None)):
+                running[RuleProcess(request)] = False
+            if not running:
+                return
+            for process in [*running]:
+                news, request = process.poll(), process.request
+                if news is None or isinstance(news, Progress):
+                    continue
+                process.stop()
+                if not running.pop(process) and process.has_died:
+                    running[RuleProcess(request)] = True
+                else:
+                    yield request, result_of(request.rule, request.line, news)
+            time.sleep(_LOOK_S)
+            yield None
+    finally:
+        for process in running:
+            process.stop()
 
 
 def check_rules(
@@ -232,27 +283,18 @@ def check_rules(
     limit_s: float = LIMIT_S,
     jobs: int = 1,
 ) -> Iterator[RuleResult]:
-    """Try several rules of a student's file, with ``jobs`` processes at the same time.
-
-    Yield the results in the order of ``rules``.
-    """
-    is_stopped, start = Event(), Lock()
-
-    def check(rule: WrittenRule) -> RuleResult:
-        if not rule.is_written or is_stopped.is_set():
-            return RuleResult(rule.name, ERROR, line=rule.line, message=NOT_WRITTEN)
-        with start:  # A process inherits settings that another start could change at the same time.
-            process = RuleProcess(RuleRequest(text, file_name, rule.name, rule.line, runs, limit_s))
-        news: News | None = None
-        while news is None or isinstance(news, Progress):
-            news = SearchFailed(LOST) if is_stopped.wait(_LOOK_S) else process.poll()
-        process.stop()
-        if isinstance(news, SearchFailed) and news.sentence.startswith(_INTERNAL):
-            raise RuntimeError(news.sentence)
-        return result_of(rule, news)
-
-    with ThreadPoolExecutor(jobs) as pool:
-        try:
-            yield from pool.map(check, rules)
-        finally:  # for example, the user has pressed Ctrl+C
-            is_stopped.set()
+    """Try several rules of a student's file, and yield the results in the order of ``rules``."""
+    written = (rule for rule in rules if rule.is_written)
+    requests = (RuleRequest(text, file_name, one.name, one.line, runs, limit_s) for one in written)
+    results: dict[tuple[str, int], RuleResult] = {}
+    with closing(trying_rules(requests, jobs)) as trying:
+        for rule in rules:
+            if not rule.is_written:
+                yield RuleResult(rule.name, ERROR, line=rule.line, message=NOT_WRITTEN)
+                continue
+            while (result := results.get((rule.name, rule.line))) is None:
+                if ended := next(trying):
+                    results[ended[0].rule, ended[0].line] = ended[1]
+            if result.message.startswith(INTERNAL):
+                raise RuntimeError(result.message)
+            yield result

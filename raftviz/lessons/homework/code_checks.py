@@ -1,18 +1,15 @@
 """Try the rules that students have handed in, with the same check and limits as in *Write Raft*."""
 
 import tempfile
-import time
 from collections.abc import Generator, Iterable
-from contextlib import ExitStack
+from contextlib import closing
 from typing import NamedTuple
 
+from raftviz.lab.exercises import ERROR, NOT_WRITTEN
 from raftviz.lab.rule_file import RuleFileError, find_rules
-from raftviz.lab.rule_search import RuleProcess, RuleRequest
-from raftviz.search.results import Finding, Progress
+from raftviz.lab.rule_search import RuleRequest, RuleResult, trying_rules
 
 _FILE_NAME = "homework.py"
-
-_LOOK_S = 0.01
 
 
 class RuleCode(NamedTuple):
@@ -24,33 +21,22 @@ class RuleCode(NamedTuple):
 
 def checking_code(
     codes: Iterable[RuleCode], jobs: int = 1
-) -> Generator[tuple[RuleCode, bool] | None, None, None]:
-    """Yield each code with whether it passes. While no check ends, regularly yield None.
+) -> Generator[tuple[RuleCode, RuleResult] | None, None, None]:
+    """Yield each code with its result. While no check ends, regularly yield None.
 
     Each code runs in its own process and its own temporary folder. Closing the generator ends them.
     """
-    waiting = iter(codes)
-    running: dict[RuleCode, tuple[RuleProcess, ExitStack]] = {}
-    try:
-        while True:
-            while len(running) < jobs and (code := next(waiting, None)):
-                if line := _line_of(code):
-                    running[code] = _start(code, line)
-                else:
-                    yield code, False
-            if not running:
-                return
-            for code, (process, resources) in [*running.items()]:
-                news = process.poll()
-                if news is not None and not isinstance(news, Progress):
-                    del running[code]
-                    resources.close()
-                    yield code, isinstance(news, Finding) and not news.found
-            time.sleep(_LOOK_S)
-            yield None
-    finally:
-        for _, resources in running.values():
-            resources.close()
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folders:
+        requests = []
+        for code in codes:
+            if line := _line_of(code):
+                folder = tempfile.mkdtemp(dir=folders)
+                requests.append(RuleRequest(code.text, _FILE_NAME, code.rule, line, folder=folder))
+            else:
+                yield code, RuleResult(code.rule, ERROR, message=NOT_WRITTEN)
+        with closing(trying_rules(requests, jobs)) as trying:
+            for ended in trying:
+                yield ended and (RuleCode(ended[0].rule, ended[0].text), ended[1])
 
 
 def _line_of(code: RuleCode) -> int:
@@ -60,11 +46,3 @@ def _line_of(code: RuleCode) -> int:
     except RuleFileError:
         return 0
     return next((one.line for one in rules if one.name == code.rule and one.is_written), 0)
-
-
-def _start(code: RuleCode, line: int) -> tuple[RuleProcess, ExitStack]:
-    with ExitStack() as resources:
-        folder = resources.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
-        process = RuleProcess(RuleRequest(code.text, _FILE_NAME, code.rule, line, folder=folder))
-        resources.callback(process.stop)
-        return process, resources.pop_all()

@@ -7,6 +7,7 @@ from raftviz.checks.properties import PROPERTIES
 from raftviz.lab.exercises import (
     ERROR,
     EXERCISES,
+    NOT_CHECKED,
     NOT_WRITTEN,
     SURVIVED,
     TRYING,
@@ -67,6 +68,8 @@ def _row(rule: str, result: RuleResult | None, runs: int | None) -> RuleRow:
 def _result_text(result: RuleResult) -> str:
     if result.verdict == ERROR:
         return f"error in line {result.line}"
+    if result.verdict == NOT_CHECKED:
+        return NOT_CHECKED
     if result.verdict == SURVIVED:
         return f"survived {counted(result.runs, 'run')}"
     title = _PROPERTY_TITLES.get(result.property, result.property)

@@ -7,7 +7,7 @@ from functools import partial
 import attrs
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.lab.exercises import ERROR, NOT_WRITTEN
+from raftviz.lab.exercises import ERROR, NOT_WRITTEN, SURVIVED, VIOLATES
 from raftviz.lab.rule_file import WrittenRule
 from raftviz.lab.rule_search import RuleProcess, RuleRequest, RuleResult, result_of
 from raftviz.raft.immutable import value
@@ -96,7 +96,7 @@ class RuleTrials(QObject):
         kept = {
             name: attrs.evolve(result, line=written[name].line)
             for name, result in self.results.items()
-            if name in same and result.verdict != ERROR
+            if name in same and result.verdict in (SURVIVED, VIOLATES)
         }
         self._finished &= kept.keys()
         self._tried &= same
@@ -144,7 +144,7 @@ class RuleTrials(QObject):
         self.runs[rule.name] = max(progress.runs, self.runs[rule.name])
         known = self.results.get(rule.name)
         if progress.best is not None and not (known and 0 < known.actions < progress.best.acts):
-            self.results[rule.name] = result_of(rule, progress.best)
+            self.results[rule.name] = result_of(rule.name, rule.line, progress.best)
         known_rules = self._tried | self.results.keys()
         has_untried = any(other.name not in known_rules for other in self._waiting)
         is_long = self._clock() - trial.began_s > FIRST_S
@@ -164,7 +164,7 @@ class RuleTrials(QObject):
             self._waiting.insert(0, rule)
         else:
             self.runs.pop(rule.name, None)
-            self.results[rule.name] = result_of(rule, news)
+            self.results[rule.name] = result_of(rule.name, rule.line, news)
             self._finished.add(rule.name)
         self._begin_next()
         self.changed.emit()
