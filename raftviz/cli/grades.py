@@ -11,7 +11,7 @@ from raftviz.cli import output
 from raftviz.cli.option_types import FILE, json_option
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.lessons.homework.grade_table import TableForm, as_csv
-from raftviz.lessons.homework.gradebook import Gradebook
+from raftviz.lessons.homework.gradebook import Cause, Gradebook, GradeRow
 from raftviz.raft.plurals import counted
 from raftviz.scenario.errors import ScriptError
 from raftviz.system.atomic_write import write_atomically
@@ -40,7 +40,7 @@ _MOST_QUESTIONS = 3
     "--run-code",
     is_flag=True,
     help="Run the Python code that students have written for exercises. It runs on your computer, with "
-    "limits but without a sandbox. Without this option, exercises give no points.",
+    "limits but without a sandbox. Without this option, exercises and the totals that they belong to stay empty.",
 )
 @json_option
 def grades(
@@ -58,7 +58,7 @@ def grades(
     handed in, folders with these files, or zip archives from Moodle or Canvas. Each file that cannot be
     graded is listed with its cause.
 
-    The exit code is 1 if a file was not graded, and 2 if no file was graded.
+    The exit code is 1 if a file was not graded or its code could not be checked, and 2 if no file was graded.
     """
     table = out and output.checked(OutputFile(out, OutputKind.GRADES, [assignment, *files]))
     book = _grade(_read(assignment), files, runs_code=run_code)
@@ -68,7 +68,7 @@ def grades(
         )
     if not book.rows:
         output.exit_with_error("none of the files is homework that can be graded")
-    if book.has_unchecked_code:
+    if book.has_unchecked_code and not run_code:
         output.print_warning(
             "exercises have no points yet. To run the students' code, add --run-code"
         )
@@ -82,7 +82,7 @@ def grades(
         if not json_wanted:
             students = counted(len(book.rows), "student")
             output.print_saved(table, f"The points of {students} were saved to {out}.")
-    if not all(one.is_graded for one in book.problems):
+    if any(not one.is_graded or one.cause is Cause.UNCHECKED_CODE for one in book.problems):
         raise SystemExit(1)
 
 
@@ -113,14 +113,21 @@ def _grade(assignment: "Assignment", files: tuple[Path, ...], *, runs_code: bool
 
 
 def _as_json(book: Gradebook) -> dict[str, object]:
-    rows = [attrs.asdict(row) | {"total": row.total} for row in book.rows]
+    rows = [
+        attrs.asdict(row) | {"total": row.total, "final_total": row.final_total}
+        for row in book.rows
+    ]
     return attrs.asdict(book) | {"rows": rows, "possible": book.possible}
+
+
+def _total_text(row: GradeRow) -> str:
+    return " " * 6 if row.final_total is None else f"{row.total:6g}"
 
 
 def _as_text(book: Gradebook) -> str:
     width = max(len(row.student_id) for row in book.rows)
     lines = [
-        f"{row.student_id:{width}}  {row.total:6g} of {book.possible:g}  {row.name}"
+        f"{row.student_id:{width}}  {_total_text(row)} of {book.possible:g}  {row.name}"
         for row in book.rows
     ]
     for question in (one for one in book.questions[:_MOST_QUESTIONS] if one.wrong):

@@ -176,6 +176,7 @@ class AssumptionGuard:
 
     def check_answer(self, number: int, step: StepProgress, answer: Answer) -> None:
         """When a question is answered, check whether its explanation fits the student's run."""
+        answer.was_warned = step.question_departure is not None
         session, step.question_departure = self._session, None
         if not answer.by_lesson or self._has_acted(self._first):
             own = Situation.at(session, session.cursor, step, answer.correct.value)
@@ -188,7 +189,9 @@ class AssumptionGuard:
         if not self._has_acted(first):
             return False
         if answer.departure is None:
-            answer.departure = Departure(ACTED_AFTER_ANSWER, expected=answer.correct.value)
+            answer.departure = Departure(
+                ACTED_AFTER_ANSWER, expected=answer.correct.value, is_after_answer=True
+            )
         return True
 
     def _departure(

@@ -1,4 +1,4 @@
-"""Store a teacher's lesson and its pictures inside a slide, as directives ``{file}``.
+"""Store a lesson and its pictures inside a slide, as directives ``{file}``.
 
 Each line of the lesson begins with ``|``, so that its own directives do not end the block. Pictures are in
 Base64. The files stay in memory: their names are never used as paths.
@@ -7,9 +7,15 @@ Base64. The files stay in memory: their names are never used as paths.
 import base64
 from collections.abc import Mapping, Sequence
 
+import attrs
+
+from raftviz.lessons.class_plan import Slide
 from raftviz.lessons.directive import Directive
+from raftviz.lessons.editions import first_edition
+from raftviz.lessons.final_test.numbers import number_of_test
 from raftviz.lessons.markdown import is_safe_picture
-from raftviz.lessons.source import GeneratedLesson
+from raftviz.lessons.outline import shipped_summaries
+from raftviz.lessons.source import GeneratedLesson, final_test_source
 
 FILE = "file"
 
@@ -26,13 +32,24 @@ def lesson_directive(directives: Sequence[Directive], name: str) -> Directive | 
     return next((one for one in directives if (one.name, one.rest) == (FILE, f"{name}.md")), None)
 
 
-def embedded_lesson(
-    directives: Sequence[Directive], name: str, prefix: str = ""
-) -> GeneratedLesson | None:
-    """Return the lesson with this name, or None if the directives lack it. Raises ScriptError.
+def homework_lesson(slide: Slide, prefix: str = "") -> GeneratedLesson | None:
+    """Return the lesson of a slide with points, which is the same in each release. Raises ScriptError.
 
-    The name under which progress is stored begins with ``prefix``.
+    Progress in a teacher's own lesson is stored under a name that begins with ``prefix``.
     """
+    name, _, step = slide.lesson.partition("#")
+    first = first_edition(name, step)
+    if embedded := embedded_lesson(slide.directives, name):
+        if (first and first[0] == name) or name in (one.name for one in shipped_summaries()):
+            return attrs.evolve(embedded, embedded_name=prefix and prefix + name)
+        return attrs.evolve(embedded, name=prefix + name)
+    if number := number_of_test(name):
+        return final_test_source(number)
+    return None if first is None else GeneratedLesson(first[0], lambda: first[1])
+
+
+def embedded_lesson(directives: Sequence[Directive], name: str) -> GeneratedLesson | None:
+    """Return the lesson with this name, or None if the directives lack it. Raises ScriptError."""
     lesson = lesson_directive(directives, name)
     if lesson is None:
         return None
@@ -43,7 +60,7 @@ def embedded_lesson(
     pictures = {
         one.rest: _picture(one) for one in directives if one.name == FILE and one is not lesson
     }
-    return GeneratedLesson(prefix + name, lambda: text, pictures)
+    return GeneratedLesson(name, lambda: text, pictures)
 
 
 def _picture(directive: Directive) -> bytes:

@@ -7,6 +7,7 @@ So a student who never restarts a step has a single attempt, and its replay simu
 ``evidence_replay.replay`` computes the results. All classes are hashable, so results can be cached.
 """
 
+from enum import StrEnum
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
 import attrs
@@ -15,6 +16,20 @@ if TYPE_CHECKING:
     from raftviz.lessons.model import LessonStep
 
 MoveKind = Literal["observe", "answer", "reveal", "measure", "next"]
+
+
+class Forfeit(StrEnum):
+    """How a student saw a solution first. The values are stored in files, and mark cells in tables."""
+
+    SHOW_ME = "Show me"
+    SKIPPED = "skipped"
+    VOTE = "class vote"
+    SEEN = "solution seen"
+    """The file does not say how."""
+
+    @classmethod
+    def _missing_(cls, _value: object) -> "Forfeit":
+        return cls.SEEN
 
 
 class TimedAction(NamedTuple):
@@ -70,8 +85,8 @@ class Evidence:
     """First answers without moves, which progress of version 4 contains: the question's id and the answer's text."""
     code: str = ""
     """For an exercise of *Write Raft*, the text of the student's Python file."""
-    shown: tuple[str, ...] = ()
-    """The ids of the questions and tasks whose solution the student saw first. They affect no points."""
+    forfeits: tuple[tuple[str, Forfeit], ...] = ()
+    """The ids of the questions and tasks whose solution the student saw first, and how. They affect no points."""
 
 
 def task_id(step: str, number: int) -> str:
@@ -80,6 +95,11 @@ def task_id(step: str, number: int) -> str:
     The ids of questions contain no spaces, so the two kinds of ids cannot be equal.
     """
     return f"{step} task {number + 1}"
+
+
+def is_task_id(id_: str) -> bool:
+    """Return whether this is the id of a task, and not of a question."""
+    return " " in id_
 
 
 def step_ids(step: "LessonStep") -> list[str]:

@@ -2,7 +2,7 @@
 
 from typing import Any, get_args
 
-from raftviz.lessons.evidence import Attempt, Evidence, Move, MoveKind, TimedAction
+from raftviz.lessons.evidence import Attempt, Evidence, Forfeit, Move, MoveKind, TimedAction
 
 MAX_ATTEMPTS = 200
 """The maximum number of attempts for one item."""
@@ -17,7 +17,8 @@ def evidence_to_json(evidence: Evidence) -> dict[str, object]:
         "attempts": attempts,
         "chosen": evidence.chosen,
         "code": evidence.code,
-        "shown": evidence.shown,
+        "shown": [id_ for id_, _ in evidence.forfeits],
+        "shown_by": dict(evidence.forfeits),
     }
     return {key: part for key, part in parts.items() if part}
 
@@ -29,11 +30,13 @@ def evidence_from_json(found: object) -> Evidence:
     if len(attempts) > MAX_ATTEMPTS:
         raise ValueError(f"an item has more than {MAX_ATTEMPTS} attempts")
     pairs = (_list(pair, "chosen", 2) for pair in _list(parts.get("chosen", []), "chosen"))
+    shown = (text_from_json(id_, "shown") for id_ in _list(parts.get("shown", []), "shown"))
+    causes = _object(parts.get("shown_by", {}), "“shown_by”")
     return Evidence(
         tuple(map(_attempt, attempts)),
         tuple((text_from_json(a, "chosen"), text_from_json(b, "chosen")) for a, b in pairs),
         text_from_json(parts.get("code", ""), "code"),
-        tuple(text_from_json(id_, "shown") for id_ in _list(parts.get("shown", []), "shown")),
+        tuple((id_, Forfeit(str(causes.get(id_)))) for id_ in shown),
     )
 
 

@@ -356,6 +356,10 @@ class Lesson:
     """
     embedded_pictures: Mapping[str, bytes] | None = attrs.field(default=None, repr=False)
     """If the lesson has no file, the contents of its pictures by their names. No file is then read."""
+    data: bytes = attrs.field(default=b"", eq=False, repr=False)
+    """The contents of the file. They determine the lesson's edition (``editions.py``)."""
+    embedded_name: str = ""
+    """See ``GeneratedLesson.embedded_name``."""
 
     @property
     def is_challenge(self) -> bool:

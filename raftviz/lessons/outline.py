@@ -311,7 +311,12 @@ def _read_summary(path: Path, _changed_ns: int, _size: int) -> LessonSummary:
 
     The window needs the numbers of the lessons each time it shows a step.
     """
-    lines = path.read_text(encoding="utf-8").splitlines()
+    return lesson_summary(path, path.read_text(encoding="utf-8"))
+
+
+def lesson_summary(path: Path, text: str) -> LessonSummary:
+    """Return the summary of the lesson with this text."""
+    lines = text.splitlines()
     head, name = FrontMatter(lines), name_of(path)
     titles = (split_title(heading) for _, heading in step_headings(lines, head.end))
     steps = tuple(own_id or id_from(title) for title, own_id in titles)

@@ -2,7 +2,8 @@
 
 Version 1 of the tables had no table of students. Version 2 stored steps and questions by their positions, which
 changed when a teacher edited the lesson. Version 3 stores them by id. Version 4 also stores the chosen answers.
-Version 5 adds the ids of students, and the evidence for homework.
+Version 5 adds the ids of students, and the evidence for homework. Version 6 stores this evidence for each edition of
+a lesson, with the first answer or the forfeit.
 """
 
 import json
@@ -10,14 +11,21 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
+from raftviz.lessons.evidence import Forfeit
 from raftviz.lessons.outline import LessonIds, shipped_summaries
 from raftviz.resources import asset_path
 
 if TYPE_CHECKING:
     import sqlite3
 
-VERSION = 5
+VERSION = 6
 """The current version of the tables. Files with a later version are never changed."""
+
+_FIRST_TRY = (
+    "chosen TEXT NOT NULL DEFAULT ''",
+    "right INTEGER NOT NULL DEFAULT 1",
+    "forfeit TEXT NOT NULL DEFAULT ''",
+)
 
 _TABLES = {
     "step": "student TEXT NOT NULL, lesson TEXT NOT NULL, id TEXT NOT NULL, "
@@ -29,17 +37,33 @@ _TABLES = {
     "student": "name TEXT NOT NULL PRIMARY KEY",
     "student_id": "student TEXT NOT NULL PRIMARY KEY, id TEXT NOT NULL",
     "attempt": "student TEXT NOT NULL, lesson TEXT NOT NULL, id TEXT NOT NULL, draw INTEGER NOT NULL, "
-    "moves TEXT NOT NULL, PRIMARY KEY (student, lesson, id)",
+    f"moves TEXT NOT NULL, {', '.join(_FIRST_TRY)}, PRIMARY KEY (student, lesson, id)",
+    "reset": "student TEXT NOT NULL, lesson TEXT NOT NULL, id TEXT NOT NULL, PRIMARY KEY (student, lesson, id)",
     "code": "student TEXT NOT NULL, rule TEXT NOT NULL, text TEXT NOT NULL, PRIMARY KEY (student, rule)",
 }
 """The columns of each table."""
 
-_SINCE_VERSION_5 = ("student_id", "attempt", "code")
+_SINCE = {"student_id": 5, "attempt": 5, "code": 5, "reset": 6}
+"""The version that added a table."""
 
 STUDENT_TABLES = tuple(table for table in _TABLES if table != "student")
 """The tables that have the column ``student``."""
 
 _FROM_VERSION_3 = "ALTER TABLE answer ADD COLUMN chosen TEXT NOT NULL DEFAULT ''"
+
+_FIRST_TRIES_OF_VERSION_5 = (
+    f"UPDATE attempt SET right = 0, forfeit = '{Forfeit.SEEN}' WHERE moves = ''",
+    (
+        "INSERT INTO attempt SELECT student, lesson, id, 0, '', chosen, right, '' FROM answer "
+        "WHERE chosen != '' ON CONFLICT (student, lesson, id) "
+        "DO UPDATE SET chosen = excluded.chosen, right = excluded.right, forfeit = ''"
+    ),
+    # Progress before version 4 lacks the text of an answer. The student can repeat only a correct one.
+    (
+        f"INSERT OR IGNORE INTO attempt SELECT student, lesson, id, 0, '', '', 0, '{Forfeit.SEEN}' "
+        "FROM answer WHERE NOT right"
+    ),
+)
 
 _FROM_VERSION_2 = {
     "step": "step SELECT COALESCE(student, ''), lesson, '#' || number",
@@ -93,11 +117,15 @@ def prepare(base: "sqlite3.Connection") -> None:
             raise NewerVersionError("this file needs a newer version of raftviz")
         if version == 3:
             base.execute(_FROM_VERSION_3)
-        if version in (3, 4):
-            for name in _SINCE_VERSION_5:
-                base.execute(f"CREATE TABLE {name} ({_TABLES[name]})")
-        elif version < VERSION:
+        for column in _FIRST_TRY if version == 5 else ():
+            base.execute(f"ALTER TABLE attempt ADD COLUMN {column}")
+        if version < 3:
             _migrate(base)
+        for name, since in _SINCE.items():
+            if 3 <= version < since:
+                base.execute(f"CREATE TABLE {name} ({_TABLES[name]})")
+        for statement in _FIRST_TRIES_OF_VERSION_5 if version < VERSION else ():
+            base.execute(statement)
         base.execute(f"PRAGMA user_version = {VERSION}")
 
 

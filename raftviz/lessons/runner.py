@@ -48,6 +48,8 @@ class LessonRun:
         solved: Iterator[tuple[Place, Situation]] | None = None,
     ) -> None:
         self.lesson = lesson
+        self.is_slide = False
+        """Whether a slide shows the lesson. Its solutions and votes cost the current student no points."""
         # The solutions start with a new session, so they say nothing about another session.
         solved = solved or (solved_situations(lesson) if session is None else iter(()))
         self.session = session = session or Session.of_settings(lesson.settings, lesson.title)
@@ -197,6 +199,7 @@ class LessonRun:
         self.blocks.open_branch(self.steps[first].start, f"solutions before step {number + 1}")
         for at in range(first, number):
             self.begin(at, moves)
+            self.current.is_skipped = True
             self.solve(self.lesson.steps[at])
             moves = self._moves_to_next_step()
             if self.current.is_done:

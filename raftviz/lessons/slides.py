@@ -12,7 +12,7 @@ import attrs
 from raftviz.lessons import catalog, model
 from raftviz.lessons.class_plan import Slide
 from raftviz.lessons.correct_answer import CorrectAnswer
-from raftviz.lessons.embedded_files import embedded_lesson
+from raftviz.lessons.embedded_files import embedded_lesson, homework_lesson
 from raftviz.lessons.moments import SPEEDS, ShownMoment, reading_moment
 from raftviz.lessons.run_progress import LessonState
 from raftviz.lessons.runner import LessonRun
@@ -186,7 +186,7 @@ def _lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, None, Prep
     name, _, step = slide.lesson.partition("#")
     if {*name} & {*"/\\."}:  # A plan from a stranger must not read other files.
         raise SlideError(f"“{name}” is not the name of a lesson")
-    embedded = embedded_lesson(slide.directives, name)
+    embedded = homework_lesson(slide) if slide.points else embedded_lesson(slide.directives, name)
     text = LessonText.read(embedded or catalog.find_lesson(name, folders, step))
     with errors_of(text.source):
         lesson = text.parse_with_pictures()
@@ -196,6 +196,7 @@ def _lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, None, Prep
         steps = range(ids.index(step), ids.index(step) + 1) if step else range(len(ids))
         yield
         run = LessonRun(lesson)
+        run.is_slide = True
         if steps.start:
             run.go(steps.start)
     first = Stop(run.session.cursor, run.state)

@@ -32,6 +32,8 @@ class GeneratedLesson:
     generate: Callable[[], str] = attrs.field(eq=False)
     pictures: Mapping[str, bytes] = attrs.field(factory=dict, hash=False, repr=False)
     """The contents of the lesson's pictures, by their names in the text."""
+    embedded_name: str = ""
+    """For a lesson of raftviz in an assignment, the name under which progress of version 5 has its work."""
 
     def __str__(self) -> str:
         return self.name
@@ -129,9 +131,14 @@ class LessonText:
     def decode(self, seed: int | None = None, draw: int = 0) -> Lesson:
         """Parse the text with another seed or draw, without the cache. Raises ScriptError."""
         if isinstance(self.source, Path):
-            return decode_lesson(self.data, self.name, str(self.source.parent), seed, draw)
-        lesson = decode_lesson(self.data, self.name, "", seed, draw)
-        return attrs.evolve(lesson, embedded_pictures=self.source.pictures)
+            lesson = decode_lesson(self.data, self.name, str(self.source.parent), seed, draw)
+            return attrs.evolve(lesson, data=self.data)
+        return attrs.evolve(
+            decode_lesson(self.data, self.name, "", seed, draw),
+            data=self.data,
+            embedded_pictures=self.source.pictures,
+            embedded_name=self.source.embedded_name,
+        )
 
     def parse(self) -> Lesson:
         """Return the lesson without its pictures. The same text is parsed only once."""

@@ -73,6 +73,8 @@ class Departure:
     """Whether the cause can lie in an earlier step."""
     expected: float | None = None
     """The answer that the lesson explains."""
+    is_after_answer: bool = False
+    """Whether the student changed the cluster only after the answer."""
 
 
 @attrs.define
@@ -96,11 +98,14 @@ class Answer:
     """Why the explanation does not fit the student's run, or None if it fits."""
     branch_count: int = 0
     """The number of branches that the session had at the time of the answer."""
+    was_warned: bool = False
+    """Whether the lesson said before the answer that the question is about another cluster."""
 
     @property
     def is_scored(self) -> bool:
-        """Whether the answer counts for the student. After a departure, it never counts as a mistake."""
-        return self.is_own and (self.departure is None or self.is_right)
+        """Whether the answer counts for the student. About a changed cluster, it never counts as a mistake."""
+        departure = self.departure
+        return self.is_own and (departure is None or departure.is_after_answer or self.is_right)
 
     @property
     def is_own(self) -> bool:
@@ -173,6 +178,7 @@ class StepProgress:
     """``first_moves``, and the moves in this step."""
     is_solved_by_lesson: bool = False
     """Whether the lesson has run the solution, because the student asked for it or skipped the step."""
+    is_skipped: bool = False
 
     def copy(self) -> "StepProgress":
         """Return an independent copy of the progress."""

@@ -232,11 +232,6 @@ class ProgressStore:
         rows = self._file.execute("SELECT DISTINCT lesson FROM answer")
         return {number_of_test(str(name)) for (name,) in rows} - {0}
 
-    def chosen(self, lesson: LessonIds) -> dict[str, str]:
-        """Return the texts of the current student's first answers, by the id of the question."""
-        own = (one for one in self.class_answers(lesson) if one.student == self.student)
-        return {answer.question: answer.chosen for answer in own if answer.chosen}
-
     def found_bugs(self, lesson: LessonIds) -> set[str]:
         """Return the bugs of a lesson that the student has found."""
         rows = self._select("id FROM step", lesson)

@@ -7,6 +7,7 @@ Each week has its own lesson name, and therefore its own progress.
 """
 
 import re
+from collections.abc import Mapping
 from datetime import UTC, date, datetime
 from pathlib import Path
 from string import Template
@@ -46,15 +47,17 @@ def hunt_files() -> list[Path]:
     return sorted(asset_path(_FOLDER).glob("hunt-*.md"))
 
 
-def weekly_lesson(day: date) -> str:
-    """Return the text of the lesson in the week of this day."""
-    files = hunt_files()
+def weekly_lesson(day: date, files: Mapping[str, str] | None = None) -> str:
+    """Return the text of the lesson in the week of this day. ``files`` replaces the texts in the folder."""
+    if files is None:
+        paths = (*hunt_files(), asset_path(_FOLDER, "template.md"))
+        files = {path.name: path.read_text(encoding="utf-8") for path in paths}
+    hunts = sorted(name for name in files if name.startswith("hunt-"))
     # Day 1 is a Monday. Unlike the number of the ISO week, this count continues at New Year.
     weeks = (day.toordinal() - 1) // 7
-    text = files[weeks % len(files)].read_text(encoding="utf-8")
+    text = files[hunts[weeks % len(hunts)]]
     parts = dict(zip(_PARTS, map(str.strip, text.split("---\n")[1:]), strict=True))
     panels = parts["hunt"].partition("panels: ")[2].partition("\n")[0]
     year, week, _ = day.isocalendar()
-    return Template(asset_path(_FOLDER, "template.md").read_text(encoding="utf-8")).substitute(
-        parts, title=f"Bug of week {week}, {year}", panels=panels
-    )
+    title = f"Bug of week {week}, {year}"
+    return Template(files["template.md"]).substitute(parts, title=title, panels=panels)

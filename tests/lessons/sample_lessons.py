@@ -41,9 +41,9 @@ def complete_steps(progress: ProgressStore, name: str, count: int = 1) -> None:
 
 
 def make_version_4(path: Path) -> None:
-    """Remove from a file with progress what version 5 has added."""
+    """Remove from a file with progress what versions 5 and 6 have added."""
     with closing(sqlite3.connect(path)) as base, base:
-        for table in ("student_id", "attempt", "code"):
+        for table in ("student_id", "attempt", "code", "reset"):
             base.execute(f"DROP TABLE {table}")
         base.execute("PRAGMA user_version = 4")
 

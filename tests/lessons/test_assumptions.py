@@ -133,7 +133,7 @@ def test_an_action_between_the_answer_and_its_result_is_a_departure():
     act(run, Crash(1))
     assert answer.is_revealed
     assert answer.departure is not None
-    assert not answer.is_scored
+    assert answer.is_scored  # It was stored before the action.
 
 
 def test_an_action_after_the_result_changes_nothing():

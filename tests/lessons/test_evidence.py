@@ -7,7 +7,8 @@ import attrs
 import pytest
 
 from raftviz.lessons.catalog import find_lesson, read_file
-from raftviz.lessons.evidence import Attempt, Evidence, Move, TimedAction, step_ids
+from raftviz.lessons.editions import work_keys
+from raftviz.lessons.evidence import Attempt, Evidence, Forfeit, Move, TimedAction, step_ids
 from raftviz.lessons.evidence_replay import ReplayResult, replay
 from raftviz.lessons.model import Lesson, Solution
 from raftviz.lessons.runner import LessonRun
@@ -100,7 +101,7 @@ class Student:
 
     def replayed(self) -> ReplayResult:
         of = self.run.lesson
-        return replay(Evidence(tuple(self.store.evidence.attempts(of.name))), lambda _: of)
+        return replay(Evidence(tuple(self.store.evidence.attempts(work_keys(of)))), lambda _: of)
 
 
 def results(found: ReplayResult) -> dict[str, bool]:
@@ -157,14 +158,36 @@ class TestWhatCounts:
         student.answer(NO)
         assert results(student.replayed()) == {}
 
-    def test_a_changed_cluster_gives_no_second_try(self) -> None:
+    @pytest.mark.parametrize("first", [YES, NO])
+    @pytest.mark.parametrize("second", [YES, NO])
+    def test_only_the_answer_about_the_lessons_cluster_counts(self, first, second) -> None:
         student = Student(lesson(ANY_FOLLOWER, FIVE))
         student.crash(5, 4)
-        student.answer(NO)
+        student.answer(first)
         student.run.reset()
         student.crash(5)
-        student.answer(YES)
-        assert results(student.replayed()) == {}
+        student.answer(second)
+        assert [*results(student.replayed()).values()] == [second == YES]
+
+    @pytest.mark.parametrize(
+        ("detour", "cause"),
+        [
+            (Student.show_me, Forfeit.SHOW_ME),
+            (lambda one: (one.run.go(1), one.run.go(0), one.save()), Forfeit.SKIPPED),
+            (lambda one: (one.run.go(1), one.answer(YES, Poll((1, 0)))), Forfeit.VOTE),
+        ],
+    )
+    def test_a_forfeit_is_stored_with_its_cause(self, detour, cause: Forfeit) -> None:
+        student = Student(TWO_STEPS)
+        detour(student)
+        stored = student.store.evidence.stored(work_keys(TWO_STEPS))
+        assert [one.forfeit for one in stored.values()] == [cause]
+
+    def test_a_slide_forfeits_nothing(self) -> None:
+        student = Student(TWO_STEPS)
+        student.run.is_slide = True
+        student.show_me()
+        assert student.store.evidence.stored(work_keys(TWO_STEPS)) == {}
 
     def test_a_test_counts_an_answer_about_a_changed_cluster(self) -> None:
         student = Student(read_file(final_test_source(1)))
@@ -190,7 +213,8 @@ class TestReplay:
         student = Student(read_file(find_lesson(name)))
         student.work(random.Random(1), extras=0.4)
         found, store = student.replayed(), student.store
-        own = {id_ for id_, is_own in store.evidence.stored(name).items() if is_own}
+        stored = store.evidence.stored(work_keys(student.run.lesson))
+        own = {id_ for id_, first in stored.items() if not first.forfeit}
         assert found.problem == ""
         assert results(found) == store.answers(student.run.lesson.ids)
         assert found.tasks | found.answers.keys() == own != set()
@@ -198,7 +222,7 @@ class TestReplay:
     def test_a_task_is_not_finished_by_claiming_it(self) -> None:
         student = Student(TWO_STEPS)
         student.crash(1)
-        (attempt,) = student.store.evidence.attempts("test")
+        (attempt,) = student.store.evidence.attempts(work_keys(TWO_STEPS))
         (move,) = attempt.moves
         other = move._replace(actions=(move.actions[0]._replace(text="crash S2"),))
         forged = Evidence((attrs.evolve(attempt, moves=(other,)),))

@@ -1,6 +1,8 @@
 """Generate the questions of the final test. The same test number always gives the same questions.
 
 Each kind of question has a function, which changes a random cluster and then creates a question about it.
+Homework is graded by generating a test again, so only the sentences can change. Other questions need tests with
+another name.
 """
 
 from collections.abc import Callable, Container, Generator, Iterator, Mapping, Sequence

@@ -1,10 +1,9 @@
 """Read an assignment: a class plan in which slides have points.
 
-An assignment needs no other file. Its lessons come with raftviz or are embedded, so a student and the teacher
-always read the same items, and a file from a stranger reads nothing else.
+An assignment needs no other file. Its lessons are embedded or are first editions (``editions.py``). So a student
+and the teacher read the same items in each release of raftviz, and a file from a stranger reads nothing else.
 """
 
-import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from enum import StrEnum
@@ -14,13 +13,22 @@ from hashlib import blake2b
 import attrs
 
 from raftviz.lab.exercises import EXERCISES
-from raftviz.lessons import catalog, weekly_bug
+from raftviz.lessons import weekly_bug
 from raftviz.lessons.class_plan import Slide, read_plan
-from raftviz.lessons.embedded_files import embedded_lesson, lesson_directive
-from raftviz.lessons.final_test.numbers import MAX_NUMBER, name_of_test, number_of_test
+from raftviz.lessons.editions import EXPLANATION, WorkKeys, edition_of, first_edition, work_keys
+from raftviz.lessons.embedded_files import homework_lesson, lesson_directive
+from raftviz.lessons.evidence import step_ids
+from raftviz.lessons.final_test.numbers import (
+    MAX_NUMBER,
+    ids_of_test,
+    name_of_test,
+    number_of_test,
+    title_of_test,
+)
 from raftviz.lessons.hidden_variants import draw_number
 from raftviz.lessons.homework.own_question import question_lesson, read_question
 from raftviz.lessons.model import Lesson
+from raftviz.lessons.outline import shipped_summaries
 from raftviz.lessons.source import (
     GeneratedLesson,
     LessonNotFoundError,
@@ -36,8 +44,6 @@ OWN_LESSON = "homework-"
 
 PERSONAL_TEST = "test:personal"
 """The link to a test whose questions differ from student to student."""
-
-_EXPLANATION = re.compile(r"^because:.*| `(?:because|believes): [^`]*`", re.MULTILINE)
 
 
 class ItemKind(StrEnum):
@@ -70,6 +76,8 @@ class AssignmentItem:
     rule: str = ""
     """The rule that the student writes in an exercise, such as ``may_vote``."""
     line: int = attrs.field(default=0, eq=False)
+    text_hash: str = ""
+    """Makes items with different texts unequal, for caches."""
     unclear_places: tuple[int, ...] | None = None
     """For a personal test, what the student's file says about it. See ``Submission.unclear_places``."""
 
@@ -89,13 +97,35 @@ class AssignmentItem:
         """Return where this student's lesson comes from."""
         if self.kind is ItemKind.EXERCISE:
             raise LessonNotFoundError(f"the exercise “{self.title}” has no lesson")
-        return self.source or final_test_source(self.test_number(student_id), self.unclear_places)
+        if self.source is not None:
+            return self.source
+        number = self.test_number(student_id)
+        test = final_test_source(number, self.unclear_places)
+        # With the number from the title, a student could open the same test outside of the homework.
+        old, new = f"title: {title_of_test(number)}", "title: Personal test"
+        return attrs.evolve(test, generate=lambda: test.generate().replace(old, new, 1))
 
-    def lesson_name(self, student_id: str) -> str:
-        """Return the name under which the student's progress is stored. This generates no lesson."""
+    def work_keys(self, student_id: str) -> WorkKeys:
+        """Return the names under which the student's work is stored. This generates no test."""
         if self.kind is ItemKind.TEST:
-            return name_of_test(self.test_number(student_id))
-        return LessonText(self.source_for(student_id), b"").name
+            return (name_of_test(self.test_number(student_id)),)
+        return work_keys(self.lesson_for(student_id, 0))
+
+    def is_lesson(self, lesson: Lesson, student_id: str) -> bool:
+        """Return whether work on this lesson counts for the item. This generates no other lesson."""
+        can_be = self.kind is ItemKind.TEST or str(self.source) == lesson.name
+        return can_be and self.work_keys(student_id)[0] == work_keys(lesson)[0]
+
+    def work_ids(self, student_id: str) -> set[str]:
+        """Return the ids of the questions and tasks that give points. This generates no test."""
+        if self.kind is ItemKind.TEST:
+            return {*ids_of_test(self.test_number(student_id)).questions}
+        lesson = self.lesson_for(student_id)
+        return {id_ for at in self.steps_of(lesson) for id_ in step_ids(lesson.steps[at])}
+
+    def edition(self, student_id: str) -> str:
+        """Return the edition of this student's lesson."""
+        return edition_of(self.text_for(student_id, 0).data)
 
     def text_for(self, student_id: str, draw: int | None = None) -> LessonText:
         """Return the text of this student's lesson, with which the window can start the lesson.
@@ -159,7 +189,7 @@ def read_assignment(data: bytes) -> Assignment:
         if first := items.get(item.id):
             message = f"“{item.title}” is the same homework as “{first.title}”; delete one of them"
             raise ScriptError(message, slide.line, 1)
-        items[item.id] = item
+        items[item.id] = attrs.evolve(item, text_hash=_digest(slide.content))
         text = _graded_text(slide)
         if slide.lesson and lessons.setdefault(slide.lesson_name, text) != text:
             message = f"the file contains two different lessons “{slide.lesson_name}”; rename one"
@@ -183,7 +213,7 @@ def _graded_text(slide: Slide) -> list[str]:
         lesson = lesson_directive(slide.directives, slide.lesson_name)
         return lesson.text.split() if lesson else []
     return [
-        word for one in slide.directives for word in _EXPLANATION.sub("", one.whole_text).split()
+        word for one in slide.directives for word in EXPLANATION.sub("", one.whole_text).split()
     ]
 
 
@@ -227,21 +257,20 @@ def _lesson_item(slide: Slide, item: AssignmentItem, prefix: str) -> AssignmentI
         week = weekly_bug.name_of_week(weekly_bug.today())
         message = f"this lesson changes each week; name one week, such as “{week}”"
         raise ScriptError(message, slide.line, 1)
-    try:
-        source = embedded_lesson(slide.directives, name, prefix) or catalog.find_lesson(
-            name, (), step
-        )
-    except LessonNotFoundError as error:
+    source = homework_lesson(slide, prefix)
+    if source is None:
+        known = [one.name for one in shipped_summaries() if first_edition(one.name)]
         message = (
-            f"{error}. To put a lesson of your own into this file, save it with “Set homework…”"
+            f"lesson “{name}” not found{did_you_mean(name, known)}. To put a lesson into this file, "
+            "save it with “Set homework…”"
         )
-        raise ScriptError(message.replace("?.", "?"), slide.line, 1) from error
+        raise ScriptError(message.replace("?.", "?"), slide.line, 1)
     item = attrs.evolve(item, id=f"lesson:{slide.lesson}", source=source, step=step)
     if number_of_test(str(source)) and not step:
         return item
     with _lines_in_plan(slide):
         text = LessonText.read(source)
-        lesson = text.parse() if text.path else text.decode()
+        lesson = text.decode() if slide.directives else text.parse()
     if step and step not in lesson.ids.steps:
         message = f"the lesson “{lesson.title}” has no step “{step}”"
         raise ScriptError(message + did_you_mean(step, lesson.ids.steps), slide.line, 1)

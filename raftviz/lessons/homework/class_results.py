@@ -5,6 +5,8 @@ from collections.abc import Iterator, Mapping
 
 import attrs
 
+from raftviz.lab.exercises import NOT_CHECKED, SURVIVED
+from raftviz.lab.rule_search import RuleResult
 from raftviz.lessons.homework.assignment import Assignment
 from raftviz.lessons.homework.code_checks import RuleCode
 from raftviz.lessons.homework.gradebook import (
@@ -42,7 +44,7 @@ class ClassResults:
         self._assignment = assignment
         self._files: dict[str, list[GradedFile]] = {}
         self._problems: list[FileProblem] = []
-        self._passes: dict[RuleCode, bool] = {}
+        self._checks: dict[RuleCode, RuleResult] = {}
         self._answers: dict[AnswerResult, AnswerResult] = {}
         """One object for each answer, which all students with this answer share."""
 
@@ -63,9 +65,9 @@ class ClassResults:
         files = (one for files in self._files.values() for one in files)
         return sorted({code for one in files for code in one.codes.values()})
 
-    def add_check(self, code: RuleCode, passes: bool) -> None:  # noqa: FBT001 - a result, not an option
-        """Store whether a code has passed its check."""
-        self._passes[code] = passes
+    def add_check(self, code: RuleCode, result: RuleResult) -> None:
+        """Store the result of a code's check."""
+        self._checks[code] = attrs.evolve(result, session="")
 
     def gradebook(self) -> Gradebook:
         """Return the result. Of a student's files, the one with the most points counts.
@@ -88,8 +90,23 @@ class ClassResults:
         )
 
     def _with_checks(self, file: GradedFile) -> GradedFile:
-        passes = {id_: self._passes[one] for id_, one in file.codes.items() if one in self._passes}
-        return attrs.evolve(file, score=with_checked_code(file.score, passes)) if passes else file
+        passes, notes = {}, [*file.notes]
+        for item in self._assignment.items:
+            if item.id not in file.codes or not (result := self._checks.get(file.codes[item.id])):
+                continue
+            if result.verdict == NOT_CHECKED:
+                words = (
+                    f"in “{item.title}”, the code was not checked: {result.message}. Grade again"
+                )
+                notes.append(problem(file.file, Cause.UNCHECKED_CODE, words, is_graded=True))
+                continue
+            passes[item.id] = result.verdict == SURVIVED
+            if not passes[
+                item.id
+            ]:  # Students hand in only code that has passed on their computers.
+                words = f"in “{item.title}”, the code fails: {result.message.rstrip('.')}"
+                notes.append(problem(file.file, Cause.FAILED_CODE, words, is_graded=True))
+        return attrs.evolve(file, score=with_checked_code(file.score, passes), notes=tuple(notes))
 
     def _questions(self, files: list[GradedFile]) -> Iterator[QuestionSummary]:
         for at, item in enumerate(self._assignment.items):
@@ -114,13 +131,16 @@ class ClassResults:
 
 
 def _rank(file: GradedFile) -> tuple[float, str, str]:
-    return -file.score.total, file.file, file.name
+    """Sort by the points that a file can have. Otherwise, code that was not checked would count as 0."""
+    unchecked = sum(item.possible for item in file.score.items if not item.is_checked)
+    return -file.score.total - unchecked, file.file, file.name
 
 
 def _row(file: GradedFile) -> GradeRow:
     points = tuple(item.points if item.is_checked else None for item in file.score.items)
     efforts = tuple(item.effort for item in file.score.items)
-    return GradeRow(file.student_id, file.name, points, for_display(file.file), efforts)
+    forfeits = tuple(item.forfeits for item in file.score.items)
+    return GradeRow(file.student_id, file.name, points, for_display(file.file), efforts, forfeits)
 
 
 def _duplicates(best: GradedFile, others: list[GradedFile]) -> Iterator[FileProblem]:

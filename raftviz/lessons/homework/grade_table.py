@@ -33,17 +33,23 @@ def _rows(book: Gradebook, form: TableForm) -> Iterator[list[Cell]]:
         case TableForm.SPREADSHEET:
             yield ["id", "name", *(one.title for one in book.columns), "total", "possible points"]
             for row in book.rows:
-                yield [_exact_id(row.student_id), row.name, *row.points, row.total, book.possible]
+                yield [
+                    _exact_id(row.student_id),
+                    row.name,
+                    *row.points,
+                    row.final_total,
+                    book.possible,
+                ]
         case TableForm.MOODLE:
             yield ["ID number", "Full name", book.title]
             for row in book.rows:
-                yield [row.student_id, row.name, row.total]
+                yield [row.student_id, row.name, row.final_total]
         case TableForm.CANVAS:
             # Canvas requires these five columns in this order, but only one id for each student.
             yield ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", book.title]
             yield ["Points Possible", "", "", "", "", book.possible]
             for row in book.rows:
-                yield [row.name, "", row.student_id, "", "", row.total]
+                yield [row.name, "", row.student_id, "", "", row.final_total]
 
 
 def _exact_id(student_id: str) -> str:

@@ -4,6 +4,8 @@ from enum import StrEnum
 
 import attrs
 
+from raftviz.lessons.evidence import Forfeit
+
 
 @attrs.frozen
 class AnswerResult:
@@ -27,7 +29,7 @@ class Effort(StrEnum):
     NONE = "none"
     OWN = "own"
     SHOWN = "shown"
-    """The student has lost points by seeing a solution first, with *Show me* or by skipping a step."""
+    """The student has lost points by seeing a solution first. ``Forfeit`` says how."""
 
 
 @attrs.frozen
@@ -40,10 +42,11 @@ class ItemScore:
     correct_parts: int
     answers: tuple[AnswerResult, ...] = ()
     is_checked: bool = True
-    """False if the item is an exercise whose code did not run, because the user has not agreed."""
+    """False if the item is an exercise whose code was not run, or whose check did not end."""
     fault: str = ""
     """Why the student's work could not be replayed to its end."""
     effort: Effort = Effort.NONE
+    forfeits: tuple[Forfeit, ...] = ()
 
     @property
     def points(self) -> float:
@@ -84,15 +87,22 @@ class GradeRow:
     student_id: str
     name: str
     points: tuple[float | None, ...]
-    """One number for each column. None stands for code that did not run."""
+    """One number for each column. None stands for code that was not checked."""
     file: str
     efforts: tuple[Effort, ...] = ()
     """One value for each column."""
+    forfeits: tuple[tuple[Forfeit, ...], ...] = ()
+    """For each column, how the student has seen solutions first."""
 
     @property
     def total(self) -> float:
-        """The sum of the student's points."""
+        """The sum of the points for the work that was checked."""
         return round(sum(points or 0 for points in self.points), 2)
+
+    @property
+    def final_total(self) -> float | None:
+        """The total for tables. It is None if work was not checked, because this would count as 0."""
+        return None if None in self.points else self.total
 
 
 @attrs.frozen
@@ -140,6 +150,9 @@ class Cause(StrEnum):
     LIMIT = "limit"
     UNREADABLE = "unreadable"
     REPLAY = "replay"
+    LEFT_OUT = "left out"
+    FAILED_CODE = "failed code"
+    UNCHECKED_CODE = "unchecked code"
 
 
 @attrs.frozen
@@ -172,7 +185,7 @@ class Gradebook:
 
     @property
     def has_unchecked_code(self) -> bool:
-        """Whether points are missing, because the code of students did not run."""
+        """Whether points are missing, because the code of students was not checked."""
         return any(None in row.points for row in self.rows)
 
 

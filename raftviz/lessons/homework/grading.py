@@ -135,16 +135,28 @@ def _grade_file(assignment_data: bytes, task: _Task) -> GradedFile | FileProblem
         _check_lessons(assignment, submission.student_id)
         words = f"the work of {_who(submission)} cannot be replayed: {error!r}"
         return problem(name, Cause.REPLAY, words)
+    items = [*zip(assignment.items, result.items, strict=True)]
+    if faults := [f"in “{item.title}”, {one.fault}" for item, one in items if one.fault]:
+        rest = round(sum(one.points for one in result.items if not one.fault), 2)
+        words = f"{'; '.join(faults)}. Points of {_who(submission)} in the other items: {rest:g}"
+        return problem(name, Cause.REPLAY, words)
     notes = [
-        problem(name, Cause.REPLAY, f"in “{item.title}”, {one.fault}", is_graded=True)
-        for item, one in zip(assignment.items, result.items, strict=True)
-        if one.fault
+        problem(name, Cause.LEFT_OUT, _left_out_text(item.title, count), is_graded=True)
+        for item in assignment.items
+        if (count := submission.left_out.get(item.id))
     ]
     if _is_renamed(name, submission):
         words = f"the file was renamed. It contains the homework of {_who(submission)}"
         notes.append(problem(name, Cause.RENAMED, words, is_graded=True))
     codes = codes_of(assignment, submission)
     return GradedFile(name, submission.student_id, submission.name, result, codes, tuple(notes))
+
+
+def _left_out_text(title: str, count: int) -> str:
+    return (
+        f"in “{title}”, the file omits wrong answers or shown solutions from the student's computer "
+        f"({count}). They were reset, or were given without a name"
+    )
 
 
 def _check_lessons(assignment: Assignment, student_id: str) -> None:

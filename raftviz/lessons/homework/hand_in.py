@@ -6,9 +6,10 @@ from pathlib import Path
 import attrs
 
 from raftviz.lessons.evidence import Attempt, Evidence, step_ids
-from raftviz.lessons.final_test.numbers import ids_of_test
+from raftviz.lessons.evidence_replay import replay
 from raftviz.lessons.homework.assignment import Assignment, AssignmentItem, ItemKind
-from raftviz.lessons.homework.submission import Submission, submission_bytes
+from raftviz.lessons.homework.scoring import score_item
+from raftviz.lessons.homework.submission import SeenResult, Submission, submission_bytes
 from raftviz.lessons.model import Lesson
 from raftviz.lessons.move_log import MoveLog
 from raftviz.lessons.runner import LessonRun
@@ -31,7 +32,21 @@ def submission_of(
     name, student_id = " ".join(name.split()), normal_id(student_id)
     found = {item.id: evidence_of(store, item, student_id) for item in assignment.items}
     evidence = {id_: one for id_, one in found.items() if one != Evidence()}
-    return submission_with(assignment, name, student_id, evidence)
+    lessons = [item for item in assignment.items if item.kind is not ItemKind.EXERCISE]
+    results = {
+        item.id: SeenResult(
+            item.edition(student_id), score_item(item, found[item.id], student_id).correct_parts
+        )
+        for item in lessons
+        if item.id in evidence
+    }
+    left_out = {
+        item.id: len(ids)
+        for item in lessons
+        if (ids := store.evidence.left_out(item.work_keys(student_id)) & item.work_ids(student_id))
+    }
+    submission = submission_with(assignment, name, student_id, evidence)
+    return attrs.evolve(submission, results=results, left_out=left_out)
 
 
 def submission_with(
@@ -59,21 +74,18 @@ def evidence_of(store: ProgressStore, item: AssignmentItem, student_id: str) -> 
     """Return the current student's work on one item. Raises LessonNotFoundError."""
     if item.kind is ItemKind.EXERCISE:
         return Evidence(code=store.evidence.code(item.rule))
-    if item.kind is ItemKind.TEST:  # Its questions take long to generate.
-        lesson, ids = None, ids_of_test(item.test_number(student_id))
-        wanted = {*ids.questions}
-    else:
+    keys, wanted = item.work_keys(student_id), item.work_ids(student_id)
+    attempts = [one for one in store.evidence.attempts(keys) if one.ids[0] in wanted]
+    if item.kind is ItemKind.CHALLENGE and not attempts:
         lesson = item.lesson_for(student_id)
-        ids = lesson.ids
-        wanted = {id_ for at in item.steps_of(lesson) for id_ in step_ids(lesson.steps[at])}
-    attempts = [one for one in store.evidence.attempts(ids.name) if one.ids[0] in wanted]
-    if lesson is not None and lesson.is_challenge and not attempts:
-        attempts = _attempts_in_session(lesson, store.best_session(ids))
-    earlier = wanted - {one.ids[0] for one in attempts}
-    chosen = [(id_, text) for id_, text in store.chosen(ids).items() if id_ in earlier]
-    shown = (id_ for id_, is_own in store.evidence.stored(ids.name).items() if not is_own)
+        if lesson.name in keys:
+            attempts = _attempts_in_session(lesson, store.best_session(lesson.ids))
+    others = wanted - {one.ids[0] for one in attempts}
+    tries = sorted(pair for pair in store.evidence.stored(keys).items() if pair[0] in others)
     return Evidence(
-        _merged(attempts), tuple(chosen), shown=tuple(sorted(wanted.intersection(shown)))
+        _merged(attempts),
+        tuple((id_, first.chosen) for id_, first in tries if first.chosen),
+        forfeits=tuple((id_, first.forfeit) for id_, first in tries if first.forfeit),
     )
 
 
@@ -104,4 +116,6 @@ def _attempts_in_session(lesson: Lesson, text: str) -> list[Attempt]:
     start = Cursor(branch, first, branch.time_at(first))
     end = Cursor(branch, len(branch), branch.time_at(len(branch)))
     log = MoveLog((), start).plus("observe", end, end, first, end.count)
-    return [Attempt(tuple(step_ids(lesson.steps[0])), log.moves)]
+    attempt = Attempt(tuple(step_ids(lesson.steps[0])), log.moves)
+    # The session can solve another edition of the challenge.
+    return [attempt] if replay(Evidence((attempt,)), lambda _: lesson).tasks else []

@@ -1,4 +1,4 @@
-"""Put a teacher's own lessons, pictures and scenarios into an assignment, so that it is one file."""
+"""Put lessons, pictures and scenarios into an assignment, so that it is one file whose items never change."""
 
 from collections.abc import Sequence
 from pathlib import Path
@@ -6,10 +6,12 @@ from pathlib import Path
 import attrs
 
 from raftviz.files import scenario_files
-from raftviz.lessons import catalog
+from raftviz.lessons import catalog, weekly_bug
 from raftviz.lessons.class_plan import ClassPlan, Slide
 from raftviz.lessons.directive import Directive
+from raftviz.lessons.editions import first_edition
 from raftviz.lessons.embedded_files import file_directives, lesson_directive
+from raftviz.lessons.final_test.numbers import number_of_test
 from raftviz.lessons.moments import SETTINGS, moment_directive, own_scenario
 from raftviz.lessons.needed_files import picture_paths
 from raftviz.lessons.source import LessonNotFoundError, LessonText
@@ -17,18 +19,29 @@ from raftviz.scenario.errors import ScriptError
 from raftviz.scenario.text_file import decode_text
 
 
-def packed(plan: ClassPlan, folder: Path | None, lesson_folders: Sequence[Path]) -> ClassPlan:
+def packed(
+    plan: ClassPlan,
+    folder: Path | None,
+    lesson_folders: Sequence[Path],
+    earlier: Sequence[Slide] = (),
+) -> ClassPlan:
     """Return the plan with all files that it needs. ``folder`` contains the plan. Raises ScriptError.
 
-    A lesson that is already embedded stays as it is, unless another slide needs this lesson, too.
+    A lesson that is already embedded stays as it is, unless it is the teacher's own, and another slide needs
+    it, too. ``earlier`` has the slides of the version that students may have. Their lessons of raftviz stay.
     """
     folders = [*filter(None, [folder]), *lesson_folders]
-    files: dict[str, tuple[Directive, ...]] = {}
+    files = {
+        one.lesson_name: one.directives
+        for one in earlier
+        if one.points and one.lesson and first_edition(one.lesson_name)
+    }
     slides = []
     try:
         for slide in plan.slides:
-            if (name := slide.lesson_name) and not lesson_directive(slide.directives, name):
-                files[name] = files.get(name) or _lesson_files(name, folders)
+            name = slide.lesson_name
+            if name and name not in files and not lesson_directive(slide.directives, name):
+                files[name] = _lesson_files(slide, folders)
         for slide in plan.slides:
             directives = files.get(slide.lesson_name) or _with_scenario(slide, folder)
             is_same = directives is slide.directives
@@ -40,17 +53,19 @@ def packed(plan: ClassPlan, folder: Path | None, lesson_folders: Sequence[Path])
     return attrs.evolve(plan, slides=tuple(slides))
 
 
-def _lesson_files(name: str, folders: Sequence[Path]) -> tuple[Directive, ...]:
-    """Return the directives for a lesson of the teacher. Other lessons need none."""
+def _lesson_files(slide: Slide, folders: Sequence[Path]) -> tuple[Directive, ...]:
+    """Return the directives that contain a slide's lesson. A first edition and a test need none."""
+    name, _, step = slide.lesson.partition("#")
     if {*name} & {*"/\\.:"}:  # A plan from a stranger must not read other files.
         raise ScriptError(f"“{name}” is not the name of a lesson")
-    path = catalog.own_file(catalog.find_lesson(name, folders))
-    if path is None:
+    if number_of_test(name) or name == weekly_bug.NAME:
         return ()
-    lesson = LessonText.read(path)
-    shown = lesson.parse_with_pictures().pictures
+    lesson = LessonText.read(catalog.find_lesson(name, folders, step))
     text = decode_text(lesson.data, kind="lesson")
-    pictures = picture_paths(text, path.parent)
+    if first_edition(name, step) == (lesson.name, text):
+        return ()
+    shown = lesson.parse_with_pictures().pictures
+    pictures = picture_paths(text, lesson.path.parent) if lesson.path else ()
     return file_directives(
         name, text, {source: file.read_bytes() for source, file in pictures if source in shown}
     )

@@ -9,11 +9,11 @@ from functools import lru_cache, partial
 import attrs
 
 from raftviz.lessons.answers import answer_words, belief_text
-from raftviz.lessons.evidence import Evidence, task_id
+from raftviz.lessons.evidence import Evidence, Forfeit, task_id
 from raftviz.lessons.evidence_replay import FirstAnswer, replay
 from raftviz.lessons.final_test.numbers import QUESTIONS
 from raftviz.lessons.homework.assignment import Assignment, AssignmentItem, ItemKind
-from raftviz.lessons.homework.code_checks import RuleCode, checking_code
+from raftviz.lessons.homework.code_checks import RuleCode
 from raftviz.lessons.homework.gradebook import AnswerResult, Effort, ItemScore, Score
 from raftviz.lessons.homework.submission import Submission
 from raftviz.lessons.model import Question
@@ -24,26 +24,29 @@ _CACHED_ITEMS = 32
 _WRONG_IN_TEST = "a wrong answer (each student has other answers)"
 
 
-def score(assignment: Assignment, submission: Submission, *, runs_code: bool = False) -> Score:
-    """Return a student's points. Raises LessonNotFoundError if a lesson of the assignment has an error.
+def score(assignment: Assignment, submission: Submission) -> Score:
+    """Return a student's points, without those for exercises. Raises LessonNotFoundError.
 
-    The code of exercises runs only with ``runs_code``, and then takes up to half a minute for each.
+    An item has a ``fault`` if its replay fails, or differs from what the student's raftviz has shown.
     """
-    result = Score(
-        tuple(
-            score_item(
-                attrs.evolve(item, unclear_places=submission.unclear_places.get(item.id)),
-                submission.evidence.get(item.id, Evidence()),
-                submission.student_id,
-            )
-            for item in assignment.items
-        )
-    )
-    if not runs_code:
+    return Score(tuple(_confirmed_score(item, submission) for item in assignment.items))
+
+
+def _confirmed_score(item: AssignmentItem, submission: Submission) -> ItemScore:
+    item = attrs.evolve(item, unclear_places=submission.unclear_places.get(item.id))
+    student_id, seen = submission.student_id, submission.results.get(item.id)
+    result = score_item(item, submission.evidence.get(item.id, Evidence()), student_id)
+    if seen is None or result.fault or item.kind is ItemKind.EXERCISE:
         return result
-    codes = codes_of(assignment, submission)
-    passes = dict(filter(None, checking_code(codes.values())))
-    return with_checked_code(result, {id_: passes[code] for id_, code in codes.items()})
+    if seen.edition != item.edition(student_id):
+        return attrs.evolve(result, fault="the student's raftviz has asked other questions")
+    if seen.correct_parts != result.correct_parts:
+        fault = (
+            f"the student's raftviz has counted {seen.correct_parts} correct questions and tasks, "
+            f"but the replay counts {result.correct_parts}"
+        )
+        return attrs.evolve(result, fault=fault)
+    return result
 
 
 def codes_of(assignment: Assignment, submission: Submission) -> dict[str, RuleCode]:
@@ -79,7 +82,8 @@ def score_item(item: AssignmentItem, evidence: Evidence, student_id: str) -> Ite
     lesson = lesson_of(evidence.attempts[0].draw if evidence.attempts else None)
     steps = [lesson.steps[at] for at in item.steps_of(lesson)]
     replayed = replay(evidence, lesson_of)
-    shown = {*evidence.shown} - replayed.tasks - replayed.answers.keys()
+    earned = replayed.tasks | replayed.answers.keys()
+    shown = {id_: cause for id_, cause in evidence.forfeits if id_ not in earned}
     answers = tuple(
         attrs.evolve(
             _answer_result(item, question, replayed.answers.get(question.id)),
@@ -92,9 +96,15 @@ def score_item(item: AssignmentItem, evidence: Evidence, student_id: str) -> Ite
     parts += (answer.is_correct for answer in answers)
     if item.kind is ItemKind.CHALLENGE:
         parts = [all(parts)]
-    effort = Effort.SHOWN if shown else effort
     return ItemScore(
-        item.id, item.points, len(parts), sum(parts), answers, fault=replayed.problem, effort=effort
+        item.id,
+        item.points,
+        len(parts),
+        sum(parts),
+        answers,
+        fault=replayed.problem,
+        effort=Effort.SHOWN if shown else effort,
+        forfeits=tuple(cause for cause in Forfeit if cause in shown.values()),
     )
 
 

@@ -1,14 +1,16 @@
 """The file that a student hands in, with the evidence for each item of an assignment.
 
-The file contains no points. Its checksum shows an edit, but it is no secret: a student can compute it.
+The file gives no points: only its replay does. Its checksum shows an edit, but it is no secret: a student can compute it.
 """
 
 import json
 import re
 from collections.abc import Mapping
 from hashlib import sha256
+from typing import NamedTuple, TypeVar
 
 import attrs
+import msgspec
 
 from raftviz.lessons.evidence import Evidence
 from raftviz.lessons.evidence_json import evidence_from_json, evidence_to_json, text_from_json
@@ -24,11 +26,19 @@ MAX_SIZE = 2_000_000
 """The maximum size of a file in bytes."""
 
 _START = re.compile(rf'\s*\{{\s*"format"\s*:\s*"{FORMAT}"'.encode())
+_T = TypeVar("_T")
 _BOM = b"\xef\xbb\xbf"
 
 
 class SubmissionError(ValueError):
     """A submission cannot be read or written. The message says why, without a file name or a full stop."""
+
+
+class SeenResult(NamedTuple):
+    """The edition on which a student worked, and how many parts were correct on the student's computer."""
+
+    edition: str
+    correct_parts: int
 
 
 @attrs.frozen
@@ -49,6 +59,10 @@ class Submission:
     This saves the teacher's raftviz the search for unclear questions, which doubles the time of grading.
     A false value gains no points: it only selects an unclear question, whose answer is still replayed.
     """
+    results: Mapping[str, SeenResult] = attrs.field(factory=dict)
+    """By the id of the item. If the teacher's replay has another result, the file is not graded."""
+    left_out: Mapping[str, int] = attrs.field(factory=dict)
+    """By the id of the item, the number of failed tries that the evidence omits: ``EvidenceStore.left_out``."""
 
     @property
     def file_name(self) -> str:
@@ -75,6 +89,8 @@ def submission_bytes(submission: Submission) -> bytes:
         "student_id": submission.student_id,
         "items": {id_: evidence_to_json(one) for id_, one in submission.evidence.items()},
         "unclear_places": dict(submission.unclear_places),
+        "results": dict(submission.results),
+        "left_out": dict(submission.left_out),
     }
     content["checksum"] = _checksum(content)
     lines = (
@@ -105,19 +121,22 @@ def read_submission(data: bytes) -> Submission:
         if not isinstance(items, dict):
             raise ValueError("“items” is not an object")  # noqa: TRY004, TRY301
         evidence = {item: evidence_from_json(one) for item, one in items.items()}
-        unclear = _places_from_json(content.get("unclear_places", {}))
+        unclear = _optional(content, "unclear_places", dict[str, tuple[int, ...]])
+        results = _optional(content, "results", dict[str, SeenResult])
+        left_out = _optional(content, "left_out", dict[str, int])
     except ValueError as error:
         raise SubmissionError(f"the file is invalid: {error}") from error
-    return Submission(assignment, title, fingerprint, name, id_, evidence, unclear)
+    return Submission(
+        assignment, title, fingerprint, name, id_, evidence, unclear, results, left_out
+    )
 
 
-def _places_from_json(found: object) -> dict[str, tuple[int, ...]]:
-    if isinstance(found, dict) and all(
-        isinstance(places, list) and all(isinstance(place, int) for place in places)
-        for places in found.values()
-    ):
-        return {id_: tuple(places) for id_, places in found.items()}
-    raise ValueError("“unclear_places” does not contain lists of numbers")
+def _optional(content: Mapping[str, object], key: str, kind: type[_T]) -> _T:
+    """Return a JSON object that older files lack. Raises ValueError."""
+    try:
+        return msgspec.convert(content.get(key, {}), kind)
+    except msgspec.ValidationError:
+        raise ValueError(f"“{key}” has the wrong form") from None
 
 
 def _content(data: bytes) -> dict[str, object]:

@@ -265,7 +265,8 @@ class AssignmentDialog(Dialog):
         own_id = old.assignment_id if is_same else secrets.token_hex(6)
         plan = ClassPlan(self._title, tuple(self.slides), id=own_id)
         folder = self._path.parent if self._path else None
-        plan = packed(plan, folder, self._context.preferences.lesson_folders)
+        folders = self._context.preferences.lesson_folders
+        plan = packed(plan, folder, folders, old.slides if is_same else ())
         data = plan.text.encode()
         read_assignment(data)
         for slide in plan.slides:

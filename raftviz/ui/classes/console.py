@@ -40,7 +40,7 @@ def note_of(plans: ClassPlans, lessons: LessonController) -> str:
     """Return the notes of the current slide and of the lesson's step, in Markdown."""
     show, run = plans.show, lessons.run
     texts = [show.faults.get(show.slide.content, ""), show.slide.note] if show else []
-    if run is not None and (show is None or show.is_visible):
+    if run is not None and (show is None or show.is_visible) and not lessons.hides_solutions:
         texts += [block.text for block in run.current.step.all(Notes)]
     return "\n\n".join(filter(None, texts))
 

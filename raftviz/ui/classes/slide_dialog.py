@@ -263,7 +263,7 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
     visible = [panel for panel in visible if panel not in ("story", "inspector")]
     settings = {"panels": ", ".join(visible), "select": moments.picked_text(controller.selected)}
     others, runs = {}, list[Directive]()
-    if run is not None and lessons.source is not None:
+    if run is not None and lessons.source is not None and not lessons.hides_solutions:
         others["This step of the lesson"] = lesson_slide(run.lesson, run.current.step)
         others["The whole lesson"] = lesson_slide(run.lesson)
 

@@ -35,6 +35,7 @@ _LOSSES: dict[Loss, tuple[str, str, tuple[str, str]]] = {
     ),
     "skip": ("Skip to a later step?", "the skipped steps", ("skip", "Skip")),
     "back": ("Go back and see the solutions of skipped steps?", "these steps", ("back", "Go back")),
+    "vote": ("Answer with the vote of a class?", "this step", ("vote", "Use the vote")),
 }
 """For each way to lose points: the question, the affected steps, and the id and text of the button."""
 
@@ -50,6 +51,7 @@ class HomeworkController(QObject):
         self.bar: HomeworkBar | None = None
         self._lessons.homework_steps = self._counted_steps
         self._lessons.steps.confirm_loss = self._confirm_loss
+        self._lessons.steps.steps_at_stake = self._steps_at_stake
         if self._preferences.homework and path_exists(self._preferences.homework):
             self._show_bar(_title_of(Path(self._preferences.homework)))
         elif self._preferences.homework:
@@ -113,6 +115,8 @@ class HomeworkController(QObject):
 
     def close(self) -> None:
         """Stop offering the assignment. The student's work stays stored."""
+        if self._lessons.hides_solutions:
+            self._lessons.close()  # Otherwise, the lesson would no longer ask before it costs points.
         self.assignment, self._preferences.homework = None, ""
         self._lessons.opened_item = None
         self._lessons.changed.emit()
@@ -213,7 +217,7 @@ class HomeworkController(QObject):
     def _counted_steps(self) -> set[int]:
         """Return the indexes of the steps of the open lesson that give points."""
         lessons, path = self._lessons, self._preferences.homework
-        if not path or lessons.run is None or lessons.active.text is None:
+        if not path or lessons.run is None or lessons.active.text is None or lessons.run.is_slide:
             return set()
         from raftviz.lessons.class_plan import read_plan_bytes
         from raftviz.lessons.homework.assignment import read_assignment
@@ -226,16 +230,17 @@ class HomeworkController(QObject):
         student_id = lessons.progress.store.student_id()
         return counted_steps(self.assignment, lessons.run.lesson, student_id)
 
-    def _confirm_loss(self, loss: Loss, steps: set[int], go_on: Callable[[], None]) -> None:
-        """Call ``go_on``. If one of these steps can still give points, ask first."""
+    def _steps_at_stake(self) -> set[int]:
         from raftviz.ui.lessons.homework_step import open_steps
 
-        run, lost = self._lessons.run, steps & self._counted_steps()
-        if (
-            run is None
-            or not lost
-            or not lost & open_steps(self._lessons.progress.store, run.lesson)
-        ):
+        run, counted_steps = self._lessons.run, self._counted_steps()
+        if run is None or not counted_steps:
+            return set()
+        return counted_steps & open_steps(self._lessons.progress.store, run.lesson)
+
+    def _confirm_loss(self, loss: Loss, steps: set[int], go_on: Callable[[], None]) -> None:
+        """Call ``go_on``. If one of these steps can still give points, ask first."""
+        if steps.isdisjoint(self._steps_at_stake()):
             go_on()
             return
         self._context.session.pause()

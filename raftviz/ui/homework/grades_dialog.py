@@ -16,6 +16,7 @@ from PySide6.QtWidgets import (
 )
 
 from raftviz.files.scenario_files import file_name_for
+from raftviz.lessons.evidence import Forfeit
 from raftviz.lessons.homework.grade_table import TableForm, as_csv
 from raftviz.lessons.homework.gradebook import Effort, Gradebook, QuestionSummary
 from raftviz.raft.plurals import counted
@@ -38,9 +39,6 @@ _FORMS = {
 _HEADING_LETTERS = range(14, 41)
 """The lengths of a line in the title of a column. The shortest with which the whole title fits is used."""
 _HEADING_LINES = 3
-
-_SHOW_ME = "Show me"
-_SHOW_ME_TIP = "The student saw a solution first, with “Show me” or by skipping a step."
 
 
 class _Item(QTableWidgetItem):
@@ -71,7 +69,7 @@ class GradesDialog(Dialog):
                 "Item",
                 "Question",
                 "Wrong",
-                _SHOW_ME,
+                "Solution\nseen",
                 "No answer",
                 "Wrong answers and\nmisconceptions",
             ),
@@ -139,8 +137,10 @@ class GradesDialog(Dialog):
 def _summary(book: Gradebook) -> str:
     if not book.rows:
         return "No homework for this assignment was found."
-    average = sum(row.total for row in book.rows) / len(book.rows)
     students = counted(len(book.rows), "student")
+    if book.has_unchecked_code:
+        return students
+    average = sum(row.total for row in book.rows) / len(book.rows)
     return f"{students}, on average {round(average, 1):g} of {book.possible:g} points"
 
 
@@ -149,7 +149,7 @@ def _warning(book: Gradebook) -> str:
     if skipped := sum(not one.is_graded for one in book.problems):
         sentences.append(f"Not graded: {counted(skipped, 'file')}. See “Files to check”.")
     if book.has_unchecked_code:
-        sentences.append("The totals lack the exercises, because the students' code did not run.")
+        sentences.append("Empty cells stand for code that was not checked.")
     return " ".join(sentences)
 
 
@@ -161,8 +161,8 @@ def _grade_table(book: Gradebook) -> QTableWidget:
             (
                 row.student_id,
                 row.name,
-                row.total,
-                *map(_points_cell, row.points, row.efforts),
+                "" if row.final_total is None else row.total,
+                *map(_points_cell, row.points, row.efforts, row.forfeits),
             )
             for row in book.rows
         ),
@@ -198,15 +198,16 @@ def _heading(title: str, possible: float) -> str:
     return "\n".join((*lines, f"of {possible:g}"))
 
 
-def _points_cell(points: float | None, effort: Effort) -> Cell:
+def _points_cell(points: float | None, effort: Effort, forfeits: Sequence[Forfeit]) -> Cell:
     if points is None:
-        return _Item("not run", tip="The student's code did not run.")
+        return _Item("", tip="The student's code was not checked.")
     if effort is Effort.NONE:
         return _Item(
             "no work", tip="The file contains no answer, finished task or code for this item."
         )
-    if effort is Effort.SHOWN:
-        return _Item(f"{points:g} ({_SHOW_ME})", points, _SHOW_ME_TIP)
+    if forfeits:
+        tip = "The student saw a solution before answering a question or finishing a task."
+        return _Item(f"{points:g} ({', '.join(forfeits)})", points, tip)
     return points
 
 

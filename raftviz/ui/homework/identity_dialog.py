@@ -22,7 +22,10 @@ from raftviz.ui.widgets.plain_text import as_sentence
 
 _OWN_WORK = (
     "Count my answers so far",
-    "Turn this off only if another student has given these answers on this computer.",
+    (
+        "Turn this off only if another student has given these answers on this computer. Your file then tells "
+        "your teacher how many wrong answers were left out."
+    ),
 )
 _OTHER_WORK = (
     "Also count the other answers on this computer",

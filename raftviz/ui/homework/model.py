@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 import attrs
 
-from raftviz.lessons.evidence import step_ids
-from raftviz.lessons.final_test.numbers import ids_of_test
+from raftviz.lessons.editions import work_keys
+from raftviz.lessons.evidence import Forfeit, is_task_id, step_ids
 from raftviz.lessons.homework.assignment import Assignment, AssignmentItem, ItemKind
 from raftviz.lessons.homework.gradebook import ItemScore, Score
 from raftviz.lessons.homework.hand_in import evidence_of
@@ -13,9 +13,19 @@ from raftviz.lessons.homework.scoring import score_item, with_checked_code
 from raftviz.lessons.model import Lesson
 from raftviz.lessons.source import LessonText
 from raftviz.lessons.student_progress import ProgressStore
-from raftviz.lessons.work_recorder import has_seen_solution
 from raftviz.raft.plurals import counted
-from raftviz.ui.lessons.homework_step import finished_ids
+
+_FORFEITS = {
+    Forfeit.SHOW_ME: "You have used “Show me”.",
+    Forfeit.SKIPPED: "You have skipped a step.",
+    Forfeit.VOTE: "A question was answered with the vote of a class.",
+    Forfeit.SEEN: "You have seen a solution first.",
+}
+
+_NO_REPLAY = (
+    "This work cannot be replayed, so your file cannot be graded. Open the item, choose “Reset progress in "
+    "this lesson…”, and do it again."
+)
 
 
 @attrs.frozen
@@ -38,40 +48,25 @@ def item_state(store: ProgressStore, item: AssignmentItem) -> ItemState:
         passes = bool(evidence.code)  # The progress contains only code that has passed the tests.
         (score,) = with_checked_code(Score((score,)), {item.id: passes}).items
         return ItemState(item, score, "" if passes else "no passing code yet")
-    if item.kind is ItemKind.TEST:
-        ids = ids_of_test(item.test_number(student_id))
-        wanted = {*ids.questions}
-    else:
-        lesson = item.lesson_for(student_id)
-        ids = lesson.ids
-        wanted = {id_ for at in item.steps_of(lesson) for id_ in step_ids(lesson.steps[at])}
-    left = wanted - finished_ids(store, ids) if score.correct_parts < score.parts else set()
+    left = item.work_ids(student_id) - store.evidence.stored(item.work_keys(student_id)).keys()
+    left = left if score.correct_parts < score.parts else set()
     if item.kind is ItemKind.CHALLENGE:
-        is_shown = not score.correct_parts and has_seen_solution(store, item.lesson_for(student_id))
-        reason = _reason(score, is_shown=is_shown)
-        return ItemState(item, score, "not solved yet" if left else "", reason)
-    questions = len(left.intersection(ids.questions))
-    counts = (questions, "question"), (len(left) - questions, "task")
+        return ItemState(item, score, "not solved yet" if left else "", _reason(score))
+    tasks = sum(map(is_task_id, left))
+    counts = (len(left) - tasks, "question"), (tasks, "task")
     words = " and ".join(counted(count, noun) for count, noun in counts if count)
-    lost = score.parts - score.correct_parts - len(left)
-    is_shown = item.kind is not ItemKind.TEST and lost > _wrong_answers(score)
-    return ItemState(item, score, words and f"{words} left", _reason(score, is_shown=is_shown))
+    return ItemState(item, score, words and f"{words} left", _reason(score))
 
 
-def _wrong_answers(score: ItemScore) -> int:
-    return sum(bool(one.answer) and not one.is_correct for one in score.answers)
-
-
-def _reason(score: ItemScore, *, is_shown: bool) -> str:
-    """Return sentences that say why points are lost. ``is_shown`` is true if a solution has cost points."""
+def _reason(score: ItemScore) -> str:
+    """Return sentences that say why points are lost."""
     if score.fault:
-        return "A part of your work cannot be replayed."
-    wrong = _wrong_answers(score)
-    causes = (
-        wrong and f"Only first answers count, and {wrong} {'was' if wrong == 1 else 'were'} wrong.",
-        is_shown and "The solution was shown, or a step was skipped.",
-    )
-    return " ".join(cause for cause in causes if isinstance(cause, str))
+        return _NO_REPLAY
+    causes = [_FORFEITS[cause] for cause in score.forfeits]
+    if wrong := sum(bool(one.answer) and not one.is_correct for one in score.answers):
+        were = "was" if wrong == 1 else "were"
+        causes.insert(0, f"Only first answers count, and {wrong} {were} wrong.")
+    return " ".join(causes)
 
 
 def summary(states: Sequence[ItemState]) -> str:
@@ -90,15 +85,14 @@ def text_of(store: ProgressStore, item: AssignmentItem) -> LessonText:
 
 def counted_steps(assignment: Assignment, lesson: Lesson, student_id: str) -> set[int]:
     """Return the indexes of the steps of a lesson that give points in any item."""
-    items = (item for item in assignment.items if item.kind is not ItemKind.EXERCISE)
-    own = (item for item in items if item.lesson_name(student_id) == lesson.name)
-    steps = {item.step for item in own}
+    steps = {item.step for item in assignment.items if item.is_lesson(lesson, student_id)}
     return {at for at, step in enumerate(lesson.steps) if steps & {"", step.id}}
 
 
 def next_step(store: ProgressStore, lesson: Lesson, steps: range) -> int:
     """Return the index of the step at which the student continues. It skips no step that can give points."""
-    finished, done = finished_ids(store, lesson.ids), store.standing(lesson.ids).steps
+    finished = store.evidence.stored(work_keys(lesson)).keys()
+    done = store.standing(lesson.ids).steps
 
     def is_open(at: int) -> bool:
         ids = {*step_ids(lesson.steps[at])}

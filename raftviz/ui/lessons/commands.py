@@ -25,6 +25,11 @@ def _has_solutions(context: AppContext) -> bool:
     return _in_lesson(context) and not _lesson(context).is_test
 
 
+@requires("Open a lesson first. A handout reveals answers, so open homework has none.")
+def _has_handout(context: AppContext) -> bool:
+    return _in_lesson(context) and not context.get(LessonController).hides_solutions
+
+
 @requires("First finish the current step of a lesson, and wait until its answers are visible.")
 def _can_go_on(context: AppContext) -> bool:
     run = context.get(LessonController).run
@@ -151,7 +156,7 @@ COMMANDS: tuple[Command, ...] = (
     Command(
         "handout", "Save handout…", "Lessons", ("Ctrl+Alt+H",),
         "Save the open lesson as a document to print, with space for answers.",
-        _ask_for_handout, _in_lesson, formerly=("Handout",),
+        _ask_for_handout, _has_handout, formerly=("Handout",),
     ),
     Command(
         "replay-best", "Replay my best solution", "Lessons", ("Ctrl+Alt+B",),

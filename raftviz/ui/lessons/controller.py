@@ -98,6 +98,11 @@ class LessonController(QObject):
         return self.run is not None and self.run.number in self.homework_steps()
 
     @property
+    def hides_solutions(self) -> bool:
+        """Whether the open lesson can still give points. Then no export and no note shows its solutions."""
+        return bool(self.steps.steps_at_stake())
+
+    @property
     def ends_homework(self) -> bool:
         """Whether the current step is the last one of an item of the homework."""
         run, item = self.run, self.homework_item

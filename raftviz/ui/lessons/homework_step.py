@@ -3,16 +3,17 @@
 from typing import TYPE_CHECKING
 
 from raftviz.lessons.evidence import step_ids, task_id
-from raftviz.lessons.outline import LessonIds
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.raft.immutable import value
 
 if TYPE_CHECKING:
-    from raftviz.lessons.model import Lesson, Question
+    from raftviz.lessons.evidence_store import FirstTry
+    from raftviz.lessons.model import Lesson
     from raftviz.lessons.runner import LessonRun
     from raftviz.lessons.source import LessonText
 
 _SEEN = "You have seen the correct answer, so this question gives no points."
+_STILL_OPEN = "To get the point for this question, restart the step and answer again."
 
 
 @value
@@ -30,37 +31,39 @@ class OpenedItem:
     is_whole_lesson: bool
 
 
-def finished_ids(store: ProgressStore, lesson: LessonIds) -> set[str]:
-    """Return the ids of the questions and tasks whose points can no longer change."""
-    return {*store.evidence.stored(lesson.name), *store.chosen(lesson)}
+def first_tries(store: ProgressStore, lesson: "Lesson") -> "dict[str, FirstTry]":
+    """Return the questions and tasks whose points can no longer change, by their ids."""
+    from raftviz.lessons.editions import work_keys  # noqa: PLC0415 - slow to import
+
+    return store.evidence.stored(work_keys(lesson))
 
 
 def open_steps(store: ProgressStore, lesson: "Lesson") -> set[int]:
     """Return the indexes of the steps in which a question or a task can still give points."""
-    finished = finished_ids(store, lesson.ids)
+    finished = first_tries(store, lesson).keys()
     return {at for at, step in enumerate(lesson.steps) if not {*step_ids(step)} <= finished}
 
 
-def question_note(store: ProgressStore, lesson: "Lesson", question: "Question", shown: str) -> str:
-    """Say which earlier answer counts, unless it is ``shown``, the student's answer on the screen."""
-    first = store.chosen(lesson.ids).get(question.id)
+def question_note(first: "FirstTry | None", shown: str) -> str:
+    """Say what counts for a question, unless it is ``shown``, the student's answer on the screen."""
     if first is None:
-        is_lost = store.evidence.stored(lesson.name).get(question.id) is False
-        return _SEEN if is_lost else ""
-    if first == shown:
+        return _STILL_OPEN if shown else ""
+    if first.forfeit:
+        return _SEEN
+    if first.chosen == shown:
         return ""
-    verdict = "correct" if store.answers(lesson.ids)[question.id] else "wrong"
     return (
-        f"You have already answered: “{first.rstrip('.')}”. This answer is {verdict}, and it is saved. "
+        f"You have already answered: “{first.chosen.rstrip('.')}”. This answer is "
+        f"{'correct' if first.is_right else 'wrong'}, and it is saved. "
         "Another answer does not change your points."
     )
 
 
 def tasks_note(store: ProgressStore, run: "LessonRun") -> str:
     """Say which tasks of the current step the student has finished in an earlier attempt."""
-    step, stored = run.current, store.evidence.stored(run.lesson.name)
+    step, stored = run.current, first_tries(store, run.lesson)
     ids = {task_id(step.step.id, number) for number in range(len(step.step.tasks))}
-    earned = {id_ for id_ in ids if stored.get(id_)}
+    earned = {id_ for id_ in ids if id_ in stored and stored[id_].is_right}
     if not earned or (earned <= {*step.done_task_ids} and not step.is_solved_by_lesson):
         return ""
     if run.lesson.is_challenge:

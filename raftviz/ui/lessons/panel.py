@@ -15,7 +15,7 @@ from raftviz.ui.common.theme import LIGHT, Theme
 from raftviz.ui.lessons import cards
 from raftviz.ui.lessons.catalog_page import LessonCatalog
 from raftviz.ui.lessons.controller import LessonController
-from raftviz.ui.lessons.homework_step import open_steps, tasks_note
+from raftviz.ui.lessons.homework_step import first_tries, open_steps, tasks_note
 from raftviz.ui.lessons.question_card import PollForm, PredictCard
 from raftviz.ui.lessons.scrolling import StepArea, next_to_do, scroll_past, scroll_to_question
 from raftviz.ui.lessons.step_navigation import StepButtons, StepIndicator
@@ -238,8 +238,7 @@ class LessonPanel(View):
             self.lessons.audience.polling,
             self.lessons.audience.is_enlarged,
             self.lessons.progress.store.student,
-            self.lessons.is_homework
-            and self.lessons.progress.store.evidence.stored(run.lesson.name),
+            self.lessons.is_homework and first_tries(self.lessons.progress.store, run.lesson),
             tuple((at, a.value, a.is_revealed) for at, a in step.answers.items()),
         )
         if state == self._shown:

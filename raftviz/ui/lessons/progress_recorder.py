@@ -101,7 +101,7 @@ class ProgressRecorder:
         from raftviz.lessons.work_recorder import record_solved
 
         steps = (step for number, step in run.steps.items() if number >= first)
-        if not self._pauses and record_solved(self.store, run.lesson, steps):
+        if not self._pauses and record_solved(self.store, run, steps):
             self._controller.show_status(
                 "raftviz has solved the skipped steps, so they no longer count in your score."
             )

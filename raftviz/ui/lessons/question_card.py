@@ -17,7 +17,7 @@ from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.common.theme import Theme
 from raftviz.ui.lessons.cards import StepCard, mark_icon, restart_button
 from raftviz.ui.lessons.controller import LessonController
-from raftviz.ui.lessons.homework_step import question_note
+from raftviz.ui.lessons.homework_step import first_tries, question_note
 from raftviz.ui.widgets.buttons import CodeButton, OptionButton, WrappingButton
 from raftviz.ui.widgets.labels import text_label
 from raftviz.ui.widgets.layouts import row_layout
@@ -33,7 +33,7 @@ _SHORT_ANSWER = 8
 
 TASK_FIRST = "Finish the task above first. Then you can answer."
 NO_MISTAKE = "So the explanation does not apply, and your answer does not count as a mistake."
-STILL_COUNTS = "So the explanation does not apply. In a test, your answer still counts."
+STILL_COUNTS = "So the explanation does not apply. Your answer still counts."
 RESTART_FIRST = "The question is about another cluster. Restart the step before you answer."
 
 _TITLES = {
@@ -88,6 +88,7 @@ class PredictCard(StepCard):
         """Whether the student must finish a task before the answer."""
         open_departure = step.question_departure if self._is_open else None
         self.departure = open_departure if answer is None else answer.departure
+        self._is_open &= not lessons.steps.needs_restart
         self.note = self._add_note(run)
         """What counts in the homework, if this is not the answer on the screen."""
         self.marked: list[QWidget] = []
@@ -123,10 +124,14 @@ class PredictCard(StepCard):
         is_muted = answer is None and self.departure is None
         self.verdict = text_label(self._verdict(), tone="muted" if is_muted else "")
         self.add(self.verdict)
-        self.restart: QPushButton | None = None
-        if self.departure is not None and not lessons.audience.votes_elsewhere:
-            self.restart = restart_button(lessons)
-            self.add((self.restart, 0, Qt.AlignmentFlag.AlignLeft))
+        self.restart = self._add_restart_button()
+
+    def _add_restart_button(self) -> QPushButton | None:
+        if self.departure is None or self._lessons.audience.votes_elsewhere:
+            return None
+        button = restart_button(self._lessons)
+        self.add((button, 0, Qt.AlignmentFlag.AlignLeft))
+        return button
 
     def _add_note(self, run: LessonRun) -> str:
         """In homework, say which earlier answer counts. Return this text."""
@@ -134,7 +139,8 @@ class PredictCard(StepCard):
             return ""
         answer, question = self._answer, self._question
         shown = answer_words(question, answer.value) if answer and answer.is_own else ""
-        if note := question_note(self._lessons.progress.store, run.lesson, question, shown):
+        first = first_tries(self._lessons.progress.store, run.lesson).get(question.id)
+        if note := question_note(first, shown):
             self.add(text_label(note, tone="accent"))
         return note
 
@@ -227,7 +233,7 @@ class PredictCard(StepCard):
         """Return what the student must do now, or the correct answer with its explanation."""
         question, answer = self._question, self._answer
         if self.departure is not None:
-            result = STILL_COUNTS if self._is_test else NO_MISTAKE
+            result = STILL_COUNTS if self._is_test or self.departure.is_after_answer else NO_MISTAKE
             return f"{self.departure.sentence} {RESTART_FIRST if answer is None else result}"
         if answer is None:
             return TASK_FIRST if self._waits else self._instruction()

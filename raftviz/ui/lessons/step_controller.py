@@ -20,8 +20,8 @@ if TYPE_CHECKING:
     from raftviz.lessons.step_progress import Poll
     from raftviz.sim.history import Moment
 
-Loss = Literal["solution", "skip", "back"]
-"""How a student loses points: with “Show me”, by skipping steps, or by going back to skipped steps."""
+Loss = Literal["solution", "skip", "back", "vote"]
+"""How a student loses points: with “Show me”, by skipping steps or going back to them, or with a poll."""
 
 
 class StepController(QObject):
@@ -51,16 +51,29 @@ class StepController(QObject):
             lambda _loss, _steps, go_on: go_on()
         )
         """Receives a command after which the steps with these indexes give no points. Homework asks first."""
+        self.steps_at_stake: Callable[[], set[int]] = set
+        """Returns the indexes of the steps in which the student can still earn points of the homework."""
 
     @property
     def _run(self) -> "LessonRun | None":
         return self._active.run
 
+    @property
+    def needs_restart(self) -> bool:
+        """Whether the open question gives points, and is about another cluster than the student's."""
+        run = self._run
+        return bool(run and run.current.question_departure and run.number in self.steps_at_stake())
+
     def answer(self, value: float, poll: "Poll | None" = None) -> None:
         """Answer the question. Then run the simulation until the correct answer is visible."""
         if self._active.text is None:
             self.answered_on_slide.emit()
-            return
+        elif poll is not None and self._run is not None:
+            self.confirm_loss("vote", {self._run.number}, lambda: self._answer(value, poll))
+        elif not self.needs_restart:
+            self._answer(value, None)
+
+    def _answer(self, value: float, poll: "Poll | None") -> None:
         answer = None if self._run is None else self._run.questions.answer(value, poll)
         if answer is None:
             return
@@ -97,6 +110,7 @@ class StepController(QObject):
             self.begin_at(number)
             if self._active.text is not None:
                 self._progress.save_skipped(run, first)
+                self._active.update()
 
         loss: Loss = "skip" if number > run.number else "back"
         self.confirm_loss(loss, run.solutions_seen_by_going(number), go_on)

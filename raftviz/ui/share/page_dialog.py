@@ -56,7 +56,8 @@ class ShareDialog(ScrollingDialog):
         self, context: AppContext, save: Callable[[str, Sequence[SharedRun]], object]
     ) -> None:
         super().__init__("Share", context.window, width=500)
-        self._save, self._lesson = save, context.get(LessonController).run
+        lessons = context.get(LessonController)
+        self._save, self._lesson = save, None if lessons.hides_solutions else lessons.run
         session, beside = context.session.session, context.session.comparing.beside
         self._sides: Sequence[HistoryCursor] = beside.cursors if beside else (session,)
         self._title = session.title or UNTITLED

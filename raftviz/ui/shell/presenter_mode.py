@@ -147,7 +147,9 @@ class PresenterMode(QObject):
         teaches = self._lessons.run is not None
         for panel, dock in window.docks.items():
             dock.setVisible(panel == "lessons" and teaches)
-        self._lessons.audience.set_polling(polling=teaches, enlarged=teaches)
+        # A student who shows the homework on the whole screen still answers alone.
+        polls = teaches and not self._lessons.hides_solutions
+        self._lessons.audience.set_polling(polling=polls, enlarged=teaches)
         window.headline.setText(show.slide.title if show else "")
         # The panel *Lessons* shows the title of the lesson, or of a question about a moment.
         in_panel = self._lessons.run.lesson.title if self._lessons.run else None

@@ -105,12 +105,12 @@ def test_an_embedded_lesson_reads_no_picture_from_the_disk(
 
 def test_own_lessons_of_two_assignments_have_separate_progress(own: str) -> None:
     first, second = (read(own.replace("Week 1", title), "").items[0] for title in "AB")
-    assert first.lesson_name("1") != second.lesson_name("1")
+    assert first.work_keys("1") != second.work_keys("1")
 
 
 def test_a_changed_question_does_not_take_over_old_answers() -> None:
     old, new = (read(QUESTION.replace("Five", text)).items[0] for text in ("Five", "Two"))
-    assert old.lesson_name("1") != new.lesson_name("1")
+    assert old.work_keys("1") != new.work_keys("1")
 
 
 def test_packing_again_changes_nothing(own: str) -> None:

@@ -10,10 +10,10 @@ from raftviz.lessons.homework.grade_table import TableForm, as_csv
 from raftviz.lessons.homework.gradebook import Gradebook, GradeColumn, GradeRow
 
 
-def book(name="Ada", student_id="17"):
+def book(name="Ada", student_id="17", code=0):
     columns = GradeColumn("a", "Votes", 10), GradeColumn("b", "Code", 2)
     return Gradebook(
-        "Week 1, logs", columns, (GradeRow(student_id, name, (2.5, None), "f"),), (), ()
+        "Week 1, logs", columns, (GradeRow(student_id, name, (2.5, code), "f"),), (), ()
     )
 
 
@@ -24,8 +24,13 @@ def cells(data):
 def test_a_spreadsheet_gets_the_points_of_each_item():
     assert cells(as_csv(book())) == [
         ["id", "name", "Votes", "Code", "total", "possible points"],
-        ["17", "Ada", "2.5", "", "2.5", "12"],
+        ["17", "Ada", "2.5", "0", "2.5", "12"],
     ]
+
+
+@pytest.mark.parametrize(("form", "column"), [*zip(TableForm, (-2, -1, -1), strict=True)])
+def test_a_total_with_unchecked_code_is_empty(form, column):
+    assert cells(as_csv(book(code=None), form))[-1][column] == ""
 
 
 @pytest.mark.parametrize("name", ["Łukasz", "李明", 'O"Neil, Jr.', "Anne-Marie"])

@@ -1,16 +1,20 @@
 """Tests of the points that a replay gives."""
 
+import time
 from functools import partial
+from pathlib import Path
 from random import Random
 
 import attrs
 import pytest
 
 from raftviz.benchmarks.simulated_class import simulated_work
+from raftviz.lab import rule_search
 from raftviz.lab.rule_search import RuleRequest
 from raftviz.lessons.evidence import Evidence
 from raftviz.lessons.final_test.generator import final_test, unclear_places
 from raftviz.lessons.homework import code_checks
+from raftviz.lessons.homework.gradebook import Cause
 from raftviz.lessons.homework.hand_in import submission_with
 from raftviz.lessons.homework.scoring import score
 from raftviz.lessons.homework.submission import read_submission, submission_bytes
@@ -30,9 +34,9 @@ EXERCISE = f"{HEAD}- 2 points: [Votes](exercise:may_vote)\n"
 CORRECT = "def may_vote(voted_for, candidate_id):\n    return voted_for in (0, candidate_id)\n"
 
 
-def points(evidence, text=PLAN, student_id="1", **options):
+def points(evidence, text=PLAN, student_id="1"):
     made = submission(student_id, evidence=evidence, text=text)
-    return score(assignment(text), made, **options).items[0]
+    return score(assignment(text), made).items[0]
 
 
 @pytest.fixture
@@ -76,7 +80,7 @@ def test_unanswered_questions_of_a_test_count_as_asked():
 
 
 def test_code_does_not_run_without_agreement(monkeypatch, tmp_path):
-    monkeypatch.setattr(code_checks, "RuleProcess", pytest.fail)
+    monkeypatch.setattr(rule_search, "RuleProcess", pytest.fail)
     hand_in(tmp_path, submission(evidence=Evidence(code=CORRECT), text=EXERCISE))
     book = grade(tmp_path, text=EXERCISE)
     assert (book.rows[0].points, book.has_unchecked_code) == ((None,), True)
@@ -96,8 +100,56 @@ def test_code_writes_only_in_its_temporary_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     outside = f"try: open({str(tmp_path / 'outside')!r}, 'w')\nexcept PermissionError: pass\n"
     code = f"open('inside', 'w').close()\n{outside}{CORRECT}"
-    assert points(Evidence(code=code), EXERCISE, runs_code=True).points == 2
-    assert not [*tmp_path.iterdir()]
+    file = hand_in(tmp_path, submission(evidence=Evidence(code=code), text=EXERCISE))
+    assert grade(file, text=EXERCISE, runs_code=True).rows[0].points == (2,)
+    assert [*tmp_path.iterdir()] == [file]
+
+
+def graded_with_killed_workers(tmp_path, monkeypatch, count: int):
+    """The code is correct. In each process that the test kills, it waits for this end."""
+    waiting = "import time\nopen('begun', 'w').close()\ntime.sleep(300)\n"
+    starts, start = [], rule_search.RuleProcess.__init__
+
+    def start_and_kill(process, request) -> None:
+        starts.append(request)
+        if len(starts) > count:
+            start(process, request)
+            return
+        start(process, attrs.evolve(request, text=waiting + request.text, call_s=300))
+        process.request, mark = request, Path(request.folder, "begun")
+        while not mark.exists():
+            time.sleep(0.01)
+        process._process.kill()
+        process._process.join()
+        mark.unlink()
+
+    monkeypatch.setattr(rule_search.RuleProcess, "__init__", start_and_kill)
+    hand_in(tmp_path, submission(evidence=Evidence(code=CORRECT), text=EXERCISE))
+    return grade(tmp_path, text=EXERCISE, runs_code=True)
+
+
+@pytest.mark.usefixtures("short_check")
+def test_code_whose_worker_dies_once_is_checked_again(tmp_path, monkeypatch):
+    book = graded_with_killed_workers(tmp_path, monkeypatch, 1)
+    assert (book.rows[0].points, book.problems) == ((2,), ())
+
+
+@pytest.mark.usefixtures("short_check")
+def test_code_whose_workers_always_die_is_listed_and_has_no_points(tmp_path, monkeypatch):
+    book = graded_with_killed_workers(tmp_path, monkeypatch, 99)
+    assert book.rows[0].points == (None,)
+    assert [one.cause for one in book.problems] == [Cause.UNCHECKED_CODE]
+
+
+@pytest.mark.usefixtures("short_check")
+def test_code_that_fails_only_for_the_teacher_is_listed(tmp_path):
+    code = "def may_vote(voted_for, candidate_id):\n    import os\n    os._exit(0)\n"
+    hand_in(tmp_path, submission(evidence=Evidence(code=code), text=EXERCISE))
+    book = grade(tmp_path, text=EXERCISE, runs_code=True)
+    assert (book.rows[0].points, [one.cause for one in book.problems]) == (
+        (0,),
+        [Cause.FAILED_CODE],
+    )
 
 
 @pytest.mark.parametrize("number", [22, 23])

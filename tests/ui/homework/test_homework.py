@@ -148,7 +148,7 @@ def test_a_test_begins_only_with_a_student_id(person: Person) -> None:
     identify(person, "Ada", "")
     assert person.window.lessons.run is None
     identify(person, "Ada", "7")
-    assert person.window.lessons.run.lesson.name == item.lesson_name("7")
+    assert item.is_lesson(person.window.lessons.run.lesson, "7")
 
 
 @pytest.mark.parametrize("student", ["", "Ada"])
@@ -299,4 +299,4 @@ def test_the_list_names_a_shown_solution(person: Person, number: int) -> None:
     click_show_me(person)
     person.answer("show-solution")
     person.window.homework.bar.list.click()
-    assert reasons(person)[number] == "The solution was shown, or a step was skipped."
+    assert reasons(person)[number] == "You have used “Show me”."

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.lessons.editions import work_keys
 from raftviz.lessons.student_progress import ProgressStore
 from raftviz.session.session import Session
 from raftviz.sim.actions.types import Crash
@@ -42,7 +43,7 @@ def crash_leader(lessons: LessonController) -> None:
 
 
 def earned(lessons: LessonController) -> int:
-    return len(lessons.progress.store.evidence.attempts("own"))
+    return len(lessons.progress.store.evidence.attempts(work_keys(lessons.run.lesson)))
 
 
 @pytest.mark.parametrize(
