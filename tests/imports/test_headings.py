@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.files.scenario_files import UnreadableError
 from raftviz.imports.sentences.line_sentences import WRITER_UNKNOWN
 from tests.imports.sample_logs import report
 
@@ -104,6 +105,7 @@ def test_an_address_on_the_host_of_a_server_means_this_server(pasted):
     [
         ("2026-02-03 08:01:30.000000 W | wal: sync duration of 42.5s, expected less than 1s", "42.5 s"),
         ("2026-02-03 08:01:30.000000 C | mvcc: cannot commit tx (disk full)", "disk full"),
+        ('2026-02-03T08:01:30.000Z\tfatal\tetcdmain/etcd.go:9\tdiscovery failed\t{"a": 1}', "discovery failed"),
         ("panic: runtime error: index out of range", "index out of range"),
         ("panic: tocommit(9) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?", "tocommit(9)"),
     ],
@@ -117,3 +119,13 @@ def test_a_panic_that_go_repeats_counts_once(pasted):
     error = "tocommit(9) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?"
     found = pasted(ELECTION[0], f"2026-02-03 08:00:01.001000 C | raft: {error}", f"panic: {error}")
     assert [one.count for one in found.story.events if one.kind == "panic"] == [1]
+
+
+def test_a_file_that_is_refused_for_its_writers_still_shows_its_panic(pasted):
+    enters = '2026-02-03T08:00:0{}.000Z [INFO]  raft: entering {} state: node="Node at [::]:1 [X]"'.format
+    roles = (enters(*pair) for pair in enumerate(["follower", "leader", "candidate"]))
+    with pytest.raises(UnreadableError, match="bad page"):
+        pasted(
+            *(line.replace("follower state: node", "follower state: follower") for line in roles),
+            "panic: bad page",
+        )

@@ -114,3 +114,11 @@ def test_an_unknown_cause_is_one_caveat_for_all_elections(log):
     )
     assert UNKNOWN_CAUSE not in " ".join(one.text for one in found.sentences())
     assert UNKNOWN_CAUSES.format("2 elections") in found.summary()
+
+
+def test_a_client_that_only_quotes_an_error_is_no_server(log):
+    server = log("2026-02-03 08:00:01 I | raft: a1 became follower at term 2", name="n1.log")
+    client = log("2026-02-03 08:00:02 get failed: etcdserver: request timed out", name="api.log")
+    found = report(server, client)
+    assert (list(found.story.log.servers), found.notes) == (["a1"], [])
+    assert "request timed out" in found.headlines()[0].text

@@ -59,6 +59,8 @@ class Signature:
     """Whether the writer leads, or has led. A request with entries can fail long after the leadership."""
     has_state: bool
     """Whether the line says more than names."""
+    is_topic: bool
+    """Whether nothing follows from the line. A client can also write it."""
 
     @property
     def names(self) -> Iterable[str]:
@@ -91,6 +93,7 @@ def _signature(facts: Mapping[str, str], trust: str) -> Signature:
         is_leading=event == "no-majority" or {"unreachable", "duration"} <= facts.keys(),
         has_led="unreachable" in facts and facts.get("message") == "AppendEntries",
         has_state=has_state,
+        is_topic="topic" in facts,
     )
 
 

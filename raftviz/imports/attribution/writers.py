@@ -17,6 +17,8 @@ from raftviz.imports.attribution.own_logs import OwnLog
 from raftviz.imports.attribution.server_names import UNNAMED, ServerNames
 from raftviz.imports.attribution.unproven_lines import UnprovenLines
 from raftviz.imports.observations import Writer
+from raftviz.scenario.errors import ScriptError
+from raftviz.system.text_rules import for_display
 
 MIXED = (
     "Several servers wrote {}, and some lines do not name their server. These lines prove nothing. To use "
@@ -39,6 +41,10 @@ UNPROVEN = (
 )
 
 ONE_WRITER = "No line in {} names its server. raftviz assumes that one server wrote all lines, and calls it {}."
+
+_GRAVE = ("lost-data", "panic", "slow-disk")
+
+_LONGEST_QUOTE = 200
 
 _MOST_UNNAMED = 9
 """If the time jumps back more often in a file without names, its sections are not the logs of servers."""
@@ -77,7 +83,7 @@ class Writers:
                 if any(map(_has_roles, own)) and not any(
                     one.is_certain and _has_roles(one) for one in found
                 ):
-                    raise own[0].log.error(NO_WRITERS)
+                    raise _no_writers(own)
                 divided += found
         yield from self._join_logs()
         for log in [log for log in self.logs if self._is_stray(log)]:
@@ -173,7 +179,7 @@ class Writers:
         signatures = {one for part in parts for one in part.first_us}
         others = {names.key(name) for one in signatures for name in one.others}
         if has_impossible_roles(parts) or (not servers and len({one.stream for one in parts}) > 1):
-            raise first.log.error(NO_WRITERS)
+            raise _no_writers(parts)
         if not servers:
             if first.log.pattern.trust != "exact" and not first.stream.writer.name:
                 return ""
@@ -255,6 +261,8 @@ class Writers:
             _has_roles(part) for one in self.logs_of(log.server) for part in one.parts
         ):
             return False
+        if _has_only_topics(log) and not (writer.host or is_server_file(log.hint)):
+            return not all(map(_has_only_topics, self.logs))
         return any(
             other.stream.file == log.stream.file
             and other.stream.writer != writer
@@ -364,7 +372,27 @@ class Writers:
 
 
 def _has_state(part: LogPart) -> bool:
-    return any(one.has_state for one in part.first_us)
+    return any(one.has_state and not one.is_topic for one in part.first_us)
+
+
+def _has_only_topics(log: OwnLog) -> bool:
+    return all(one.is_topic for part in log.parts for one in part.first_us)
+
+
+def _no_writers(parts: Sequence[LogPart]) -> ScriptError:
+    """Return the error for lines whose servers cannot be told apart. It quotes their gravest problem."""
+    log, text = parts[0].log, NO_WRITERS
+    found = [
+        (_GRAVE.index(one.event), part.line(part.signatures.index(one)))
+        for part in parts
+        for one in part.first_us
+        if one.event in _GRAVE
+    ]
+    if found:
+        _, line = min(found)
+        quote = log.quotes.get(line, b"")[:_LONGEST_QUOTE].decode("utf-8", "replace").strip()
+        text += f" Line {line} shows a problem" + (f": “{for_display(quote)}”" if quote else ".")
+    return log.error(text)
 
 
 def _has_roles(part: LogPart) -> bool:

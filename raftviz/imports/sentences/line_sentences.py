@@ -125,7 +125,7 @@ class LineSentences:
         for at, one in enumerate(sorted(chosen, key=lambda one: one.first.time_us), 1):
             text = self._text(topic, one)
             if not one.first.server:
-                text += f" {WRITER_UNKNOWN}"
+                text = f"{text.removesuffix('.')}. {WRITER_UNKNOWN}"
             if at == len(chosen) < len(episodes):
                 text += f" The logs show at least {len(episodes) - at:,} more of this kind."
             yield Statement(text, "seen", [one.first, one.longest, one.last], one.first.server)
