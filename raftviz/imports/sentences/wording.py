@@ -79,7 +79,7 @@ def moment(time_us: int) -> datetime:
 
 
 def _day_format(story: Story) -> str:
-    """Return how to write the day of a time: so that it tells all days in the files apart, in all clusters."""
+    """Return a format for days that tells all days in the files apart."""
     if not story.has_dates:
         return ""
     times = [story.start_us, story.end_us]
