@@ -30,7 +30,7 @@ _SCENARIO = "raft 1\ncluster 3 seed=7\nuntil leader\nrequest {0}=1\nuntil commit
 
 _SOURCE_PROGRAM = """\
 from raftviz.raft.rules import RULES
-from raftviz.reference.source_code import source_of
+from raftviz.core.reference.source_code import source_of
 print(source_of(RULES.may_vote).text)
 """
 

@@ -167,7 +167,7 @@ def _is_shared(thing: QObject | None) -> bool:
 def use_fork_server() -> BaseContext:
     """Return a context that starts processes in milliseconds, as copies of a process that has imported raftviz."""
     context = multiprocessing.get_context("forkserver")
-    context.set_forkserver_preload(["raftviz.lab.rule_search", "distributed"])
+    context.set_forkserver_preload(["raftviz.teaching.write_raft.rule_search", "distributed"])
     return context
 
 

@@ -22,11 +22,11 @@ REPLACEMENTS = {
 """Regular expressions of phrases that readers found odd, and what to write."""
 
 ALLOWED = {
-    "raftviz/recordings": {"nobody", "anew"},  # words of the file format
+    "raftviz/core/recordings": {"nobody", "anew"},  # words of the file format
     "assets/guides/recording-reference.md": {"nobody", "anew"},
     "assets/guides/debug-your-raft.md": {"nobody"},
-    "raftviz/imports/fact_values.py": {"nobody"},  # a word in logs
-    "raftviz/ui/cluster": {"mend"},  # the id of a command
+    "raftviz/tools/log_files/patterns/fact_values.py": {"nobody"},  # a word in logs
+    "raftviz/ui/stage/ring": {"mend"},  # the id of a command
 }
 """The phrases that are allowed in a file or folder."""
 

@@ -1,5 +1,5 @@
 // Plays a run that raftviz has saved. This script knows nothing about Raft: raftviz has listed which symbols
-// are where after each event (raftviz/ui/share). Times are in simulated microseconds from the start of a slide.
+// are where after each event (raftviz/ui/teaching/share). Times are in simulated microseconds from the start of a slide.
 // A track is a list of pairs: a number of events, and the value after these events.
 // Texts are only ever added as text nodes, never as HTML.
 // This file and the styles must be ASCII, because a web server can name any encoding for the page.
@@ -376,7 +376,7 @@
       for (const [symbol, x, y] of captions) board.put(symbol, x, y, "Says: ");
     }
 
-    /** Return the captions that have room, as `placed` in raftviz/ui/cluster/captions.py does. */
+    /** Return the captions that have room, as `placed` in raftviz/ui/stage/ring/captions.py does. */
     placed(wanted) {
       const { captions, lists, places } = this.diagram;
       const [most, tried, gap] = captions;
@@ -394,7 +394,7 @@
       });
     }
 
-    /** Move the messages that captions would hide, as `uncovered` in raftviz/ui/cluster/captions.py does. */
+    /** Move the messages that captions would hide, as `uncovered` in raftviz/ui/stage/ring/captions.py does. */
     uncover(places, captions) {
       const [most, room, steps] = this.diagram.dots;
       const isFree = ([a, b]) => !captions.some(([, x, y, , , wide, high]) => Math.abs(a - x) < wide + room && Math.abs(b - y) < high + room);

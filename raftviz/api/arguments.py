@@ -7,10 +7,10 @@ from numbers import Integral, Real
 import attrs
 
 from raftviz.api.errors import Error, as_error
-from raftviz.scenario.cluster_grammar import SETTINGS, read_settings, read_variant
-from raftviz.scenario.errors import ScriptError, check_name
-from raftviz.scenario.tokens import Token, TokenStream
-from raftviz.sim.settings import MAX_SERVERS, Settings
+from raftviz.core.scenario.cluster_grammar import SETTINGS, read_settings, read_variant
+from raftviz.core.scenario.tokens import Token, TokenStream
+from raftviz.core.sim.settings import MAX_SERVERS, Settings
+from raftviz.system.input_errors import ScriptError, check_name
 
 SettingValue = bool | float | str | Sequence[float] | None
 """The value of a setting, such as ``True``, ``50``, ``(150, 300)`` or ``"10%"``."""

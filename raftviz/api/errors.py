@@ -3,7 +3,7 @@
 import contextlib
 from collections.abc import Iterator
 
-from raftviz.scenario.errors import ScriptError
+from raftviz.system.input_errors import ScriptError
 
 
 class Error(Exception):

@@ -8,8 +8,8 @@ from raftviz.api.arguments import FileName, file_name, number_of
 from raftviz.api.errors import as_error
 from raftviz.cli.run_source import RunSource
 from raftviz.cli.runs import session_of
+from raftviz.core.session.session import Session
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.session.session import Session
 
 
 def open_run(

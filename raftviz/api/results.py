@@ -8,19 +8,19 @@ from typing import Any, NoReturn, TypedDict
 
 from raftviz.api.errors import Error
 from raftviz.api.lazy_list import lazy_list
-from raftviz.checks.client_operations import changed_operations, received_result
+from raftviz.core.properties.client_operations import changed_operations, received_result
+from raftviz.core.scenario.report import known_role, server_as_json
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.history import NETWORK, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.server_fields import SERVER_FIELDS
+from raftviz.core.sim.units import in_ms
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Log
 from raftviz.raft.messages import ClientResponse, message_name
 from raftviz.raft.state_machine import session_limit
-from raftviz.scenario.report import known_role, server_as_json
-from raftviz.sim.client import Client
-from raftviz.sim.events import Delivered
-from raftviz.sim.history import NETWORK, Record
-from raftviz.sim.host import Host
-from raftviz.sim.network import Flight
-from raftviz.sim.server_fields import SERVER_FIELDS
-from raftviz.sim.units import in_ms
 
 
 @dataclass(frozen=True)

@@ -18,16 +18,16 @@ from typing import IO
 from raftviz.api.arguments import duration_us
 from raftviz.api.errors import Error, as_error
 from raftviz.cli.exit_codes import BAD_INPUT
+from raftviz.core.session.session import Session
+from raftviz.core.sim.units import in_ms
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_writer import SessionWriter, UnwritableError, outline_of
 from raftviz.files.trace_files import FORMATS, Export
-from raftviz.raft.plurals import counted
 from raftviz.resources import PACKAGE_FOLDER
-from raftviz.session.session import Session
-from raftviz.sim.units import in_ms
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.platforms.processes import end_with_this_process
 from raftviz.system.platforms.python_command import OWN_CONSOLE, console_flags, python_command
+from raftviz.system.plurals import counted
 
 KINDS = {
     "raft": OutputKind.SESSION,

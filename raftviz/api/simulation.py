@@ -27,19 +27,19 @@ from raftviz.api.results import (
     response_info,
     server_info,
 )
-from raftviz.raft.plurals import counted
-from raftviz.scenario import syntax_tree
-from raftviz.scenario.condition_parser import Condition, parse_condition
-from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.parser import parse_scenario, read_statements
-from raftviz.scenario.statement_grammar import ScenarioDraft
-from raftviz.session.bookmarks import Bookmark
-from raftviz.session.session import RECORDING, Session
-from raftviz.sim.actions.targets import leader_of
-from raftviz.sim.branch_statistics import BranchStatisticsCache
-from raftviz.sim.history import hosts_at
-from raftviz.sim.server_settings import heartbeat_warning
-from raftviz.sim.units import in_ms
+from raftviz.core.scenario import syntax_tree
+from raftviz.core.scenario.condition_parser import Condition, parse_condition
+from raftviz.core.scenario.parser import parse_scenario, read_statements
+from raftviz.core.scenario.statement_grammar import ScenarioDraft
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.session.session import RECORDING, Session
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.branch_statistics import BranchStatisticsCache
+from raftviz.core.sim.history import hosts_at
+from raftviz.core.sim.server_settings import heartbeat_warning
+from raftviz.core.sim.units import in_ms
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.plurals import counted
 
 # Many programs need no files and no sentences, so these modules are imported when they are used.
 # ruff: noqa: PLC0415
@@ -238,7 +238,7 @@ class Simulation:
     @property
     def events(self) -> list[EventRow]:
         """All events so far, as dictionaries with the keys time_ms, server, role, term and sentence."""
-        from raftviz.explain.outcomes import headline
+        from raftviz.core.explain.outcomes import headline
 
         branch, naming = self._session.branch, self._session.history.naming
 
@@ -263,9 +263,9 @@ class Simulation:
 
         The arguments are the options of this command. The simulation itself does not change.
         """
-        from raftviz.futures.question import MAX_RUNS, MAX_SEED, FuturesError, FuturesQuestion
-        from raftviz.futures.request import futures_of
-        from raftviz.search.worker_pools import WorkerPoolError
+        from raftviz.system.worker_pools import WorkerPoolError
+        from raftviz.tools.futures.question import MAX_RUNS, MAX_SEED, FuturesError, FuturesQuestion
+        from raftviz.tools.futures.request import futures_of
 
         question = FuturesQuestion(
             arguments.number_of("runs", runs, 1, MAX_RUNS),

@@ -14,12 +14,12 @@ from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent, QPixmap
 from PySide6.QtWidgets import QWidget
 
-from raftviz.ui.cluster.layout_types import arc_room
-from raftviz.ui.cluster.message_data import MessageSign
-from raftviz.ui.cluster.picture import ClusterPicture
-from raftviz.ui.cluster.sprites import draw_fragments
-from raftviz.ui.common.geometry import Box
-from raftviz.ui.common.qt_guard import guarded
+from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.stage.ring.layout_types import arc_room
+from raftviz.ui.stage.ring.message_data import MessageSign
+from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.sprites import draw_fragments
 from raftviz.ui.stage.widget import Stage
 
 

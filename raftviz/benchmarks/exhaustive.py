@@ -5,8 +5,8 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from raftviz.search.exhaustive.bounds import Bounds
-from raftviz.search.exhaustive.breadth_first_search import ExhaustiveSearch
+from raftviz.tools.search.exhaustive.bounds import Bounds
+from raftviz.tools.search.exhaustive.breadth_first_search import ExhaustiveSearch
 
 BOUNDS = (Bounds(3, 2, 1, 1), Bounds(3, 1, 2, 1))
 

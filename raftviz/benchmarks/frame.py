@@ -12,13 +12,13 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from raftviz.benchmarks.baseline_sprites import BareSprites
 from raftviz.benchmarks.workload import REFERENCE, Figures, percentiles, seconds
-from raftviz.session.session import Session
-from raftviz.sim.history import Moment
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import US_PER_S, ms
-from raftviz.sim.world import World, new_history
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import US_PER_S, ms
+from raftviz.core.sim.world import World, new_history
+from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.qapplication import application
-from raftviz.ui.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.widget import Stage
 

@@ -6,12 +6,12 @@ from collections.abc import Iterator
 from functools import partial
 
 from raftviz.benchmarks.workload import Figures, seconds
-from raftviz.futures.computation import Futures
-from raftviz.futures.question import FuturesQuestion
-from raftviz.scenario.parser import parse_scenario
-from raftviz.session.session import Session
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
 from raftviz.system.garbage_collection import relax_gc
 from raftviz.system.platforms.installation import usable_cpus
+from raftviz.tools.futures.computation import Futures
+from raftviz.tools.futures.question import FuturesQuestion
 
 RUNS = 1_000
 _REPEATS = 3

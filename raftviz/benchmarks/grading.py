@@ -8,10 +8,10 @@ from pathlib import Path
 
 from raftviz.benchmarks.simulated_class import ASSIGNMENT, write_class
 from raftviz.benchmarks.workload import Figures
-from raftviz.lessons.homework.assignment import Assignment, read_assignment
-from raftviz.lessons.homework.gradebook import Gradebook
-from raftviz.lessons.homework.grading import grade_files
 from raftviz.system.garbage_collection import relax_gc
+from raftviz.teaching.homework.assignment import Assignment, read_assignment
+from raftviz.teaching.homework.gradebook import Gradebook
+from raftviz.teaching.homework.grading import grade_files
 
 STUDENTS = 120
 

@@ -8,13 +8,13 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from raftviz.benchmarks.workload import REFERENCE, Figures, percentiles, seconds
-from raftviz.checks.checker import Checker
+from raftviz.core.properties.checker import Checker
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import History
+from raftviz.core.sim.keyed_random import KeyedRandom
+from raftviz.core.sim.world import World, new_history
 from raftviz.files.session_file import SessionLoader
 from raftviz.files.session_writer import SessionWriter, outline_of
-from raftviz.session.session import Session
-from raftviz.sim.history import History
-from raftviz.sim.keyed_random import KeyedRandom
-from raftviz.sim.world import World, new_history
 
 _SMALL, _LARGE = 1_000, 100_000
 _RUNS, _TRIES = 9, 400

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from functools import partial
 
 from raftviz.benchmarks.workload import Figures, seconds
-from raftviz.checks.linearizability import Verdict, new_check, with_call, with_return
-from raftviz.checks.order_search import Call, Return
+from raftviz.core.properties.linearizability import Verdict, new_check, with_call, with_return
+from raftviz.core.properties.order_search import Call, Return
 from raftviz.raft.state_machine import MACHINES
 
 OPERATIONS = 10_000

@@ -6,11 +6,11 @@ from collections.abc import Iterator
 
 from raftviz.benchmarks.workload import Figures
 from raftviz.raft.variants import VARIANTS
-from raftviz.search.random.search import search_randomly
-from raftviz.search.results import SHRINKING, Finding, Progress, run_search
-from raftviz.search.run_plan import ANY_PROPERTY, NO_VARIANT, PROPERTY_NAMES, SearchGoal
-from raftviz.search.worker_pools import ProcessPool, WorkerPool, create_pool
 from raftviz.system.progress_bar import progress_bar
+from raftviz.system.worker_pools import ProcessPool, WorkerPool, create_pool
+from raftviz.tools.search.random.search import search_randomly
+from raftviz.tools.search.results import SHRINKING, Finding, Progress, run_search
+from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, PROPERTY_NAMES, SearchGoal
 
 SEEDS = 10
 """The number of searches for each bug. Each search uses different random numbers."""

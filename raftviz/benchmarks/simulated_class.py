@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from pathlib import Path
 from random import Random
 
-from raftviz.lessons.evidence import Attempt, Evidence, step_ids
-from raftviz.lessons.homework.assignment import Assignment
-from raftviz.lessons.homework.hand_in import submission_with
-from raftviz.lessons.homework.submission import Submission, submission_bytes
-from raftviz.lessons.model import Lesson, Solution
-from raftviz.lessons.runner import LessonRun
+from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.hand_in import submission_with
+from raftviz.teaching.homework.submission import Submission, submission_bytes
+from raftviz.teaching.lessons.model import Lesson, Solution
+from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, step_ids
+from raftviz.teaching.lessons.running.runner import LessonRun
 
 ASSIGNMENT = b"""---
 title: Homework 1

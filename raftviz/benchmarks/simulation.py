@@ -11,16 +11,16 @@ import attrs
 
 from raftviz.benchmarks.history import bytes_per_event
 from raftviz.benchmarks.workload import REFERENCE, WITH_EXTENSIONS, Figures, seconds
-from raftviz.checks.checker import Checker
+from raftviz.core.properties.checker import Checker
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import US_PER_S
+from raftviz.core.sim.world import World, new_history
 from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.inputs import Input, Persisted, Received, TimerFired
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import ClientRequest
 from raftviz.raft.server import Persistent, Server
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import US_PER_S
-from raftviz.sim.world import World, new_history
 
 _SIMULATED_S = 60
 _MEMORY_EVENTS = 20_000

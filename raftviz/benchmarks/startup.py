@@ -23,11 +23,11 @@ window.show()
 _RUNNING_CLUSTER = """
 from raftviz.system.garbage_collection import relax_gc
 relax_gc()
-from raftviz.ui.common.faster_imports import make_imports_faster
+from raftviz.ui.base.common.faster_imports import make_imports_faster
 make_imports_faster()
 from raftviz.ui.qapplication import application
 from raftviz.files.startup_document import open_session
-from raftviz.ui.session.controller import SessionController
+from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
 app = application(screen=False)
 window = MainWindow(SessionController(open_session(None)))

@@ -7,9 +7,9 @@ from typing import Any
 
 import attrs
 
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
 
 Figures = dict[str, Any]
 

@@ -14,14 +14,14 @@ from raftviz.cli.exit_codes import BAD_INPUT
 from raftviz.cli.runs import FAILED
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.raft.variants import VARIANTS
-from raftviz.search.run_plan import ANY_PROPERTY, SearchGoal
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.platforms.terminal import expand_file_name, python_name
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.terminal_command import terminal_command
+from raftviz.tools.search.run_plan import ANY_PROPERTY, SearchGoal
 
 if TYPE_CHECKING:
-    from raftviz.conformance.report import Finding, Progress, Report
+    from raftviz.tools.check.report import Finding, Progress, Report
 
 # Import the check only when this command runs, because the import takes time.
 # ruff: noqa: PLC0415
@@ -94,10 +94,10 @@ def check(
     The exit code is 0 if raftviz finds no fault, or has only notes. It is 1 if raftviz finds a fault, and 2
     if raftviz cannot judge the program.
     """
-    from raftviz.conformance.check import check as check_target
-    from raftviz.conformance.program import ProgramError
-    from raftviz.conformance.report_text import needs_mapping
-    from raftviz.conformance.stored_mapping import stored_mapping
+    from raftviz.tools.check.check import check as check_target
+    from raftviz.tools.check.program import ProgramError
+    from raftviz.tools.check.report_text import needs_mapping
+    from raftviz.tools.check.stored_mapping import stored_mapping
 
     try:
         target = _target(words, ctx.meta[_PROGRAM])
@@ -122,8 +122,8 @@ def check(
 
 def _refuse(sentence: str, *, json_wanted: bool) -> NoReturn:
     if json_wanted:
-        from raftviz.conformance.program import Trouble
-        from raftviz.conformance.report import Problem, Report, Verdict
+        from raftviz.tools.check.program import Trouble
+        from raftviz.tools.check.report import Problem, Report, Verdict
 
         problem = Problem(Trouble.INPUT, sentence)
         _print_json(Report(Verdict.NOT_UNDERSTOOD, problems=(problem,)), {})
@@ -177,7 +177,7 @@ def _progress() -> Iterator[Callable[["Progress"], None]]:
 
 
 def _save(finding: "Finding", folder: Path) -> Path:
-    from raftviz.conformance.recording import recording_of
+    from raftviz.tools.check.recording import recording_of
 
     out = OutputFile(folder / f"{finding.situation}.jsonl", OutputKind.RECORDING)
     with output.writing(out, creates_folder=True) as path:
@@ -186,7 +186,7 @@ def _save(finding: "Finding", folder: Path) -> Path:
 
 
 def _print_json(report: "Report", saved: Mapping[str, Path]) -> None:
-    from raftviz.conformance.report_text import report_json
+    from raftviz.tools.check.report_text import report_json
 
     data = report_json(report)
     for finding in data["findings"]:
@@ -206,7 +206,7 @@ def _consequence(variant: str) -> Iterator[str]:
 
 
 def _print_text(report: "Report", saved: Mapping[str, Path], *, show_mapping: bool) -> None:
-    from raftviz.conformance.report_text import plain_lines, report_text
+    from raftviz.tools.check.report_text import plain_lines, report_text
 
     def hints(finding: "Finding") -> Iterator[str]:
         if path := saved.get(finding.situation):

@@ -25,19 +25,19 @@ from raftviz.cli.runs import FAILED, run, trace
 from raftviz.cli.scenario_language import actions
 from raftviz.cli.search import search_command
 from raftviz.cli.variants import variants
+from raftviz.core.scenario.typed_text import keyword
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import (
     path_exists,
     path_of,
     shipped_scenarios,
 )
-from raftviz.lessons.source import GeneratedLesson
-from raftviz.raft.plurals import counted
-from raftviz.scenario.errors import check_name, did_you_mean
-from raftviz.scenario.typed_text import keyword
+from raftviz.system.input_errors import check_name, did_you_mean
 from raftviz.system.platforms.terminal import expand_file_name
+from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.terminal_command import terminal_command
+from raftviz.teaching.lessons.source import GeneratedLesson
 from raftviz.version import version
 
 
@@ -170,7 +170,7 @@ def campaign(
     """
     if replay is not None:
         open_run(replay, events)
-    from raftviz.search.random.campaign import campaign as run_campaign  # noqa: PLC0415 - only this command needs it
+    from raftviz.tools.search.random.campaign import campaign as run_campaign  # noqa: PLC0415 - only this command needs it
 
     failed: list[dict[str, Any]] = []
     total = 0

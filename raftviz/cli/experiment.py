@@ -10,11 +10,11 @@ import click
 from raftviz.cli.exit_codes import INTERRUPTED
 from raftviz.cli.option_types import IntRange, jobs_option, json_option
 from raftviz.cli.output import exit_on, print_json
-from raftviz.experiments import failover, failover_trial
-from raftviz.raft.plurals import counted
-from raftviz.scenario.typed_text import range_ends, whole_number
-from raftviz.search.worker_pools import WorkerPoolError, create_pool
+from raftviz.core.scenario.typed_text import range_ends, whole_number
+from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
+from raftviz.system.worker_pools import WorkerPoolError, create_pool
+from raftviz.tools.experiments import failover, failover_trial
 
 _LINE = 100
 """The maximum number of characters in a line of the note below the results."""

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 
 import click
 
-from raftviz.scenario.typed_text import keyword
+from raftviz.core.scenario.typed_text import keyword
 from raftviz.system.platforms.terminal import expand_file_name
 
 FILE_OR_NAME = click.types.StringParamType()

@@ -9,9 +9,14 @@ from raftviz.cli import option_types, output
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.run_source import RunSource, step_option
 from raftviz.cli.runs import session_of
+from raftviz.core.scenario import typed_text
 from raftviz.files.document_kind import DocumentKind
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.futures.question import (
+from raftviz.system.garbage_collection import relax_gc
+from raftviz.system.progress_bar import progress_bar
+from raftviz.system.text_rules import for_display, without_control_characters
+from raftviz.system.worker_pools import WorkerPoolError
+from raftviz.tools.futures.question import (
     MAX_RUNS,
     OF_LOGS,
     OF_RECORDING,
@@ -19,11 +24,6 @@ from raftviz.futures.question import (
     FuturesError,
     FuturesQuestion,
 )
-from raftviz.scenario import typed_text
-from raftviz.search.worker_pools import WorkerPoolError
-from raftviz.system.garbage_collection import relax_gc
-from raftviz.system.progress_bar import progress_bar
-from raftviz.system.text_rules import for_display, without_control_characters
 
 _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
 
@@ -102,8 +102,8 @@ def futures_command(
 
     The exit code is 0, even if some futures violate a property. For invalid input, it is 2.
     """
-    from raftviz.futures.report import report_lines  # noqa: PLC0415 - the same
-    from raftviz.futures.request import futures_of  # noqa: PLC0415 - only this command needs it
+    from raftviz.tools.futures.report import report_lines  # noqa: PLC0415 - the same
+    from raftviz.tools.futures.request import futures_of  # noqa: PLC0415 - only this command needs it
 
     question = FuturesQuestion(
         runs, _time_us("--for", duration), fresh_timers, condition, seed=seed

@@ -10,16 +10,16 @@ import click
 from raftviz.cli import output
 from raftviz.cli.option_types import FILE, json_option
 from raftviz.files.output_file import OutputFile, OutputKind
-from raftviz.lessons.homework.grade_table import TableForm, as_csv
-from raftviz.lessons.homework.gradebook import Cause, Gradebook, GradeRow
-from raftviz.raft.plurals import counted
-from raftviz.scenario.errors import ScriptError
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.text_rules import without_control_characters
+from raftviz.teaching.homework.grade_table import TableForm, as_csv
+from raftviz.teaching.homework.gradebook import Cause, Gradebook, GradeRow
 
 if TYPE_CHECKING:
-    from raftviz.lessons.homework.assignment import Assignment
+    from raftviz.teaching.homework.assignment import Assignment
 
 _MOST_QUESTIONS = 3
 
@@ -87,8 +87,8 @@ def grades(
 
 
 def _read(path: Path) -> "Assignment":
-    from raftviz.lessons.class_plan import read_plan_bytes  # noqa: PLC0415 - needed only for grading
-    from raftviz.lessons.homework.assignment import read_assignment  # noqa: PLC0415
+    from raftviz.teaching.homework.assignment import read_assignment  # noqa: PLC0415
+    from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes  # noqa: PLC0415 - needed only for grading
 
     try:
         return read_assignment(read_plan_bytes(path))
@@ -99,7 +99,7 @@ def _read(path: Path) -> "Assignment":
 
 
 def _grade(assignment: "Assignment", files: tuple[Path, ...], *, runs_code: bool) -> Gradebook:
-    from raftviz.lessons.homework.grading import GradingError, grade_files  # noqa: PLC0415
+    from raftviz.teaching.homework.grading import GradingError, grade_files  # noqa: PLC0415
 
     with (
         output.exit_on(GradingError),

@@ -7,17 +7,24 @@ from pathlib import Path
 import attrs
 import click
 
-from raftviz.checks.properties import PROPERTIES
 from raftviz.cli import option_types
 from raftviz.cli.output import exit_on, print_json, writing
+from raftviz.core.properties.properties import PROPERTIES
 from raftviz.files.output_file import OutputFile, OutputKind
-from raftviz.lab.exercises import ERROR, MARKS, NOT_CHECKED, NOT_WRITTEN, SURVIVED, VIOLATES
-from raftviz.lab.rule_file import RuleFileError, WrittenRule, find_rules, read_rules
-from raftviz.lab.rule_search import LIMIT_S, RuleResult, check_rules
-from raftviz.lab.starting_code import starting_file
-from raftviz.raft.plurals import counted
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.plurals import counted
 from raftviz.system.terminal_command import terminal_command
+from raftviz.teaching.write_raft.exercises import (
+    ERROR,
+    MARKS,
+    NOT_CHECKED,
+    NOT_WRITTEN,
+    SURVIVED,
+    VIOLATES,
+)
+from raftviz.teaching.write_raft.rule_file import RuleFileError, WrittenRule, find_rules, read_rules
+from raftviz.teaching.write_raft.rule_search import LIMIT_S, RuleResult, check_rules
+from raftviz.teaching.write_raft.starting_code import starting_file
 
 RUNS = 500
 """The default number of random runs for each rule."""

@@ -12,18 +12,18 @@ from raftviz.cli.grades import grades
 from raftviz.cli.open_window import open_lesson
 from raftviz.cli.option_types import FILE, IntRange, json_option
 from raftviz.files.output_file import OutputFile, OutputKind
-from raftviz.lessons import catalog
-from raftviz.lessons.checker import SEEDS, find_warnings
-from raftviz.lessons.class_report import class_report, report_text
-from raftviz.lessons.extra_faults import find_fragile_answers
-from raftviz.lessons.homework.assignment_check import check_with_homework
-from raftviz.lessons.source import LessonNotFoundError, LessonSource, final_test_source
-from raftviz.lessons.student_progress import ProgressStore
-from raftviz.lessons.templates import example_lesson
-from raftviz.raft.plurals import counted
-from raftviz.scenario.errors import ScriptError
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.plurals import counted
 from raftviz.system.terminal_command import terminal_command
+from raftviz.teaching.homework.assignment_check import check_with_homework
+from raftviz.teaching.lessons import catalog
+from raftviz.teaching.lessons.authoring.checker import SEEDS, find_warnings
+from raftviz.teaching.lessons.authoring.extra_faults import find_fragile_answers
+from raftviz.teaching.lessons.authoring.templates import example_lesson
+from raftviz.teaching.lessons.progress.class_report import class_report, report_text
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.source import LessonNotFoundError, LessonSource, final_test_source
 
 _SAMPLE_TESTS = (1, 2)
 """The numbers of two examples of the final test. The command ``raftviz lessons check`` also checks
@@ -205,8 +205,8 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
     The document contains the texts, the tasks and the questions, with space for the answers.
     """
     # Import Qt only in the commands that need it, because the import is slow.
-    from raftviz.ui.lessons.handout import write_handout  # noqa: PLC0415
     from raftviz.ui.qapplication import application  # noqa: PLC0415
+    from raftviz.ui.teaching.lessons.handouts.handout import write_handout  # noqa: PLC0415
 
     if out.suffix.lower() not in (".pdf", ".html", ".htm"):
         output.exit_with_error(

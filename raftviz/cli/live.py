@@ -12,6 +12,8 @@ import click
 
 from raftviz.cli.option_types import IntRange, TypedGroup, json_option
 from raftviz.cli.output import exit_on, exit_with_error, print_json
+from raftviz.core.scenario.typed_text import keyword
+from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.live import admin
 from raftviz.live.client import BlockingClient, ResultUnknown, Unavailable
 from raftviz.live.cluster import ClusterError, LiveCluster
@@ -21,12 +23,10 @@ from raftviz.live.replacement import remaining_data, replace_server, replacement
 from raftviz.live.restarts import Restarts
 from raftviz.live.settings import live_settings, with_options
 from raftviz.raft.addresses import name, names
-from raftviz.raft.plurals import counted
-from raftviz.scenario.errors import did_you_mean
-from raftviz.scenario.typed_text import keyword
-from raftviz.sim.settings import MAX_SERVERS
+from raftviz.system.input_errors import did_you_mean
 from raftviz.system.platforms.open_files import raise_limit
 from raftviz.system.platforms.pausing import STOP_SIGNALS
+from raftviz.system.plurals import counted
 from raftviz.system.terminal_command import terminal_command
 
 NO_VALUE = 1

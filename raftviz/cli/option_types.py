@@ -10,8 +10,8 @@ import click
 
 from raftviz.cli.exit_codes import exit_on_any_error
 from raftviz.cli.file_arguments import with_files_expanded
-from raftviz.scenario import typed_text
-from raftviz.sim.units import in_ms
+from raftviz.core.scenario import typed_text
+from raftviz.core.sim.units import in_ms
 from raftviz.system.platforms.installation import usable_cpus
 
 

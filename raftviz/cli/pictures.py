@@ -12,22 +12,22 @@ from raftviz.cli.option_types import FILE, IntRange, TimeRange
 from raftviz.cli.output import checked, exit_on, exit_with_error, print_saved, writing
 from raftviz.cli.report import pattern_option
 from raftviz.cli.run_source import RunSource, step_option
+from raftviz.core.scenario.typed_text import keyword, whole_number
+from raftviz.core.sim.units import ms
 from raftviz.files.document_kind import LESSONS, DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.lessons.catalog import find_lesson
-from raftviz.lessons.source import LessonNotFoundError
-from raftviz.raft.plurals import counted
-from raftviz.scenario.typed_text import keyword, whole_number
-from raftviz.sim.units import ms
 from raftviz.system.garbage_collection import without_gc
+from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import run_with_progress
-from raftviz.ui.common.layout_names import LAYOUTS
-from raftviz.ui.common.theme import LIGHT, THEMES
+from raftviz.teaching.lessons.catalog import find_lesson
+from raftviz.teaching.lessons.source import LessonNotFoundError
+from raftviz.ui.base.common.layout_names import LAYOUTS
+from raftviz.ui.base.common.theme import LIGHT, THEMES
 
 if TYPE_CHECKING:
-    from raftviz.lessons.shared_run import SharedRun
-    from raftviz.session.session import Session
+    from raftviz.core.session.session import Session
+    from raftviz.teaching.lessons.sharing.shared_run import SharedRun
 
 # Import Qt only when one of these commands runs, because the import is slow.
 # ruff: noqa: PLC0415
@@ -211,9 +211,9 @@ def export(
         exit_with_error("--choices-at is for the page (.html) of a scenario or a session")
     file = checked(OutputFile(out, kind, source.files))
     need_libraries()
-    from raftviz.lessons.shared_run import ShareError
+    from raftviz.teaching.lessons.sharing.shared_run import ShareError
     from raftviz.ui.qapplication import application
-    from raftviz.ui.share.model import AnimationError
+    from raftviz.ui.teaching.share.model import AnimationError
 
     application(screen=False)
     with exit_on(AnimationError, ShareError), writing(file) as path:
@@ -257,9 +257,9 @@ def _save_picture(
     *,
     stops: bool,
 ) -> str:
-    from raftviz.lessons.picture_pages import shown_page
+    from raftviz.teaching.lessons.sharing.picture_pages import shown_page
     from raftviz.ui.screenshot import go_to
-    from raftviz.ui.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
+    from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
 
     if stops:
         title, pages = source.stop_pages()
@@ -276,8 +276,12 @@ def _save_picture(
 def _run(
     session: "Session", from_ms: float | None, to_ms: float | None, choices_ms: float | None
 ) -> "SharedRun":
-    from raftviz.lessons.run_choices import omission_text, position_at, with_choices
-    from raftviz.lessons.shared_run import shared_session, sides_of
+    from raftviz.teaching.lessons.sharing.run_choices import (
+        omission_text,
+        position_at,
+        with_choices,
+    )
+    from raftviz.teaching.lessons.sharing.shared_run import shared_session, sides_of
 
     if not session.end_of(session.branch):
         session.simulate_until(ms(_FIRST_MS))
@@ -291,7 +295,7 @@ def _run(
 
 @without_gc()
 def _save_page(runs: list["SharedRun"], title: str, out: Path) -> None:
-    from raftviz.ui.share.page import PageExport
+    from raftviz.ui.teaching.share.page import PageExport
 
     title = title or out.stem
     if len(runs) == 1:
@@ -308,8 +312,8 @@ def _save_animation(
     size: tuple[int, int] | None,
 ) -> str:
     from raftviz.ui.screenshot import go_to
-    from raftviz.ui.share.animation import SIZE, AnimationExport
-    from raftviz.ui.share.model import animation_times, duration_ms
+    from raftviz.ui.teaching.share.animation import SIZE, AnimationExport
+    from raftviz.ui.teaching.share.model import animation_times, duration_ms
 
     go_to(session, to_ms)
     times = animation_times(session, from_ms or 0, session.time_us / 1_000)

@@ -12,12 +12,12 @@ from raftviz.cli.output import exit_on, print_json
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.log_files import LogOpening
 from raftviz.files.scenario_files import UnreadableError, with_pipes_copied
-from raftviz.imports.log_pattern import pattern_in
-from raftviz.scenario.errors import ScriptError
 from raftviz.system.input_copy import InputName
+from raftviz.system.input_errors import ScriptError
 from raftviz.system.progress_bar import run_with_progress
 from raftviz.system.terminal_command import terminal_command
 from raftviz.system.text_rules import without_control_characters
+from raftviz.tools.log_files.patterns.log_pattern import pattern_in
 
 pattern_option = click.option(
     "--pattern",

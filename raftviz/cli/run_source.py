@@ -23,20 +23,25 @@ from raftviz.files.scenario_files import (
     with_pipes_copied,
 )
 from raftviz.files.startup_document import open_session
-from raftviz.lessons import catalog
-from raftviz.lessons.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
-from raftviz.lessons.hidden_variants import hidden_variants
-from raftviz.lessons.pictures import picture_files
-from raftviz.lessons.runner import LessonRun
-from raftviz.lessons.shared_run import SharedRun, shared_step
-from raftviz.lessons.slides import PreparedSlide, SharedSlides, SlideError, preparing
-from raftviz.lessons.source import GeneratedLesson, LessonNotFoundError, LessonSource
-from raftviz.scenario.errors import ScriptError, did_you_mean
 from raftviz.system.input_copy import InputName
+from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.teaching.lessons import catalog
+from raftviz.teaching.lessons.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.parsing.pictures import picture_files
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step
+from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
+from raftviz.teaching.lessons.slides.slides import (
+    PreparedSlide,
+    SharedSlides,
+    SlideError,
+    preparing,
+)
+from raftviz.teaching.lessons.source import GeneratedLesson, LessonNotFoundError, LessonSource
 
 if TYPE_CHECKING:
-    from raftviz.lessons.picture_pages import PicturePage
-    from raftviz.session.session import Session
+    from raftviz.core.session.session import Session
+    from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
 
 _Result = TypeVar("_Result")
 
@@ -168,7 +173,7 @@ class RunSource:
 
     def stop_pages(self) -> tuple[str, list["PicturePage"]]:
         """Return the title of a class plan, and a page for each stop of the chosen slides."""
-        from raftviz.lessons.picture_pages import stop_pages  # noqa: PLC0415 - rarely needed
+        from raftviz.teaching.lessons.sharing.picture_pages import stop_pages  # noqa: PLC0415 - rarely needed
 
         if self.kind is not DocumentKind.CLASS_PLAN:
             raise UnreadableError(

@@ -7,24 +7,24 @@ from pathlib import Path
 import attrs
 import click
 
-from raftviz.checks.checker import Checker
 from raftviz.cli import option_types, output
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.report import pattern_option
 from raftviz.cli.run_source import RunSource, step_option
+from raftviz.core.properties.checker import Checker
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.scenario.report import ScenarioResult, as_json, summary
+from raftviz.core.scenario.runner import ScenarioRunner
+from raftviz.core.scenario.syntax_tree import Trace
+from raftviz.core.scenario.trace_text import trace_lines
+from raftviz.core.session.session import Session
 from raftviz.files.document_kind import DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.trace_files import FORMATS, Export, format_of
-from raftviz.raft.plurals import counted
-from raftviz.scenario.errors import ScriptError, check_name
-from raftviz.scenario.parser import parse_scenario
-from raftviz.scenario.report import ScenarioResult, as_json, summary
-from raftviz.scenario.runner import ScenarioRunner
-from raftviz.scenario.syntax_tree import Trace
-from raftviz.scenario.trace_text import trace_lines
-from raftviz.session.session import Session
 from raftviz.system.atomic_write import atomic_file
+from raftviz.system.input_errors import ScriptError, check_name
+from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.terminal_command import terminal_command
 from raftviz.system.text_rules import without_control_characters

@@ -2,14 +2,14 @@
 
 import click
 
-from raftviz.checks.properties import PROPERTIES
+from raftviz.core.properties.properties import PROPERTIES
+from raftviz.core.reference.option_texts import READS
+from raftviz.core.scenario.action_grammar import example_of, usage_of
+from raftviz.core.scenario.cluster_grammar import SETTINGS
+from raftviz.core.scenario.condition_functions import ATTRIBUTES, FUNCTIONS, NAMES
+from raftviz.core.scenario.statement_grammar import STATEMENTS
+from raftviz.core.sim.actions.types import ACTIONS
 from raftviz.raft.state_machine import MACHINES, commands_text
-from raftviz.reference.option_texts import READS
-from raftviz.scenario.action_grammar import example_of, usage_of
-from raftviz.scenario.cluster_grammar import SETTINGS
-from raftviz.scenario.condition_functions import ATTRIBUTES, FUNCTIONS, NAMES
-from raftviz.scenario.statement_grammar import STATEMENTS
-from raftviz.sim.actions.types import ACTIONS
 
 LANGUAGE: dict[str, list[tuple[str, ...]]] = {
     "Actions": [(usage_of(kind), kind.meaning(), example_of(kind)) for kind in ACTIONS],

@@ -11,20 +11,20 @@ from raftviz.cli import option_types
 from raftviz.cli.output import checked, exit_on, print_json, writing
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_file import SessionLoader
-from raftviz.raft.plurals import counted
-from raftviz.search.exhaustive.bounds import (
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.plurals import counted
+from raftviz.system.progress_bar import progress_bar
+from raftviz.system.worker_pools import WorkerPoolError, create_pool
+from raftviz.tools.search.exhaustive.bounds import (
     BoundsError,
     bounds_from,
     default_bounds,
     estimate_words,
 )
-from raftviz.search.exhaustive.search import search_exhaustively
-from raftviz.search.random.search import LIMIT_S, search_randomly
-from raftviz.search.results import SHRINKING, Finding, Progress, Search, run_search, stopped
-from raftviz.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
-from raftviz.search.worker_pools import WorkerPoolError, create_pool
-from raftviz.system.atomic_write import write_atomically
-from raftviz.system.progress_bar import progress_bar
+from raftviz.tools.search.exhaustive.search import search_exhaustively
+from raftviz.tools.search.random.search import LIMIT_S, search_randomly
+from raftviz.tools.search.results import SHRINKING, Finding, Progress, Search, run_search, stopped
+from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
 
 UNEXPECTED = 1
 """The exit code if the result of a search is unexpected: no violation although a bug is enabled, or
@@ -126,7 +126,7 @@ def search_command(
             if scheduler is None:
                 pool = create_pool(jobs)
             else:
-                from raftviz.search.dask_pool import DaskPool  # noqa: PLC0415 - Dask is optional and slow to import
+                from raftviz.system.dask_pool import DaskPool  # noqa: PLC0415 - Dask is optional and slow to import
 
                 pool = DaskPool(scheduler)
             search, unit = search_randomly(goal, seed=seed, limit_s=limit, pool=pool), " runs"

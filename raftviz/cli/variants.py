@@ -7,10 +7,10 @@ import click
 from raftviz.cli.option_types import json_option
 from raftviz.cli.output import exit_on, print_json
 from raftviz.raft.variants import VARIANTS
-from raftviz.scenario.errors import check_name
+from raftviz.system.input_errors import check_name
 
 if TYPE_CHECKING:
-    from raftviz.reference.variant_pages import VariantPage
+    from raftviz.core.reference.variant_pages import VariantPage
 
 # Import the descriptions of the bugs only when this command runs, because the import takes time.
 # ruff: noqa: PLC0415
@@ -25,8 +25,8 @@ def variants(name: str | None, *, json_wanted: bool) -> None:
     NAME is the name of a bug. To enable the bug in a scenario, use the
     option --variant of the command “run”.
     """
-    from raftviz.reference.source_code import SourceMissingError
-    from raftviz.reference.variant_pages import falls_words, groups, page_of
+    from raftviz.core.reference.source_code import SourceMissingError
+    from raftviz.core.reference.variant_pages import falls_words, groups, page_of
 
     if name is not None:
         with exit_on(ValueError):

@@ -13,10 +13,10 @@ import uuid
 from io import BufferedWriter
 from pathlib import Path
 
-from raftviz.raft.immutable import value
-from raftviz.raft.plurals import counted
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.immutable import value
 from raftviz.system.platforms.files import lock
+from raftviz.system.plurals import counted
 
 FILE_IS_GONE = "The file {} no longer exists, or raftviz cannot read it."
 

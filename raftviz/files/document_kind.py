@@ -7,10 +7,10 @@ from contextlib import suppress
 from enum import Enum
 from pathlib import Path
 
-from raftviz.scenario.text_file import RTF, encoding_of
-from raftviz.scenario.typed_text import list_item, plain
+from raftviz.core.scenario.typed_text import list_item, plain
 from raftviz.system.input_copy import InputName
 from raftviz.system.packed_files import packing_of
+from raftviz.system.text_file import RTF, encoding_of
 
 _HEAD = 1 << 16
 """The number of bytes at the beginning of a file that show what the file is."""

@@ -7,8 +7,8 @@ from itertools import islice
 from pathlib import Path
 
 from raftviz.files.document_kind import DocumentKind, kind_of_file
-from raftviz.scenario.errors import ScriptError
 from raftviz.system.input_copy import InputName
+from raftviz.system.input_errors import ScriptError
 
 _MOST_NAMES = 2_000
 """This number of names decides what a folder or an archive contains."""
@@ -29,7 +29,7 @@ def _names(path: InputName) -> Iterator[str]:
         for _, folders, files in os.walk(path):
             yield from (*files, *folders)
     elif path.lower().endswith(".zip") and os.path.isfile(path):  # noqa: PTH113 - never raises
-        from raftviz.imports.log_archives import zip_members  # noqa: PLC0415 - slow to import
+        from raftviz.system.archives import zip_members  # noqa: PLC0415 - slow to import
 
         with suppress(ScriptError):  # the function that opens the archive reports the error
             yield from (member.path for member in zip_members(path, Path(path)))

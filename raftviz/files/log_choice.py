@@ -4,14 +4,14 @@ from collections.abc import Generator, Sequence
 from pathlib import Path
 
 from raftviz.files.document_kind import is_own_document
-from raftviz.imports.known_programs import KnownProgram
-from raftviz.imports.log_file import LogFile, UnknownLogError, find_pattern
-from raftviz.imports.log_pattern import LogPattern, shipped_patterns
-from raftviz.imports.log_source import DAMAGED_FILE, DamageError, LogSource
-from raftviz.imports.source_names import inputs_title, set_stems, some_names
-from raftviz.imports.source_search import SourceSearch
-from raftviz.scenario.errors import ScriptError
 from raftviz.system.input_copy import InputName
+from raftviz.system.input_errors import ScriptError
+from raftviz.tools.log_files.patterns.known_programs import KnownProgram
+from raftviz.tools.log_files.patterns.log_pattern import LogPattern, shipped_patterns
+from raftviz.tools.log_files.reading.log_file import LogFile, UnknownLogError, find_pattern
+from raftviz.tools.log_files.reading.log_source import DAMAGED_FILE, DamageError, LogSource
+from raftviz.tools.log_files.reading.source_names import inputs_title, set_stems, some_names
+from raftviz.tools.log_files.reading.source_search import SourceSearch
 
 CUT_FILE = "The end of {} is missing. The report uses only the lines before it."
 SKIPPED_FILE = "A file was skipped: {}."

@@ -2,23 +2,23 @@
 
 from collections.abc import Generator, Sequence
 
-from raftviz.checks.checker import Checker
+from raftviz.core.properties.checker import Checker
+from raftviz.core.recordings.reader import RecordingReader
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import History
 from raftviz.files.log_choice import LogChoice, UnknownLogsError
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.imports.cluster_log import clusters_in
-from raftviz.imports.log_file import LogFile, align_days, note_zones
-from raftviz.imports.log_pattern import LogPattern
-from raftviz.imports.log_reader import read_logs
-from raftviz.imports.log_recording import recording_of
-from raftviz.imports.log_report import LogReport
-from raftviz.imports.source_names import inputs_title
-from raftviz.imports.source_search import unreadable_text
-from raftviz.imports.story import Story
-from raftviz.recordings.reader import RecordingReader
-from raftviz.scenario.errors import ScriptError
-from raftviz.session.session import Session
-from raftviz.sim.history import History
 from raftviz.system.input_copy import InputName
+from raftviz.system.input_errors import ScriptError
+from raftviz.tools.log_files.cluster_log import clusters_in
+from raftviz.tools.log_files.log_recording import recording_of
+from raftviz.tools.log_files.log_report import LogReport
+from raftviz.tools.log_files.patterns.log_pattern import LogPattern
+from raftviz.tools.log_files.reading.log_file import LogFile, align_days, note_zones
+from raftviz.tools.log_files.reading.log_reader import read_logs
+from raftviz.tools.log_files.reading.source_names import inputs_title
+from raftviz.tools.log_files.reading.source_search import unreadable_text
+from raftviz.tools.log_files.story import Story
 
 MAX_SHOWN = 100_000
 """If logs contain more lines about Raft, only the report is created, because a history needs much memory."""

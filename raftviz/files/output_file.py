@@ -18,11 +18,11 @@ from typing import BinaryIO
 
 import attrs
 
+from raftviz.core.recordings.schema import SCHEMA
 from raftviz.files.document_kind import DocumentKind, kind_of_file
-from raftviz.recordings.schema import SCHEMA
-from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.text_file import MAX_SIZE, encoding_of
 from raftviz.system.atomic_write import check_replaceable
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_file import MAX_SIZE, encoding_of
 
 _STANDARD_OUTPUTS = (1, 2)
 
@@ -151,8 +151,8 @@ def _size_to_read(kind: OutputKind) -> int:
 
 def _is_plain_text(path: Path) -> bool:
     """Return whether a file is a .txt file, and neither a document of raftviz nor a log about Raft."""
-    from raftviz.imports.log_file import UnknownLogError, find_pattern  # noqa: PLC0415 - rarely needed
-    from raftviz.imports.log_source import LogSource  # noqa: PLC0415
+    from raftviz.tools.log_files.reading.log_file import UnknownLogError, find_pattern  # noqa: PLC0415 - rarely needed
+    from raftviz.tools.log_files.reading.log_source import LogSource  # noqa: PLC0415
 
     if path.resolve().suffix.lower() != ".txt" or kind_of_file(path) is not DocumentKind.LOG:
         return False

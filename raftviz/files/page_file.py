@@ -16,21 +16,21 @@ from typing import Any
 import attrs
 import msgspec
 
+from raftviz.core.recordings.writer import recorded_branches, recording_lines
+from raftviz.core.session.session import Session
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.sim.actions.types import VariantAction
+from raftviz.core.sim.events import Acted, Noted
+from raftviz.core.sim.history import History, Record, Recording
+from raftviz.core.sim.history_tail import HistoryTail
+from raftviz.core.sim.links.network import Network
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.session_file import SessionLoader
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.files.trace_files import RecordingOpening
-from raftviz.raft.immutable import NOTHING
-from raftviz.recordings.writer import recorded_branches, recording_lines
-from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.text_file import MAX_SIZE, encoding_of
-from raftviz.session.session import Session
-from raftviz.session.stretch import Stretch
-from raftviz.sim.actions.types import VariantAction
-from raftviz.sim.events import Acted, Noted
-from raftviz.sim.history import History, Record, Recording
-from raftviz.sim.history_tail import HistoryTail
-from raftviz.sim.network import Network
+from raftviz.system.immutable import NOTHING
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_file import MAX_SIZE, encoding_of
 
 VERSION = 1
 """The version of the format in which a page contains its runs."""

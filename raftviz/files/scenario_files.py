@@ -8,15 +8,15 @@ from typing import TYPE_CHECKING
 
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.resources import asset_path
-from raftviz.scenario.errors import ScriptError, did_you_mean
-from raftviz.scenario.text_file import MAX_SIZE, decode_text
 from raftviz.system.input_copy import InputName, copied_if_stream
+from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.platforms.terminal import is_device_name
 from raftviz.system.terminal_command import terminal_command
+from raftviz.system.text_file import MAX_SIZE, decode_text
 from raftviz.system.text_rules import words_in
 
 if TYPE_CHECKING:
-    from raftviz.scenario.syntax_tree import Scenario
+    from raftviz.core.scenario.syntax_tree import Scenario
 
 SUFFIX = ".raft"
 LESSON_SUFFIX = ".md"
@@ -107,7 +107,7 @@ def read_scenario(name: str) -> "Scenario":
 
     ``name`` is a path, or the name of a scenario that comes with raftviz.
     """
-    from raftviz.scenario.parser import parse_scenario  # noqa: PLC0415 - imported only if a file is read
+    from raftviz.core.scenario.parser import parse_scenario  # noqa: PLC0415 - imported only if a file is read
 
     text = read_text(name)
     try:

@@ -3,12 +3,12 @@
 from collections.abc import Generator
 from pathlib import Path
 
-from raftviz.checks.checker import Checker
+from raftviz.core.properties.checker import Checker
+from raftviz.core.scenario.parser import ScenarioParser
+from raftviz.core.scenario.runner import ScenarioRunner
+from raftviz.core.session.session import Session
 from raftviz.files.scenario_files import UnreadableError, path_exists, read_text
 from raftviz.files.session_writer import SessionWriter, UnwritableError, outline_of
-from raftviz.scenario.parser import ScenarioParser
-from raftviz.scenario.runner import ScenarioRunner
-from raftviz.session.session import Session
 from raftviz.system.atomic_write import write_atomically
 
 _READ, _PLAYED = 0.05, 0.97

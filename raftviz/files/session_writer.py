@@ -16,28 +16,28 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.raft.immutable import value
-from raftviz.raft.plurals import counted
-from raftviz.scenario.action_grammar import act_from_text, act_to_text
-from raftviz.scenario.cluster_grammar import cluster_lines
-from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.fingerprint import Fingerprint
-from raftviz.scenario.parser import VERSION, parse_scenario
-from raftviz.scenario.runner import MAX_EVENTS
-from raftviz.scenario.statement_grammar import FIRST_BRANCH, MAX_BRANCHES
-from raftviz.scenario.text_file import MAX_SIZE
-from raftviz.scenario.tokens import MAX_LINE
-from raftviz.scenario.variant_codes import with_codes
-from raftviz.session.bookmarks import Bookmark
-from raftviz.session.branch_tree import branch_tree_of
-from raftviz.session.session import Session
-from raftviz.session.undo import free_name
-from raftviz.sim.actions import types as acts
-from raftviz.sim.events import Acted
-from raftviz.sim.history import Branch, BranchLabel, History, Record
-from raftviz.sim.lineage import lineage_of
-from raftviz.sim.next_event_time import NextEventTime
-from raftviz.sim.units import instant_text
+from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
+from raftviz.core.scenario.cluster_grammar import cluster_lines
+from raftviz.core.scenario.fingerprint import Fingerprint
+from raftviz.core.scenario.parser import VERSION, parse_scenario
+from raftviz.core.scenario.runner import MAX_EVENTS
+from raftviz.core.scenario.statement_grammar import FIRST_BRANCH, MAX_BRANCHES
+from raftviz.core.scenario.tokens import MAX_LINE
+from raftviz.core.scenario.variant_codes import with_codes
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.session.branch_tree import branch_tree_of
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import free_name
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Branch, BranchLabel, History, Record
+from raftviz.core.sim.lineage import lineage_of
+from raftviz.core.sim.next_event_time import NextEventTime
+from raftviz.core.sim.units import instant_text
+from raftviz.system.immutable import value
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.plurals import counted
+from raftviz.system.text_file import MAX_SIZE
 from raftviz.system.text_rules import LONGEST_NAME, without_control_characters
 
 

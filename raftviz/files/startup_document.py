@@ -2,11 +2,11 @@
 
 from typing import TYPE_CHECKING
 
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import UnreadableError, read_text
-from raftviz.scenario.errors import ScriptError
-from raftviz.session.session import Session
-from raftviz.sim.settings import Settings
+from raftviz.system.input_errors import ScriptError
 from raftviz.system.progress_bar import run_with_progress
 
 if TYPE_CHECKING:

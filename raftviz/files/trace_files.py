@@ -9,19 +9,19 @@ from collections.abc import Callable, Generator, Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from raftviz.checks.checker import Checker
+from raftviz.core.properties.checker import Checker
+from raftviz.core.recordings.json_lines import check_size
+from raftviz.core.recordings.reader import RecordingReader
+from raftviz.core.recordings.schema import MAX_LINE
+from raftviz.core.recordings.shiviz import shiviz_event_count, shiviz_lines
+from raftviz.core.recordings.writer import event_count, recording_lines
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import History
 from raftviz.files.output_file import OutputKind
 from raftviz.files.scenario_files import UnreadableError, path_exists
-from raftviz.recordings.json_lines import check_size
-from raftviz.recordings.reader import RecordingReader
-from raftviz.recordings.schema import MAX_LINE
-from raftviz.recordings.shiviz import shiviz_event_count, shiviz_lines
-from raftviz.recordings.writer import event_count, recording_lines
-from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.text_file import encoded_lines
-from raftviz.session.session import Session
-from raftviz.sim.history import History
 from raftviz.system.atomic_write import atomic_file
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_file import encoded_lines
 
 _AT_A_TIME = 200
 """The number of lines to write before the window can respond again. This takes a few milliseconds.

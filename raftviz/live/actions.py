@@ -1,7 +1,7 @@
 """The actions that a user can perform on a real cluster, such as crashing a server."""
 
+from raftviz.core.sim.actions import types as acts
 from raftviz.raft import inputs
-from raftviz.sim.actions import types as acts
 
 PROCESS_ACTIONS = (acts.Crash, acts.Restart, acts.Pause, acts.Resume)
 """Actions that start, pause or kill the process of a server."""

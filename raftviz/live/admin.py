@@ -10,16 +10,16 @@ from typing import Any
 import attrs
 import msgspec
 
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.sim.actions.types import ChangeMembers
 from raftviz.live import message_format
 from raftviz.live.connections import HOST, OwnGreeting
 from raftviz.live.database import DatabaseError, DatabaseInUseError, DataLostError, read_database
 from raftviz.live.folder import Folder
 from raftviz.live.message_format import AdminRequest, FrameReader, InvalidDataError, frame
 from raftviz.raft.addresses import name
-from raftviz.raft.immutable import value
 from raftviz.raft.phrases import members_words
-from raftviz.scenario.action_grammar import act_to_text
-from raftviz.sim.actions.types import ChangeMembers
+from raftviz.system.immutable import value
 from raftviz.system.platforms.sockets import local_socket
 
 

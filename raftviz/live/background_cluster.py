@@ -14,6 +14,13 @@ from pathlib import Path
 from queue import Empty, SimpleQueue
 from threading import Thread
 
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import US_PER_S
+from raftviz.core.sim.world import World, new_history
 from raftviz.live.admin import ask
 from raftviz.live.cluster import LiveCluster, start_child
 from raftviz.live.folder import Folder, create_or_open
@@ -21,13 +28,6 @@ from raftviz.live.replacement import replace_server
 from raftviz.live.restarts import Restarts
 from raftviz.live.temporary_folder import TemporaryFolder
 from raftviz.raft.addresses import name
-from raftviz.scenario.action_grammar import act_to_text
-from raftviz.sim.actions import types as acts
-from raftviz.sim.actions.apply import perform
-from raftviz.sim.events import Acted
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import US_PER_S
-from raftviz.sim.world import World, new_history
 from raftviz.system.platforms.keyboard import native_keys
 
 HOW_TO_REPLACE = native_keys("press Ctrl+P and choose “Replace servers without data”.")

@@ -12,9 +12,9 @@ import json
 import sys
 from pathlib import Path
 
+from raftviz.core.sim.clients.client import generate_command
 from raftviz.live.client import LiveClient, ResultUnknown, Unavailable
 from raftviz.live.folder import open_folder
-from raftviz.sim.client import generate_command
 
 MAX_CLIENTS = 6
 """The maximum number of clients that wait for a result at the same time.

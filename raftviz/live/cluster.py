@@ -7,6 +7,9 @@ import time
 from pathlib import Path
 from typing import BinaryIO
 
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.sim.actions.types import Action
+from raftviz.core.sim.links.network import Network
 from raftviz.live import event_file as events
 from raftviz.live.admin import Unreachable, ask, last_known_voters
 from raftviz.live.event_file import DiskState, EventWriter, delete_events, has_events, now_us
@@ -14,13 +17,10 @@ from raftviz.live.folder import Folder
 from raftviz.live.replacement import replacement_advice
 from raftviz.live.server_process import DATA_LOST, FAILED
 from raftviz.raft.addresses import name
-from raftviz.raft.immutable import value
 from raftviz.raft.quorum import majority
 from raftviz.raft.server import Persistent
 from raftviz.resources import PACKAGE_FOLDER
-from raftviz.scenario.action_grammar import act_to_text
-from raftviz.sim.actions.types import Action
-from raftviz.sim.network import Network
+from raftviz.system.immutable import value
 from raftviz.system.platforms.pausing import PauseSwitch, own_group
 from raftviz.system.platforms.python_command import python_command
 

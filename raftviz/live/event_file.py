@@ -24,11 +24,11 @@ import attrs
 import msgspec
 
 from raftviz.raft.addresses import name
-from raftviz.raft.immutable import value
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Persistent, Server, Snapshot
 from raftviz.raft.state_machine import Replica
+from raftviz.system.immutable import value
 from raftviz.system.platforms.files import BINARY
 
 STARTED, RECEIVED, COMMANDS, TIMEOUT, WROTE, BATCH, ACTED, LOST, CLOSED, KILLED, CHECKED, LATE = (

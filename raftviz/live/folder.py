@@ -15,15 +15,15 @@ from typing import Any, BinaryIO
 
 import msgspec
 
+from raftviz.core.recordings.settings import decode_settings, encode_settings
+from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.settings import MAX_SERVERS, Settings
+from raftviz.core.sim.units import ms
 from raftviz.live.database import DatabaseError, check_sqlite, create_database
 from raftviz.raft.addresses import standard_name
-from raftviz.raft.immutable import value
 from raftviz.raft.server import Persistent
-from raftviz.recordings.settings import decode_settings, encode_settings
-from raftviz.sim.network import Network
-from raftviz.sim.settings import MAX_SERVERS, Settings
-from raftviz.sim.units import ms
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.immutable import value
 from raftviz.system.platforms.files import BINARY, lock, sync_file, sync_folder
 from raftviz.system.platforms.open_files import is_limit
 from raftviz.system.sqlite_connection import is_locked

@@ -16,9 +16,9 @@ from typing import Any
 import msgspec
 
 from raftviz.raft import messages
-from raftviz.raft.immutable import value
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
+from raftviz.system.immutable import value
 
 PROTOCOL = 1
 """The version of this format. Servers reject connections from processes with another version."""

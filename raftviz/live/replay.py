@@ -15,6 +15,23 @@ from typing import Any
 import attrs
 import msgspec
 
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.sim import fault_reasons as faults
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.actions.servers import server_reason, unsaved_state_text
+from raftviz.core.sim.actions.types import Crash, Restart, Resume
+from raftviz.core.sim.clients import client as clients
+from raftviz.core.sim.clients.client import Client, Operation
+from raftviz.core.sim.disks.disk_writer import DiskWriter
+from raftviz.core.sim.event_queue import EventQueue
+from raftviz.core.sim.events import Acted, Delivered, Event, Noted, Woke
+from raftviz.core.sim.history import FLIGHTS_PER_EVENT, History, Part, Record, Recording, State
+from raftviz.core.sim.history_tail import HistoryTail
+from raftviz.core.sim.host import CRASHED, PAUSED, UP, Disk, Host, host_after_crash
+from raftviz.core.sim.links.network import Flight, Link, Network
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import NEVER
+from raftviz.core.sim.world import Watcher, World
 from raftviz.live import event_file as events
 from raftviz.live.actions import input_of
 from raftviz.live.event_file import DiskState, EventError, EventReader, fingerprint
@@ -22,29 +39,12 @@ from raftviz.live.settings import live_snapshot_is_due
 from raftviz.raft.addresses import Address, name
 from raftviz.raft.cluster import Options
 from raftviz.raft.extensions.reads import without_lease
-from raftviz.raft.immutable import value
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientRequest, Message, NotLeader, Outgoing
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.server import Persistent, server_after_restart
 from raftviz.raft.transition import Transition, split_messages
-from raftviz.scenario.action_grammar import act_from_text
-from raftviz.sim import client as clients
-from raftviz.sim import fault_reasons as faults
-from raftviz.sim.actions.apply import perform
-from raftviz.sim.actions.servers import server_reason, unsaved_state_text
-from raftviz.sim.actions.types import Crash, Restart, Resume
-from raftviz.sim.client import Client, Operation
-from raftviz.sim.disk_writer import DiskWriter
-from raftviz.sim.event_queue import EventQueue
-from raftviz.sim.events import Acted, Delivered, Event, Noted, Woke
-from raftviz.sim.history import FLIGHTS_PER_EVENT, History, Part, Record, Recording, State
-from raftviz.sim.history_tail import HistoryTail
-from raftviz.sim.host import CRASHED, PAUSED, UP, Disk, Host, host_after_crash
-from raftviz.sim.network import Flight, Link, Network
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import NEVER
-from raftviz.sim.world import Watcher, World
+from raftviz.system.immutable import value
 
 LAG_US = 100_000
 """The history ends this long before the present, so that the events of all servers are known."""

@@ -10,6 +10,7 @@ from collections.abc import Callable
 
 import attrs
 
+from raftviz.core.sim.settings import Settings
 from raftviz.live import event_file as events
 from raftviz.live.database import Database
 from raftviz.live.event_file import EventWriter, now_us
@@ -39,7 +40,6 @@ from raftviz.raft.transition import (
     Transition,
     split_messages,
 )
-from raftviz.sim.settings import Settings
 
 Send = Callable[[list[tuple[Address, Message]]], None]
 """A function that sends messages. Each message is in a pair with its receiver."""

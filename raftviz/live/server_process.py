@@ -14,6 +14,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.live import event_file as events
 from raftviz.live import message_format
 from raftviz.live.actions import input_of
@@ -34,7 +35,6 @@ from raftviz.live.server import LiveServer
 from raftviz.raft.addresses import Address
 from raftviz.raft.messages import ClientResponse, Message, NotLeader
 from raftviz.raft.server import role_name
-from raftviz.scenario.action_grammar import act_from_text
 from raftviz.system.garbage_collection import relax_gc
 from raftviz.system.platforms.open_files import raise_limit
 

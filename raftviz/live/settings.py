@@ -2,14 +2,14 @@
 
 import attrs
 
+from raftviz.core.scenario.cluster_grammar import SETTINGS, read_settings
+from raftviz.core.scenario.tokens import Token, TokenStream, tokenize
+from raftviz.core.scenario.typed_text import keyword
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Leader, Server
-from raftviz.scenario.cluster_grammar import SETTINGS, read_settings
-from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.tokens import Token, TokenStream, tokenize
-from raftviz.scenario.typed_text import keyword
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
+from raftviz.system.input_errors import ScriptError
 
 _ALSO_FOR_REAL_CLUSTERS = frozenset(("election_timeout", "heartbeat", "members"))
 """The settings that apply to real clusters, in addition to all options of the algorithm.

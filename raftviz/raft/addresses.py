@@ -7,7 +7,7 @@ describes. The functions ``name`` and ``names`` are for simulations, whose serve
 
 from collections.abc import Iterable, Mapping
 
-from raftviz.raft.immutable import value
+from raftviz.system.immutable import value
 
 Address = int
 """The address of a server or a client, as a number.

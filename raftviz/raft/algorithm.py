@@ -31,7 +31,6 @@ from raftviz.raft.extensions import check_quorum, leadership_transfer, membershi
 from raftviz.raft.extensions.leader_tasks import NO_TASKS, LeaderTasks
 from raftviz.raft.extensions.reasons import IGNORE_VOTE_REQUEST
 from raftviz.raft.follower import handle_append_entries, step_down
-from raftviz.raft.immutable import replace
 from raftviz.raft.leader import (
     accept_command,
     handle_append_entries_response,
@@ -46,6 +45,7 @@ from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.snapshots import handle_install_snapshot
 from raftviz.raft.state_machine import session_limit
 from raftviz.raft.transition import KEEP, Transition, without_messages
+from raftviz.system.immutable import replace
 
 _REQUESTS: dict[type, Callable[..., Transition]] = {
     messages.AppendEntriesRequest: handle_append_entries,

@@ -5,12 +5,12 @@ import attrs
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.immutable import replace
 from raftviz.raft.messages import ClientResponse, Outgoing
 from raftviz.raft.reasons import explain
 from raftviz.raft.server import Leader, Server, Snapshot
 from raftviz.raft.state_machine import ApplyFailed, Replica
 from raftviz.raft.transition import Transition, without_messages
+from raftviz.system.immutable import replace
 
 
 def apply_committed(

@@ -5,11 +5,11 @@ from functools import lru_cache
 
 import attrs
 
-from raftviz.raft.immutable import value
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.server import Follower, Server
 from raftviz.raft.state_machine import MACHINES, Replica
+from raftviz.system.immutable import value
 
 READS = ("log", "index", "lease", "local")
 """The possible values of the option ``reads``, which says how servers answer read requests."""

@@ -1,8 +1,8 @@
 """The inputs of the Raft algorithm: received messages, expired timers and finished disk writes."""
 
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.messages import Message
+from raftviz.system.immutable import frequent_value, value
 
 
 @value

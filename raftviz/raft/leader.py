@@ -8,7 +8,6 @@ from raftviz.raft import reasons as why
 from raftviz.raft.apply import apply_committed
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions.reasons import IGNORE_REMOVED, RESEND_LOST_ENTRIES
-from raftviz.raft.immutable import replace
 from raftviz.raft.inputs import Persisted
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import (
@@ -25,6 +24,7 @@ from raftviz.raft.replication_requests import chunk_of, next_requests, send_to
 from raftviz.raft.server import IDLE, PROBING, Candidate, Leader, ReplicationWindow, Server
 from raftviz.raft.state_machine import session_limit
 from raftviz.raft.transition import HEARTBEAT, Transition, without_messages
+from raftviz.system.immutable import replace
 
 
 def become_leader(cluster: Cluster, server: Server, because: tuple[Explanation, ...]) -> Transition:

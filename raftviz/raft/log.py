@@ -9,8 +9,8 @@ logs still need the entries at the end.
 from collections.abc import Iterable, Iterator, Sequence
 
 from raftviz.raft.addresses import Naming
-from raftviz.raft.immutable import frequent_value
 from raftviz.raft.quorum import Configuration
+from raftviz.system.immutable import frequent_value
 
 _MOST_TERMS = 20
 """The maximum number of terms in the ``repr`` of a log."""

@@ -1,15 +1,15 @@
 """The messages between servers and clients. The names of their fields come from the paper (Figure 2, §8).
 
 The simulated network stores the sender and the receiver of each message: see ``Flight`` in
-``raftviz.sim.network``. Some messages also contain ``candidate_id`` or ``leader_id``, as in the paper.
+``raftviz.core.sim.links.network``. Some messages also contain ``candidate_id`` or ``leader_id``, as in the paper.
 """
 
 from typing import get_args
 
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
+from raftviz.system.immutable import frequent_value, value
 
 
 @value

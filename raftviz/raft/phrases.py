@@ -9,8 +9,8 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.raft.addresses import Naming
-from raftviz.raft.plurals import counted
 from raftviz.raft.state_machine import command_words, session_limit
+from raftviz.system.plurals import counted
 
 
 class Values(dict[str, Any]):

@@ -7,7 +7,7 @@ While the members of the cluster change, a majority of the old and of the new me
 from collections.abc import Collection, Mapping
 
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
-from raftviz.raft.immutable import value
+from raftviz.system.immutable import value
 
 
 @value

@@ -8,8 +8,8 @@ are displayed.
 from collections.abc import Mapping
 
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
-from raftviz.raft.immutable import frequent_value, value
 from raftviz.raft.phrases import PHRASES, Values, members_words
+from raftviz.system.immutable import frequent_value, value
 
 
 @value
@@ -23,7 +23,7 @@ class Reason:
       are enough, why. Fields such as ``{me}`` are values of the ``Explanation`` or phrases from
       ``raftviz.raft.phrases``.
     - ``notable`` is true for important events, such as an election. Playback slows down for them.
-    - ``rule`` is the id of the rule in ``raftviz.reference.rulebook`` that the server followed.
+    - ``rule`` is the id of the rule in ``raftviz.core.reference.rulebook`` that the server followed.
 
     The other texts replace ``sentence`` in some events:
 

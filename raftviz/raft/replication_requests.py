@@ -21,9 +21,9 @@ import attrs
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster, Options
-from raftviz.raft.immutable import replace
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, Message, Outgoing
 from raftviz.raft.server import IDLE, Leader, ReplicationWindow, Server, Snapshot, Transfer
+from raftviz.system.immutable import replace
 
 
 def send_to(

@@ -7,13 +7,13 @@ raftviz replaces one of these functions.
 from collections.abc import Callable, Collection, Mapping
 
 from raftviz.raft.extensions import rules as extensions
-from raftviz.raft.immutable import value
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.quorum import Configuration, is_quorum, quorum_index
 from raftviz.raft.server import Leader, Persistent, Server
 from raftviz.raft.state_machine import Replica
 from raftviz.raft.transition import ELECTION, KEEP, Timer
+from raftviz.system.immutable import value
 
 
 def accepts_term(current_term: int, message_term: int) -> bool:

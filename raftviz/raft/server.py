@@ -1,6 +1,6 @@
 """The state of one server. The names of the fields come from the paper (Figure 2, State).
 
-The simulated host stores whether a server has crashed or is paused: see ``raftviz.sim.host``.
+The simulated host stores whether a server has crashed or is paused: see ``raftviz.core.sim.host``.
 """
 
 from collections.abc import Mapping
@@ -9,10 +9,10 @@ import attrs
 import msgspec
 
 from raftviz.raft.extensions.leader_tasks import NO_TASKS, LeaderTasks
-from raftviz.raft.immutable import Replaceable, frequent_value, replace, value
 from raftviz.raft.log import Command, Log
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.state_machine import Replica
+from raftviz.system.immutable import Replaceable, frequent_value, replace, value
 
 
 @value

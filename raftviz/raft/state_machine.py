@@ -12,9 +12,9 @@ from typing import Protocol
 
 import attrs
 
-from raftviz.raft.immutable import value
 from raftviz.raft.large_map import MutableMap, with_item, with_last_item, without_item
 from raftviz.raft.log import Command
+from raftviz.system.immutable import value
 from raftviz.system.text_rules import for_display
 
 

@@ -7,10 +7,10 @@ import attrs
 
 from raftviz.raft import messages as message_types
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import Replaceable, frequent_value
 from raftviz.raft.messages import AppendEntriesRequest, Message, Outgoing
 from raftviz.raft.reasons import Explanation, Reason, explain
 from raftviz.raft.server import Persistent, Server
+from raftviz.system.immutable import Replaceable, frequent_value
 
 
 class Timer(Enum):

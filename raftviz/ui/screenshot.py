@@ -5,20 +5,20 @@ from pathlib import Path
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.session.session import Session
+from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.startup_document import open_document
-from raftviz.lessons.catalog import find_lesson, read_with_pictures
-from raftviz.lessons.runner import LessonRun
-from raftviz.lessons.source import LessonNotFoundError
-from raftviz.raft.immutable import value
-from raftviz.scenario.errors import ScriptError
-from raftviz.session.session import Session
-from raftviz.sim.units import ms
-from raftviz.ui.common.image_file import save_png
-from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
-from raftviz.ui.common.theme import LIGHT, PROJECTOR, Theme
+from raftviz.system.immutable import value
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.catalog import find_lesson, read_with_pictures
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.source import LessonNotFoundError
+from raftviz.ui.base.common.image_file import save_png
+from raftviz.ui.base.common.layout_names import EXPLORE, LESSON, PRESENTER
+from raftviz.ui.base.common.theme import LIGHT, PROJECTOR, Theme
+from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.qapplication import application
-from raftviz.ui.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
 
 HEADLESS_MS = 2_000

@@ -8,19 +8,19 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.session.session import Session
+from raftviz.core.sim.units import ms
 from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
 from raftviz.files.scenario_files import UnreadableError, is_bundled, path_of, with_pipes_copied
 from raftviz.files.startup_document import FIRST_CLUSTER, open_document
-from raftviz.lessons.student_progress import ProgressStore
-from raftviz.raft.plurals import counted
-from raftviz.session.session import Session
-from raftviz.sim.units import ms
 from raftviz.system.input_copy import InputName
+from raftviz.system.plurals import counted
 from raftviz.system.text_rules import without_control_characters
-from raftviz.ui.common.preferences import Preferences, saved_settings
-from raftviz.ui.common.theme import LIGHT
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.base.common.preferences import Preferences, saved_settings
+from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.qapplication import application, dead_display_sentence, has_screen
-from raftviz.ui.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
 
 if TYPE_CHECKING:
@@ -117,8 +117,8 @@ def show_lesson(name: str) -> int:
 
     Raises UnreadableError if the lesson cannot be read or no screen is available.
     """
-    from raftviz.lessons.catalog import find_lesson
-    from raftviz.lessons.source import LessonNotFoundError
+    from raftviz.teaching.lessons.catalog import find_lesson
+    from raftviz.teaching.lessons.source import LessonNotFoundError
 
     try:
         source = find_lesson(name, _preferences().lesson_folders)
@@ -151,11 +151,11 @@ def _show(window: MainWindow) -> None:
 
     After a crash, offer to restore these copies.
     """
-    from raftviz.ui.files.autosave import AutosaveController
-    from raftviz.ui.lessons.drafts import DraftEditor, LessonDrafts
+    from raftviz.ui.base.files.autosave import AutosaveController
+    from raftviz.ui.teaching.lessons.writing.drafts import DraftEditor, LessonDrafts
 
     def open_editor() -> DraftEditor:
-        from raftviz.ui.lessons.editor import editor_of
+        from raftviz.ui.teaching.lessons.writing.editor import editor_of
 
         return editor_of(window.context)
 
@@ -204,7 +204,7 @@ def show_run(seed: int, events: int) -> int:
 
     If the simulation violates a property, go to the first violation.
     """
-    from raftviz.search.random.campaign import run_seed
+    from raftviz.tools.search.random.campaign import run_seed
 
     run = run_seed(seed, events)
     session = Session(run.history, run.checker, f"Random search, seed {seed}")
@@ -248,8 +248,8 @@ def _print_report(names: Sequence[InputName]) -> int:
 
 
 def _summary(session: Session) -> list[str]:
-    from raftviz.scenario.report import host_line
-    from raftviz.scenario.trace_text import server_text
+    from raftviz.core.scenario.report import host_line
+    from raftviz.core.scenario.trace_text import server_text
 
     time_ms = session.time_us / 1000
     lines = [

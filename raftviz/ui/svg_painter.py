@@ -3,7 +3,7 @@
 Each line of the input is an SVG file in Base64, and each line of the output is a PNG file in
 Base64. Before these lines, the program prints the IDs of its process and thread when it is ready.
 
-``lessons/pictures.py`` starts this program as a separate process, because Qt can need hours to
+``teaching/lessons/parsing/pictures.py`` starts this program as a separate process, because Qt can need hours to
 paint an SVG file. A process can be ended, but a call of Qt cannot be interrupted.
 """
 
@@ -15,13 +15,13 @@ import threading
 from PySide6.QtCore import QBuffer, QIODevice
 from PySide6.QtGui import QFontDatabase, QImage, QImageWriter
 
-from raftviz.lessons.pictures import PAINTER_CPU_S, PAINTER_MEMORY
 from raftviz.system.platforms.desktop import NO_FONT_STATUS, NoFontError
 from raftviz.system.platforms.processes import (
     disable_crash_reports,
     limit_memory,
     limit_processor_time,
 )
+from raftviz.teaching.lessons.parsing.pictures import PAINTER_CPU_S, PAINTER_MEMORY
 from raftviz.ui.qapplication import application
 
 

@@ -13,8 +13,8 @@ from PIL import Image
 import raftviz
 from raftviz import Error, Simulation
 from raftviz.api.qt_process import NO_SCREEN
+from raftviz.core.session.session import RECORDING
 from raftviz.resources import asset_path
-from raftviz.session.session import RECORDING
 
 TWO_LEADERS = asset_path("traces", "two-leaders.jsonl")
 

@@ -9,8 +9,8 @@ import pytest
 
 import raftviz
 from raftviz import Error, Simulation
-from raftviz.scenario.cluster_grammar import SETTINGS
-from raftviz.scenario.parser import parse_scenario
+from raftviz.core.scenario.cluster_grammar import SETTINGS
+from raftviz.core.scenario.parser import parse_scenario
 
 
 def elected(**settings):

@@ -12,9 +12,9 @@ import pytest
 
 from app import launcher
 from raftviz.cli import entry_point
-from raftviz.lab import starting_code
 from raftviz.system import terminal_command
 from raftviz.system.platforms import python_command
+from raftviz.teaching.write_raft import starting_code
 
 
 @pytest.fixture

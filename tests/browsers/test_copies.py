@@ -12,7 +12,7 @@ from selenium.webdriver import Keys
 
 from raftviz.files.startup_document import open_session
 from tests.browsers.browser import BROWSERS, Browser
-from tests.ui.share.pages import session_of, step_of, whole, write_page
+from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
 
 pytestmark = pytest.mark.usefixtures("qapp")
 

@@ -17,20 +17,20 @@ from selenium.webdriver import ActionChains, Keys
 from selenium.webdriver.common.actions.action_builder import ActionBuilder
 from selenium.webdriver.common.actions.pointer_input import PointerInput
 
-from raftviz.explain.story import Story
+from raftviz.core.explain.story import Story
+from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.addresses import STANDARD_NAMING, name
-from raftviz.sim.units import ms
-from raftviz.ui.cluster.scene import cluster_picture
-from raftviz.ui.cluster.widget import ClusterCanvas
-from raftviz.ui.common.theme import DARK, LIGHT
-from raftviz.ui.logs.layout import entry_words
-from raftviz.ui.logs.model import cells, table_of
-from raftviz.ui.logs.widget import LogsView
-from raftviz.ui.share.page import STAGE, TEXT_SCALE
+from raftviz.ui.base.common.theme import DARK, LIGHT
 from raftviz.ui.stage.layout import stage_layout
+from raftviz.ui.stage.logs.layout import entry_words
+from raftviz.ui.stage.logs.model import cells, table_of
+from raftviz.ui.stage.logs.widget import LogsView
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.widget import ClusterCanvas
+from raftviz.ui.teaching.share.page import STAGE, TEXT_SCALE
 from tests.browsers.browser import BROWSERS, LAPTOP, PHONE, Browser
-from tests.ui.share.pages import session_of, step_of, whole, write_page
+from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
 from tests.ui.user import open_window
 
 pytestmark = pytest.mark.usefixtures("qapp")

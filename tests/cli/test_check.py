@@ -9,12 +9,12 @@ from pathlib import Path
 import attrs
 import pytest
 
-from raftviz.conformance.program import Trouble
-from raftviz.conformance.report import Problem, Progress, Report, Verdict
 from raftviz.files.trace_files import open_recording
 from raftviz.raft.variants import VARIANTS
+from raftviz.tools.check.program import Trouble
+from raftviz.tools.check.report import Problem, Progress, Report, Verdict
 from tests.cli.test_run import raftviz
-from tests.conformance.findings import finding_in
+from tests.tools.check.findings import finding_in
 
 MAPPING = '[vote_request]\ntype = "ask"\n'
 
@@ -43,7 +43,7 @@ def _in_folder_with_lab(tmp_path, monkeypatch):
 @pytest.fixture
 def fake(monkeypatch):
     fake = FakeCheck()
-    monkeypatch.setattr("raftviz.conformance.check.check", fake)
+    monkeypatch.setattr("raftviz.tools.check.check.check", fake)
     return fake
 
 

@@ -6,10 +6,10 @@ from xml.etree import ElementTree as ET
 
 import pytest
 
-from raftviz.recordings.writer import recording_lines
+from raftviz.core.recordings.writer import recording_lines
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.world import new_history
 from raftviz.resources import asset_path
-from raftviz.sim.settings import Settings
-from raftviz.sim.world import new_history
 from tests.cli.test_run import raftviz
 
 pytestmark = pytest.mark.posix("needs a Linux desktop")

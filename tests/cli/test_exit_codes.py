@@ -11,8 +11,8 @@ import pytest
 
 from raftviz.cli import commands, entry_point
 from raftviz.cli.exit_codes import BAD_INPUT, CLOSED_PIPE, INTERNAL_ERROR, INTERRUPTED
-from raftviz.lab import rule_search
-from raftviz.search.random import campaign
+from raftviz.teaching.write_raft import rule_search
+from raftviz.tools.search.random import campaign
 from tests.cli.test_run import raftviz
 
 ERRORS = [

@@ -7,8 +7,8 @@ from click.testing import CliRunner, Result
 
 from raftviz.cli import commands as cli
 from raftviz.cli.experiment import _lines
-from raftviz.experiments.failover import PARAMETERS, Elections
-from raftviz.experiments.failover_trial import TimeoutRange, Trial
+from raftviz.tools.experiments.failover import PARAMETERS, Elections
+from raftviz.tools.experiments.failover_trial import TimeoutRange, Trial
 
 
 def failover(*arguments: str) -> Result:

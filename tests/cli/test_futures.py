@@ -7,8 +7,8 @@ from click.testing import CliRunner
 
 import raftviz
 from raftviz.cli.commands import main
-from raftviz.futures.question import OF_LOGS, OF_RECORDING
 from raftviz.resources import asset_path
+from raftviz.tools.futures.question import OF_LOGS, OF_RECORDING
 
 AFTER_CRASH = ("leader-crashes", "--at", "950", "--runs", "8", "--for", "0.6s", "--jobs", "1")
 

@@ -7,8 +7,8 @@ import pytest
 from click.testing import CliRunner
 
 from raftviz.cli.lessons import lessons
-from raftviz.lessons.homework import grading
-from tests.lessons.homework.graded_class import PLAN, hand_in, submission
+from raftviz.teaching.homework import grading
+from tests.teaching.homework.graded_class import PLAN, hand_in, submission
 
 
 @pytest.fixture

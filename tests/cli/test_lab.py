@@ -8,9 +8,9 @@ from click.testing import CliRunner, Result
 
 from raftviz.cli import commands as cli
 from raftviz.files.trace_files import open_recording
-from raftviz.lab.exercises import EXERCISES
-from raftviz.lab.rule_file import find_rules
-from raftviz.search.counterexample_session import CORRECT, OWN
+from raftviz.teaching.write_raft.exercises import EXERCISES
+from raftviz.teaching.write_raft.rule_file import find_rules
+from raftviz.tools.search.counterexample_session import CORRECT, OWN
 
 pytestmark = pytest.mark.usefixtures("quick_processes")
 

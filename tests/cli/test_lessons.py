@@ -9,9 +9,9 @@ import pytest
 from click.testing import CliRunner
 
 from raftviz.cli.lessons import lessons
-from raftviz.lessons.catalog import find_lesson, read_file
-from raftviz.lessons.student_progress import ProgressStore
-from tests.lessons.sample_lessons import CRASH, HEAD
+from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 
 
 def run(*arguments: str) -> tuple[int, str]:

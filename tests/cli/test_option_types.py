@@ -6,7 +6,7 @@ from click.testing import CliRunner
 
 from raftviz.cli.option_types import FloatRange, IntRange, TimeRange, TypedGroup, typed_name
 from raftviz.cli.pictures import _Size
-from raftviz.scenario.typed_text import keyword
+from raftviz.core.scenario.typed_text import keyword
 
 
 @click.group(cls=TypedGroup, context_settings={"token_normalize_func": keyword})

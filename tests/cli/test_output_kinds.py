@@ -11,11 +11,11 @@ from pathlib import Path
 import pytest
 
 from raftviz.cli import lab, search
-from raftviz.lab.exercises import VIOLATES
-from raftviz.lab.rule_search import RuleResult
 from raftviz.resources import asset_path
-from raftviz.search.results import Finding
 from raftviz.system import atomic_write
+from raftviz.teaching.write_raft.exercises import VIOLATES
+from raftviz.teaching.write_raft.rule_search import RuleResult
+from raftviz.tools.search.results import Finding
 from tests.cli.test_run import raftviz
 
 pytestmark = pytest.mark.usefixtures("qapp")

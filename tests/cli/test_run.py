@@ -12,17 +12,17 @@ import pytest
 from click.testing import CliRunner, Result
 
 from raftviz import __version__
-from raftviz.checks.properties import ELECTION_SAFETY, Violation
 from raftviz.cli import commands as cli
 from raftviz.cli import runs
+from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
+from raftviz.core.scenario.action_grammar import example_of, usage_of
+from raftviz.core.scenario.report import NO_VIOLATION
+from raftviz.core.scenario.runner import REPLAYS_DIFFERENTLY
+from raftviz.core.sim.actions.network import NO_CUT_LINK
+from raftviz.core.sim.actions.types import ACTIONS
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.resources import asset_path
-from raftviz.scenario.action_grammar import example_of, usage_of
-from raftviz.scenario.report import NO_VIOLATION
-from raftviz.scenario.runner import REPLAYS_DIFFERENTLY
-from raftviz.scenario.text_file import NOT_TEXT
-from raftviz.sim.actions.network import NO_CUT_LINK
-from raftviz.sim.actions.types import ACTIONS
+from raftviz.system.text_file import NOT_TEXT
 
 NAMES = tuple(shipped_scenarios())
 VIOLATING = ("lost-entry", "stale-read")

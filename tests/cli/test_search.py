@@ -11,9 +11,9 @@ from raftviz.cli import commands as cli
 from raftviz.cli import search as cli_search
 from raftviz.files.scenario_files import read_scenario
 from raftviz.files.session_file import SessionLoader
-from raftviz.search.exhaustive.search import NONE_EXISTS
-from raftviz.search.random.search import NONE_FOUND
-from raftviz.search.results import SHRINKING, Finding, Progress
+from raftviz.tools.search.exhaustive.search import NONE_EXISTS
+from raftviz.tools.search.random.search import NONE_FOUND
+from raftviz.tools.search.results import SHRINKING, Finding, Progress
 
 
 def search(*arguments: str) -> Result:

@@ -7,12 +7,12 @@ from typing import Any
 
 import pytest
 
+from raftviz.core.recordings.shiviz import PARSER
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.trace_files import Export, RecordingOpening, open_recording
-from raftviz.recordings.shiviz import PARSER
 from raftviz.resources import asset_path
 from tests.cli.test_run import raftviz
-from tests.sim.worlds import led_by, run
+from tests.core.sim.worlds import led_by, run
 
 TWO_LEADERS = asset_path("traces") / "two-leaders.jsonl"
 
@@ -189,7 +189,7 @@ def test_a_line_that_is_too_long_is_rejected(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("raftviz.files.trace_files.MAX_LINE", 1_000)
-    monkeypatch.setattr("raftviz.recordings.schema.MAX_LINE", 1_000)
+    monkeypatch.setattr("raftviz.core.recordings.schema.MAX_LINE", 1_000)
     endless = tmp_path / "endless.jsonl"
     endless.write_bytes(b"[" * 5_000)
     with pytest.raises(UnreadableError, match="the line is longer than"):

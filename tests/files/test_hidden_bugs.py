@@ -2,14 +2,14 @@
 
 import pytest
 
-from raftviz.explain.event_text import event_sentence
+from raftviz.core.explain.event_text import event_sentence
+from raftviz.core.recordings.writer import recording_lines
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.scenario.variant_codes import code_of
+from raftviz.core.session.session import Session
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.raft.addresses import STANDARD_NAMING
-from raftviz.recordings.writer import recording_lines
-from raftviz.scenario.parser import parse_scenario
-from raftviz.scenario.variant_codes import code_of
-from raftviz.session.session import Session
-from tests.recordings.recording_builder import read_history
+from tests.core.recordings.recording_builder import read_history
 
 BUG = "vote_not_persisted"
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.files.homework_search import contains_homework
-from raftviz.lessons.homework.submission import Submission, submission_bytes
+from raftviz.teaching.homework.submission import Submission, submission_bytes
 
 CONTENTS = [
     (["Ada/Ada-1.raftviz-homework", "notes.txt"], True),

@@ -2,18 +2,22 @@
 
 import pytest
 
-from raftviz.explain.bug_text import servers_with
-from raftviz.explain.decision_replay import replay_decision
+from raftviz.core.explain.bug_text import servers_with
+from raftviz.core.explain.decision_replay import replay_decision
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.scenario.trace_text import trace_lines
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Moment, hosts_at
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.partition import partition_sides
+from raftviz.core.sim.members import cluster_at
 from raftviz.files.session_writer import SessionWriter, outline_of
-from raftviz.scenario.parser import parse_scenario
-from raftviz.scenario.trace_text import trace_lines
-from raftviz.session.session import Session
-from raftviz.sim.history import Moment, hosts_at
-from raftviz.sim.host import Host
-from raftviz.sim.members import cluster_at
-from raftviz.sim.partition import partition_sides
-from tests.recordings.recording_builder import assert_same_histories, read_history, write_recording
-from tests.sim.worlds import HEAD, played
+from tests.core.recordings.recording_builder import (
+    assert_same_histories,
+    read_history,
+    write_recording,
+)
+from tests.core.sim.worlds import HEAD, played
 
 ODD = """\
 cluster 3 reads=lease

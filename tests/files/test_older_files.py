@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.core.scenario.parser import VERSION
+from raftviz.core.scenario.runner import ScenarioRunner
+from raftviz.core.scenario.syntax_tree import Trace
+from raftviz.core.session.session import Session
 from raftviz.files.scenario_files import read_scenario
 from raftviz.files.trace_files import open_recording
-from raftviz.scenario.parser import VERSION
-from raftviz.scenario.runner import ScenarioRunner
-from raftviz.scenario.syntax_tree import Trace
-from raftviz.search.random.campaign import extensions_used
-from raftviz.session.session import Session
+from raftviz.tools.search.random.campaign import extensions_used
 
 FILES = Path(__file__).resolve().parent.parent / "files"
 

@@ -5,12 +5,12 @@ In the files ``client-in-the-minority``, a client that does not try all servers 
 
 from pathlib import Path
 
+from raftviz.core.scenario.cluster_grammar import cluster_lines
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
 from raftviz.files.session_file import SessionLoader
-from raftviz.lessons.class_plan import read_plan
-from raftviz.lessons.slides import preparing
-from raftviz.scenario.cluster_grammar import cluster_lines
-from raftviz.scenario.parser import parse_scenario
-from raftviz.session.session import Session
+from raftviz.teaching.lessons.slides.class_plan import read_plan
+from raftviz.teaching.lessons.slides.slides import preparing
 
 FOLDER = Path(__file__).parent / "version-1"
 SAVED = (FOLDER / "client-in-the-minority.raft").read_text(encoding="utf-8")

@@ -4,18 +4,18 @@ from itertools import pairwise
 
 import pytest
 
+from raftviz.core.scenario.fingerprint import trace_hash
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.scenario.runner import REPLAYS_DIFFERENTLY
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.files.session_file import SessionFile, SessionLoader
 from raftviz.files.session_writer import outline_of
-from raftviz.scenario.errors import ScriptError
-from raftviz.scenario.fingerprint import trace_hash
-from raftviz.scenario.parser import parse_scenario
-from raftviz.scenario.runner import REPLAYS_DIFFERENTLY
-from raftviz.session.session import Session
-from raftviz.sim.actions.types import Crash
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
+from raftviz.system.input_errors import ScriptError
+from tests.core.session.random_editor import RandomEditor
 from tests.files.test_session_writer import written
-from tests.session.random_editor import RandomEditor
 
 
 def opened(text: str) -> SessionLoader:

@@ -4,24 +4,19 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from raftviz.compare.event_differences import Side
-from raftviz.files import session_writer
-from raftviz.files.session_writer import SessionWriter, UnwritableError, outline_of
-from raftviz.raft.cluster import Options
-from raftviz.raft.log import Command, Entry, Log
-from raftviz.raft.server import Persistent
-from raftviz.scenario.action_grammar import act_from_text
-from raftviz.scenario.fingerprint import trace_hash
-from raftviz.scenario.parser import parse_scenario
-from raftviz.scenario.runner import ScenarioRunner
-from raftviz.scenario.syntax_tree import BranchPosition, Scenario
-from raftviz.scenario.trace_text import trace_lines
-from raftviz.session.edits import add_bookmark, delete_branch, edit_branch_label
-from raftviz.session.linked_cursors import BOTH_SIDES, LinkedCursors
-from raftviz.session.session import Session
-from raftviz.session.undo import Edit
-from raftviz.sim.actions.targets import selector_of
-from raftviz.sim.actions.types import (
+from raftviz.core.compare.event_differences import Side
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.scenario.fingerprint import trace_hash
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.scenario.runner import ScenarioRunner
+from raftviz.core.scenario.syntax_tree import BranchPosition, Scenario
+from raftviz.core.scenario.trace_text import trace_lines
+from raftviz.core.session.edits import add_bookmark, delete_branch, edit_branch_label
+from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Edit
+from raftviz.core.sim.actions.targets import selector_of
+from raftviz.core.sim.actions.types import (
     ChangeMembers,
     Crash,
     Drop,
@@ -31,12 +26,17 @@ from raftviz.sim.actions.types import (
     SetOption,
     TransferLeadership,
 )
-from raftviz.sim.events import TimedOut
-from raftviz.sim.history import Branch, BranchLabel
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
+from raftviz.core.sim.events import TimedOut
+from raftviz.core.sim.history import Branch, BranchLabel
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.files import session_writer
+from raftviz.files.session_writer import SessionWriter, UnwritableError, outline_of
+from raftviz.raft.cluster import Options
+from raftviz.raft.log import Command, Entry, Log
+from raftviz.raft.server import Persistent
 from raftviz.system.text_rules import name_fault, without_control_characters
-from tests.session.random_editor import RandomEditor
+from tests.core.session.random_editor import RandomEditor
 from tests.system.test_text_rules import EMOJI, PERSIAN
 
 CLUSTER = (

@@ -6,9 +6,9 @@ diff before you commit it.
 
 from pathlib import Path
 
+from raftviz.core.scenario.runner import ScenarioRunner
+from raftviz.core.scenario.trace_text import trace_lines
 from raftviz.files.scenario_files import read_scenario
-from raftviz.scenario.runner import ScenarioRunner
-from raftviz.scenario.trace_text import trace_lines
 
 GOLDEN = ("leader-crashes", "split-vote")
 
@@ -29,8 +29,8 @@ def trace_of(name: str) -> str:
 
 def main() -> None:
     """Write all of them."""
-    from tests.explain.test_texts import explanations
-    from tests.scenario.test_errors import messages
+    from tests.core.explain.test_texts import explanations
+    from tests.core.scenario.test_errors import messages
 
     texts = {name: trace_of(name) for name in GOLDEN}
     texts |= {"explanations": explanations(), "scenario-errors": messages()}

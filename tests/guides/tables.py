@@ -12,11 +12,11 @@ import click
 
 from raftviz.cli.commands import main as command_line
 from raftviz.cli.scenario_language import LANGUAGE
+from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_title
+from raftviz.core.reference.rulebook import RULES
+from raftviz.core.sim.server_fields import SERVER_FIELDS
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
-from raftviz.imports.log_facts import EVENTS, FACTS
-from raftviz.reference.panel_titles import PANEL_TITLES, panel_title
-from raftviz.reference.rulebook import RULES
-from raftviz.sim.server_fields import SERVER_FIELDS
+from raftviz.tools.log_files.patterns.log_facts import EVENTS, FACTS
 from tests.guides.limits import LIMITS, limit_value
 
 GUIDES = Path(__file__).parents[2] / "assets" / "guides"

@@ -4,13 +4,13 @@ import re
 
 import pytest
 
-from raftviz.conformance.dialect.dialect import Meaning, MessagePart
-from raftviz.conformance.dialect.mapping_file import read_mapping
-from raftviz.conformance.program import Trouble
-from raftviz.conformance.report import Report, Severity, Verdict
-from raftviz.conformance.report_text import report_json
-from tests.conformance.findings import finding_in
+from raftviz.tools.check.dialect.dialect import Meaning, MessagePart
+from raftviz.tools.check.dialect.mapping_file import read_mapping
+from raftviz.tools.check.program import Trouble
+from raftviz.tools.check.report import Report, Severity, Verdict
+from raftviz.tools.check.report_text import report_json
 from tests.guides.tables import GUIDES
+from tests.tools.check.findings import finding_in
 
 GUIDE = (GUIDES / "check-your-raft.md").read_text("utf-8")
 

@@ -16,13 +16,13 @@ from click.testing import CliRunner
 
 from raftviz.cli import commands, lessons
 from raftviz.cli.scenario_language import LANGUAGE
-from raftviz.lessons.homework.submission import submission_bytes
-from raftviz.lessons.parser import read_lesson
-from raftviz.lessons.student_progress import ProgressStore
+from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.resources import asset_path
-from raftviz.scenario.condition_parser import parse_condition
+from raftviz.teaching.homework.submission import submission_bytes
+from raftviz.teaching.lessons.parsing.parser import read_lesson
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.guides.tables import GUIDES
-from tests.lessons.homework import graded_class
+from tests.teaching.homework import graded_class
 
 NOT_RUN = (
     "architecture",

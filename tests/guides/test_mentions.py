@@ -46,7 +46,7 @@ def test_introductions_are_short(name: str) -> None:
     "mention",
     [
         "ui/widgets/link_label.py", "sim/rules.py", "no_such_file.py", "tests/nowhere", "ui/FEATURE/nothing.py",
-        "NoSuchClass", "no_such_function()", "NO_SUCH_LIMIT", "Session.paintEvent", "raftviz.sim.Nothing", "raftviz.live.client.World",
+        "NoSuchClass", "no_such_function()", "NO_SUCH_LIMIT", "Session.paintEvent", "raftviz.core.sim.Nothing", "raftviz.live.client.World",
         "python -m tests.guides.nothing", "pytest tests/nowhere", "raftviz nothing", "raftviz lessons nothing",
         "raftviz run --theme dark", "--no-such-option", "@no_such_decorator",
     ],

@@ -27,6 +27,9 @@ from pathlib import Path
 
 import attrs
 
+from raftviz.core.sim.links.network import LinkQuality, Network
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.live.admin import Unreachable, ask
 from raftviz.live.client import LiveClient, ResultUnknown, Unavailable
 from raftviz.live.cluster import LiveCluster
@@ -34,9 +37,6 @@ from raftviz.live.folder import Folder, create_or_open
 from raftviz.live.settings import live_settings
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Leader
-from raftviz.sim.network import LinkQuality, Network
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
 from tests.live.replayed import replayed, wrong_disks
 
 KILLS_PER_CLUSTER = 25

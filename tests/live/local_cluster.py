@@ -4,6 +4,9 @@ from collections import Counter, deque
 from functools import partial
 from pathlib import Path
 
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.sim.actions.types import Action
+from raftviz.core.sim.settings import Settings
 from raftviz.live import event_file as events
 from raftviz.live.database import Database
 from raftviz.live.event_file import DiskState, EventWriter, now_us
@@ -11,9 +14,6 @@ from raftviz.live.server import LiveServer
 from raftviz.raft.addresses import Address
 from raftviz.raft.messages import Message
 from raftviz.raft.server import Leader
-from raftviz.scenario.action_grammar import act_to_text
-from raftviz.sim.actions.types import Action
-from raftviz.sim.settings import Settings
 
 
 class LocalCluster:

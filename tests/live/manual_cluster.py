@@ -13,6 +13,9 @@ from types import SimpleNamespace
 import pytest
 from attrs import astuple
 
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.settings import Settings
 from raftviz.live import event_file as events
 from raftviz.live import server as live_server
 from raftviz.live.actions import input_of
@@ -22,9 +25,6 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse, Message, ServerMessage
 from raftviz.raft.server import Persistent
-from raftviz.scenario.action_grammar import act_to_text
-from raftviz.sim.actions import types as acts
-from raftviz.sim.settings import Settings
 
 
 class CrashError(Exception):

@@ -2,12 +2,12 @@
 
 from pathlib import Path
 
-from raftviz.checks.checker import Checker
+from raftviz.core.properties.checker import Checker
+from raftviz.core.sim.settings import Settings
 from raftviz.live.database import Database
 from raftviz.live.event_file import EventReader
 from raftviz.live.folder import Folder
 from raftviz.live.replay import LiveWorld, read_beginning
-from raftviz.sim.settings import Settings
 
 
 def replayed(settings: Settings, recording: Path) -> tuple[LiveWorld, Checker]:

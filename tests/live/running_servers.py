@@ -7,10 +7,10 @@ from pathlib import Path
 
 import attrs
 
+from raftviz.core.sim.units import ms
 from raftviz.live.folder import Folder, create_or_open
 from raftviz.live.server_process import ServerProcess
 from raftviz.live.settings import live_settings, with_options
-from raftviz.sim.units import ms
 
 
 def new_folder(path: Path, options: str = "", servers: int = 1) -> Folder:

@@ -8,16 +8,16 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.checks.checker import Checker
+from raftviz.core.properties.checker import Checker
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.host import Status
+from raftviz.core.sim.units import ms
 from raftviz.live.background_cluster import BackgroundCluster
 from raftviz.live.event_file import EventReader
 from raftviz.live.folder import create_or_open
 from raftviz.live.replay import LiveWorld, read_beginning
 from raftviz.live.settings import live_settings
-from raftviz.sim.actions import types as acts
-from raftviz.sim.actions.targets import leader_of
-from raftviz.sim.host import Status
-from raftviz.sim.units import ms
 
 SETTINGS = live_settings(3)
 

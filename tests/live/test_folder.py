@@ -11,11 +11,11 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.core.sim.settings import Settings
 from raftviz.live import folder as folders
 from raftviz.live.folder import Folder, FolderError, create_or_open, open_folder
 from raftviz.live.settings import live_settings
 from raftviz.raft.server import Persistent
-from raftviz.sim.settings import Settings
 
 
 @pytest.fixture

@@ -4,13 +4,13 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command
 from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.server import Leader
-from raftviz.sim.actions import types as acts
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
 from tests.live.manual_cluster import ManualCluster
 from tests.live.replayed import replayed
 

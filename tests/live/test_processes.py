@@ -12,14 +12,14 @@ from pathlib import Path
 import attrs
 import pytest
 
+from raftviz.core.sim.actions.types import Crash, Restart
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.units import ms
 from raftviz.live.admin import NotResponding, ask
 from raftviz.live.client import BlockingClient
 from raftviz.live.cluster import ClusterError, LiveCluster
 from raftviz.live.folder import create_or_open
 from raftviz.live.settings import live_settings
-from raftviz.sim.actions.types import Crash, Restart
-from raftviz.sim.events import Acted
-from raftviz.sim.units import ms
 from tests.live.kills import Load
 from tests.live.replayed import replayed, wrong_disks
 

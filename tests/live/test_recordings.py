@@ -4,18 +4,18 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.checks.checker import Checker
-from raftviz.explain.causality_index import CausalityIndex
-from raftviz.explain.causes import causes_of
+from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.event_causes import causes_of
+from raftviz.core.properties.checker import Checker
+from raftviz.core.recordings.reader import RecordingReader
+from raftviz.core.recordings.writer import recording_lines
+from raftviz.core.sim.history import History, Record
+from raftviz.core.sim.history_tail import HistoryTail
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Follower, Leader
-from raftviz.recordings.reader import RecordingReader
-from raftviz.recordings.writer import recording_lines
-from raftviz.sim.history import History, Record
-from raftviz.sim.history_tail import HistoryTail
-from raftviz.sim.host import Host
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
 from tests.live.manual_cluster import ManualCluster
 from tests.live.replayed import replayed
 

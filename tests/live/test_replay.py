@@ -5,21 +5,21 @@ from pathlib import Path
 import attrs
 import pytest
 
-from raftviz.checks.checker import Checker
+from raftviz.core.properties.checker import Checker
+from raftviz.core.recordings.writer import recording_lines
+from raftviz.core.sim import fault_reasons as faults
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.live import event_file, replay
 from raftviz.live.event_file import EventReader
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command
 from raftviz.raft.reasons import Reason
-from raftviz.recordings.writer import recording_lines
-from raftviz.sim import fault_reasons as faults
-from raftviz.sim.actions import types as acts
-from raftviz.sim.events import Lost
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
+from tests.core.recordings.recording_builder import read_bytes
 from tests.live.manual_cluster import ManualCluster
 from tests.live.replayed import replayed
-from tests.recordings.recording_builder import read_bytes
 
 SEEDS = 1
 STEPS = 2_000

@@ -4,13 +4,13 @@ from functools import partial
 
 import pytest
 
+from raftviz.core.sim.settings import Settings
 from raftviz.live.event_file import EventWriter
 from raftviz.live.server import LiveServer
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Options
 from raftviz.raft.messages import Message
 from raftviz.raft.server import Leader
-from raftviz.sim.settings import Settings
 from tests.live.manual_cluster import MemoryStore
 
 KEYS = 300

@@ -1,4 +1,4 @@
-"""A simple checker for the properties of the paper's Figure 3, independent of ``raftviz.checks``."""
+"""A simple checker for the properties of the paper's Figure 3, independent of ``raftviz.core.properties``."""
 
 import attrs
 

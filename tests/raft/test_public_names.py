@@ -4,7 +4,7 @@ from importlib import import_module
 
 import pytest
 
-from raftviz.lab.exercises import NAMES
+from raftviz.teaching.write_raft.exercises import NAMES
 
 MODULES = {
     "log": ("Command", "Entry", "Log"),

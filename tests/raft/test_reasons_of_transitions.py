@@ -10,7 +10,7 @@ from raftviz.raft.inputs import Persisted
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.server import Follower
 from raftviz.raft.transition import Transition
-from tests.checks.forged_records import rules_with
+from tests.core.properties.forged_records import rules_with
 from tests.raft.builders import (
     FIVE,
     THREE,

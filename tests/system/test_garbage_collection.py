@@ -7,10 +7,10 @@ from collections.abc import Iterator
 import pytest
 from pytestqt.qtbot import QtBot
 
-from raftviz.session.session import Session
-from raftviz.sim.settings import Settings
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
 from raftviz.system.garbage_collection import limit_pauses
-from raftviz.ui.session.controller import SessionController
+from raftviz.ui.base.session.controller import SessionController
 
 
 @pytest.fixture(autouse=True)

@@ -9,7 +9,7 @@ from PySide6.QtGui import QDesktopServices
 from raftviz.system.platforms import desktop
 from raftviz.system.platforms.other_programs import starting_other_program, without_app_folders
 from raftviz.system.platforms.process_tree import ProcessTree
-from raftviz.ui.lab.editor import edit_file
+from raftviz.ui.base.files.editor import edit_file
 
 
 @pytest.fixture

@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 from raftviz.system.process_context import process_context
-from tests.lessons.sample_lessons import CRASH, HEAD
+from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 
 POOL = """
-from raftviz.search.worker_pools import ProcessPool
+from raftviz.system.worker_pools import ProcessPool
 
 if __name__ == "__main__":
     pool = ProcessPool(1)

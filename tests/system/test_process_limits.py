@@ -51,7 +51,7 @@ def test_a_process_runs_without_the_limit_if_the_system_refuses_it(
 def test_pictures_are_painted_if_the_user_has_already_set_a_lower_limit() -> None:
     # A process cannot raise this limit, so the system refuses the limit of raftviz.
     program = """
-from raftviz.lessons.pictures import paint_svgs
+from raftviz.teaching.lessons.parsing.pictures import paint_svgs
 from raftviz.system.platforms.processes import limit_memory
 limit_memory(2_000_000_000)
 print(len(paint_svgs([b"<svg xmlns='http://www.w3.org/2000/svg' width='9' height='9'/>"])))

@@ -101,12 +101,12 @@ class RandomUser:
     def __init__(self, seed: int, folder: Path) -> None:
         from PySide6.QtCore import QSettings, QTimer
 
-        from raftviz.lessons.student_progress import ProgressStore
-        from raftviz.session.session import Session
-        from raftviz.sim.settings import Settings
-        from raftviz.ui.common.preferences import Preferences
-        from raftviz.ui.files.autosave import AutosaveController
-        from raftviz.ui.session.controller import SessionController
+        from raftviz.core.session.session import Session
+        from raftviz.core.sim.settings import Settings
+        from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+        from raftviz.ui.base.common.preferences import Preferences
+        from raftviz.ui.base.files.autosave import AutosaveController
+        from raftviz.ui.base.session.controller import SessionController
         from raftviz.ui.shell.main_window import MainWindow
 
         self.random = random.Random(seed)

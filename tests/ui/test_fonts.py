@@ -8,10 +8,10 @@ import pytest
 from PySide6.QtGui import QFontMetricsF
 from PySide6.QtWidgets import QApplication
 
-from raftviz.lessons.pictures import paint_svgs
 from raftviz.system.platforms import IS_MACOS
 from raftviz.system.platforms.desktop import NoFontError
-from raftviz.ui.common.fonts import CODE_POINTS, changed_font, mono_font
+from raftviz.teaching.lessons.parsing.pictures import paint_svgs
+from raftviz.ui.base.common.fonts import CODE_POINTS, changed_font, mono_font
 
 
 @pytest.fixture

@@ -13,14 +13,19 @@ from hypothesis.stateful import (
 )
 from PySide6.QtWidgets import QDialog
 
-from raftviz.session.bookmarks import Bookmark
-from raftviz.session.edits import add_bookmark, delete_bookmark, delete_branch, edit_branch_label
-from raftviz.session.selection import PickedClient, PickedMessage
-from raftviz.session.session import Session
-from raftviz.sim.history import FLIGHTS_PER_EVENT, BranchLabel
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
-from raftviz.ui.branches.panel import BranchPanel
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.session.edits import (
+    add_bookmark,
+    delete_bookmark,
+    delete_branch,
+    edit_branch_label,
+)
+from raftviz.core.session.selection import PickedClient, PickedMessage
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import FLIGHTS_PER_EVENT, BranchLabel
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.ui.panels.branches.panel import BranchPanel
 from tests.random_runs import runs
 from tests.ui.user import Person, SharedWindow
 

@@ -13,15 +13,15 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.files.document_kind import DocumentKind
 from raftviz.files.scenario_files import UnreadableError, shipped_scenarios
-from raftviz.lessons.catalog import find_lesson
-from raftviz.lessons.source import read_bytes
+from raftviz.teaching.lessons.catalog import find_lesson
+from raftviz.teaching.lessons.source import read_bytes
 from raftviz.ui import screenshot as still
 from raftviz.ui import startup as app
-from raftviz.ui.common.preferences import Preferences, saved_settings
+from raftviz.ui.base.common.preferences import Preferences, saved_settings
+from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.widgets.dialog import ConfirmDialog
 from tests.files.test_backups import abandon
-from tests.imports.sample_logs import write_etcd_logs
+from tests.tools.log_files.sample_logs import write_etcd_logs
 
 FILE = "tests/files/version-1/one-acknowledgement.raft"
 

@@ -7,11 +7,11 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLineEdit
 
-from raftviz.scenario.fingerprint import trace_hash
-from raftviz.session.session import Session
-from raftviz.sim.settings import Settings
-from tests.ui.compare.test_controller import go_on_and_rewind, request_with_one_follower
-from tests.ui.files.test_save_and_open import choose_file
+from raftviz.core.scenario.fingerprint import trace_hash
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from tests.ui.base.files.test_save_and_open import choose_file
+from tests.ui.panels.compare.test_controller import go_on_and_rewind, request_with_one_follower
 from tests.ui.user import Person, SharedWindow
 
 

@@ -20,23 +20,23 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QMenu, QPushButton, QTabBar
 from pytestqt.qtbot import QtBot
 
-from raftviz.lessons.student_progress import ProgressStore
+from raftviz.core.session.selection import PickedMessage, PickedServer
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import State
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.raft.server import Leader
-from raftviz.session.selection import PickedMessage, PickedServer
-from raftviz.session.session import Session
-from raftviz.sim.history import State
-from raftviz.sim.host import Host
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
-from raftviz.ui.common.theme import LIGHT, Theme
-from raftviz.ui.files.autosave import AutosaveController
-from raftviz.ui.files.controller import SessionCopies
-from raftviz.ui.session.controller import SessionController
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.files.autosave import AutosaveController
+from raftviz.ui.base.files.controller import SessionCopies
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.widgets.dialog import ConfirmDialog
+from raftviz.ui.base.widgets.dock import Dock
 from raftviz.ui.shell.context_menu import context_actions
 from raftviz.ui.shell.docks import settle
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.widgets.dialog import ConfirmDialog
-from raftviz.ui.widgets.dock import Dock
 
 
 def by_id(actions: Iterable[QAction]) -> dict[str, QAction]:

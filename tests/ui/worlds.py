@@ -2,18 +2,18 @@
 
 from collections.abc import Callable
 
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.history import Branch, History, Moment
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.core.sim.world import World, new_history
 from raftviz.raft.server import Candidate, Leader
-from raftviz.sim.actions import types as acts
-from raftviz.sim.actions.apply import perform
-from raftviz.sim.events import Lost
-from raftviz.sim.history import Branch, History, Moment
-from raftviz.sim.network import Flight
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
-from raftviz.sim.world import World, new_history
-from raftviz.ui.cluster.picture import ClusterPicture
-from raftviz.ui.cluster.scene import cluster_picture
-from raftviz.ui.timeline.index import TimelineIndex
+from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.timeline.index import TimelineIndex
 
 SIZE = (1000.0, 700.0)
 

@@ -5,8 +5,8 @@ from collections.abc import Mapping
 import attrs
 
 from raftviz.raft.addresses import Address
-from raftviz.raft.immutable import value
 from raftviz.raft.log import Command
+from raftviz.system.immutable import value
 
 
 @value

@@ -5,8 +5,8 @@ from typing import Any
 
 import attrs
 
-from raftviz.raft.immutable import value
 from raftviz.raft.rules import RULES, Rules
+from raftviz.system.immutable import value
 
 Replacement = Callable[..., Any]
 """The type of a function that contains a bug and replaces a correct function of the algorithm.

@@ -6,10 +6,10 @@ from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtWidgets import QMainWindow
 
 from raftviz.system.platforms.keyboard import key_text
-from raftviz.ui.session.app_context import AppContext
-from raftviz.ui.session.command_type import Command, always, obstacle_text
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command, always, obstacle_text
+from raftviz.ui.base.widgets import plain_text as plain
 from raftviz.ui.shell.command_table import COMMANDS
-from raftviz.ui.widgets import plain_text as plain
 
 _CONDITIONAL = [c for c in COMMANDS if c.can is not always or c.says or c.checked or c.acts]
 """The commands whose menu entries can be disabled, have a check mark, or change their text."""

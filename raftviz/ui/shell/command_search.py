@@ -17,12 +17,12 @@ from PySide6.QtWidgets import (
 )
 
 from raftviz.system.platforms.keyboard import key_text, native_keys
-from raftviz.ui.common.qt_guard import guarded
-from raftviz.ui.session.app_context import AppContext
-from raftviz.ui.session.command_type import Command
-from raftviz.ui.widgets.dialog import Dialog
-from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import PageArea, column_layout
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command
+from raftviz.ui.base.widgets.dialog import Dialog
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import PageArea, column_layout
 
 
 class MatchQuality(IntEnum):

@@ -3,28 +3,28 @@
 Each feature lists its own commands in a ``commands`` module.
 """
 
-from raftviz.ui.branches import commands as branches
-from raftviz.ui.classes import commands as classes
-from raftviz.ui.cluster import commands as cluster
-from raftviz.ui.compare import commands as compare
-from raftviz.ui.explain import commands as why
-from raftviz.ui.files import commands as file
-from raftviz.ui.futures import commands as futures
-from raftviz.ui.homework import commands as homework
-from raftviz.ui.lab import commands as lab
-from raftviz.ui.lessons import commands as lessons
-from raftviz.ui.lessons import writing_commands as writing
-from raftviz.ui.live import commands as live
-from raftviz.ui.log_report import commands as log
-from raftviz.ui.network_timers import commands as network_timers
-from raftviz.ui.next_events import commands as adversary
-from raftviz.ui.playback import commands as time
-from raftviz.ui.search import commands as find
-from raftviz.ui.session.app_context import AppContext
-from raftviz.ui.session.command_type import Command
-from raftviz.ui.share import commands as share
+from raftviz.ui.base.files import commands as file
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command
+from raftviz.ui.panels.branches import commands as branches
+from raftviz.ui.panels.compare import commands as compare
+from raftviz.ui.panels.network_timers import commands as network_timers
+from raftviz.ui.panels.next_events import commands as adversary
+from raftviz.ui.panels.why import commands as why
 from raftviz.ui.shell import undo_commands as edit
 from raftviz.ui.shell import view_commands as view
+from raftviz.ui.stage.playback import commands as time
+from raftviz.ui.stage.ring import commands as cluster
+from raftviz.ui.teaching.classes import commands as classes
+from raftviz.ui.teaching.homework import commands as homework
+from raftviz.ui.teaching.lessons import commands as lessons
+from raftviz.ui.teaching.lessons.writing import commands as writing
+from raftviz.ui.teaching.share import commands as share
+from raftviz.ui.teaching.write_raft import commands as lab
+from raftviz.ui.tools.futures import commands as futures
+from raftviz.ui.tools.live import commands as live
+from raftviz.ui.tools.log_files import commands as log
+from raftviz.ui.tools.search import commands as find
 
 
 def _show_palette(context: AppContext) -> None:

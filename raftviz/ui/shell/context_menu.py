@@ -4,12 +4,12 @@ from collections.abc import Iterator
 
 from PySide6.QtGui import QAction
 
-from raftviz.raft.immutable import value
-from raftviz.session import selection
-from raftviz.sim.actions import types as acts
-from raftviz.ui.branches.controller import BranchController
-from raftviz.ui.session.app_context import AppContext
-from raftviz.ui.session.command_type import obstacle_text
+from raftviz.core.session import selection
+from raftviz.core.sim.actions import types as acts
+from raftviz.system.immutable import value
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import obstacle_text
+from raftviz.ui.panels.branches.controller import BranchController
 
 _BRANCH = ("Branch", ("futures", "how-likely", "open-branch", "bookmark"))
 

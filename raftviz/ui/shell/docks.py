@@ -11,9 +11,9 @@ from functools import cache
 from PySide6.QtCore import QByteArray, QCoreApplication, QEvent, QSize, Qt
 from PySide6.QtWidgets import QDockWidget, QMainWindow, QTabBar
 
+from raftviz.ui.base.widgets.dock import Dock, dock_name
+from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.shell.panel_table import PANELS, Place
-from raftviz.ui.widgets.dock import Dock, dock_name
-from raftviz.ui.widgets.overlay import Overlay
 
 AREA = Qt.DockWidgetArea.RightDockWidgetArea
 _ACROSS, _DOWN = Qt.Orientation.Horizontal, Qt.Orientation.Vertical

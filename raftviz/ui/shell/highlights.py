@@ -1,9 +1,9 @@
 """Highlights objects on the stage and in the comparison, and events on the timeline."""
 
-from raftviz.session.selection import Picked
-from raftviz.ui.compare.controller import CompareController
+from raftviz.core.session.selection import Picked
+from raftviz.ui.panels.compare.controller import CompareController
+from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.timeline.widget import TimelineView
 
 
 class Highlights:

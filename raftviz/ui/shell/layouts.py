@@ -5,11 +5,9 @@ from time import monotonic
 
 from PySide6.QtCore import QByteArray, QSize, QTimer
 
-from raftviz.ui.classes.plans import ClassPlans
-from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
-from raftviz.ui.common.screens import place
-from raftviz.ui.common.theme import Theme
-from raftviz.ui.lessons.controller import LessonController
+from raftviz.ui.base.common.layout_names import EXPLORE, LESSON, PRESENTER
+from raftviz.ui.base.common.screens import place
+from raftviz.ui.base.common.theme import Theme
 from raftviz.ui.shell.docks import VERSION, new_state, restore_state, save_state
 from raftviz.ui.shell.layout_repair import dock_missing_panels, open_former_layout, version_of
 from raftviz.ui.shell.panel_sizes import PanelSizes
@@ -17,6 +15,8 @@ from raftviz.ui.shell.presenter_mode import PresenterMode
 from raftviz.ui.shell.side_panel import SidePanel
 from raftviz.ui.shell.step_panels import StepPanels
 from raftviz.ui.shell.window_parts import WindowParts
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.lessons.controller import LessonController
 
 _LARGEST, _SCREEN_SHARE = QSize(1600, 1000), 0.9
 """The default size of the window in pixels, and its maximum size as a fraction of the screen."""

@@ -6,36 +6,22 @@ from PySide6 import QtGui
 from PySide6.QtCore import QEvent, QPoint, Qt, QTimer
 from PySide6.QtWidgets import QWidget
 
-from raftviz.lessons.student_progress import ProgressStore
-from raftviz.session.selection import PickedEvent, PickedMessage, PickedServer
-from raftviz.ui.branches.controller import BranchController
-from raftviz.ui.classes.commands import list_slides
-from raftviz.ui.classes.plans import ClassPlans
-from raftviz.ui.cluster.controller import ClusterController
-from raftviz.ui.cluster.requests import RequestController
-from raftviz.ui.cluster.widget import ClusterCanvas
-from raftviz.ui.common import accessibility as accessible
-from raftviz.ui.common.menu_keys import keep_for_text
-from raftviz.ui.common.preferences import Preferences
-from raftviz.ui.common.qt_guard import guarded
-from raftviz.ui.common.theme import LIGHT, Theme
-from raftviz.ui.compare.controller import CompareController
-from raftviz.ui.files.controller import DocumentController
-from raftviz.ui.files.recent_menu import RecentMenu
-from raftviz.ui.files.session_opener import SessionOpener, dropped_files
-from raftviz.ui.help.controller import HelpController
-from raftviz.ui.homework.controller import HomeworkController
-from raftviz.ui.lab.controller import LabController
-from raftviz.ui.lessons.action_recorder import ActionRecorder
-from raftviz.ui.lessons.controller import LessonController
-from raftviz.ui.lessons.students import Students
-from raftviz.ui.live.controller import LiveController
-from raftviz.ui.log_report.controller import LogController
-from raftviz.ui.logs.widget import LogsView
-from raftviz.ui.network_timers.controller import NetworkTimersController
-from raftviz.ui.playback.navigation import Navigation
-from raftviz.ui.session.app_context import AppContext
-from raftviz.ui.session.controller import SessionController
+from raftviz.core.session.selection import PickedEvent, PickedMessage, PickedServer
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.base.common import accessibility as accessible
+from raftviz.ui.base.common.menu_keys import keep_for_text
+from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.files.recent_menu import RecentMenu
+from raftviz.ui.base.files.session_opener import SessionOpener, dropped_files
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.widgets import plain_text as plain
+from raftviz.ui.panels.branches.controller import BranchController
+from raftviz.ui.panels.compare.controller import CompareController
+from raftviz.ui.panels.network_timers.controller import NetworkTimersController
 from raftviz.ui.shell.appearance import AppearanceController, preferred_theme
 from raftviz.ui.shell.command_actions import CommandActions, create_actions
 from raftviz.ui.shell.context_menu import context_actions
@@ -46,8 +32,22 @@ from raftviz.ui.shell.mode_hint import ModeHint
 from raftviz.ui.shell.saved_file_buttons import SavedFileButtons
 from raftviz.ui.shell.view_updater import ViewUpdater
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.timeline.widget import TimelineView
-from raftviz.ui.widgets import plain_text as plain
+from raftviz.ui.stage.logs.widget import LogsView
+from raftviz.ui.stage.playback.navigation import Navigation
+from raftviz.ui.stage.ring.controller import ClusterController
+from raftviz.ui.stage.ring.requests import RequestController
+from raftviz.ui.stage.ring.widget import ClusterCanvas
+from raftviz.ui.stage.timeline.widget import TimelineView
+from raftviz.ui.teaching.classes.commands import list_slides
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.help.controller import HelpController
+from raftviz.ui.teaching.homework.controller import HomeworkController
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.students import Students
+from raftviz.ui.teaching.lessons.writing.action_recorder import ActionRecorder
+from raftviz.ui.teaching.write_raft.controller import LabController
+from raftviz.ui.tools.live.controller import LiveController
+from raftviz.ui.tools.log_files.controller import LogController
 
 # This module does not import dialogs. They are imported when they open, so that the window appears
 # sooner.

@@ -5,22 +5,22 @@ from importlib import import_module
 
 from PySide6.QtCore import QObject, QTimer
 
-from raftviz.ui.common.qt_guard import guarded
-from raftviz.ui.session.controller import SessionController
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.session.controller import SessionController
 
 _PAUSE_MS = 50
 """The time between two steps of the preparation, in which the window can respond."""
 
 _MODULES = (
-    "raftviz.lessons.parser",
-    "raftviz.lessons.catalog",
-    "raftviz.ui.lessons.panel",
-    "raftviz.ui.lessons.catalog_page",
+    "raftviz.teaching.lessons.parsing.parser",
+    "raftviz.teaching.lessons.catalog",
+    "raftviz.ui.teaching.lessons.panel",
+    "raftviz.ui.teaching.lessons.catalog_page",
     "numpy",
     "pyqtgraph",
-    "raftviz.ui.plots.panel",
-    "raftviz.ui.experiments.panel",
-    "raftviz.ui.futures.panel",
+    "raftviz.ui.panels.plots.panel",
+    "raftviz.ui.tools.experiments.panel",
+    "raftviz.ui.tools.futures.panel",
 )
 """The modules whose import takes long, in the order in which they need each other."""
 
@@ -47,7 +47,7 @@ def _steps() -> Iterator[str]:
     for module in _MODULES:
         import_module(module)
         yield module
-    from raftviz.lessons.catalog import (  # noqa: PLC0415 - imported above, in a step of its own
+    from raftviz.teaching.lessons.catalog import (  # noqa: PLC0415 - imported above, in a step of its own
         lessons_in,
         read_listed_file,
         shipped_folder,

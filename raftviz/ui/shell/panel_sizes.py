@@ -6,12 +6,12 @@ stage. If the user drags a separator, the new size is kept as a factor of the de
 
 from PySide6.QtCore import Qt
 
-from raftviz.raft.immutable import value
-from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
+from raftviz.system.immutable import value
+from raftviz.ui.base.common.layout_names import EXPLORE, LESSON, PRESENTER
+from raftviz.ui.base.widgets.dock import GAP, SEPARATOR, Dock
 from raftviz.ui.shell.docks import area_size, is_docked, least_area_height, resize_docks, settle
 from raftviz.ui.shell.panel_table import PANELS, Place
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.widgets.dock import GAP, SEPARATOR, Dock
 
 _WIDTHS = {EXPLORE: (300, 0.235, 380), LESSON: (320, 0.25, 560), PRESENTER: (280, 0.24, 560)}
 """For each layout, the width of the panels beside the stage at normal text size.

@@ -7,14 +7,14 @@ opens sooner.
 from collections.abc import Callable
 from enum import Enum, auto
 
-from raftviz.raft.immutable import value
-from raftviz.ui.branches.controller import BranchController
-from raftviz.ui.common.panel import View
-from raftviz.ui.files.session_opener import SessionOpener
-from raftviz.ui.lessons.controller import LessonController
-from raftviz.ui.log_report.controller import LogController
-from raftviz.ui.session.app_context import AppContext
+from raftviz.system.immutable import value
+from raftviz.ui.base.common.panel import View
+from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.panels.branches.controller import BranchController
 from raftviz.ui.shell.highlights import Highlights
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.tools.log_files.controller import LogController
 
 
 class Place(Enum):
@@ -55,25 +55,25 @@ class PanelRow:
 
 
 def _story(context: AppContext) -> View:
-    from raftviz.ui.story.panel import StoryView
+    from raftviz.ui.panels.story.panel import StoryView
 
     return StoryView(context)
 
 
 def _inspector(context: AppContext) -> View:
-    from raftviz.ui.inspector.panel import InspectorView
+    from raftviz.ui.panels.inspector.panel import InspectorView
 
     return InspectorView(context)
 
 
 def _rules(context: AppContext) -> View:
-    from raftviz.ui.rules.panel import RulesView
+    from raftviz.ui.panels.rules.panel import RulesView
 
     return RulesView(context)
 
 
 def _why(context: AppContext) -> View:
-    from raftviz.ui.explain.panel import WhyView
+    from raftviz.ui.panels.why.panel import WhyView
 
     view = WhyView(lambda: context.session.selected_or_important)
     view.highlighted.connect(context.get(Highlights).show_explained)
@@ -85,31 +85,31 @@ def _why(context: AppContext) -> View:
 
 
 def _glossary(_: AppContext) -> View:
-    from raftviz.ui.help.glossary_panel import GlossaryView
+    from raftviz.ui.teaching.help.glossary_panel import GlossaryView
 
     return GlossaryView()
 
 
 def _machines(_: AppContext) -> View:
-    from raftviz.ui.state_machines.panel import MachinesView
+    from raftviz.ui.panels.state_machines.panel import MachinesView
 
     return MachinesView()
 
 
 def _legend(_: AppContext) -> View:
-    from raftviz.ui.help.legend_panel import LegendView
+    from raftviz.ui.teaching.help.legend_panel import LegendView
 
     return LegendView()
 
 
 def _clients(_: AppContext) -> View:
-    from raftviz.ui.clients.panel import ClientsView
+    from raftviz.ui.panels.clients.panel import ClientsView
 
     return ClientsView()
 
 
 def _plots(context: AppContext) -> View:
-    from raftviz.ui.plots.panel import PlotsView
+    from raftviz.ui.panels.plots.panel import PlotsView
 
     view, session = PlotsView(), context.session
     view.file_saved.connect(session.show_saved_file)
@@ -121,34 +121,34 @@ def _plots(context: AppContext) -> View:
 
 
 def _branches(context: AppContext) -> View:
-    from raftviz.ui.branches.panel import BranchPanel
+    from raftviz.ui.panels.branches.panel import BranchPanel
 
     return BranchPanel(context.get(BranchController), context.actions)
 
 
 def _next_events(context: AppContext) -> View:
-    from raftviz.ui.next_events.panel import NextView
+    from raftviz.ui.panels.next_events.panel import NextView
 
     return NextView(context, context.get(Highlights).show_pointed)
 
 
 def _variants(context: AppContext) -> View:
-    from raftviz.ui.variants.panel import VariantsView
+    from raftviz.ui.panels.bugs.panel import VariantsView
 
     return VariantsView(context.get(LessonController).ask_to_open)
 
 
 def _search(context: AppContext) -> View:
-    from raftviz.ui.search.panel import FindView
-    from raftviz.ui.widgets.background_job import BackgroundJob
+    from raftviz.ui.base.widgets.background_job import BackgroundJob
+    from raftviz.ui.tools.search.panel import FindView
 
     return FindView(BackgroundJob(), context, context.get(SessionOpener).open_found)
 
 
 def _election_timeouts(context: AppContext) -> View:
-    from raftviz.experiments.failover import Measurement
-    from raftviz.ui.experiments.panel import FailoverView
-    from raftviz.ui.widgets.background_job import BackgroundJob
+    from raftviz.tools.experiments.failover import Measurement
+    from raftviz.ui.base.widgets.background_job import BackgroundJob
+    from raftviz.ui.tools.experiments.panel import FailoverView
 
     view = FailoverView(BackgroundJob(Measurement))
     view.open_wanted.connect(context.get(SessionOpener).open_trial)
@@ -157,7 +157,7 @@ def _election_timeouts(context: AppContext) -> View:
 
 
 def _futures(context: AppContext) -> View:
-    from raftviz.ui.futures.panel import FuturesView
+    from raftviz.ui.tools.futures.panel import FuturesView
 
     view = FuturesView(context.session)
     view.measured.connect(context.get(LessonController).steps.accept_futures)
@@ -165,19 +165,19 @@ def _futures(context: AppContext) -> View:
 
 
 def _lesson(context: AppContext) -> View:
-    from raftviz.ui.lessons.panel import LessonPanel
+    from raftviz.ui.teaching.lessons.panel import LessonPanel
 
     return LessonPanel(context)
 
 
 def _write_raft(context: AppContext) -> View:
-    from raftviz.ui.lab.panel import LabView
+    from raftviz.ui.teaching.write_raft.panel import LabView
 
     return LabView(context)
 
 
 def _log_report(context: AppContext) -> View:
-    from raftviz.ui.log_report.panel import LogReportView
+    from raftviz.ui.tools.log_files.panel import LogReportView
 
     return LogReportView(context.get(LogController))
 

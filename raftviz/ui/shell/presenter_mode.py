@@ -7,23 +7,23 @@ from PySide6.QtCore import QByteArray, QEvent, QObject, QPoint, QPointF, QRect, 
 from PySide6.QtGui import QGuiApplication, QPainterPath
 from PySide6.QtWidgets import QLabel
 
-from raftviz.session.edits import bookmarks_on
-from raftviz.ui.classes.plans import ClassPlans
-from raftviz.ui.common.qt_guard import guarded
-from raftviz.ui.common.screens import distinct_screens, fill, place
-from raftviz.ui.common.theme import PROJECTOR, Theme
-from raftviz.ui.lessons.controller import LessonController
-from raftviz.ui.session.modes import Mode
+from raftviz.core.session.edits import bookmarks_on
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.screens import distinct_screens, fill, place
+from raftviz.ui.base.common.theme import PROJECTOR, Theme
+from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.widgets.dock import GAP
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.overlay import Overlay
+from raftviz.ui.base.widgets.plain_text import set_html, set_plain
 from raftviz.ui.shell.docks import restore_state, save_state
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.widgets.dock import GAP
-from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import column_layout
-from raftviz.ui.widgets.overlay import Overlay
-from raftviz.ui.widgets.plain_text import set_html, set_plain
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.lessons.controller import LessonController
 
 if TYPE_CHECKING:
-    from raftviz.ui.classes.console import Console
+    from raftviz.ui.teaching.classes.console import Console
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -181,7 +181,7 @@ class PresenterMode(QObject):
         if self._plans.show is None or len(screens) < 2:
             fill(window, window.screen() if window.screen() in screens else screens[0])
             return
-        from raftviz.ui.classes.console import Console
+        from raftviz.ui.teaching.classes.console import Console
 
         projector = next((one for one in screens if one.name() == self._projector), screens[1])
         self.note.hide()
@@ -334,8 +334,8 @@ class _Note(QLabel):
 
     def update_text(self) -> None:
         """Show the speaker notes of the current lesson step, or the note of the last bookmark."""
-        from raftviz.ui.classes.console import note_of
-        from raftviz.ui.widgets.markdown import rich_text
+        from raftviz.ui.base.widgets.markdown import rich_text
+        from raftviz.ui.teaching.classes.console import note_of
 
         context = self._window.context
         plans, lessons = context.get(ClassPlans), context.get(LessonController)

@@ -4,9 +4,9 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QStatusBar, QWidget
 
-from raftviz.ui.common.default_program import open_in_default_program
-from raftviz.ui.widgets.buttons import tool_button
-from raftviz.ui.widgets.layouts import row_layout
+from raftviz.ui.base.common.default_program import open_in_default_program
+from raftviz.ui.base.widgets.buttons import tool_button
+from raftviz.ui.base.widgets.layouts import row_layout
 
 _SHOWN_MS = 30_000
 

@@ -7,20 +7,20 @@ from typing import TypeVar
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFormLayout, QPushButton
 
-from raftviz.session.playback import SPEEDS, speed_text
-from raftviz.ui.common.preferences import SCALES
-from raftviz.ui.common.theme import THEMES
-from raftviz.ui.lessons.controller import LessonController
-from raftviz.ui.lessons.students import Students, visible_name
-from raftviz.ui.session.app_context import AppContext
+from raftviz.core.session.playback import SPEEDS, speed_text
+from raftviz.ui.base.common.preferences import SCALES
+from raftviz.ui.base.common.theme import THEMES
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.buttons import action_check_box, push_button
+from raftviz.ui.base.widgets.combo_box import ComboBox
+from raftviz.ui.base.widgets.dialog import ScrollingDialog
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.shell.appearance import AppearanceController
 from raftviz.ui.shell.layouts import Layouts
 from raftviz.ui.shell.presenter_mode import PresenterMode
-from raftviz.ui.widgets.buttons import action_check_box, push_button
-from raftviz.ui.widgets.combo_box import ComboBox
-from raftviz.ui.widgets.dialog import ScrollingDialog
-from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import row_layout
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.students import Students, visible_name
 
 Choice = TypeVar("Choice")
 

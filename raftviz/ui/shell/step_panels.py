@@ -7,11 +7,11 @@ the timeline. When the next step begins, all panels return to their old position
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDockWidget
 
+from raftviz.ui.base.widgets.dock import Dock
 from raftviz.ui.shell.docks import is_docked, move_home, resize_docks, settle, tab_index, tabify
 from raftviz.ui.shell.panel_sizes import RoomBelow
 from raftviz.ui.shell.panel_table import PANELS, PanelRow, Place
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.widgets.dock import Dock
 
 _FOR_TIMELINE, _FOR_ROWS = RoomBelow(165), RoomBelow(290)
 """The room for a step that names only the timeline, or other panels from below the stage."""

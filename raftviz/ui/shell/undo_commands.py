@@ -1,9 +1,9 @@
 """The commands *Undo* and *Redo*, for the edits of the session and the changes of slides."""
 
-from raftviz.ui.classes.plans import ClassPlans
-from raftviz.ui.classes.slide_history import SlideHistory
-from raftviz.ui.session.app_context import AppContext
-from raftviz.ui.session.command_type import Command, requires
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.classes.slide_history import SlideHistory
 
 
 def _slides(context: AppContext, *, redo: bool = False) -> SlideHistory | None:

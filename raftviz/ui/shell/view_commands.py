@@ -2,25 +2,25 @@
 
 from PySide6.QtCore import Qt
 
-from raftviz.reference.panel_titles import panel_title
-from raftviz.session.selection import PickedServer
-from raftviz.ui.classes.plans import ClassPlans
-from raftviz.ui.common.layout_names import EXPLORE, LESSON, PRESENTER
-from raftviz.ui.compare.controller import CompareController
-from raftviz.ui.help.controller import HelpController
-from raftviz.ui.logs.widget import LogsView
-from raftviz.ui.session.app_context import AppContext
-from raftviz.ui.session.command_type import Can, Command, Run, requires
+from raftviz.core.reference.panel_titles import panel_title
+from raftviz.core.session.selection import PickedServer
+from raftviz.ui.base.common.layout_names import EXPLORE, LESSON, PRESENTER
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Can, Command, Run, requires
+from raftviz.ui.base.widgets.buttons import push_button
+from raftviz.ui.base.widgets.dialog import ScrollingDialog
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.plain_text import set_html
+from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.appearance import AppearanceController
 from raftviz.ui.shell.layouts import Layouts
 from raftviz.ui.shell.menu_bar import MenuBar
 from raftviz.ui.shell.presenter_mode import PresenterMode
+from raftviz.ui.stage.logs.widget import LogsView
+from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.timeline.widget import TimelineView
-from raftviz.ui.widgets.buttons import push_button
-from raftviz.ui.widgets.dialog import ScrollingDialog
-from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.plain_text import set_html
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.help.controller import HelpController
 from raftviz.version import version
 
 
@@ -90,7 +90,7 @@ def _show_about(context: AppContext) -> None:
 
 
 def _show_guides(context: AppContext) -> None:
-    from raftviz.ui.help.guides_dialog import GuidesDialog  # noqa: PLC0415 - rarely needed
+    from raftviz.ui.teaching.help.guides_dialog import GuidesDialog  # noqa: PLC0415 - rarely needed
 
     looks = context.get(AppearanceController)
     context.open_dialog(GuidesDialog(lambda: looks.theme, context.window))

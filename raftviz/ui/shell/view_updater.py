@@ -4,13 +4,13 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject
 
-from raftviz.session.session import Session
-from raftviz.ui.compare.controller import CompareController
+from raftviz.core.session.session import Session
+from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.mode_hint import ModeHint
 from raftviz.ui.shell.window_parts import WindowParts
 
 if TYPE_CHECKING:
-    from raftviz.checks.properties import Violation
+    from raftviz.core.properties.properties import Violation
 
 
 class ViewUpdater(QObject):

@@ -5,25 +5,25 @@ from functools import partial
 from PySide6 import QtWidgets
 from PySide6.QtGui import QFont
 
-from raftviz.reference.panel_titles import panel_title
-from raftviz.ui.branches.controller import BranchController
-from raftviz.ui.common.icons import icon
-from raftviz.ui.common.panel import LazyPanel
-from raftviz.ui.common.stylesheet import palette_of, sheet_of
-from raftviz.ui.common.theme import Theme
-from raftviz.ui.compare.controller import CompareController
-from raftviz.ui.explain.reason_band import ReasonBand
-from raftviz.ui.playback.toolbar import PlaybackToolbar
-from raftviz.ui.session.app_context import AppContext
+from raftviz.core.reference.panel_titles import panel_title
+from raftviz.ui.base.common.icons import icon
+from raftviz.ui.base.common.panel import LazyPanel
+from raftviz.ui.base.common.stylesheet import palette_of, sheet_of
+from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.dock import Dock
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import FixedHeightContainer, column_layout
+from raftviz.ui.panels.branches.controller import BranchController
+from raftviz.ui.panels.compare.controller import CompareController
+from raftviz.ui.panels.why.reason_band import ReasonBand
 from raftviz.ui.shell.docks import AREA, BESIDE_TIMELINE, placeholder
 from raftviz.ui.shell.menu_bar import MenuBar
 from raftviz.ui.shell.panel_table import PANELS, PanelRow
 from raftviz.ui.shell.tab_overflow import TabOverflow
+from raftviz.ui.stage.playback.toolbar import PlaybackToolbar
+from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.timeline.widget import TimelineView
-from raftviz.ui.widgets.dock import Dock
-from raftviz.ui.widgets.labels import text_label
-from raftviz.ui.widgets.layouts import FixedHeightContainer, column_layout
 
 _ICONS = {
     "open-branch": "branch",

@@ -4,18 +4,18 @@ from collections.abc import Iterable
 
 from PySide6.QtGui import QFont, QPainter
 
-from raftviz.checks.properties import Violation
-from raftviz.sim.history import Moment
-from raftviz.ui.cluster.scene import cluster_picture
-from raftviz.ui.cluster.vector_painter import paint_diagram
-from raftviz.ui.common.chart_style import Style
-from raftviz.ui.common.theme import Theme
-from raftviz.ui.logs.layout import grid_for
-from raftviz.ui.logs.model import table_at
-from raftviz.ui.logs.painter import paint_logs
+from raftviz.core.properties.properties import Violation
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.common.chart_style import Style
+from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.layout import StageLayout
+from raftviz.ui.stage.logs.layout import grid_for
+from raftviz.ui.stage.logs.model import table_at
+from raftviz.ui.stage.logs.painter import paint_logs
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.vector_painter import paint_diagram
 from raftviz.ui.stage.widget import violation_labels
-from raftviz.ui.widgets.pixmap_cache import NoCache
 
 _FONT_PX = 13
 

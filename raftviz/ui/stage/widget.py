@@ -6,15 +6,15 @@ from PySide6.QtCore import QRectF, QSize
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
-from raftviz.checks.properties import Violation
-from raftviz.session.selection import Picked, PickedEntry, server_of
-from raftviz.sim.history import Moment
-from raftviz.sim.secrecy import UNNAMED_VIOLATION
-from raftviz.ui.cluster.widget import ClusterCanvas
-from raftviz.ui.common.qt_guard import guarded
-from raftviz.ui.common.theme import Theme
-from raftviz.ui.logs.widget import LogsView
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.selection import Picked, PickedEntry, server_of
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import UNNAMED_VIOLATION
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.theme import Theme
 from raftviz.ui.stage.layout import stage_layout
+from raftviz.ui.stage.logs.widget import LogsView
+from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 
 def violation_labels(violations: Iterable[Violation], *, named: bool) -> dict[int, str]:

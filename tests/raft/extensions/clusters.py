@@ -2,12 +2,12 @@
 
 from typing import Any
 
-from raftviz.checks.checker import Checker
+from raftviz.core.properties.checker import Checker
+from raftviz.core.sim.world import World
 from raftviz.raft.cluster import Options
 from raftviz.raft.reasons import Reason
 from raftviz.raft.server import Leader, role_name
-from raftviz.sim.world import World
-from tests.sim.worlds import a_world, do, run, wait
+from tests.core.sim.worlds import a_world, do, run, wait
 
 
 def cluster_with(servers: int = 3, members: int = 0, leader: int = 1, **options: Any) -> World:

@@ -3,8 +3,8 @@
 import pytest
 
 from raftviz.raft.extensions import reasons as why
+from tests.core.sim.worlds import do, run, wait
 from tests.raft.extensions.clusters import cluster_with, leaders, reasons, roles, terms, violations
-from tests.sim.worlds import do, run, wait
 
 
 def test_a_leader_with_a_majority_stays_the_leader() -> None:

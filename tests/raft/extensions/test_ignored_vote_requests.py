@@ -9,9 +9,9 @@ from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import PreVoteRequest, PreVoteResponse
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Follower, PartialSnapshot
+from tests.core.sim.worlds import do, led_by, run, wait
 from tests.raft.builders import THREE, answer, leader, receive, server, vote_request
 from tests.raft.extensions.clusters import cluster_with, leaders, terms
-from tests.sim.worlds import do, led_by, run, wait
 
 
 @pytest.mark.parametrize(

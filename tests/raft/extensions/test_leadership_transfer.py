@@ -4,12 +4,12 @@ from typing import Any
 
 import pytest
 
+from raftviz.core.sim.events import Woke
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.messages import TimeoutNowRequest
-from raftviz.sim.events import Woke
+from tests.core.sim.worlds import commands, do, flights, note_of, run, wait
 from tests.raft.builders import THREE, receive, server
 from tests.raft.extensions.clusters import cluster_with, leaders, reasons, violations
-from tests.sim.worlds import commands, do, flights, note_of, run, wait
 
 
 @pytest.mark.parametrize(

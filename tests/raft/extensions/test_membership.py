@@ -17,6 +17,7 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.reasons import REPLACE_ENTRIES
 from raftviz.raft.server import Candidate, Follower, Leader, Server
 from raftviz.raft.state_machine import Replica
+from tests.core.sim.worlds import do, note_of, run, wait
 from tests.raft.builders import (
     FIVE,
     THREE,
@@ -40,7 +41,6 @@ from tests.raft.extensions.clusters import (
     terms,
     violations,
 )
-from tests.sim.worlds import do, note_of, run, wait
 
 LEARNER = Configuration((1, 2), learners=(3,))
 JOINT = Configuration((1, 4, 5), outgoing=(1, 2, 3))

@@ -8,9 +8,9 @@ from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_TERM
 from raftviz.raft.inputs import Received
 from raftviz.raft.messages import PreVoteRequest, PreVoteResponse
 from raftviz.raft.server import Candidate, Follower, PreCandidate
+from tests.core.sim.worlds import do, run, wait
 from tests.raft.builders import THREE, answer, fire, leader, receive, server
 from tests.raft.extensions.clusters import cluster_with, leaders, roles, terms, violations
-from tests.sim.worlds import do, run, wait
 
 FIVE = Cluster.of_size(5, Options(pre_vote=True))
 

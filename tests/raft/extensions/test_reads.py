@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.core.sim.world import World
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.extensions.leader_tasks import LeaderTasks
@@ -21,7 +22,7 @@ from raftviz.raft.replication_requests import heartbeats_to
 from raftviz.raft.server import Candidate, Follower, Role
 from raftviz.raft.state_machine import CounterMachine, Replica, registration
 from raftviz.raft.transition import Transition
-from raftviz.sim.world import World
+from tests.core.sim.worlds import do, flights, note_of, run, wait
 from tests.raft.builders import (
     append,
     append_success,
@@ -34,7 +35,6 @@ from tests.raft.builders import (
     with_snapshot,
 )
 from tests.raft.extensions.clusters import cluster_with, leaders, reasons, violations
-from tests.sim.worlds import do, flights, note_of, run, wait
 
 INDEX = Options(reads="index")
 THREE = Cluster.of_size(3, INDEX)

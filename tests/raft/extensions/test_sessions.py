@@ -2,12 +2,12 @@
 
 import pytest
 
-from raftviz.checks.checker import Checker
+from raftviz.core.properties.checker import Checker
+from raftviz.core.sim.clients.client import SESSION_LOST
+from raftviz.core.sim.world import World
 from raftviz.raft.state_machine import SESSION_EXPIRED, Replica
-from raftviz.sim.client import SESSION_LOST
-from raftviz.sim.world import World
+from tests.core.sim.worlds import do, run, wait
 from tests.raft.extensions.clusters import cluster_with, reasons, violations
-from tests.sim.worlds import do, run, wait
 
 
 def counting(sessions: int) -> World:

@@ -6,19 +6,19 @@ Random simulations can therefore also find mistakes for which no script exists.
 import attrs
 import pytest
 
-from raftviz.checks.checker import Checker
-from raftviz.checks.liveness import check_liveness, heal_all
-from raftviz.checks.properties import (
+from raftviz.core.properties.checker import Checker
+from raftviz.core.properties.liveness import check_liveness, heal_all
+from raftviz.core.properties.properties import (
     LIVENESS,
     PROPERTIES,
     TIMELY_REPLICATION,
 )
+from raftviz.core.sim.world import World, new_history
 from raftviz.raft.variants import PROGRESS, VARIANTS, Variant
-from raftviz.search.random.campaign import random_settings, unexpected_violations
-from raftviz.search.random.random_user import RandomUser
-from raftviz.search.random.run_generator import generate_run
-from raftviz.search.run_plan import SearchGoal
-from raftviz.sim.world import World, new_history
+from raftviz.tools.search.random.campaign import random_settings, unexpected_violations
+from raftviz.tools.search.random.random_user import RandomUser
+from raftviz.tools.search.random.run_generator import generate_run
+from raftviz.tools.search.run_plan import SearchGoal
 from tests.random_runs import runs
 
 ACTIONS = 150

@@ -9,16 +9,16 @@ from collections.abc import Callable
 import attrs
 import pytest
 
-from raftviz.checks.checker import Checker
-from raftviz.checks.properties import OVER_TIME
+from raftviz.core.properties.checker import Checker
+from raftviz.core.properties.properties import OVER_TIME
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.scenario.runner import ScenarioRunner
+from raftviz.core.sim.events import TimedOut
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.units import US_PER_MS
 from raftviz.raft.server import Candidate, Leader
 from raftviz.raft.variants import VARIANTS
-from raftviz.scenario.parser import parse_scenario
-from raftviz.scenario.runner import ScenarioRunner
-from raftviz.sim.events import TimedOut
-from raftviz.sim.history import Record
-from raftviz.sim.host import Host
-from raftviz.sim.units import US_PER_MS
 
 Measure = Callable[[ScenarioRunner], int]
 

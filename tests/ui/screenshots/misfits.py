@@ -18,9 +18,9 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from raftviz.ui.common.geometry import Box
+from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.widgets.overlay import Overlay
 
 
 def misfits(window: MainWindow) -> Iterator[str]:

@@ -13,21 +13,21 @@ from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QApplication
 
 from raftviz.benchmarks.frame import busy_world
-from raftviz.checks.checker import Checker
-from raftviz.checks.properties import ELECTION_SAFETY
+from raftviz.core.properties.checker import Checker
+from raftviz.core.properties.properties import ELECTION_SAFETY
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import InstallSnapshotRequest
 from raftviz.raft.server import Leader, Persistent, PreCandidate
-from raftviz.scenario.parser import parse_scenario
-from raftviz.session.selection import PickedServer
-from raftviz.session.session import Session
-from raftviz.sim.actions import types as acts
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
-from raftviz.ui.common.layout_names import PRESENTER
-from raftviz.ui.common.theme import DARK, LIGHT, Theme
+from raftviz.ui.base.common.layout_names import PRESENTER
+from raftviz.ui.base.common.theme import DARK, LIGHT, Theme
 from raftviz.ui.qapplication import application
 from raftviz.ui.screenshot import still_window
 from raftviz.ui.shell.main_window import MainWindow

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 import pytest
 from pytestqt.qtbot import QtBot
 
-from raftviz.session.session import Session
-from raftviz.sim.settings import Settings
-from raftviz.ui.common.layout_names import EXPLORE
-from raftviz.ui.common.theme import LIGHT
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.ui.base.common.layout_names import EXPLORE
+from raftviz.ui.base.common.theme import LIGHT
 from tests.ui.user import Person, SharedWindow, open_window
 
 

@@ -4,11 +4,11 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
-from raftviz.session.session import Session
-from raftviz.sim.settings import Settings
-from raftviz.ui.common.preferences import Preferences, saved_settings
-from raftviz.ui.common.theme import CONTRAST, DARK, LIGHT, PROJECTOR
-from raftviz.ui.session.controller import SessionController
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.ui.base.common.preferences import Preferences, saved_settings
+from raftviz.ui.base.common.theme import CONTRAST, DARK, LIGHT, PROJECTOR
+from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
 from tests.ui.user import Person
 

@@ -4,7 +4,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QTreeWidgetItem
 
-from raftviz.ui.session.command_type import always
+from raftviz.ui.base.session.command_type import always
 from raftviz.ui.shell.command_search import CommandPalette
 from raftviz.ui.shell.command_table import COMMANDS
 from tests.ui.user import Person

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.ui.session.command_type import Command
+from raftviz.ui.base.session.command_type import Command
 from raftviz.ui.shell.command_search import find_commands, matches_shortcut
 from raftviz.ui.shell.command_table import COMMANDS
 

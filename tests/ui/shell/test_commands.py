@@ -8,30 +8,30 @@ from PySide6.QtCore import QCoreApplication, QEvent
 from PySide6.QtWidgets import QApplication, QDialog, QFileDialog
 from pytestqt.qtbot import QtBot
 
-from raftviz.checks.properties import ELECTION_SAFETY, Violation
-from raftviz.explain.election_start import is_win, leader_at
-from raftviz.lessons.catalog import plans_in, shipped_folder
-from raftviz.lessons.student_progress import ProgressStore
+from raftviz.core.explain.election_start import is_win, leader_at
+from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
+from raftviz.core.session.edits import add_bookmark
+from raftviz.core.session.selection import PickedClient, PickedMessage, PickedServer
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import NEVER, ms
 from raftviz.raft.cluster import Options
-from raftviz.search.results import Finding
-from raftviz.session.edits import add_bookmark
-from raftviz.session.selection import PickedClient, PickedMessage, PickedServer
-from raftviz.session.session import Session
-from raftviz.sim.actions import types as acts
-from raftviz.sim.history import Record
-from raftviz.sim.host import Host
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import NEVER, ms
-from raftviz.ui.common.preferences import Preferences
-from raftviz.ui.live.controller import LiveController
-from raftviz.ui.next_events.panel import NextView
-from raftviz.ui.search.panel import FindView
-from raftviz.ui.session.command_type import Command
-from raftviz.ui.session.controller import SessionController
+from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.tools.search.results import Finding
+from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.session.command_type import Command
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.widgets.background_job import BackgroundJob
+from raftviz.ui.panels.next_events.panel import NextView
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.widgets.background_job import BackgroundJob
-from tests.ui.lab.recorded_result import recorded_result
+from raftviz.ui.tools.live.controller import LiveController
+from raftviz.ui.tools.search.panel import FindView
+from tests.ui.tools.check.recorded_result import recorded_result
 from tests.ui.user import ManualClock, Person
 
 SETTINGS = Settings(servers=9, members=8, seed=4, requests_us=ms(20), options=Options(batch=3))
@@ -49,7 +49,7 @@ def fresh(
     for ask in ("getSaveFileName", "getOpenFileName"):
         monkeypatch.setattr(QFileDialog, ask, lambda *_: ("", ""))
     monkeypatch.setattr(BackgroundJob, "begin", lambda *_: None)
-    monkeypatch.setattr("raftviz.session.event_search.MAX_NEW_EVENTS", 400)
+    monkeypatch.setattr("raftviz.core.session.event_search.MAX_NEW_EVENTS", 400)
     made: list[MainWindow] = []
 
     def close() -> None:

@@ -4,8 +4,8 @@ import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QMenu
 
-from raftviz.session.edits import add_bookmark
-from raftviz.session.selection import (
+from raftviz.core.session.edits import add_bookmark
+from raftviz.core.session.selection import (
     Picked,
     PickedClient,
     PickedEntry,
@@ -13,9 +13,9 @@ from raftviz.session.selection import (
     PickedMessage,
     PickedServer,
 )
-from raftviz.session.session import Session
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.ui.shell.context_menu import context_actions
 from tests.ui.user import Person, SharedWindow
 

@@ -9,11 +9,11 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton
 from pytestqt.qtbot import QtBot
 
-from raftviz.lessons.student_progress import ProgressStore
-from raftviz.session.session import Session
-from raftviz.sim.settings import Settings
-from raftviz.ui.files.new_cluster_dialog import NewCluster
-from raftviz.ui.session.controller import SessionController
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.base.files.new_cluster_dialog import NewCluster
+from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
 
 COMMANDS = (

@@ -7,7 +7,7 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QAccessible
 from PySide6.QtWidgets import QApplication, QTabBar, QWidget
 
-from raftviz.ui.lessons.panel import LessonPanel
+from raftviz.ui.teaching.lessons.panel import LessonPanel
 from tests.ui.user import Person
 
 

@@ -7,13 +7,13 @@ import pytest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from raftviz.session.selection import PickedField
-from raftviz.session.session import Session
-from raftviz.sim.history import Branch, Record, Recording
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
-from raftviz.ui.common.indexed_panel import IndexedView
-from raftviz.ui.explain.panel import WhyView
+from raftviz.core.session.selection import PickedField
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Branch, Record, Recording
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.ui.base.common.indexed_panel import IndexedView
+from raftviz.ui.panels.why.panel import WhyView
 from tests.ui.user import Person, open_window
 
 AT_ONCE = 100
@@ -66,12 +66,12 @@ def session() -> Session:
 def person(qtbot: QtBot, session: Session, monkeypatch: pytest.MonkeyPatch) -> Iterator[Person]:
     for view in (IndexedView, WhyView):
         monkeypatch.setattr(view, "SLICE", AT_ONCE)
-    monkeypatch.setattr("raftviz.ui.timeline.widget.SLICE", AT_ONCE)
-    monkeypatch.setattr("raftviz.session.event_search._AT_ONCE", AT_ONCE)
-    monkeypatch.setattr("raftviz.session.milestone_index.READ_AT_ONCE", AT_ONCE)
+    monkeypatch.setattr("raftviz.ui.stage.timeline.widget.SLICE", AT_ONCE)
+    monkeypatch.setattr("raftviz.core.session.event_search._AT_ONCE", AT_ONCE)
+    monkeypatch.setattr("raftviz.core.session.milestone_index.READ_AT_ONCE", AT_ONCE)
     # The clock of the tests does not advance. So end each slice of a task after one step.
-    monkeypatch.setattr("raftviz.ui.widgets.chunked_task.DIALOG_DELAY_S", 0)
-    monkeypatch.setattr("raftviz.ui.widgets.chunked_task.SLICE_S", 0)
+    monkeypatch.setattr("raftviz.ui.base.widgets.chunked_task.DIALOG_DELAY_S", 0)
+    monkeypatch.setattr("raftviz.ui.base.widgets.chunked_task.SLICE_S", 0)
     with open_window(qtbot, Session(session.history, session.checker)) as user:
         yield user
 

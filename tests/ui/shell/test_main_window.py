@@ -6,19 +6,19 @@ from PySide6.QtGui import QKeySequence
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QToolButton
 
+from raftviz.core.session.playback import SPEEDS, speed_text
+from raftviz.core.session.selection import PickedMessage
+from raftviz.core.session.session import Session
+from raftviz.core.sim.host import Status
+from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.files.scenario_files import read_scenario
 from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.raft.server import Candidate
-from raftviz.session.playback import SPEEDS, speed_text
-from raftviz.session.selection import PickedMessage
-from raftviz.session.session import Session
-from raftviz.sim.host import Status
-from raftviz.sim.network import Flight, HeldFlight
 from raftviz.system.platforms.keyboard import key_text
-from raftviz.ui.cluster.dialogs import ActPrompt
-from raftviz.ui.files.new_cluster_dialog import NewCluster
+from raftviz.ui.base.files.new_cluster_dialog import NewCluster
+from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.shell.command_table import COMMANDS
-from raftviz.ui.widgets.glossary_label import GlossaryLabel
+from raftviz.ui.stage.ring.dialogs import ActPrompt
 from tests.ui.user import Person
 
 

@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.sim.units import ms
+from raftviz.core.sim.units import ms
 from raftviz.ui.shell.mode_hint import PAUSED
 from tests.ui.user import Person
 

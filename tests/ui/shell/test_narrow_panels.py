@@ -5,9 +5,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QDialog, QScrollArea, QScrollBar, QWidget
 
-from raftviz.experiments.failover import GRAPHS, measure
-from raftviz.search.worker_pools import InlinePool
-from raftviz.session.selection import PickedServer
+from raftviz.core.session.selection import PickedServer
+from raftviz.system.worker_pools import InlinePool
+from raftviz.tools.experiments.failover import GRAPHS, measure
 from raftviz.ui.shell.docks import resize_docks, settle
 from raftviz.ui.shell.panel_table import PANELS
 from tests.ui.user import Person

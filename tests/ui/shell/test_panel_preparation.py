@@ -3,10 +3,10 @@
 import pytest
 from pytestqt.qtbot import QtBot
 
-from raftviz.lessons import catalog, source
-from raftviz.session.session import Session
-from raftviz.sim.settings import Settings
-from raftviz.ui.session.controller import SessionController
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons import catalog, source
+from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell import panel_preparation
 from raftviz.ui.shell.panel_preparation import PanelPreparation
 

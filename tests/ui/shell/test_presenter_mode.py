@@ -5,8 +5,8 @@ from PySide6.QtCore import QRect
 from PySide6.QtGui import QColor
 from PySide6.QtWidgets import QApplication
 
-from raftviz.session.edits import add_bookmark
-from raftviz.ui.common.theme import DARK, LIGHT, PROJECTOR
+from raftviz.core.session.edits import add_bookmark
+from raftviz.ui.base.common.theme import DARK, LIGHT, PROJECTOR
 from tests.ui.user import Person
 
 

@@ -9,11 +9,11 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel
 
-from raftviz.session.playback import SPEEDS
-from raftviz.ui.common.preferences import SCALES
-from raftviz.ui.common.theme import DARK, THEMES
+from raftviz.core.session.playback import SPEEDS
+from raftviz.ui.base.common.preferences import SCALES
+from raftviz.ui.base.common.theme import DARK, THEMES
+from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.shell.settings_dialog import SettingsDialog
-from raftviz.ui.widgets.combo_box import ComboBox
 from tests.ui.user import Person
 
 SPEED = Fraction(1, 50)

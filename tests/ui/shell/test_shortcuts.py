@@ -11,16 +11,16 @@ from PySide6.QtWidgets import QLabel, QMainWindow, QMenu
 from pytestqt.qtbot import QtBot
 
 import raftviz
-from raftviz.lessons.catalog import shipped_folder
 from raftviz.resources import asset_path
 from raftviz.system.platforms import keyboard
 from raftviz.system.platforms.keyboard import SHORTCUT_IN_TEXT, native_keys
-from raftviz.ui.common.menu_keys import MENUS
-from raftviz.ui.common.theme import LIGHT
+from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.ui.base.common.menu_keys import MENUS
+from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.widgets.markdown import rich_text
 from raftviz.ui.shell.command_actions import create_actions
 from raftviz.ui.shell.command_search import matches_shortcut
 from raftviz.ui.shell.command_table import COMMANDS
-from raftviz.ui.widgets.markdown import rich_text
 from tests.ui.user import Person
 
 NEEDS_FN = r"(.*\+)?(F\d+|PgUp|PgDown|Home|End|Delete|Insert)"

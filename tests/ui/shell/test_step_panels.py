@@ -7,10 +7,10 @@ import pytest
 from PySide6.QtCore import QByteArray
 from PySide6.QtWidgets import QApplication
 
-from raftviz.session.session import Session
-from raftviz.sim.settings import Settings
-from raftviz.ui.common.preferences import Preferences
-from raftviz.ui.session.controller import SessionController
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell import presenter_mode
 from raftviz.ui.shell.docks import is_docked, tabify
 from raftviz.ui.shell.main_window import MainWindow

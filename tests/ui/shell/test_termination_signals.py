@@ -17,15 +17,15 @@ FILE = "tests/files/version-1/one-acknowledgement.raft"
 PROGRAM = """
 import signal, sys
 from pathlib import Path
-from raftviz.ui.common.faster_imports import make_imports_faster
+from raftviz.ui.base.common.faster_imports import make_imports_faster
 make_imports_faster()
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QPushButton
-from raftviz.sim.actions.types import Crash
+from raftviz.core.sim.actions.types import Crash
 from raftviz.ui import startup
 from raftviz.ui.qapplication import application
-from raftviz.ui.files import autosave
-from raftviz.ui.files.controller import DocumentController
+from raftviz.ui.base.files import autosave
+from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.shell.main_window import MainWindow
 
 folder, file, situation = sys.argv[1:]

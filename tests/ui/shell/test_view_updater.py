@@ -5,10 +5,10 @@ from fractions import Fraction
 import pytest
 from PySide6.QtWidgets import QApplication, QWidget
 
-from raftviz.session.edits import add_bookmark
-from raftviz.session.session import Session
-from raftviz.sim.actions.types import Crash
-from raftviz.sim.units import ms
+from raftviz.core.session.edits import add_bookmark
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.units import ms
 from raftviz.ui.shell.docks import settle
 from tests.ui.user import QUIET_US, Person, quiet_session
 

@@ -7,12 +7,12 @@ from PySide6.QtCore import QByteArray, QRect, QSize, Qt
 from PySide6.QtWidgets import QApplication, QScrollArea, QTableView
 from pytestqt.qtbot import QtBot
 
-from raftviz.lessons.student_progress import ProgressStore
-from raftviz.session.session import Session
-from raftviz.sim.actions import types as acts
-from raftviz.sim.settings import Settings
-from raftviz.ui.common.preferences import Preferences
-from raftviz.ui.session.controller import SessionController
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.docks import resize_docks, save_state
 from raftviz.ui.shell.layout_repair import MOVED_PANELS
 from raftviz.ui.shell.layouts import first_size

@@ -5,11 +5,11 @@ from PySide6.QtCore import QEvent, QPoint
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.session.selection import PickedServer
-from raftviz.session.session import Session
-from raftviz.sim.settings import Settings
-from raftviz.sim.units import ms
-from raftviz.ui.cluster.partition_planner import PartitionBar
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.ui.stage.ring.partition_planner import PartitionBar
 from tests.ui.user import Person
 
 

@@ -1,6 +1,0 @@
-"""Run the Raft lab of MIT's course 6.5840 with the driver in ``assets/go-driver``."""
-
-from raftviz.conformance.go_lab.lab_program import built_lab
-from raftviz.conformance.go_lab.layout import source_files
-
-__all__ = ["built_lab", "source_files"]

@@ -1,0 +1,1 @@
+"""The core: a simulated run and its meaning. It needs no tool, no lesson and no window."""

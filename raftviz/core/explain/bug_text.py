@@ -1,0 +1,45 @@
+"""Describe the enabled bugs with their titles, because their names are made for files and commands."""
+
+from raftviz.core.sim.history import Moment
+
+
+def title_of(name: str) -> str:
+    """Return the title of a bug. If raftviz does not know the bug, return the name of the bug."""
+    from raftviz.raft.variants import VARIANTS  # noqa: PLC0415 - slow to import, and rarely needed
+
+    variant = VARIANTS.get(name)
+    return name if variant is None else variant.title
+
+
+def bug_words(on: tuple[str, ...]) -> str:
+    """Return enabled bugs as a part of a sentence: “the bug “The lease of a leader never ends””."""
+    titles = " and ".join(f"“{title_of(one)}”" for one in on)
+    return f"the {'bug' if len(on) == 1 else 'bugs'} {titles}" if on else "no bug"
+
+
+ALL_SERVERS = "all servers"
+
+
+def servers_with(moment: Moment, variant: str) -> str:
+    """Return the servers that have a bug: “all servers”, “S2 and S3” or “all servers except S1”."""
+    network, servers = moment.network, frozenset(moment.history.start.hosts)
+    having = frozenset(one for one in servers if variant in network.variants_of(one))
+    if having == servers:
+        return ALL_SERVERS
+    if variant in network.variants:
+        return f"{ALL_SERVERS} except {moment.naming.names(servers - having)}"
+    return moment.naming.names(having)
+
+
+def bug_sentence(moment: Moment) -> str:
+    """Return the enabled bugs and their servers as text. It is empty without a bug, or if a lesson hides one."""
+    groups: dict[str, tuple[str, ...]] = {}
+    for variant in moment.named_variants:
+        servers = servers_with(moment, variant)
+        groups[servers] = (*groups.get(servers, ()), variant)
+    return " ".join(
+        f"All servers have {bug_words(on)}."
+        if servers == ALL_SERVERS
+        else f"On {servers}, {bug_words(on)} {'is' if len(on) == 1 else 'are'} enabled."
+        for servers, on in groups.items()
+    )

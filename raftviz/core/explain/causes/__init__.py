@@ -1,0 +1,1 @@
+"""Find the earlier events that caused an event or a value."""

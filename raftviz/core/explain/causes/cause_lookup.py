@@ -1,0 +1,199 @@
+"""Search the earlier events for the causes of an event."""
+
+from collections.abc import Iterator
+
+import attrs
+
+from raftviz.core.explain.causes.fact_index import LEADER, STATUSES, EventFacts
+from raftviz.core.explain.event_text import entry_content
+from raftviz.core.sim.events import Delivered, Event, Lost
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.links.network import Flight
+from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.quorum import majority_text
+from raftviz.raft.reasons import Explanation
+
+
+class Values:
+    """The values of an explanation, as attributes: ``values.term`` is the term, or 0 if there is none."""
+
+    def __init__(self, because: Explanation) -> None:
+        self._values = because.values
+
+    def __getattr__(self, key: str) -> int:
+        found = self._values.get(key, 0)
+        return found if isinstance(found, int) else 0
+
+    def servers(self, key: str) -> frozenset[int]:
+        """Return a set of servers, such as the servers that ``granted`` their votes."""
+        found = self._values.get(key)
+        return found if isinstance(found, frozenset) else frozenset()
+
+
+@attrs.frozen
+class Cause:
+    """A cause of an event: the number of an earlier event, and a text that says what happened.
+
+    If the cause is not an event, but the initial state or the random loss of a message, ``event``
+    is -1.
+    """
+
+    event: int
+    words: str
+
+
+@attrs.frozen(eq=False)
+class CauseLookup:
+    """Looks up earlier events that explain the event ``number``.
+
+    The methods search only the events before the position ``before``. If they find no event, they
+    return -1.
+    """
+
+    past: EventFacts
+    number: int
+    record: Record
+
+    @property
+    def naming(self) -> Naming:
+        """The names of the servers."""
+        return self.past.history.naming
+
+    @property
+    def position_after(self) -> int:
+        """The position in the branch right after the explained event."""
+        return self.number + 1
+
+    @property
+    def position_after_cause(self) -> int:
+        """The position in the branch right after the direct cause of the explained event.
+
+        For example, the direct cause of a message's arrival is the event that sent the message.
+        """
+        return self.record.cause + 1 if self.record.cause >= 0 else self.number
+
+    def this_or_cause(self, event: int) -> int:
+        """Return ``event``, or the direct cause of the explained event.
+
+        Return the direct cause if ``event`` did not happen before the explained event.
+        """
+        return event if event < self.number else self.record.cause
+
+    def event_at(self, event: int) -> Event | None:
+        """Return the event with this number. If the number is -1, return None."""
+        if event == self.number:
+            return self.record.event
+        return self.past.branch[event].event if event >= 0 else None
+
+    def majority_text(self, index: int = 0) -> str:
+        """Return as text how many servers are a majority, such as “3”.
+
+        If the majority committed an entry, ``index`` is the index of this entry. For an election,
+        it is 0. If the leader changes the members in this event, the majority refers to the
+        previous members.
+        """
+        before, after = self.record.before, self.record.after
+        used = None
+        if isinstance(before, Host) and isinstance(after, Host):
+            last_index = max(index, before.server.log.last_index)
+            used = after.server.log.configuration_at(last_index)
+        return majority_text(used or self.past.history.settings.cluster.configuration)
+
+    # Find earlier changes in the state of a server
+
+    def last_change(self, fact: str, server: Address, before: int) -> int:
+        """Return the last event in which a fact about a server changed.
+
+        For example, ``fact`` is "term", "vote" or "role". ``fact_index`` contains all facts.
+        """
+        found = self.past.facts.last((fact, server), before)
+        return found[0] if found else -1
+
+    def leader_since(self, server: int, before: int) -> int:
+        """Return the event in which a server became the leader."""
+        return next(
+            (e for e, role in self.past.facts.backwards(("role", server), before)
+             if role == LEADER),
+            -1,
+        )  # fmt: skip
+
+    def stop_of(self, server: Address, title: str = "") -> Iterator[Cause]:
+        """If a server is not running, yield the event in which it crashed or was paused.
+
+        ``title`` describes the server, such as ", the leader,".
+        """
+        fact = self.past.facts.last(("status", server), self.number)
+        if fact is not None and STATUSES[fact[1]] is not Status.UP:
+            host = self.past.branch[fact[0]].after
+            assert isinstance(host, Host)
+            did = host.status_word if host.status is Status.CRASHED else "was paused"
+            yield Cause(fact[0], f"{self.naming.name(server)}{title} {did}")
+
+    def index_reached_at(self, mark: str, server: int, index: int, before: int) -> int:
+        """Return the event in which a server committed or applied the entry with this index.
+
+        ``mark`` is "commit" or "applied".
+        """
+        facts = self.past.facts
+        fell = facts.last((mark, "fell", server), before)
+        # In a crash, a server forgets which of the entries after its snapshot are committed. If the
+        # snapshot contains this entry, the server committed and applied the entry before the crash.
+        # So continue the search before the crash.
+        while fell is not None and index <= fell[1]:
+            before = fell[0]
+            fell = facts.last((mark, "fell", server), before)
+        found = facts.first_reaching((mark, server), index, fell[0] if fell else 0, before)
+        return -1 if found is None else found
+
+    def entry_acknowledged_at(self, leader: int, server: int, index: int) -> int:
+        """Return the event in which the leader learned that a server stores an entry."""
+        since = self.leader_since(leader, self.position_after)
+        found = self.past.facts.first_reaching(
+            ("match", leader, server), index, max(since, 0), self.position_after
+        )
+        return -1 if found is None else found
+
+    def entry_words(self, event: int, index: int) -> str:
+        """Return an entry as text: ``entry 4 (term 2, command “x=1”)``."""
+        entry = self.past.entry_at(event, index) if event >= 0 else None
+        if entry is None:
+            return f"entry {index}"
+        content = entry_content(entry, self.naming)
+        if entry.command is not None:
+            content = f"command “{content}”"
+        return f"entry {index} (term {entry.term}, {content})"
+
+    def origin_of_entry(self, server: int, event: int, index: int) -> str:
+        """Return a text that says how a server got an entry, such as “S1 appended entry 4”.
+
+        ``event`` is the event that appended the entry. If the server had the entry from the start,
+        ``event`` is -1.
+        """
+        if event < 0:
+            return f"{self.naming.name(server)} has had entry {index} since the start of the simulation"
+        return f"{self.naming.name(server)} appended {self.entry_words(event, index)}"
+
+    def appended(self, server: int, index: int, before: int) -> Cause:
+        """Return the event in which a server appended an entry to its log."""
+        event = self.past.entry_event(server, index, before)
+        return Cause(event, self.origin_of_entry(server, event, index))
+
+    # Find lost messages
+
+    @property
+    def flight(self) -> Flight | None:
+        """If a message arrived or was lost in this event, return this message."""
+        event = self.record.event
+        return event.flight if isinstance(event, Delivered | Lost) else None
+
+    def lost_between(self, source: Address, target: Address, since: int) -> Iterator[int]:
+        """Yield the events after ``since`` in which a message between two servers was lost.
+
+        The latest event comes first.
+        """
+        for event, sender in self.past.facts.backwards(("lost", target), self.number):
+            if event <= since:
+                return
+            if sender == source:
+                yield event

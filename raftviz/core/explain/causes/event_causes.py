@@ -1,0 +1,132 @@
+"""Find the earlier events that caused an event.
+
+The *reasons* of an event are the rules that the server followed. The *causes* are earlier events.
+The list of causes begins with the events that made these rules apply (``election_causes``,
+``replication_causes``). Next in the list are actions on the message or the server, and then the
+direct cause, such as the event that sent the message. Causes without an event, such as the initial
+state, come last.
+"""
+
+from collections.abc import Callable, Iterator
+
+from raftviz.core.explain import election_causes as elections
+from raftviz.core.explain.causes import extension_causes as extensions
+from raftviz.core.explain.causes import message_causes as messages
+from raftviz.core.explain.causes import replication_causes as replication
+from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, Values
+from raftviz.core.explain.causes.fact_index import EventFacts
+from raftviz.core.explain.event_text import message_words, timer_words
+from raftviz.core.explain.outcomes import join_clauses, outcome
+from raftviz.core.sim.events import Acted, Applied, Delivered, Lost, TimedOut, Woke, Wrote
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host
+from raftviz.raft.reasons import Reason
+
+_Maker = Callable[[CauseLookup, Values], Iterator[Cause]]
+
+_MAKERS: dict[Reason, _Maker] = {**elections.MAKERS, **replication.MAKERS, **extensions.MAKERS}
+
+_EXPLAINED_IDS = frozenset(reason.id for reason in _MAKERS)
+"""The ids of all reasons in ``_MAKERS``. Looking up an id is faster than looking up a reason."""
+
+
+def causes_of(past: EventFacts, number: int, record: Record) -> list[Cause]:
+    """Return the causes of an event.
+
+    If one earlier event made several rules apply, the list contains this earlier event only once.
+    Its text then names all these rules.
+    """
+    lookup = CauseLookup(past, number, record)
+    found: dict[int, list[str]] = {}
+    without_event = []
+    for link in _causes_of_reasons(lookup):
+        if link.event < 0:
+            without_event.append(link)
+        elif link.event < number:
+            known = found.setdefault(link.event, [])
+            if link.words not in known:
+                known.append(link.words)
+    links = [Cause(event, join_clauses(clauses)) for event, clauses in found.items()]
+    direct = _direct_cause(lookup)
+    if direct is not None and direct.event not in found:
+        links.append(direct)
+    return links + without_event
+
+
+def single_cause(past: EventFacts, number: int, record: Record) -> int | None:
+    """Return the number of the event's only cause. If there may be several causes, return None.
+
+    Most events have only one cause. This quick test halves the time to find the causes in a long
+    history.
+    """
+    event = record.event
+    if type(event) is Delivered:
+        if (
+            event.waits
+            or past.facts.last(("changed in flight", event.flight.id), number) is not None
+        ):
+            return None
+        if number and type(past.branch[number - 1].event) is Acted:
+            return None
+    elif type(event) is not Wrote:
+        return None
+    for because in record.because:
+        if because.reason.id in _EXPLAINED_IDS:
+            return None
+    after, before = record.after, record.before
+    if (
+        isinstance(after, Host)
+        and isinstance(before, Host)
+        and (after.server.last_applied != before.server.last_applied)
+    ):
+        return None
+    return record.cause if record.cause >= 0 else None
+
+
+def _causes_of_reasons(lookup: CauseLookup) -> Iterator[Cause]:
+    """Yield the events that made the server's rules apply, and the user's actions on the message."""
+    record = lookup.record
+    for because in record.because:
+        make = _MAKERS.get(because.reason)
+        if make is not None:
+            yield from make(lookup, Values(because))
+    event = record.event
+    if isinstance(event, Delivered | Lost):
+        yield from messages.causes_of_ending(lookup, event.flight)
+    elif isinstance(event, Acted):
+        yield from messages.act(lookup, event.act)
+    if isinstance(record.after, Host) and isinstance(record.before, Host):
+        yield from replication.late_application(lookup, record.before.server, record.after.server)
+
+
+def _direct_cause(lookup: CauseLookup) -> Cause | None:  # noqa: PLR0911 - one return for each type
+    """Return the direct cause of the event, such as the event that sent the message."""
+    record = lookup.record
+    event, cause = record.event, record.cause
+    match event:
+        case Woke(address=address) if address > 0 and replication.is_batch(lookup):
+            # The leader sent several commands together. The first command is the direct cause, but
+            # ``send_batch`` already lists it.
+            return None
+        case Delivered(flight=flight) | Lost(flight=flight):
+            return Cause(
+                cause, f"{lookup.naming.name(flight.source)} sent {message_words(flight.message)}"
+            )
+        case TimedOut(server=server):
+            what = timer_words(record.before)
+            if cause < 0 and isinstance(record.before, Host) and "timer" in record.before.unknown:
+                return Cause(
+                    cause,
+                    f"the recording does not say when {lookup.naming.name(server)} reset its {what}",
+                )
+            did = f"reset its {what}"
+            if cause < 0:
+                did = f"started its {what} at the start of the simulation"
+            return Cause(cause, f"{lookup.naming.name(server)} {did}")
+        case Applied(server=server):
+            return Cause(
+                cause, f"{lookup.naming.name(server)} passed committed entries to its state machine"
+            )
+        case Wrote(server=server):
+            return Cause(cause, f"{lookup.naming.name(server)} started the write to its disk")
+    return Cause(cause, outcome(lookup.past.branch[cause], lookup.naming)) if cause >= 0 else None

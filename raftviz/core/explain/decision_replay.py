@@ -1,0 +1,259 @@
+"""Repeat a server's decision, to find out which rules it used, with which arguments and results.
+
+The history does not store these calls, because that would make each simulation slower and larger. But
+``step`` is a pure function, so it makes the same calls again for the same server and input. A replay counts
+only if it has the recorded result. So nothing is claimed about a program that follows other rules.
+"""
+
+from collections.abc import Callable, Collection, Iterator
+from functools import partial
+from typing import Any, cast
+
+import attrs
+
+from raftviz.core.sim import fault_reasons as faults
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.targets import resolve
+from raftviz.core.sim.disks.disk_writer import write_at_once
+from raftviz.core.sim.events import Acted, Applied, Delivered, TimedOut, Woke, Wrote
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.keyed_random import KeyedRandom
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.members import cluster_at
+from raftviz.core.sim.server_settings import settings_of
+from raftviz.core.sim.timeouts import Timeouts
+from raftviz.live.actions import input_of
+from raftviz.raft import inputs
+from raftviz.raft.addresses import Address
+from raftviz.raft.algorithm import step
+from raftviz.raft.messages import VOTE_REQUESTS, Message
+from raftviz.raft.reasons import Explanation
+from raftviz.raft.rules import RULES, Rules
+from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
+from raftviz.system.immutable import frequent_value, value
+
+_NEEDED = frozenset({"role", "current_term", "voted_for", "log", "entries", "commit_index"})
+"""The fields of a server that a recording must contain for a replay."""
+
+_NEEDED_IN_ROLE: dict[type, frozenset[str]] = {
+    Leader: _NEEDED | {"next_index", "match_index"},
+    Candidate: _NEEDED | {"votes"},
+    PreCandidate: _NEEDED | {"votes"},
+}
+
+_UNRECORDED = frozenset(
+    {"keeps_leading", "confirmed_round", "lease_is_valid", "has_caught_up", "execute"}
+)
+"""The rules whose arguments a recording can lack, such as the leader's clock or the state machine."""
+
+
+@frequent_value
+class RuleCall:
+    """A call of the function ``name`` in ``Rules``. ``expected`` is the result of the correct rule."""
+
+    name: str
+    arguments: tuple[Any, ...]
+    result: Any
+    expected: Any
+
+
+@value
+class DecisionReplay:
+    """The rules that ``server`` used in an event, in order, and the reasons for what it did.
+
+    ``server`` is the state before the event. ``happened`` is its input, or None for a restart.
+    """
+
+    server: Server
+    happened: inputs.Input | None
+    calls: tuple[RuleCall, ...]
+    because: tuple[Explanation, ...]
+
+
+class _RecordingRules:
+    """Stands in for ``Rules``, and notes each call. ``bugs`` are the names of the enabled bugs."""
+
+    def __init__(self, bugs: tuple[str, ...]) -> None:
+        self.calls: list[RuleCall] = []
+        self._rules = RULES
+        self._replaced: Collection[str] = ()
+        if bugs:
+            from raftviz.raft.variants import VARIANTS, rules_with  # noqa: PLC0415 - slow to import
+
+            self._rules, self._replaced = rules_with(bugs), {VARIANTS[bug].rule for bug in bugs}
+
+    def __getattr__(self, name: str) -> Callable[..., Any]:
+        return partial(self._call, name)
+
+    def _call(self, name: str, *arguments: Any) -> Any:
+        rule, correct = getattr(self._rules, name), getattr(RULES, name)
+        result = expected = rule(*arguments)
+        if name in self._replaced:
+            expected = _result_or(result, correct, arguments)
+        elif rule is not correct:
+            return result  # a safety check that is disabled together with each bug
+        self.calls.append(RuleCall(name, arguments, result, expected))
+        return result
+
+
+def _result_or(otherwise: object, rule: Callable[..., Any], arguments: tuple[Any, ...]) -> object:
+    try:
+        return rule(*arguments)
+    except ValueError:  # a bug can lead to a state that the correct rule rejects
+        return otherwise
+
+
+def replay_decision(moment: Moment) -> DecisionReplay | None:
+    """Repeat the decision of the last event before a moment.
+
+    Return None if no server decided anything, or if the decision cannot be repeated. Rules that the user
+    wrote never run here, because this is the process of the window.
+    """
+    record = moment.last
+    if record is None or moment.history.needs_own_rules:
+        return None
+    before, after = record.before, record.after
+    if not isinstance(before, Host) or not isinstance(after, Host):
+        return None
+    if not before.unknown.isdisjoint(_NEEDED_IN_ROLE.get(type(before.server.role), _NEEDED)):
+        return None
+    if isinstance(record.event, Acted) and isinstance(record.event.act, acts.Restart):
+        return _replay_restart(moment, record, before, after)
+    replays = (_replay(moment, record, one) for one in _inputs(moment, record, before, after))
+    try:
+        return next(filter(None, replays), None)
+    except (AssertionError, LookupError, TypeError, ValueError):
+        if not moment.history.is_recording:
+            raise
+        return None  # another program can be in a state that this algorithm never has
+
+
+def _inputs(moment: Moment, record: Record, before: Host, after: Host) -> Iterator[inputs.Input]:
+    """Yield the input that the server received in an event. If a recording leaves it open, yield each."""
+    match record.event:
+        case Delivered(flight=flight, waits=False) if not flight.unknown:
+            for heard in _heard_recently(moment, record, before, flight):
+                yield inputs.Received(flight.source, flight.message, heard)
+        case TimedOut():
+            yield inputs.TimerFired()
+        case Wrote(failed=False):
+            written = before.disk.writes[0].persistent if before.disk.writes else after.disk.durable
+            yield inputs.Persisted(written.current_term, written.log.last_index)
+        case Woke() | Acted(act=acts.SendBatch()):
+            yield inputs.BatchDue()
+        case Applied() | Acted(act=acts.FinishApply()) if before.applies:
+            yield inputs.ApplyDue(before.applies[0].index)
+        case Acted(act=acts.Timeout()):
+            yield inputs.TimerFired(early=True)
+        case Acted(act=acts.Compact()):
+            yield inputs.Compact()
+        case Acted(
+            act=acts.ChangeMembers() | acts.SetLearners() | acts.TransferLeadership() as act
+        ) if record.because:
+            yield _request_to_leader(moment, act)
+
+
+def _request_to_leader(moment: Moment, act: acts.Action) -> inputs.Input:
+    state = moment.history.state_at(moment.branch, moment.count - 1)
+    return input_of(act.with_targets(lambda target: resolve(state, target)))
+
+
+def _heard_recently(moment: Moment, record: Record, host: Host, flight: Flight) -> tuple[bool, ...]:
+    """Return the possible values of ``Received.heard_recently``."""
+    if type(flight.message) not in VOTE_REQUESTS:
+        return (False,)
+    if moment.history.is_recording:
+        return False, True
+    settings = moment.history.settings
+    timeouts = Timeouts(settings, KeyedRandom(settings.seed), moment.network)
+    return (timeouts.heard_recently(host, record.time_us),)
+
+
+def _replay(moment: Moment, record: Record, happened: inputs.Input) -> DecisionReplay | None:
+    """Pass an input to the server again. Return None if the result differs from the record."""
+    history, before, after = moment.history, record.before, record.after
+    assert isinstance(before, Host)
+    assert isinstance(after, Host)
+    own = settings_of(history.settings, moment.network, before.id)
+    rules = _RecordingRules(own.variants)
+    cluster = attrs.evolve(cluster_at(moment, before.id), rules=cast("Rules", rules))
+    sent: list[tuple[Address, Message]] = []
+    try:
+        transition = step(cluster, before.server, happened)
+        if transition.persist is None or own.disk_us[1] or after.disk.writes:
+            sent += transition.messages
+        else:
+            _, transition = write_at_once(
+                before, transition, transition.persist, cluster, lambda _, new: sent.extend(new)
+            )
+    except ValueError:
+        if not any(one.reason is faults.PANIC for one in record.because):
+            return None
+        return DecisionReplay(before.server, happened, tuple(rules.calls), record.because)
+    calls = tuple(rules.calls)
+    if record.because and _reasons(record.because) != _reasons(transition.because):
+        return None
+    if history.is_recording:
+        if not _has_state(after, transition.server) or not _has_sent(record, sent):
+            return None
+        calls = tuple(call for call in calls if call.name not in _UNRECORDED)
+    elif not record.because:  # an action that had no effect
+        return None
+    return DecisionReplay(before.server, happened, calls, transition.because)
+
+
+def _reasons(because: tuple[Explanation, ...]) -> list[str]:
+    return [one.reason.id for one in because]
+
+
+def _has_state(recorded: Host, server: Server) -> bool:
+    """Return whether a recording confirms the state of a server after a replay."""
+    return recorded.unknown.isdisjoint(_NEEDED) and _compared(recorded.server) == _compared(server)
+
+
+def _compared(server: Server) -> tuple[object, ...]:
+    role, log = server.role, server.log
+    of_role = role.granted if isinstance(role, Candidate) else None
+    copies = {**role.match_index, server.id: 0} if isinstance(role, Leader) else None
+    terms = server.current_term, server.voted_for, log.last_term
+    return type(role), of_role, copies, terms, log.last_index, server.commit_index
+
+
+def _has_sent(record: Record, sent: list[tuple[Address, Message]]) -> bool:
+    """Return whether a recording confirms the messages of a replay.
+
+    A message can wait for the disk, and is then part of a later event. Without a message, only recorded
+    reasons can confirm the decision.
+    """
+    for target, message in sent:
+        flights = [
+            flight
+            for flight in record.flights
+            if flight.target == target and type(flight.message) is type(message)
+        ]
+        is_confirmed = any(_has_content(flight, message) for flight in flights)
+        if not is_confirmed and (flights or not record.because):
+            return False
+    return bool(sent or record.because or not record.flights)
+
+
+def _has_content(flight: Flight, message: Message) -> bool:
+    decided = ("term", "vote_granted", "success", "installed", "conflict_index", "conflict_term")
+    return all(
+        getattr(flight.message, field, None) == getattr(message, field, None)
+        for field in decided
+        if field not in flight.unknown
+    )
+
+
+def _replay_restart(
+    moment: Moment, record: Record, before: Host, after: Host
+) -> DecisionReplay | None:
+    """Repeat the decision whether a server can start with the data that it has read from its disk."""
+    if moment.history.is_recording or not record.because:
+        return None
+    is_damaged = record.because[0].reason in (faults.REFUSE_START, faults.START_EMPTY)
+    rules = _RecordingRules(moment.network.variants_of(before.id))
+    rules.recovered(None if is_damaged else after.server.persistent)
+    return DecisionReplay(before.server, None, tuple(rules.calls), record.because)

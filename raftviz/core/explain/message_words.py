@@ -1,0 +1,238 @@
+"""What a message says, in a few words: “vote for me?”, “no: voted for S2”, “stored #4”.
+
+A response does not contain its reason. So the words come from the event in which the sender decided.
+"""
+
+from bisect import bisect_left
+from enum import IntEnum
+
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
+from raftviz.raft import messages as raft
+from raftviz.raft import reasons as why
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.log import Entry
+from raftviz.raft.state_machine import INVALID_COMMAND, SESSION_EXPIRED, command_words
+from raftviz.system.immutable import value
+from raftviz.system.text_rules import for_display
+
+_LONGEST = 14
+"""The maximum number of characters of a command, a value or a name in these words."""
+
+_MOST_SEARCHED = 30
+"""The maximum number of events of the sender between its decision and the end of its disk write."""
+
+DECIDING_FIELDS = frozenset({"entries", "success", "vote_granted"})
+"""If a recording lacks one of these fields of a message, only the type of the message is known."""
+
+
+class Importance(IntEnum):
+    """Which messages keep their words if the diagram has no room for all. The lowest number wins."""
+
+    CLIENT = 1
+    REFUSAL = 2
+    VOTE = 3
+    REQUEST = 4
+    CONFIRMATION = 5
+    LOSS = 6
+
+
+@value
+class MessageWords:
+    """The words of a message, and the log entries that it carries."""
+
+    text: str
+    importance: Importance
+    entries: tuple[Entry, ...] = ()
+
+
+_REFUSALS = {
+    why.REFUSE_VOTE_ALREADY_VOTED: "no: voted for {voted_for}",
+    why.REFUSE_VOTE_LOG_BEHIND: "no: my log is newer",
+    why.REFUSE_VOTE_STALE_TERM: "no: I am in term {term}",
+    why.REJECT_STALE_LEADER: "no: I am in term {term}",
+    why.REJECT_SECOND_LEADER: "no: I am the leader",
+    why.REJECT_MISSING: "no: I lack #{index}",
+    why.REJECT_MISMATCH: "no: my #{index} differs",
+    why.REJECT_COMMITTED: "no: #{index} is committed",
+    extensions.REFUSE_PRE_VOTE_LEADER: "no: we have a leader",
+    extensions.REFUSE_PRE_VOTE_TERM: "no: I am in term {my_term}",
+    extensions.REFUSE_PRE_VOTE_LOG: "no: my log is newer",
+}
+
+
+def message_words(moment: Moment, flight: Flight) -> MessageWords | None:
+    """Return what a message says. For heartbeats and their responses, return None."""
+    message = flight.message
+    if flight.unknown & DECIDING_FIELDS:
+        is_response = isinstance(message, raft.AppendEntriesResponse | raft.RequestVoteResponse)
+        text = "response" if is_response else raft.message_name(message)
+        return MessageWords(text, Importance.CONFIRMATION)
+    match message:
+        case raft.AppendEntriesRequest():
+            return _append_request(moment, flight, message)
+        case raft.AppendEntriesResponse(success=True):
+            return _confirmation(moment, flight, message)
+        case (
+            raft.AppendEntriesResponse()
+            | raft.RequestVoteResponse(vote_granted=False)
+            | raft.PreVoteResponse(vote_granted=False)
+        ):
+            return MessageWords(_refusal(moment, flight), Importance.REFUSAL)
+        case raft.ClientRequest() | raft.ClientResponse() | raft.NotLeader():
+            return MessageWords(_client_text(moment, flight), Importance.CLIENT)
+    return MessageWords(_other_text(flight), Importance.VOTE)
+
+
+def _other_text(flight: Flight) -> str:
+    message = flight.message
+    if isinstance(message, raft.InstallSnapshotRequest) and not flight.unknown:
+        is_whole = message.done and not message.offset
+        return f"snapshot to #{message.last_included_index}{'' if is_whole else ', a part'}"
+    if isinstance(message, raft.InstallSnapshotResponse) and not flight.unknown:
+        return "stored the snapshot" if message.installed else "got a part"
+    if isinstance(message, raft.ReadIndexResponse) and not flight.unknown:
+        return f"#{message.read_index} is committed"
+    return _PLAIN[type(message)]
+
+
+_PLAIN: dict[type, str] = {
+    raft.RequestVoteRequest: "vote for me?",
+    raft.RequestVoteResponse: "yes",
+    raft.PreVoteRequest: "would you vote?",
+    raft.PreVoteResponse: "yes, I would",
+    raft.TimeoutNowRequest: "start an election",
+    raft.ReadIndexRequest: "what is committed?",
+    raft.ReadIndexResponse: "read index",
+    raft.InstallSnapshotRequest: "snapshot",
+    raft.InstallSnapshotResponse: "snapshot response",
+}
+
+
+def _append_request(
+    moment: Moment, flight: Flight, request: raft.AppendEntriesRequest
+) -> MessageWords | None:
+    if entries := request.entries:
+        first, last = entries[0].index, entries[-1].index
+        text = f"store #{first}" if first == last else f"store #{first}–{last}"
+        return MessageWords(text, Importance.REQUEST, entries)
+    if _confirms_leader(moment, flight):
+        return MessageWords("am I still leader?", Importance.REQUEST)
+    return None
+
+
+def _confirms_leader(moment: Moment, flight: Flight) -> bool:
+    """Return whether a heartbeat was sent because a read waits for it (dissertation §6.4)."""
+    decision = _decision(moment, flight) if getattr(flight.message, "round", 0) else None
+    reasons = (one.reason for one in decision.because) if decision else ()
+    return extensions.CONFIRM_LEADER in reasons
+
+
+def _confirmation(
+    moment: Moment, flight: Flight, response: raft.AppendEntriesResponse
+) -> MessageWords | None:
+    decision = _decision(moment, flight)
+    asked = decision.event.flight if decision and isinstance(decision.event, Delivered) else None
+    if asked is None or not isinstance(asked.message, raft.AppendEntriesRequest):
+        return None
+    if asked.message.entries:
+        index = "" if "match_index" in flight.unknown else f" #{response.match_index}"
+        return MessageWords(f"stored{index}", Importance.CONFIRMATION)
+    if _confirms_leader(moment, asked):
+        return MessageWords("yes, still leader", Importance.CONFIRMATION)
+    return None
+
+
+def _refusal(moment: Moment, flight: Flight) -> str:
+    decision = _decision(moment, flight)
+    for because in decision.because if decision else ():
+        if text := _REFUSALS.get(because.reason):
+            values = {**because.values}
+            if isinstance(vote := values.get("voted_for"), int):
+                values["voted_for"] = _short(moment.naming.name(vote))
+            try:
+                return text.format_map(values)
+            except KeyError:  # A recording can name a reason without its values.
+                break
+    return "no"
+
+
+def _decision(moment: Moment, flight: Flight) -> Record | None:
+    """Return the event in which the sender decided to send a message, or None if it is unknown.
+
+    If the message had to wait for the disk, this event is earlier than the event that sent it.
+    """
+    branch = moment.branch
+    number = flight.cause if 0 <= flight.cause < len(branch) else None
+    for _ in range(_MOST_SEARCHED):
+        if number is None or (record := branch[number]).part != flight.source:
+            break
+        writes = record.before.disk.writes if isinstance(record.before, Host) else ()
+        # Compare identities, because an equal message can wait for the disk at the same time.
+        if not any(
+            target == flight.target and message is flight.message
+            for write in writes
+            for target, message in write.messages
+        ):
+            return record
+        number = branch.last_change(flight.source, number)
+    return None
+
+
+def _client_text(moment: Moment, flight: Flight) -> str:
+    message = flight.message
+    if flight.unknown & {"command", "result", "leader_id"}:
+        return "request" if flight.source < 0 else "response"
+    if isinstance(message, raft.NotLeader):
+        leader = _short(moment.naming.name(message.leader_id))
+        return f"no: ask {leader}" if message.leader_id else "no: leader unknown"
+    if isinstance(message, raft.ClientRequest):
+        text = message.command.text
+        if _is_read(moment, text):
+            return f"read {_short(text.partition(' ')[2]) or 'the count'}"
+        return f"request {_short(command_words(text))}"
+    assert isinstance(message, raft.ClientResponse)
+    return _result_text(moment, _command_of(moment, flight, message.serial), message.result)
+
+
+def _is_read(moment: Moment, command: str) -> bool:
+    return bool(command) and moment.history.settings.options.blank.is_read(command)
+
+
+def _command_of(moment: Moment, response: Flight, serial: int) -> str:
+    """Return the command that a response answers, or "" if a recording does not contain it."""
+
+    def client_at(count: int) -> Client | None:
+        client = moment.history.part_at(moment.branch, response.target, count)
+        return client if isinstance(client, Client) else None
+
+    def command_at(count: int) -> str:
+        operation = client.operation if (client := client_at(count)) else None
+        return operation.command.text if operation and operation.command.serial == serial else ""
+
+    def serial_at(count: int) -> int:
+        return client.serial if (client := client_at(count)) else 0
+
+    # If the client no longer waits for the response, look at the time when it sent the request.
+    sent = max(0, response.cause)
+    return command_at(sent) or command_at(bisect_left(range(sent), serial, key=serial_at))
+
+
+def _result_text(moment: Moment, command: str, result: str) -> str:
+    if result in (INVALID_COMMAND, SESSION_EXPIRED):
+        return result
+    if _is_read(moment, command):
+        key = _short(command.partition(" ")[2]) or "the count"
+        return f"{key} is {_short(result) or 'not set'}"
+    if not command:
+        return f"result: {_short(result) or 'none'}"
+    words = _short(command_words(command))
+    return f"done: {words}" if result == "ok" else f"{words} → {_short(result)}"
+
+
+def _short(text: str) -> str:
+    text = for_display(text)
+    return text if len(text) <= _LONGEST else f"{text[: _LONGEST - 1]}…"

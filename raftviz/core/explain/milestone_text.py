@@ -1,0 +1,287 @@
+"""The words for a milestone: a sentence for the band below the stage, and a shorter one for the story."""
+
+from raftviz.core.explain.field_text import log_size
+from raftviz.core.session.milestones import Milestone, Topic
+from raftviz.core.session.split_vote import split_votes
+from raftviz.core.sim.actions.servers import unsaved_state_text
+from raftviz.core.sim.clients import client as clients
+from raftviz.core.sim.clients.client import Client, Operation
+from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.fault_reasons import RESTART
+from raftviz.core.sim.history import Moment, Part, hosts_at
+from raftviz.core.sim.host import Host, Status, servers_with_lost_data
+from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
+from raftviz.core.sim.units import US_PER_MS, ms_words
+from raftviz.raft import reasons as why
+from raftviz.raft.log import Entry
+from raftviz.raft.messages import ClientRequest, ClientResponse
+from raftviz.raft.quorum import majority_text
+from raftviz.raft.reasons import Explanation, Reason
+from raftviz.raft.server import Follower, Leader, PreCandidate, Server
+from raftviz.raft.state_machine import command_words
+from raftviz.system.plurals import counted
+from raftviz.system.text_rules import for_display
+
+_MOST_NAMED = 2
+"""The most entries whose contents a sentence names."""
+
+
+def duration_words(duration_us: int) -> str:
+    """Return a duration in whole milliseconds, unless it is very short."""
+    is_short = duration_us < 10 * US_PER_MS
+    return ms_words(duration_us if is_short else round(duration_us / US_PER_MS) * US_PER_MS)
+
+
+def _entries_words(entries: tuple[Entry, ...]) -> str:
+    """Return entries in a few words, such as “x=1 and y=2” or “5 entries”."""
+    if len(entries) > _MOST_NAMED:
+        return f"{len(entries):,} entries"
+    return " and ".join(map(_entry_words, entries))
+
+
+def _entry_words(entry: Entry) -> str:
+    if entry.command is UNKNOWN_COMMAND or entry.configuration:
+        return f"entry {entry.index}"
+    return _command_words(entry.text) if entry.command else "the no-op"
+
+
+def _command_words(text: str) -> str:
+    """Return a command for a sentence. It needs quotation marks, unless it looks like ``x=1``."""
+    words = command_words(text)
+    return words if "=" in words and " " not in words else f"“{words}”"
+
+
+def _operation(client: Part) -> Operation:
+    assert isinstance(client, Client)
+    assert client.operation is not None
+    return client.operation
+
+
+class MilestoneText:
+    """The words for a milestone. ``moment`` gives the branch, the names and what must stay secret.
+
+    A text is empty if the reasons of the event already say what matters.
+    """
+
+    def __init__(self, milestone: Milestone, moment: Moment) -> None:
+        self._milestone, self._moment, self._naming = milestone, moment, moment.naming
+        self._record = moment.branch[milestone.number]
+        self._me = self._naming.name(self._record.part) if self._record.part else ""
+        self._entries = _entries_words(milestone.entries)
+        self._concludes = not (moment.secrecy.hides_conclusions or moment.history.is_bug_hunt)
+
+    @property
+    def sentence(self) -> str:  # noqa: C901, PLR0911 - one return for each kind
+        """The sentence for the band below the stage."""
+        milestone = self._milestone
+        if any(
+            one.reason in _RULES and one.template == one.reason.exception
+            for one in self._record.because
+        ):
+            return ""  # The reason says what a bug did.
+        match milestone.kind:
+            case Topic.TIE:
+                return self._tie() + (
+                    " No candidate can get a majority."
+                    if self._concludes and self._is_correct
+                    else ""
+                )
+            case Topic.OVERWRITE:
+                return self._overwrite()
+            case Topic.ACTION if self._because(RESTART):
+                return self._restart()
+            case Topic.STEP_DOWN if self._because(why.STEP_DOWN) and self._sender:
+                term = self._server.current_term
+                return f"{self._me} is no longer the leader: it learned of the higher term {term} from {self._sender}."
+            case Topic.COMMIT if milestone.is_own or self._because(why.LEADER_COMMITS):
+                return self._commit()
+            case _ if not milestone.is_own:
+                return self._copies() if milestone.kind is Topic.MAJORITY else ""
+            case Topic.APPEND:
+                return f"{self._me} appended {self._entries} to its log as entry {milestone.entries[-1].index}."
+            case Topic.FIRST_COPY | Topic.COPY | Topic.MAJORITY:
+                return self._copies()
+            case Topic.RESPONSE:
+                return self._response()
+        return self._redirection()
+
+    @property
+    def line(self) -> str:  # noqa: C901, PLR0911, PLR0912 - one return for each kind
+        """The short sentence for the story."""
+        me, entries, record = self._me, self._entries, self._record
+        match self._milestone.kind:
+            case Topic.CAMPAIGN if isinstance(self._server.role, PreCandidate):
+                return f"{me} asked for pre-votes."
+            case Topic.CAMPAIGN:
+                return f"{me} started an election."
+            case Topic.LOG_BEHIND if isinstance(record.event, Delivered):
+                return f"{self._naming.name(record.event.flight.source)} was refused a vote: its log is behind."
+            case Topic.TIE:
+                return self._tie()
+            case Topic.WIN:
+                return self._win()
+            case Topic.STEP_DOWN:
+                return f"{me} stepped down as the leader."
+            case Topic.REQUEST | Topic.RETRY:
+                again = " again," if self._milestone.kind is Topic.RETRY else ""
+                server = self._naming.name(_operation(record.after).asked)
+                return f"{me} sent {self._command}{again} to {server}."
+            case Topic.APPEND:
+                return f"{me} appended {entries}."
+            case Topic.MAJORITY if self._concludes:
+                return f"{me} copied {entries}: a majority has it."
+            case Topic.FIRST_COPY | Topic.MAJORITY:
+                return f"{me} copied {entries}."
+            case Topic.COMMIT if isinstance(self._server.role, Leader):
+                return f"{me} committed {entries}."
+            case Topic.COMMIT:
+                return f"{me} learned of the commit of {entries}."
+            case Topic.RESPONSE:
+                return self._response()
+            case Topic.CATCH_UP:
+                return f"{me} received missing entries."
+            case Topic.OVERWRITE:
+                return f"{me} lost {entries}{f': overwritten by {self._sender}' if self._sender else ''}."
+        return ""
+
+    @property
+    def _is_correct(self) -> bool:
+        """Whether the servers are known to follow the rules, so that the guarantees of Raft hold."""
+        history = self._moment.history
+        has_bug = history.network_at(self._moment.branch, self._milestone.number).all_variants
+        has_lost_data = servers_with_lost_data(hosts_at(self._moment).values())
+        return not (has_bug or has_lost_data or history.needs_own_rules or history.is_recording)
+
+    @property
+    def _server(self) -> Server:
+        assert isinstance(self._record.after, Host)
+        return self._record.after.server
+
+    @property
+    def _sender(self) -> str:
+        """The name of the server whose message caused the event, or an empty text."""
+        event = self._record.event
+        return self._naming.name(event.flight.source) if isinstance(event, Delivered) else ""
+
+    @property
+    def _command(self) -> str:
+        assert self._milestone.request is not None
+        sender = self._moment.branch[self._milestone.request].after
+        assert isinstance(sender, Client)
+        return _command_words(sender.waiting or _operation(sender).command.text)
+
+    def _because(self, reason: Reason) -> Explanation | None:
+        return next((one for one in self._record.because if one.reason is reason), None)
+
+    def _tie(self) -> str:
+        votes = split_votes(self._moment.history, self._moment.branch, self._milestone.number + 1)
+        if len({*votes.values()}) == 1:
+            counts = f"{self._naming.names(votes)} have {counted(max(votes.values()), 'vote')} each"
+        else:
+            counts = ", ".join(
+                f"{self._naming.name(one)} has {counted(n, 'vote')}" for one, n in votes.items()
+            )
+        return f"Split vote: {counts}." if self._concludes else f"{counts}."
+
+    def _restart(self) -> str:
+        """If the crash has lost a part of the term, the vote or the log, say what is left."""
+        moment, record, kept = self._moment, self._record, self._server.persistent
+        number = self._milestone.number
+        while isinstance(record.before, Host) and record.before.status is Status.CRASHED:
+            earlier = moment.branch.last_change(record.part, number)
+            if earlier is None:
+                return ""
+            number, record = earlier, moment.branch[earlier]
+        before, after = record.before, self._record.after
+        if (
+            not (isinstance(before, Host) and isinstance(after, Host))
+            or before.unknown
+            or after.unknown
+        ):
+            return ""
+        if not unsaved_state_text(before.server.persistent, kept):
+            return ""
+        whom = "itself" if kept.voted_for == after.id else self._naming.name(kept.voted_for)
+        vote = f"a vote for {whom}" if kept.voted_for else "no vote"
+        entries = log_size(kept.log)
+        return f"{self._me} restarted with only what its disk had: term {kept.current_term}, {vote} and {entries}."
+
+    def _win(self) -> str:
+        won = self._because(why.WIN_ELECTION)
+        granted = won.values.get("granted") if won else None
+        members = self._moment.history.settings.cluster.configuration_of(self._server)
+        if not isinstance(granted, frozenset):
+            return f"{self._me} became the leader."
+        voters = len({*members.voters, *members.outgoing})
+        return f"{self._me} won with {counted(len(granted), 'vote')} of {voters}."
+
+    def _copies(self) -> str:
+        # The server has not “stored” the entries yet: it is still writing them to its disk.
+        holders, copied = self._milestone.holders, f"{self._me} copied {self._entries} into its log"
+        names = self._naming.names(holders)
+        if self._milestone.kind is Topic.MAJORITY and self._concludes:
+            is_follower = isinstance(self._server.role, Follower)
+            later = " It counts once the leader hears of it." * is_follower
+            return f"{copied}. Now a majority has it: {names}.{later}"
+        members = self._moment.history.settings.cluster.configuration_of(self._server)
+        is_first = self._milestone.kind is Topic.FIRST_COPY and self._concludes
+        needed = f" A commit needs {majority_text(members)}." if is_first else ""
+        return f"{copied}. Now {names} {'have' if len(holders) > 1 else 'has'} it.{needed}"
+
+    def _commit(self) -> str:
+        because = self._because(why.LEADER_COMMITS)
+        holders = because.values.get("holders") if because else None
+        if not (self._concludes and isinstance(holders, frozenset) and len(holders) > 1):
+            return self.line
+        entries, stores = (
+            self._milestone.entries,
+            f"a majority ({self._naming.names(holders)}) stores",
+        )
+        if entries[-1].term < self._server.current_term:
+            reason = f"{stores} a later entry from the current term"
+        else:
+            last = "the last one" if len(entries) > 1 else "it"
+            reason = f"{last} is from the current term and {stores} it"
+        safe = " This is safe." if self._is_correct else ""
+        return f"{self._me} committed {self._entries}, because {reason}.{safe}"
+
+    def _response(self) -> str:
+        record, request = self._record, self._milestone.request
+        assert request is not None
+        if self._because(clients.SESSION_LOST):
+            return ""
+        took = duration_words(record.time_us - self._moment.branch[request].time_us)
+        message = record.event.flight.message if isinstance(record.event, Delivered) else None
+        result = f" “{for_display(message.result)}”" if isinstance(message, ClientResponse) else ""
+        return f"{self._me} got the response{result} to {self._command} after {took}."
+
+    def _redirection(self) -> str:
+        event, because = self._record.event, self._because(why.SEND_TO_LEADER)
+        if self._milestone.kind is Topic.REQUEST:
+            return self.line
+        if not (
+            because
+            and isinstance(event, Delivered)
+            and isinstance(event.flight.message, ClientRequest)
+        ):
+            return ""
+        return f"{self._me} rejected {self._command}, because it is not the leader. {because.format('{known_leader}')}."
+
+    def _overwrite(self) -> str:
+        entries, record = self._milestone.entries, self._record
+        first, last = entries[0].index, entries[-1].index
+        place = f"entry {first}" if first == last else f"entries {first}–{last}"
+        is_named = len(entries) <= _MOST_NAMED and "entry " not in self._entries
+        lost = f"{place} ({self._entries.replace('the no-op', 'no-op')})" if is_named else place
+        if self._because(why.DELETE_ENTRIES) or not self._sender or isinstance(record.event, Acted):
+            return ""
+        committed = self._moment.branch.committed(self._milestone.number)
+        is_harmless = self._concludes and committed.event_of(first, entries[0].term) is None
+        if not is_harmless or self._moment.history.is_recording:
+            return f"The leader {self._sender} overwrote {lost} in the log of {self._me}."
+        were = "The old entry was" if first == last else "The old entries were"
+        return f"The leader {self._sender} overwrote {lost} in the log of {self._me}. {were} never committed."
+
+
+_RULES = (why.LEADER_COMMITS, why.STORE_ENTRIES)
+"""The reasons whose exception says that a server has violated a rule."""

@@ -1,0 +1,205 @@
+"""The title and the headline of an event: short texts that say what happened.
+
+Both consist of the first sentences of the reasons for the event (``Reason.sentence``).
+"""
+
+import re
+from collections.abc import Iterable
+from functools import partial
+
+from raftviz.core.explain.event_text import event_sentence
+from raftviz.core.explain.milestone_text import MilestoneText
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.milestones import Milestone, Topic, milestone_at
+from raftviz.core.sim.all_reasons import ALL_REASONS
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.units import NEVER
+from raftviz.raft import reasons as why
+from raftviz.raft.addresses import Naming
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
+from raftviz.raft.reasons import Explanation
+from raftviz.raft.server import Follower
+from raftviz.raft.state_machine import command_words
+from raftviz.system.immutable import value
+
+_MINOR = {
+    why.COUNT_COPY,
+    why.NOTHING_NEW,
+    why.ALREADY_DURABLE,
+    why.IGNORE_LATE_VOTE,
+    why.IGNORE_LATE_ANSWER,
+    extensions.IGNORE_LATE_PRE_VOTE,
+    extensions.COUNT_PRE_VOTE,
+    extensions.LEARNER_CAUGHT_UP,
+    extensions.CONTINUE_CHANGE,
+    extensions.NOTE_READ_INDEX,
+}
+"""If an event also has other reasons, its title and its headline do not mention these reasons."""
+
+_RANK = {reason: rank for rank, reason in enumerate(ALL_REASONS)}
+"""The importance of each reason. The most important reason has the lowest number."""
+
+_SECTIONS = {Topic.TIE: "§5.2", Topic.OVERWRITE: "§5.3", Topic.COMMIT: "§5.3"}
+"""The sections of the paper for milestones whose event can have a reason from another section."""
+
+_ENTRY = re.compile(r"(?<!up to )\bentry (\d+)\b(?! \(\w+=)")
+
+
+@value
+class Headline:
+    """A sentence about an event. ``section`` is a section of the paper, or "" if there is none."""
+
+    sentence: str
+    section: str
+    is_violation: bool = False
+
+
+def outcome(record: Record, naming: Naming) -> str:
+    """Return the title of an event, which joins its reasons, without a full stop at the end.
+
+    Some reasons are not about a server or a client, but about the network or a disk. Then the
+    description of the event says more, for example which link was cut.
+    """
+    told = [one for one in _without_minor(record.because) if one.template.startswith("{")]
+    if not told:
+        return event_sentence(record, naming).removesuffix(".")
+    return join_clauses([because.summary for because in told])
+
+
+def _without_minor(because: tuple[Explanation, ...]) -> tuple[Explanation, ...]:
+    return tuple([one for one in because if one.reason not in _MINOR]) or because
+
+
+def join_clauses(clauses: list[str]) -> str:
+    """Join clauses: “S3 moved to term 2” and “S3 voted” become “S3 moved to term 2 and voted”.
+
+    If the clauses do not all start with the same server or client, separate them by semicolons.
+    """
+    subject = f"{clauses[0].split(' ', 1)[0]} "
+    is_name = subject[1:-1].isdigit()
+    if len(clauses) == 1 or not (is_name and all(c.startswith(subject) for c in clauses)):
+        return "; ".join(clauses)
+    *first, last = [clauses[0], *(clause.removeprefix(subject) for clause in clauses[1:])]
+    # Without a comma, this text could be misread: “S5 learned that entry 3 is committed and created
+    # a snapshot”.
+    comma = "," if len(first) > 1 or re.search(" that | because ", first[0]) else ""
+    return f"{', '.join(first)}{comma} and {last}"
+
+
+def headline(record: Record, naming: Naming) -> Headline:
+    """Return the sentence that the window shows below the cluster diagram.
+
+    It says only the most important reason. A click on the sentence opens the whole explanation.
+    """
+    if not record.because:
+        return Headline(event_sentence(record, naming), "")
+    because = _main_reason(record)
+    section = _section(because)
+    if isinstance(record.event, Lost):
+        return Headline(event_sentence(record, naming), section)
+    return Headline(f"{_with_content(because.summary, record)}.", section)
+
+
+def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline:
+    """Return the sentence about the last event before a moment, or about a property that it violated."""
+    for violation in violations:
+        if violation.event == moment.count - 1:
+            sentence = f"{violation.property.title} is violated: {violation.explanation}"
+            return Headline(sentence, "", is_violation=True)
+    if moment.last is not None:
+        milestone = milestone_at(moment.history, moment.branch, moment.count - 1)
+        return milestone_headline(moment, milestone)
+    recording = moment.history.recording
+    if recording is not None and not recording.complete:
+        return Headline("The history begins here. Earlier events are unknown.", "")
+    return Headline("Every server waits for a heartbeat from a leader.", "§5.2")
+
+
+def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
+    """Return the sentence about the last event before a moment. ``milestone`` is that of this event."""
+    record = moment.branch[moment.count - 1]
+    if milestone and (sentence := MilestoneText(milestone, moment).sentence):
+        section = _section(_main_reason(record)) if record.because else ""
+        return Headline(sentence, _SECTIONS.get(milestone.kind, section))
+    return _unknown_commit(moment, record) or headline(record, moment.naming)
+
+
+def _unknown_commit(moment: Moment, record: Record) -> Headline | None:
+    """If a leader cannot commit an entry that an earlier leader has committed, say that it does not know this."""
+    because = _main_reason(record) if record.because else None
+    if because is None or because.reason is not why.HOLD_COMMIT:
+        return None
+    index, term = because.values.get("index"), because.values.get("entry_term")
+    if not (isinstance(index, int) and isinstance(term, int)):
+        return None
+    if moment.branch.committed(moment.count - 1).event_of(index, term) is None:
+        return None
+    sentence = (
+        f"{moment.naming.name(record.part)} cannot tell yet that entry {index} is committed, "
+        f"because this entry is from the earlier term {term}."
+    )
+    return Headline(_with_content(sentence, record), _section(because))
+
+
+def _main_reason(record: Record) -> Explanation:
+    if len(record.because) == 1:
+        return record.because[0]
+    return min(_without_minor(record.because), key=lambda one: _RANK.get(one.reason, len(_RANK)))
+
+
+def _section(because: Explanation) -> str:
+    return because.reason.section.partition(", ")[0]
+
+
+def _with_content(sentence: str, record: Record) -> str:
+    """Add the content of the first entry in the sentence: “S1 committed entry 4 (x=1)”."""
+    return _ENTRY.sub(partial(_entry_with_content, record), sentence, count=1)
+
+
+def _entry_with_content(record: Record, found: re.Match[str]) -> str:
+    index = int(found[1])
+    # If the server has replaced the entry, the sentence is about the old entry.
+    for host in (record.before, record.after):
+        if isinstance(host, Host):
+            for entry in host.server.log.slice_with_compacted(index, index):
+                content = "new members" if entry.configuration else command_words(entry.text)
+                return f"{found[0]} ({content})"
+    return found[0]
+
+
+_SOON_US = 10_000_000
+"""Lessons in which only the student starts elections have longer timeouts."""
+
+
+def silence(moment: Moment) -> str:
+    """If the leader has stopped, say that its heartbeats are missing, and whose timer expires next.
+
+    Return an empty text if another server is already a candidate, or if messages from the leader
+    can still reset the timers.
+    """
+    state, cluster = moment.state, moment.history.settings.cluster
+    running = [host for host in state.hosts.values() if host.is_up]
+    leader = max(((h.server.current_term, h.server.leader_id) for h in running), default=(0, 0))[1]
+    if (
+        leader not in state.hosts
+        or state.hosts[leader].is_up
+        or not all(isinstance(host.server.role, Follower) for host in running)
+        or any(
+            flight.source == leader
+            and isinstance(flight.message, AppendEntriesRequest | InstallSnapshotRequest)
+            for flight in state.flights.values()
+        )
+    ):
+        return ""
+    voters = (h for h in running if cluster.configuration_of(h.server).has_vote(h.id))
+    timers = [(host.timer_us, host.id) for host in voters if "timer" not in host.unknown]
+    expires, first = min(timers, default=(NEVER, 0))
+    is_soon = expires - moment.time_us < _SOON_US
+    is_secret = moment.secrecy.hides_conclusions or moment.secrecy.hides_later_events
+    next_timer = (
+        f" {moment.naming.name(first)}'s timer runs out next." if is_soon and not is_secret else ""
+    )
+    return f"No heartbeats from {moment.naming.name(leader)}.{next_timer}"

@@ -1,0 +1,136 @@
+"""The content of a page in the *Why* panel, such as an event with its causes and effects."""
+
+import attrs
+
+from raftviz.core.explain.causes.cause_lookup import Cause
+from raftviz.core.explain.event_text import capitalized, event_sentence
+from raftviz.core.explain.outcomes import outcome
+from raftviz.core.reference.rulebook import RULES
+from raftviz.core.session.selection import Picked, PickedClient, PickedEvent, PickedServer, Subject
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Branch, History, Record
+from raftviz.core.sim.time_display import TimeDisplay
+from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.reasons import Explanation
+
+MAX_LINKS_SHOWN = 12
+"""The maximum number of causes or effects that a page shows at first. The user can show the others.
+"""
+
+
+@attrs.frozen
+class PageLink:
+    """A link to the page of a cause or an effect.
+
+    ``words`` is the text of the link. ``about`` contains the number and the time of the event. If
+    ``words`` does not say the result of the event, ``about`` contains it, too. If ``target`` is
+    None, the text is not a link. ``later`` says whether the event is after the selected time.
+    """
+
+    words: str
+    about: str = ""
+    target: Subject | None = None
+    later: bool = False
+
+
+@attrs.frozen
+class ReasonText:
+    """A sentence that says why something happened, with the sections of the paper that explain it.
+
+    ``rule`` is the id of the related rule in the rule book. If there is none, ``rule`` is empty.
+    ``sections`` are usually the sections of this rule.
+    """
+
+    sentence: str
+    rule: str = ""
+    sections: tuple[str, ...] = attrs.field()
+
+    @sections.default
+    def _sections(self) -> tuple[str, ...]:
+        return tuple(RULES[self.rule].section.split(", ")) if self.rule else ()
+
+    @classmethod
+    def of(cls, because: Explanation) -> "ReasonText":
+        """Return the sentence for an explanation, with its sections of the paper and its rule."""
+        reason = because.reason
+        sections = tuple(reason.section.split(", "))
+        return cls(because.sentence, reason.rule, sections)
+
+
+@attrs.frozen
+class ExplanationPage:
+    """The explanation of an event, a message, a vote or another item, with its causes and effects.
+
+    ``answer`` says why a server has its role, who stores an entry, or what came of a message. For other
+    items, it is empty. ``role_causes`` are the causes of the role, if the event has other causes.
+    For an event, ``title`` is its result, and ``about`` has its number, its time and what happened.
+    The cluster diagram highlights the items in ``highlighted``. The timeline highlights ``events``.
+    """
+
+    subject: Subject
+    title: str
+    about: str
+    reasons: tuple[ReasonText, ...]
+    causes: tuple[PageLink, ...]
+    effects: tuple[PageLink, ...]
+    event: int | None = None
+    highlighted: frozenset[Picked] = frozenset()
+    has_violation: bool = False
+    answer: str = ""
+    role_causes: tuple[PageLink, ...] = ()
+
+    @property
+    def events(self) -> tuple[int, ...]:
+        """The event of this page, followed by its causes and effects."""
+        targets = [step.target for step in (*self.role_causes, *self.causes, *self.effects)]
+        beside = [target.number for target in targets if isinstance(target, PickedEvent)]
+        return tuple(dict.fromkeys(([] if self.event is None else [self.event]) + beside))
+
+
+def part_picked(part: Address) -> Picked:
+    """Return a selection that contains only this server or client."""
+    return PickedServer(part) if part > 0 else PickedClient(part)
+
+
+def event_position_text(number: int, record: Record, times: TimeDisplay) -> str:
+    """Return the number and the time of an event: ``Event 412 at 1,284.20 ms``."""
+    return f"Event {number + 1:,}{times.when('at', record.time_us)}"
+
+
+def link_to_cause(branch: Branch, cause: Cause, history: History) -> PageLink:
+    """Return a link to the page of a cause. If the cause is no event, return only its text."""
+    if cause.event < 0:
+        return PageLink(capitalized(cause.words, history.naming))
+    return link_to_event(branch, cause.event, cause.words, history=history)
+
+
+def link_to_event(
+    branch: Branch, number: int, words: str = "", count: int | None = None, *, history: History
+) -> PageLink:
+    """Return a link to the page of an event. Without ``words``, the text is the result of the event.
+
+    ``count`` is the position of the selected time. Events from this position on are marked as
+    later.
+    """
+    record, naming = branch[number], history.naming
+    came = outcome(record, naming)
+    words = words or came
+    is_repeated = words.replace(" had ", " ", 1) == came
+    told = event_sentence(record, naming).rstrip(".") if is_repeated else came
+    later = count is not None and number >= count
+    about = event_position_text(number, record, history.times)
+    if later:
+        about = f"Later: {about[0].lower()}{about[1:]}"
+    if told != words:
+        about = f"{about} · {told}"
+    return PageLink(capitalized(words, naming), about, PickedEvent(number), later)
+
+
+def is_only_action(record: Record, naming: Naming) -> bool:
+    """Return whether an event is an action of the user to which no server reacted.
+
+    For example, no server reacts when the user holds a message in the network.
+    """
+    return isinstance(record.event, Acted) and outcome(record, naming) == event_sentence(
+        record, naming
+    ).rstrip(".")

@@ -1,0 +1,366 @@
+"""A short phrase for each function in ``Rules``, which shows its arguments and its result.
+
+A phrase decides nothing: whether a condition holds is always the result of the rule. The phrase only
+compares the values, so it stays true if a bug changes this result.
+"""
+
+from collections.abc import Callable, Collection, Mapping
+
+from raftviz.raft.addresses import Naming
+from raftviz.raft.inputs import ChangeLearners, ChangeMembers, Input, Received
+from raftviz.raft.log import Command, Entry, Log
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
+from raftviz.raft.quorum import Configuration, majority_text
+from raftviz.raft.server import Leader, Persistent, Server
+from raftviz.raft.state_machine import SESSION_EXPIRED, Replica, command_words
+from raftviz.raft.transition import Timer
+from raftviz.system.immutable import frequent_value, value
+from raftviz.system.plurals import counted
+
+
+@frequent_value
+class StepPhrase:
+    """The values of a step. ``holds`` says whether a condition holds, and is None for other steps.
+
+    A short line omits a step that ``is_detail``.
+    """
+
+    text: str
+    holds: bool | None = None
+    is_detail: bool = False
+
+
+def _detail(text: str, holds: bool | None = None) -> StepPhrase:
+    return StepPhrase(text, holds, is_detail=True)
+
+
+def _sign(one: int, other: int) -> str:
+    return f"{one} {'<' if one < other else '>' if one > other else '='} {other}"
+
+
+def _at_least(one: int, other: int) -> str:
+    return f"{one} {'<' if one < other else '≥'} {other}"
+
+
+def _entries(first: int, last: int) -> str:
+    return f"#{first}" if first == last else f"#{first}–{last}"
+
+
+def _up_to(index: int) -> str:
+    return f"up to #{index}" if index else "no entry"
+
+
+def _share(servers: Collection[int], members: Configuration, what: str) -> str:
+    """Return a text such as “2 of 5 votes, needs 3”."""
+    voters = {*members.voters, *members.outgoing}
+    count = len(voters.intersection(servers))
+    return f"{count} of {len(voters)} {what}, needs {majority_text(members)}"
+
+
+def _timer(timer: Timer) -> StepPhrase:
+    words = {Timer.KEEP: "its timer continues", Timer.SAME: "uses the same timeout again"}
+    return _detail(words.get(timer, "resets its timer to a random timeout"))
+
+
+# ruff: noqa: ARG002, D102, FBT001 - each method has the name and the parameters of a rule
+@value
+class RulePhrases:
+    """The phrases for one event. ``server`` is the state before it, and ``happened`` is its input.
+
+    Each method has the name of a rule. It receives the result of the rule, and then its arguments. It
+    returns None if there is nothing to say.
+    """
+
+    server: Server
+    happened: Input | None
+    naming: Naming
+
+    @property
+    def _sender(self) -> str:
+        return self.naming.name(self.happened.sender if isinstance(self.happened, Received) else 0)
+
+    def of(self, rule: str) -> Callable[..., StepPhrase | None]:
+        """Return the method for the rule with this name."""
+        method: Callable[..., StepPhrase | None] = getattr(self, rule)
+        return method
+
+    # Terms
+
+    def accepts_term(self, result: bool, current: int, theirs: int) -> StepPhrase:
+        has_moved = current != self.server.current_term  # an earlier step has compared the terms
+        return StepPhrase(f"term {_at_least(theirs, current)}", result, has_moved)
+
+    accepts_leader = accepts_term
+
+    def vote_in_term(self, result: int, voted_for: int, old: int, new: int) -> StepPhrase | None:
+        kept = f"keeps its vote for {self.naming.name(result)}"
+        if new != old:
+            return StepPhrase(f"new term {_sign(new, old)}" + (f", {kept}" if result else ""))
+        return _detail(kept if result else "forgets its vote") if voted_for else None
+
+    # Elections
+
+    def may_start_election(
+        self, result: bool, server: Server, members: Configuration
+    ) -> StepPhrase:
+        if members.has_vote(server.id):
+            return _detail("is a voting member", result)
+        return StepPhrase("is no voting member in its latest configuration", result)
+
+    def vote_request_recipients(
+        self, result: tuple[int, ...], others: tuple[int, ...], answered: frozenset[int]
+    ) -> StepPhrase | None:
+        if not result:
+            return None
+        is_all = result == others and len(others) > 4
+        return StepPhrase(f"asks {f'all {len(others)}' if is_all else self.naming.names(result)}")
+
+    def last_log(self, result: tuple[int, int], log: Log) -> StepPhrase:
+        last = "#{} of term {} as its last entry".format(*result)
+        return StepPhrase(f"reports {last if any(result) else 'an empty log'}")
+
+    def timer_for_election(self, result: Timer) -> StepPhrase:
+        return _timer(result)
+
+    def hears_from_leader(self, result: bool, server: Server, recently: bool) -> StepPhrase:
+        hears = recently and server.current_term
+        text = "still hears from a leader" if hears else "knows no working leader"
+        return StepPhrase(text, not result)  # a vote needs the opposite of this rule
+
+    def may_vote(self, result: bool, voted_for: int, candidate: int) -> StepPhrase:
+        voted = "itself" if voted_for == self.server.id else self.naming.name(voted_for)
+        return StepPhrase(f"has voted for {voted}" if voted_for else "has not voted", result)
+
+    def log_is_up_to_date(self, result: bool, log: Log, index: int, term: int) -> StepPhrase:
+        if term != log.last_term:
+            return StepPhrase(f"last term {_sign(term, log.last_term)}", result)
+        if not index and not log.last_index:
+            return StepPhrase("both logs are empty", result)
+        indexes = _at_least(index, log.last_index)
+        return StepPhrase(f"last term {term} = {term}, last index {indexes}", result)
+
+    def timer_after_vote_request(self, result: Timer, granted: bool) -> StepPhrase | None:
+        return None if isinstance(self.server.role, Leader) else _timer(result)
+
+    def add_vote(
+        self, result: frozenset[int], granted: frozenset[int], voter: int, members: Configuration
+    ) -> StepPhrase:
+        name = self.naming.name(voter)
+        if result == granted:
+            return StepPhrase(f"has already counted {name}")
+        return StepPhrase(f"counts the vote of {name}{' again' if voter in granted else ''}")
+
+    def quorum(self, result: bool, voters: Collection[int], members: Configuration) -> StepPhrase:
+        return StepPhrase(_share(voters, members, "votes"), result)
+
+    def wins_at_once(
+        self, result: bool, voters: Collection[int], members: Configuration
+    ) -> StepPhrase:
+        return StepPhrase(
+            _share(voters, members, "votes"), result, is_detail=len(members.voters) > 1
+        )
+
+    def next_index_at_start(self, result: int, log: Log) -> StepPhrase:
+        return _detail(f"next_index starts at {result}")
+
+    def begins_with_no_op(self, result: bool, wanted: bool) -> StepPhrase:
+        return StepPhrase("appends a no-op") if result else _detail("does not append a no-op")
+
+    # What a leader sends
+
+    def heartbeat_to(
+        self, result: tuple[int, ...], leader: Leader, others: tuple[int, ...]
+    ) -> StepPhrase | None:
+        whom = "all followers" if result == others else f"only {self.naming.names(result)}"
+        return StepPhrase(f"contacts {whom}") if others else None
+
+    def entry_term(self, result: int, current: int, command: Command) -> StepPhrase:
+        return StepPhrase(f"the new entry gets term {result}")
+
+    def prev_log_term(self, result: int, log: Log, first: int) -> StepPhrase | None:
+        return _detail(f"asks to check #{first - 1} of term {result}") if first > 1 else None
+
+    def may_answer(self, result: bool, index: int, commit_index: int) -> StepPhrase:
+        response = "responds at once" if result else "no response yet"
+        return StepPhrase(f"#{index} is not committed: {response}")
+
+    # What a follower stores
+
+    def entries_match(self, result: bool, log: Log, index: int, term: int) -> StepPhrase:
+        own = log.term_at(index)
+        if not index:
+            text = "no earlier entry to compare"
+        elif index < log.snapshot_index:
+            text = f"#{index} is in its snapshot"
+        elif own is None:
+            text = f"lacks #{index}"
+        elif own == term:
+            text = f"has #{index} of term {term}"
+        else:
+            text = f"its #{index} has term {own} ≠ {term}"
+        return StepPhrase(text, result)
+
+    def conflict_at(self, result: tuple[int, int], log: Log, index: int, term: int) -> StepPhrase:
+        return StepPhrase("reports term {1} from #{0} on".format(*result))
+
+    def keeps_committed(self, result: bool, conflict: int | None, commit: int) -> StepPhrase | None:
+        if conflict is None:
+            return None
+        state = "committed" if conflict <= commit else "not committed"
+        return StepPhrase(f"its conflicting #{conflict} is {state}", result, is_detail=result)
+
+    def merge_entries(self, result: Log, log: Log, entries: tuple[Entry, ...]) -> StepPhrase:
+        first = log.last_common_index(result) + 1
+        changes = [
+            f"{verb} {_entries(first, one.last_index)}"
+            for verb, one in (("deletes", log), ("appends", result))
+            if first <= one.last_index
+        ]
+        known = f"already has {_entries(entries[0].index, entries[-1].index)}"
+        return StepPhrase(", ".join(changes) or known)
+
+    def commit_index_from(
+        self, result: int, request: AppendEntriesRequest, log: Log, commit_index: int
+    ) -> StepPhrase:
+        theirs = request.leader_commit
+        text = f"the leader committed {_up_to(theirs)}"
+        if theirs <= commit_index:
+            return _detail(f"{text}: nothing new to commit")
+        if request.last_new_index < theirs:
+            text += f", logs checked up to #{request.last_new_index}"
+        return StepPhrase(text, result > commit_index)
+
+    # What a leader learns
+
+    def match_index_after_success(
+        self, result: int, server: Server, old: int, response: AppendEntriesResponse
+    ) -> StepPhrase:
+        verb = "still assumes" if result == old else "notes"
+        return StepPhrase(f"{verb} that {self._sender} has {_up_to(result)}")
+
+    def next_index_after_success(self, result: int, old: int, match_index: int) -> StepPhrase:
+        verb = "stays" if result == old else "becomes"
+        return _detail(f"next_index of {self._sender} {verb} {result}")
+
+    def back_off(
+        self, result: int, log: Log, match_index: int, response: AppendEntriesResponse
+    ) -> StepPhrase:
+        index, term = response.conflict_index, response.conflict_term
+        hint = f"has term {term} from #{index} on" if term else f"lacks #{index}"
+        return StepPhrase(f"{self._sender} {hint}: try #{result}")
+
+    def replicated_index(self, result: int, leader: Leader, members: Configuration) -> StepPhrase:
+        committed, stored = self.server.commit_index, leader.match_index
+        if max(result, *stored.values()) <= committed:
+            return _detail(f"no known copy after the committed #{committed}")
+        index = max(result, committed + 1)
+        holders = [server for server, match in stored.items() if match >= index]
+        copies = _share(holders, members, f"copies of #{index}")
+        # A new leader counts copies at once, but this count is no condition for its election.
+        is_aside = result <= committed and not isinstance(self.server.role, Leader)
+        return StepPhrase(copies, result > committed, is_detail=is_aside)
+
+    def leader_commit_index(
+        self, result: int, log: Log, replicated: int, current: int, commit_index: int
+    ) -> StepPhrase | None:
+        if replicated <= commit_index:
+            return None
+        term = log.term_at(replicated)
+        text = f"the current term {term}" if term == current else f"term {term} ≠ {current}"
+        return StepPhrase(f"#{replicated} has {text}", result > commit_index)
+
+    # State machines, snapshots and disks
+
+    def execute(
+        self, result: tuple[Replica, str], replica: Replica, command: Command
+    ) -> StepPhrase:
+        words = command_words(command.text)
+        if result[1] == SESSION_EXPIRED:
+            return StepPhrase(f"does not execute {words}: its session has expired")
+        if result[0] is replica and command.client:
+            return StepPhrase(f"does not execute {words} again")
+        return _detail(f"executes {words}")
+
+    def applied_after_failure(self, result: int, last_applied: int, index: int) -> StepPhrase:
+        verb = "stays" if result == last_applied else "becomes"
+        return StepPhrase(f"#{index} failed: last_applied {verb} {result}")
+
+    def session_id(self, result: int, index: int, client: int) -> StepPhrase:
+        return StepPhrase(f"opens session {result} for {self.naming.name(client)}")
+
+    def compaction_index(self, result: int, server: Server, through: int | None) -> StepPhrase:
+        return StepPhrase(f"has applied #{server.last_applied}: snapshot up to #{result}")
+
+    def retains_suffix(self, result: bool, log: Log, index: int, term: int) -> StepPhrase:
+        effect = "keeps later entries" if result else "deletes its log"
+        has = "has" if log.term_at(index) == term else "lacks"
+        return StepPhrase(f"{has} #{index} of term {term}: {effect}", result)
+
+    def must_persist(self, result: bool, before: Server, after: Server) -> StepPhrase:
+        return _detail("writes the change to disk" if result else "writes nothing to disk")
+
+    def recovered(self, result: Persistent | None, found: Persistent | None) -> StepPhrase:
+        if found is None:
+            return StepPhrase("its disk is damaged", result is not None)
+        vote = f"vote for {self.naming.name(found.voted_for)}" if found.voted_for else "no vote"
+        entries = counted(len(found.log), "entry")
+        text = f"its disk has term {found.current_term}, {vote}, {entries}"
+        return StepPhrase(text, result is not None)
+
+    # Extensions
+
+    def keeps_leading(
+        self, result: bool, heard: Collection[int], members: Configuration
+    ) -> StepPhrase:
+        return StepPhrase(_share(heard, members, "in contact"), result)
+
+    def may_take_over(self, result: bool, match_index: int, last_index: int) -> StepPhrase:
+        return StepPhrase(f"its successor has {match_index} of {last_index} entries", result)
+
+    def may_change_members(self, result: bool, log: Log, commit: int, term: int) -> StepPhrase:
+        changes = log.configurations
+        if changes and changes[-1][0] > commit:
+            text = f"the change in #{changes[-1][0]} is not committed"
+        elif log.term_at(commit) != term:
+            text = f"has committed no entry of term {term}"
+        else:
+            text = "all changes of members are committed"
+        # A leader asks this after each event. It matters if a user has asked for a change.
+        is_asked = (
+            isinstance(self.happened, ChangeMembers | ChangeLearners) and log is self.server.log
+        )
+        return StepPhrase(text, result, is_detail=not is_asked)
+
+    def next_configuration(
+        self, result: Configuration, current: Configuration, voters: tuple[int, ...]
+    ) -> StepPhrase:
+        new = self.naming.names(result.voters)
+        return StepPhrase(f"{'joint consensus with' if result.outgoing else 'voters become'} {new}")
+
+    def has_caught_up(
+        self, result: bool, match_index: int, until: int, duration: int, timeout: int
+    ) -> StepPhrase:
+        time = f", after {counted(duration, 'heartbeat')}" if duration >= timeout else ""
+        return StepPhrase(f"new servers have {match_index} of {until} entries{time}", result)
+
+    def read_index(self, result: int, log: Log, commit_index: int, term: int) -> StepPhrase:
+        is_new = log.term_at(commit_index) != term
+        return StepPhrase(f"read index {result}" + (f", no commit in term {term}" * is_new))
+
+    def read_is_ready(self, result: bool, index: int, commit: int, applied: int) -> StepPhrase:
+        return StepPhrase(f"last_applied {_at_least(applied, index)}", result)
+
+    def confirmed_round(
+        self, result: int, confirmed: Mapping[int, int], members: Configuration
+    ) -> StepPhrase:
+        role = self.server.role
+        waiting = role.tasks.reads if isinstance(role, Leader) else ()
+        number = waiting[0].round if waiting else confirmed[self.server.id]
+        servers = [server for server, latest in confirmed.items() if latest >= number]
+        return StepPhrase(_share(servers, members, "confirm it as leader"), result >= number)
+
+    def lease_is_valid(self, result: bool, beats: int, until: int) -> StepPhrase:
+        if until <= 0:
+            return StepPhrase("has no lease", result)
+        left = f"lasts {counted(until - beats, 'more heartbeat')}"
+        return StepPhrase(f"its lease {left if beats < until else 'has ended'}", result)

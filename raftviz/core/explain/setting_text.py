@@ -1,0 +1,92 @@
+"""Describe the settings of a server, and how they differ from the settings of the other servers."""
+
+from collections import Counter
+from collections.abc import Iterator
+
+import attrs
+
+from raftviz.core.explain.bug_text import title_of
+from raftviz.core.sim.history import History, Moment
+from raftviz.core.sim.links.network import LinkQuality, Network
+from raftviz.core.sim.server_settings import Difference, differences, settings_of, speed_words
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms_words, span_words
+
+
+def quality_of_server(settings: Settings, network: Network, server: int) -> LinkQuality:
+    """Return the latency and the loss that most links between a server and the other servers have."""
+    others = [other for other in range(1, settings.servers + 1) if other != server]
+    links = [network.quality_of(server, other) for other in others]
+    [(latency_us, slow)] = Counter(link.latency_us for link in links).most_common(1) or [
+        ((0, 0), 0)
+    ]
+    [(loss, lossy)] = Counter(link.loss for link in links).most_common(1) or [(0.0, 0)]
+    return LinkQuality(
+        latency_us if 2 * slow > len(links) else network.quality.latency_us,
+        loss if 2 * lossy > len(links) else network.quality.loss,
+    )
+
+
+def shown_differences(history: History, network: Network, server: int) -> tuple[Difference, ...]:
+    """Return how a server and its links differ from the others, without the bugs that a lesson hides."""
+    settings = history.settings
+    found = differences(settings, network, server)
+    if history.is_bug_hunt or history.hidden_variants:
+        found = tuple(one for one in found if not one.is_bug)
+    found = tuple(_with_title(one) if one.is_bug else one for one in found)
+    return (*found, *_link_differences(settings, network, server)) if network.links else found
+
+
+def _with_title(bug: Difference) -> Difference:
+    return attrs.evolve(bug, words=bug.words.replace(bug.setting, title_of(bug.setting)))
+
+
+def differences_at(moment: Moment, server: int) -> tuple[Difference, ...]:
+    """Return the ``shown_differences`` of a server at a moment."""
+    return shown_differences(moment.history, moment.network, server)
+
+
+def badges_at(moment: Moment) -> dict[int, tuple[str, ...]]:
+    """Return for each server a few words about each of its differences."""
+    history = moment.history
+    network = moment.network
+    return {
+        server: tuple(one.badge for one in shown_differences(history, network, server))
+        for server in history.start.hosts
+    }
+
+
+def setting_rows(moment: Moment, server: int) -> Iterator[tuple[str, str]]:
+    """Yield the name and the value of each setting of a server. A recording can lack the settings."""
+    history = moment.history
+    network = moment.network
+    differing = {
+        one.setting: one.words if one.is_bug else one.badge
+        for one in shown_differences(history, network, server)
+    }
+    own = settings_of(history.settings, network, server)
+    for setting, title, text in (
+        ("election_timeout_us", "election timeout", span_words(own.election_timeout_us)),
+        ("heartbeat_us", "heartbeat interval", ms_words(own.heartbeat_us)),
+        ("disk_us", "disk write", span_words(own.disk_us)),
+        ("apply_us", "time to apply", ms_words(own.apply_us)),
+        ("clock", "clock speed", speed_words(own.clock)),
+    ):
+        if differing.pop(setting, ""):
+            yield title, f"{text} (differs)"
+        elif not history.is_recording:
+            yield title, text
+    if differing:
+        yield "other differences", "\n".join(differing.values())
+
+
+def _link_differences(settings: Settings, network: Network, server: int) -> Iterator[Difference]:
+    own, usual = quality_of_server(settings, network, server), network.quality
+    if own.latency_us != usual.latency_us:
+        mine, other = map(span_words, (own.latency_us, usual.latency_us))
+        words = f"its links have a latency of {mine} instead of {other}"
+        yield Difference("latency_us", f"latency {mine}", words)
+    if own.loss != usual.loss:
+        mine, other = map(speed_words, (own.loss, usual.loss))
+        words = f"its links lose {mine} of the messages instead of {other}"
+        yield Difference("loss", f"loss {mine}", words)

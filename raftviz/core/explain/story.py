@@ -1,0 +1,245 @@
+"""The story of a run: its milestones in short sentences, term by term.
+
+The story stays short. Repetitions share one line, and so does the background traffic of a term. Terms without
+a leader share one chapter. Of a command that has its response, only the outcome stays, except for the last.
+"""
+
+from bisect import bisect_left
+from collections.abc import Hashable, Iterator
+from itertools import islice
+
+import attrs
+
+from raftviz.core.compare.leaderless_time import WorkingLeaders
+from raftviz.core.explain.action_text import act_sentence
+from raftviz.core.explain.milestone_text import MilestoneText, duration_words
+from raftviz.core.explain.outcomes import headline
+from raftviz.core.session.milestone_index import Milestones
+from raftviz.core.session.milestones import Milestone, Topic, Weight
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.history import Branch, Moment, Record
+from raftviz.core.sim.host import Host, Status
+from raftviz.system.immutable import value
+from raftviz.system.plurals import counted
+
+MOST_LINES = 150
+"""The story shows only this number of its last lines. One more line leads to the earlier ones."""
+
+EARLIER = "Earlier events…"
+
+_SINGLE_TERMS = 3
+"""After this number of terms without a leader, further terms without a leader share a chapter."""
+
+_UNLISTED = frozenset({Topic.VOTE, Topic.DETOUR, Topic.COPY, Topic.REPAIR})
+_ON_THE_WAY = frozenset(
+    {Topic.REQUEST, Topic.RETRY, Topic.APPEND, Topic.FIRST_COPY, Topic.MAJORITY}
+)
+_STATUS_WORDS = {"crashed": "crashed", "stopped": "was shut down", "paused": "was paused"}
+
+
+@value
+class StoryLine:
+    """A line of the story. It leads to the event ``number``. A heading leads to the start of its term."""
+
+    text: str
+    number: int
+    time_us: int
+    term: int
+    note: str = ""
+    """A remark below the text, such as the time without a leader."""
+    is_heading: bool = False
+    is_violation: bool = False
+
+
+@attrs.define(eq=False)
+class _Chapter:
+    """One or more terms, with the event in which each of them began."""
+
+    terms: list[int]
+    numbers: list[int]
+    items: "dict[Hashable, _Item]" = attrs.Factory(dict)
+
+
+@attrs.define(eq=False)
+class _Item:
+    """The milestones that share a line. ``totals`` counts them, or their entries, up to each of them."""
+
+    chapter: _Chapter
+    milestones: list[Milestone]
+    totals: list[int]
+    note: str = ""
+
+
+class Story:
+    """The story of a branch. It reads each milestone once."""
+
+    def __init__(self, milestones: Milestones, branch: Branch) -> None:
+        self.milestones, self.branch = milestones, branch
+        self._read = 0
+        hosts = milestones.history.start.hosts.values()
+        self._chapter = _Chapter([max(host.server.current_term for host in hosts)], [-1])
+        self._items: list[_Item] = []
+        self._requests: list[int] = []
+        self._responses: dict[int, int] = {}
+        self._commits: set[int | None] = set()
+        """The requests whose commit has a line."""
+        self._leaders = WorkingLeaders(milestones.history, milestones.history.start)
+        self._leaderless_us: int | None = None
+        self._leaderless_terms = 0
+        self._texts: dict[tuple[int, bool], str] = {}
+
+    def lines(self, moment: Moment) -> list[StoryLine]:
+        """Return the story up to a moment of the branch."""
+        count = moment.count
+        if self._read < count:
+            for milestone in self.milestones.between(self.branch, self._read, count):
+                self._add(milestone, self.branch[milestone.number])
+            self._read = count
+        shown = [*islice(self._listed(count), MOST_LINES + 1)]
+        lines = [(item.chapter, self._line(item, moment)) for item in shown]
+        lines.sort(key=lambda pair: pair[1].number)
+        story, chapter = [], None
+        if len(lines) > MOST_LINES:
+            story.append(attrs.evolve(lines.pop(0)[1], text=EARLIER, note="", is_violation=False))
+        for own, line in lines:
+            if own is not chapter:
+                chapter = own
+                story.append(self._heading(own, count))
+            story.append(line)
+        return story
+
+    def _listed(self, count: int) -> Iterator[_Item]:
+        """Yield the items that have a line after ``count`` events, the last one first."""
+        latest = bisect_left(self._requests, count)
+        end = bisect_left(self._items, count, key=lambda item: item.milestones[0].number)
+        for at in reversed(range(end)):
+            first = self._items[at].milestones[0]
+            request = first.request
+            if request is not None and self._responses.get(request, count) < count:
+                is_minor = first.kind in _ON_THE_WAY or (
+                    first.kind is Topic.RESPONSE
+                    and request in self._commits
+                    and self._is_plain(first)
+                )
+                if is_minor and request != self._requests[latest - 1]:
+                    continue
+            yield self._items[at]
+
+    def _is_plain(self, response: Milestone) -> bool:
+        """Return whether a response only confirms its command."""
+        client = self.branch[response.number].after
+        return isinstance(client, Client) and client.last_result == "ok"
+
+    # Read the milestones
+
+    def _add(self, milestone: Milestone, record: Record) -> None:
+        kind, request, note = milestone.kind, milestone.request, ""
+        if kind is Topic.REQUEST:
+            self._requests.append(milestone.number)
+        elif kind is Topic.RESPONSE and request is not None:
+            self._responses[request] = milestone.number
+        elif kind is Topic.COMMIT:
+            self._commits.add(request)
+        if isinstance(record.after, Host):
+            self._follow_term(milestone, record.after)
+        if not self.milestones.history.is_from_logs:  # a leader can be missing in logs
+            note = self._follow_leaders(record)
+        if kind in _UNLISTED or (kind in _ON_THE_WAY and request is None):
+            return
+        key, items = _key(milestone, record), self._chapter.items
+        amount = len(milestone.entries) if milestone.weight is Weight.BACKGROUND else 1
+        if key in items:
+            items[key].milestones.append(milestone)
+            items[key].totals.append(items[key].totals[-1] + amount)
+        else:
+            items[key] = _Item(self._chapter, [milestone], [amount], note)
+            self._items.append(items[key])
+
+    def _follow_term(self, milestone: Milestone, host: Host) -> None:
+        chapter, term = self._chapter, host.server.current_term
+        if term > chapter.terms[-1]:
+            self._leaderless_terms += 1
+            if self._leaderless_terms > _SINGLE_TERMS:
+                chapter.terms.append(term)
+                chapter.numbers.append(milestone.number)
+            else:
+                self._chapter = _Chapter([term], [milestone.number])
+        if milestone.kind is Topic.WIN:
+            self._leaderless_terms = 0
+            if len(self._chapter.terms) > 1:
+                self._chapter = _Chapter([chapter.terms[-1]], [milestone.number])
+
+    def _follow_leaders(self, record: Record) -> str:
+        """If this event ends a time without a leader, return a remark about this time."""
+        since_us, had_leader = self._leaderless_us, bool(self._leaders.servers)
+        self._leaders.read(record)
+        if self._leaders.servers:
+            self._leaderless_us = None
+            if since_us is not None and self.milestones.history.times.is_exact:
+                return f"after {duration_words(record.time_us - since_us)} without a leader"
+        elif had_leader:
+            self._leaderless_us = record.time_us
+        return ""
+
+    # Write the lines
+
+    def _heading(self, chapter: _Chapter, count: int) -> StoryLine:
+        first, last = chapter.terms[0], chapter.terms[bisect_left(chapter.numbers, count) - 1]
+        text = f"Term {first}" if first == last else f"Terms {first}–{last}"
+        number = chapter.numbers[0]
+        time_us = self.branch.time_at(number + 1)
+        return StoryLine(text if last else "Start", number, time_us, first, is_heading=True)
+
+    def _line(self, item: _Item, moment: Moment) -> StoryLine:
+        at = bisect_left(item.milestones, moment.count, key=lambda one: one.number) - 1
+        milestone, total, note = item.milestones[at], item.totals[at], item.note
+        if milestone.weight is Weight.BACKGROUND:
+            text = f"{counted(total, 'background command')} {'was' if total == 1 else 'were'} committed."
+        else:
+            key = milestone.number, moment.secrecy.hides_conclusions
+            text = self._texts.get(key) or self._texts.setdefault(
+                key, self._text(milestone, moment)
+            )
+            note = f"{total:,} times" if total > 1 else note
+        number, is_violation = milestone.number, milestone.kind is Topic.VIOLATION
+        time_us, term = self.branch[number].time_us, item.chapter.terms[0]
+        return StoryLine(text, number, time_us, term, note, is_violation=is_violation)
+
+    def _text(self, milestone: Milestone, moment: Moment) -> str:
+        record, naming = self.branch[milestone.number], moment.naming
+        before, after, event = record.before, record.after, record.event
+        if milestone.kind is Topic.VIOLATION:
+            violations = self.milestones.checker.violations_at(self.branch, milestone.number + 1)
+            titles = dict.fromkeys(
+                one.property.title for one in violations if one.event == milestone.number
+            )
+            return " ".join(f"{title} was violated." for title in titles)
+        if milestone.kind is not Topic.ACTION:
+            return MilestoneText(milestone, moment).line or headline(record, naming).sentence
+        if (
+            isinstance(before, Host)
+            and isinstance(after, Host)
+            and before.status is not after.status
+        ):
+            if "status" in after.unknown:
+                return f"The state of {naming.name(after.id)} is unknown from here on."
+            started = "restarted" if before.status is Status.CRASHED else "was resumed"
+            return f"{naming.name(after.id)} {_STATUS_WORDS.get(after.status_word, started)}."
+        if isinstance(event, Acted) and not isinstance(after, Host):
+            return act_sentence(event, record.part, naming=naming)
+        return headline(record, naming).sentence
+
+
+def _key(milestone: Milestone, record: Record) -> Hashable:
+    """Return a value that is equal for the milestones of a chapter that share a line."""
+    kind = milestone.kind
+    if milestone.weight is Weight.BACKGROUND:
+        return kind
+    if kind is Topic.LOG_BEHIND and isinstance(record.event, Delivered):
+        return kind, record.event.flight.source
+    if kind in (Topic.CAMPAIGN, Topic.CATCH_UP) and isinstance(record.after, Host):
+        return kind, record.part, type(record.after.server.role).__name__
+    if kind is Topic.OTHER:
+        return kind, record.part, headline(record, record.because[0].naming).sentence
+    return (kind, milestone.request) if kind in (Topic.RETRY, Topic.TIE) else milestone.number

@@ -1,0 +1,97 @@
+"""Sentences for students who have not learned about terms yet."""
+
+import re
+from functools import partial
+
+import attrs
+
+from raftviz.core.explain.event_text import event_sentence
+from raftviz.core.explain.outcomes import Headline
+from raftviz.core.explain.pages.page import ExplanationPage, PageLink
+from raftviz.core.explain.story import StoryLine
+from raftviz.core.sim import fault_reasons
+from raftviz.core.sim.history import Moment, Record
+
+_TERM = re.compile(r"(?<!\S)(?:\w+_)?terms?(?![\w=])")
+_TERM_NUMBER = re.compile(
+    r"(?: in| of| for| from|,| ·)(?: last)? term \d+| \(term \d+\)|(?<=\()term \d+, | in this term"
+)
+_BETWEEN_SENTENCES = re.compile(r"(?<=[.?]) (?=[A-Z])")
+
+_LATER_LESSON = "A later lesson explains this event"
+
+_PLAIN = {
+    fault_reasons.CRASH: "{me} crashed.",
+    fault_reasons.RESTART: "{me} restarted with the commands from its disk.",
+}
+
+
+def without_terms(told: Headline, moment: Moment) -> Headline:
+    """If a lesson hides terms, remove them and the name of a violated property from a headline."""
+    if not moment.secrecy.hides_terms or moment.last is None:
+        return told
+    if told.is_violation:
+        title, verb, explanation = told.sentence.partition(" is violated")
+        explanation = _TERM_NUMBER.sub("", explanation)
+        ending = "." if _TERM.search(explanation) else explanation
+        return attrs.evolve(told, sentence=moment.secrecy.property_name(title) + verb + ending)
+    return attrs.evolve(told, sentence=_event_without_terms(told.sentence, moment.last, moment))
+
+
+def text_without_terms(text: str, moment: Moment) -> str:
+    """If a lesson hides terms, remove them from a text. Omit the sentences that need them."""
+    if not moment.secrecy.hides_terms:
+        return text
+    return "\n".join(filter(None, map(_line_without_terms, text.split("\n"))))
+
+
+def page_without_terms(page: ExplanationPage, moment: Moment) -> ExplanationPage:
+    """If a lesson hides terms, remove them from a page of *Why*. Omit the parts that need them."""
+    if not moment.secrecy.hides_terms:
+        return page
+    plain = partial(text_without_terms, moment=moment)
+
+    def links(old: tuple[PageLink, ...]) -> tuple[PageLink, ...]:
+        new = (attrs.evolve(one, words=plain(one.words), about=plain(one.about)) for one in old)
+        return tuple(one for one in new if one.words)
+
+    reasons = (attrs.evolve(one, sentence=plain(one.sentence)) for one in page.reasons)
+    return attrs.evolve(
+        page,
+        title=plain(page.title) or _LATER_LESSON,
+        about=plain(page.about),
+        answer=plain(page.answer),
+        reasons=tuple(one for one in reasons if one.sentence),
+        causes=links(page.causes),
+        effects=links(page.effects),
+        role_causes=links(page.role_causes),
+    )
+
+
+def story_without_terms(lines: list[StoryLine], moment: Moment) -> list[StoryLine]:
+    """If a lesson hides terms, remove them from a story. Omit the headings and the lines that need them."""
+    if not moment.secrecy.hides_terms:
+        return lines
+    violated = f"{moment.secrecy.property_name('')} was violated."
+    plain = (
+        attrs.evolve(one, text=violated if one.is_violation else _line_without_terms(one.text))
+        for one in lines
+        if not one.is_heading
+    )
+    return [one for one in plain if one.text]
+
+
+def _line_without_terms(line: str) -> str:
+    sentences = _BETWEEN_SENTENCES.split(_TERM_NUMBER.sub("", line))
+    return " ".join(one for one in sentences if not _TERM.search(one.lower()))
+
+
+def _event_without_terms(sentence: str, record: Record, moment: Moment) -> str:
+    """Return a sentence without its terms. If it needs them, say only what happened."""
+    shorter = _TERM_NUMBER.sub("", sentence)
+    if not _TERM.search(shorter):
+        return shorter
+    for because in record.because:
+        if because.reason in _PLAIN:
+            return because.format(_PLAIN[because.reason])
+    return _TERM_NUMBER.sub("", event_sentence(record, moment.naming))

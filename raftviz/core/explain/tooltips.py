@@ -1,0 +1,219 @@
+"""The tooltips of the cluster diagram, for servers, clients, messages, votes and links."""
+
+from collections.abc import Iterator, Set
+
+from raftviz.core.explain.bug_text import servers_with, title_of
+from raftviz.core.explain.event_text import (
+    is_unused_field,
+    lost_words,
+    message_field_text,
+    message_fields,
+)
+from raftviz.core.explain.field_text import log_size
+from raftviz.core.explain.setting_text import differences_at
+from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.unknown_values import UNKNOWN, value_or_unknown
+from raftviz.core.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
+from raftviz.core.session import selection
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.links.network import Flight, HeldFlight, Network
+from raftviz.core.sim.links.partition import side_members_at
+from raftviz.core.sim.members import role_in_cluster
+from raftviz.core.sim.partial_state import OF_HOST
+from raftviz.core.sim.units import NEVER
+from raftviz.raft import messages
+from raftviz.raft.addresses import Naming
+from raftviz.raft.quorum import Configuration
+from raftviz.raft.server import Leader, role_name
+from raftviz.raft.state_machine import command_words
+from raftviz.system.plurals import counted
+
+HIDDEN_BUG = "A bug is enabled. The lesson explains it later."
+
+
+def item_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
+    """Return the tooltip of an item. If the item no longer exists, the tooltip is empty."""
+    return text_without_terms(_all_lines(moment, time_us, picked), moment)
+
+
+def _all_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
+    state = moment.state
+    match picked:
+        case selection.PickedServer(id=number) if number in state.hosts:
+            members = side_members_at(moment)[number].configuration
+            lines = server_lines(state.hosts[number], time_us, members, moment.naming)
+            return "\n".join((*lines, *(one.words for one in differences_at(moment, number))))
+        case selection.PickedClient(id=address) if address in state.clients:
+            return "\n".join(_client_lines(state.clients[address], moment.naming))
+        case selection.PickedMessage(flight_id=number):
+            return "\n".join(_flight_lines(moment, number, time_us))
+        case selection.PickedLink(source=source, target=target):
+            return "\n".join(_link_lines(state.network, source, target, moment.naming))
+        case selection.PickedVote():
+            return _vote_line(moment, picked)
+    return ""
+
+
+def _vote_line(moment: Moment, vote: selection.PickedVote) -> str:
+    state = moment.state
+    candidate = state.hosts[vote.candidate]
+    title = f"{vote_title(vote, moment.naming)} in term {vote.term}"
+    if vote not in votes_for(candidate.server, moment.history.settings.cluster):
+        return title
+    return f"{title}: {VOTE_STATES[Votes.of(state).of_voter(candidate, vote.voter)]}"
+
+
+def rules_lines(moment: Moment) -> Iterator[str]:
+    """Yield the lines of the tooltip that lists the enabled bugs."""
+    on = moment.named_variants
+    if moment.hides_bug:
+        yield HIDDEN_BUG
+        return
+    if on and moment.network.server_variants:
+        yield "Enabled bugs:"
+        yield from (f"{title_of(one)} (on {servers_with(moment, one)})" for one in on)
+        return
+    yield "Enabled bugs, on all servers:" if on else "No bug is enabled"
+    yield from map(title_of, on)
+
+
+JOINT_CONSENSUS = (
+    "Joint consensus: servers that know the new members need a majority of the old members and a "
+    "majority of the new members."
+)
+"""The tooltip of the legend that explains the symbols of old and new members."""
+
+
+def server_lines(
+    host: Host, time_us: float, members: Configuration, naming: Naming
+) -> Iterator[str]:
+    """Yield the lines of a server's tooltip: its role, term, log, timer and unfinished writes."""
+    server, disk = host.server, host.disk.durable
+    if host.unknown:
+        yield from _partly_known(host, naming)
+        return
+    if host.status is Status.CRASHED:
+        yield f"{naming.name(host.id)}, crashed"
+        yield f"on disk: {log_size(disk.log)}, term {disk.current_term}"
+        return
+    paused = ", paused" if host.status is Status.PAUSED else ""
+    yield (
+        f"{naming.name(host.id)}, {role_in_cluster(host, members)}{paused}, term {server.current_term}, "
+        f"commit index {server.commit_index}"
+    )
+    voted = f"voted for {naming.name(server.voted_for)}" if server.voted_for else "has not voted"
+    yield f"log: {log_size(server.log)}, {voted} in this term"
+    if host.is_up and host.timer_us < NEVER:
+        what = "next heartbeat" if isinstance(server.role, Leader) else "election timeout"
+        yield f"{what} in {_ms_text(host.timer_us - time_us)}"
+    if host.backlog:
+        wait = "waits" if len(host.backlog) == 1 else "wait"
+        yield f"{counted(len(host.backlog), 'message')} {wait} until the server resumes"
+    if host.disk.writes:
+        yield "a disk write is not finished: in a crash, the server would lose this data"
+
+
+def _partly_known(host: Host, naming: Naming) -> Iterator[str]:
+    """Yield what a recording contains about a server, and which fields are unknown."""
+    server, unknown = host.server, host.unknown
+    standing = "" if host.is_up else f", {host.status_word}"
+    yield f"{naming.name(host.id)}, {value_or_unknown(host, 'role', role_name(server))}{standing}"
+    told = {
+        "current_term": f"term {server.current_term}",
+        "voted_for": f"voted for {naming.name(server.voted_for)}"
+        if server.voted_for
+        else "has not voted in this term",
+        "log": f"log up to entry {server.log.last_index}",
+        "commit_index": f"commit index {server.commit_index}",
+    }
+    if words := [said for field, said in told.items() if field not in unknown]:
+        yield ", ".join(words)
+    if words := [field for field in OF_HOST if field in unknown]:
+        yield f"unknown: {', '.join(words)}"
+
+
+def _client_lines(client: Client, naming: Naming) -> Iterator[str]:
+    operation = client.operation
+    if "operation" in client.unknown:
+        yield f"{naming.name(client.id)}, a client with an unknown request"
+    elif operation is None:
+        yield f"{naming.name(client.id)}, a client without a current request"
+    else:
+        request = command_words(operation.command.text)
+        yield f"{naming.name(client.id)} sent the request “{request}” to {naming.name(operation.asked)}"
+        if operation.attempts > 1:
+            yield f"attempt {operation.attempts}"
+    if client.answered:
+        yield f"{counted(client.answered, 'request')} completed"
+
+
+def _message_title(message: messages.Message, unknown: Set[str]) -> str:
+    """Return the type of a message: “RequestVote” or “AppendEntries (heartbeat)”."""
+    told = "entries" not in unknown
+    heartbeat = told and isinstance(message, messages.AppendEntriesRequest) and not message.entries
+    return messages.message_name(message) + (" (heartbeat)" if heartbeat else "")
+
+
+def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[str]:
+    flight = moment.branch.flights(moment.count).get(number)
+    if flight is not None:
+        yield from _message_lines(flight, moment.naming)
+        if isinstance(flight, HeldFlight):
+            yield "held until you release, deliver or drop the message"
+        else:
+            yield _arrival_words(moment, flight, time_us)
+        return
+    ending = moment.branch.ending_of(number)
+    event = moment.branch[ending].event if ending is not None else None
+    if isinstance(event, Lost):
+        yield from _message_lines(event.flight, moment.naming)
+        yield lost_words(event.flight, event.why, moment.naming)
+
+
+def _arrival_words(moment: Moment, flight: Flight, time_us: float) -> str:
+    """If it is known when a message in flight arrives, return a text with this time."""
+    if flight.lost_why == "untold":
+        return "the recording does not say whether the message arrives"
+    if flight.lost_us is not None and not moment.secrecy.hides_conclusions:
+        return f"is lost in {_ms_text(flight.lost_us - time_us)}"
+    return f"arrives in {_ms_text(flight.arrives_us - time_us)}"
+
+
+def _message_lines(flight: Flight, naming: Naming) -> Iterator[str]:
+    message, unknown = flight.message, flight.unknown
+    yield f"{_message_title(message, unknown)} {naming.name(flight.source)} → {naming.name(flight.target)}"
+    if isinstance(message, messages.ClientRequest):
+        yield f"command {value_or_unknown(flight, 'command', command_words(message.command.text))}"
+        return
+    for field in message_fields(message):
+        if field in unknown:
+            yield f"{field} {UNKNOWN}"
+        elif not is_unused_field(message, field):
+            yield f"{field} {_value(field, getattr(message, field), naming)}"
+
+
+def _value(field: str, value: object, naming: Naming) -> str:
+    if isinstance(value, tuple):
+        return f"{len(value)} ({value[0].index}–{value[-1].index})" if value else "none"
+    return message_field_text(field, value, naming)
+
+
+def _link_lines(network: Network, source: int, target: int, naming: Naming) -> Iterator[str]:
+    yield f"Link {naming.name(source)} – {naming.name(target)}"
+    for one, other in ((source, target), (target, source)):
+        if network.is_cut(one, other):
+            yield f"cut from {naming.name(one)} to {naming.name(other)}"
+    if "quality" in network.unknown and (source, target) not in network.links:
+        yield "latency unknown"
+        return
+    low, high = network.quality_of(source, target).latency_us
+    yield f"latency {low / 1000:g} to {high / 1000:g} ms"
+    if loss := network.quality_of(source, target).loss:
+        yield f"loses {loss:.0%} of the messages"
+
+
+def _ms_text(us: float) -> str:
+    return f"{max(0.0, us) / 1000:.1f} ms"

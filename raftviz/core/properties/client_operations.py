@@ -1,0 +1,257 @@
+"""Check that the results of client requests are linearizable (§8)."""
+
+import attrs
+
+from raftviz.core.properties.branch_facts import BranchFacts
+from raftviz.core.properties.check_context import Breach
+from raftviz.core.properties.leases import broken_lease
+from raftviz.core.properties.linearizability import (
+    KeyCheck,
+    Verdict,
+    key_of_command,
+    longest_order,
+    new_check,
+    with_call,
+    with_loss,
+    with_return,
+)
+from raftviz.core.properties.order_search import LONGEST_ORDER, Call, Return
+from raftviz.core.properties.properties import BrokenAssumption
+from raftviz.core.sim.clients.client import Client, Operation
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.history import Branch, History, Record
+from raftviz.raft.addresses import Naming
+from raftviz.raft.log import Command
+from raftviz.raft.messages import ClientResponse
+from raftviz.raft.state_machine import SESSION_EXPIRED, session_limit
+from raftviz.system.immutable import value
+
+# Read client operations from event records
+
+
+def changed_operations(record: Record) -> tuple[Operation | None, Operation | None]:
+    """Return the client's operation that ended in this event, and the operation that began.
+
+    An operation ends when the client receives the response. In recordings, a client can also stop
+    waiting without a response. A repeated request does not begin a new operation.
+    """
+    before, after = record.before, record.after
+    assert isinstance(after, Client)
+    was, now = before.operation if isinstance(before, Client) else None, after.operation
+    if was is not None and now is not None:
+        command = was.command
+        if now.command is command or now.command == command:
+            return None, None
+    return was, now
+
+
+def received_result(record: Record) -> str | None:
+    """Return the result that a client received in this event, or None if the result is unknown."""
+    event = record.event
+    if isinstance(event, Delivered) and isinstance(event.flight.message, ClientResponse):
+        return None if "result" in event.flight.unknown else event.flight.message.result
+    return None
+
+
+# Check whether the operations are linearizable
+
+
+@value
+class CheckedResponse:
+    """The result of checking a response.
+
+    ``before`` contains what the check knew before the response.
+    """
+
+    verdict: Verdict
+    before: KeyCheck
+    end: Return
+
+
+def linearizability(facts: BranchFacts, number: int, record: Record) -> Breach | None:
+    """Each operation of a client seems to happen at one moment between its request and its response.
+
+    So there is an order of all operations that explains all results that clients received. If an
+    operation ended before another one began, it comes first in this order. This includes reads,
+    even if servers do not store them in the log.
+
+    If a client received no response, its operation may have happened or not. The same is true if
+    the response says that the client's session has expired. If a client sends a request again, this
+    is still the same operation.
+    """
+    checked = check_operations(facts, number, record)
+    if checked is None or checked.verdict is not Verdict.BROKEN:
+        return None
+    assert isinstance(record.event, Delivered)
+    flight = record.event.flight
+    breach = _breach(checked.before, checked.end, flight.source, facts.history.naming)
+    return attrs.evolve(breach, assumption=_broken_lease(facts, flight.cause, checked.before))
+
+
+def _broken_lease(facts: BranchFacts, answer: int, check: KeyCheck) -> BrokenAssumption | None:
+    """Return why a lease was unsafe when a server sent a response in event ``answer``, or another recent one.
+
+    A stale read can fit an order of the operations until an overlapping operation ends.
+    """
+    ends = (facts.branch[step.event].event for step in check.recent if isinstance(step, Return))
+    answers = (answer, *(end.flight.cause for end in ends if isinstance(end, Delivered)))
+    return next(filter(None, (broken_lease(facts, event) for event in answers)), None)
+
+
+def check_operations(facts: BranchFacts, number: int, record: Record) -> CheckedResponse | None:
+    """If an operation of a client ended in this event, check its result.
+
+    If an operation began, store it for later checks. If no result was checked, return None.
+    """
+    checked = None
+    ended, begun = changed_operations(record)
+    if ended is not None and not session_limit(ended.command.text):
+        checked = _check_end(facts, number, record, ended.command)
+    if begun is not None and not session_limit(begun.command.text):
+        key = _key_of(facts, begun.command)
+        check = facts.latest(key)
+        if check is None and facts.find(CHECKS_OPERATIONS) is not None:
+            check = new_check(facts.history.settings.options.machine)
+        if check is not None and check.now:
+            call = Call(record.part, begun.command.text, number)
+            facts.note_latest(key, with_call(check, call), number)
+    return checked
+
+
+def _check_end(
+    facts: BranchFacts, number: int, record: Record, command: Command
+) -> CheckedResponse | None:
+    key = _key_of(facts, command)
+    check: KeyCheck | None = facts.latest(key)
+    call = check.call_of(record.part) if check is not None else None
+    if check is None or call is None:
+        return None
+    event = record.event
+    if not isinstance(event, Delivered) or not isinstance(event.flight.message, ClientResponse):
+        facts.note_latest(key, with_loss(check, call), number)
+        return None
+    result = received_result(record)
+    end = Return(call, None if result == SESSION_EXPIRED else result, number)
+    after = with_return(check, end)
+    facts.note_latest(key, after, number)
+    return CheckedResponse(after.verdict, check, end)
+
+
+def _key_of(facts: BranchFacts, command: Command) -> tuple[str, str]:
+    return "operations", key_of_command(facts.history.settings.options.machine, command.text)
+
+
+class ResponseReader:
+    """Checks the responses on a branch without a ``Checker``. It reads each event once.
+
+    If the ``previous`` reader has read a branch with the same parent, the events of this parent are not read again.
+    """
+
+    def __init__(
+        self, history: History, branch: Branch, previous: "ResponseReader | None" = None
+    ) -> None:
+        self.branch = branch
+        self._read = 0
+        self.parent: ResponseReader | None = None
+        self._first: dict[Verdict, int] = {}
+        """For each verdict, the number of the first event with this verdict."""
+        facts = None
+        if previous is not None and branch.parent is not None:
+            parent = previous.parent
+            if parent is None or parent.branch is not branch.parent:
+                parent = ResponseReader(history, branch.parent)
+            parent.is_violated(branch.fork)
+            self.parent, self._read, facts = parent, branch.fork, parent._facts
+            self._first = {key: at for key, at in parent._first.items() if at < branch.fork}
+        self._facts: BranchFacts = BranchFacts(history, branch, facts, {}, history.start.network)
+        note_if_checkable(self._facts, -1)
+
+    def is_violated(self, count: int) -> bool:
+        """Return whether a response among the first ``count`` events violates linearizability."""
+        for number in range(self._read, count):
+            record = self.branch[number]
+            if record.part < 0 and (checked := check_operations(self._facts, number, record)):
+                self._first.setdefault(checked.verdict, number)
+        self._read = max(self._read, count)
+        return self._first.get(Verdict.BROKEN, count) < count
+
+
+# Test whether a history contains all data for the check
+
+CHECKS_OPERATIONS = "checks operations"
+"""The key of a fact. If this fact is stored, the results of client requests can be checked."""
+
+_START = frozenset({"language", "log"})
+"""The fields of a server that a recording must contain at the start. If a field is missing, the
+results of clients cannot be checked.
+"""
+
+
+def note_if_checkable(facts: BranchFacts, event: int) -> None:
+    """If the operations of clients after event number ``event`` can be checked, store this as a fact."""
+    history = facts.history
+    if not lacks_operations(history) and not starts_with_entries(history):
+        facts.first(CHECKS_OPERATIONS, None, 0, event)
+
+
+def lacks_operations(history: History) -> bool:
+    """Return whether the history may lack data that is needed to check the operations of clients."""
+    recording, start = history.recording, history.start
+    return (
+        (recording is not None and not recording.complete)
+        or any(host.unknown & _START for host in start.hosts.values())
+        or any(client.operation or client.unknown for client in start.clients.values())
+    )
+
+
+def starts_with_entries(history: History) -> bool:
+    """Return whether a server has log entries at the start.
+
+    These entries can change the state machine later, so the results of clients cannot be checked.
+    """
+    return any(host.server.log.last_index for host in history.start.hosts.values())
+
+
+# Explain violations
+
+
+def _breach(check: KeyCheck, end: Return, server: int, naming: Naming) -> Breach:
+    """Describe a violation: no order of the operations explains this response.
+
+    ``check`` contains what was known about the operations before the response arrived.
+    """
+    order = longest_order(check)
+    call = end.call
+    key = key_of_command(check.machine, call.text)
+    text = f"{naming.name(call.client)} received {_shown(end.result)} from {naming.name(server)} for {call.text}"
+    known = [
+        step for step in order if isinstance(step, Return) and step.result is not None
+        and step.event < call.event
+    ]  # fmt: skip
+    if known:
+        text += f", although {_confirmed(known[-1], naming)}"
+    text += f". No order of the operations{f' on {key}' if key else ''} that respects their times explains this response."
+    if order:
+        steps = ", ".join(_step(one, naming) for one in order[-LONGEST_ORDER:])
+        start = "…, " if len(order) > LONGEST_ORDER else ""
+        text += f" All other responses fit this order: {start}{steps}."
+    earlier = known[-1].event if known else -1
+    return Breach(text, frozenset({server}), earlier, key=(call.client, call.event))
+
+
+def _confirmed(end: Return, naming: Naming) -> str:
+    if end.result == "ok":
+        return f"{end.call.text} was already confirmed to {naming.name(end.call.client)}"
+    return f"{naming.name(end.call.client)} had already received {_shown(end.result)} for {end.call.text}"
+
+
+def _shown(result: str | None) -> str:
+    return f"“{result}”" if result else "an empty response"
+
+
+def _step(step: Call | Return, naming: Naming) -> str:
+    """Return an operation as text, such as “C2: get x → 1”."""
+    if isinstance(step, Call) or step.result in (None, "ok"):
+        call = step if isinstance(step, Call) else step.call
+        return f"{naming.name(call.client)}: {call.text}"
+    return f"{naming.name(step.call.client)}: {step.call.text} → {step.result or 'empty'}"

@@ -1,0 +1,277 @@
+"""Check that the servers have data on their disks before they confirm or commit it.
+
+Data on disk is still there after a crash. The checks ignore damage to a disk: a server with a
+damaged disk does not start, so it cannot vote or respond without its data.
+"""
+
+from collections.abc import Mapping
+
+import attrs
+
+from raftviz.core.properties.check_context import Breach, CheckContext, log_holds
+from raftviz.core.sim.host import Host
+from raftviz.raft import messages
+from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.log import Log
+from raftviz.raft.quorum import Configuration, is_quorum, majority, majority_text
+from raftviz.raft.server import Leader, Persistent, Server
+from raftviz.system.plurals import counted
+
+_NOTHING: Mapping[int, int] = {}
+
+
+def commit_quorum(context: CheckContext) -> Breach | None:
+    """A leader commits only entries that a majority of the servers has on disk.
+
+    When a leader increases its commit index, the entry at the new index is from the current term,
+    and a majority of the voting members has this entry on disk. The leader counts itself only if its own
+    disk has the entry. By Log Matching, the same majority has all earlier entries, too.
+    """
+    leader = context.new
+    if not isinstance(leader.role, Leader):
+        return None
+    index = leader.commit_index
+    term = leader.log.term_at(index)
+    if term is None:
+        # The leader's own log lacks this entry. Another check, ``ordering``, reports this
+        # violation.
+        return None
+    if term != leader.current_term:
+        return Breach(
+            f"{context.naming.name(leader.id)} is the leader of term {leader.current_term} and committed entry {index}, "
+            f"which is from term {term}. A leader must first commit an entry from its own term.",
+            frozenset({leader.id}),
+            context.entry_event(index, term),
+            index,
+        )
+    holders = context.holders(index, term)
+    used = context.configurations()
+    for configuration in used:
+        if is_quorum(holders, configuration):
+            return None
+    return Breach(
+        f"{context.naming.name(leader.id)} committed entry {index}, but {_copies_text(holders, context.naming)}. A majority is "
+        f"{_majority_words(used[0])}.",
+        frozenset({leader.id, *holders}),
+        context.entry_event(index, term),
+        index,
+    )
+
+
+def _copies_text(holders: list[int], naming: Naming) -> str:
+    """Return a text about these servers, such as ``only S1 and S2 have this entry on disk``."""
+    if not holders:
+        return "no server has this entry on disk"
+    return (
+        f"only {naming.names(holders)} {'has' if len(holders) == 1 else 'have'} this entry on disk"
+    )
+
+
+def _majority_words(configuration: Configuration) -> str:
+    if configuration.outgoing:
+        return f"{majority_text(configuration)} servers"
+    return counted(majority(len(configuration.voters)), "server")
+
+
+def durable_commits(context: CheckContext) -> Breach | None:
+    """A majority of the servers always has each committed entry on disk.
+
+    The disks of crashed servers count, too. So every majority contains at least one server that has
+    the entry. ``commit_quorum`` checks this when a leader commits. Later, the property can be
+    violated only if a disk loses entries, so this function checks changes of the disks.
+
+    If the members changed, servers can use different configurations. Then it is enough that a majority
+    of one of these configurations has the entry.
+    """
+    old, new = context.before.disk.durable.log, context.after.disk.durable.log
+    index = min(context.facts.committed(), old.last_index)
+    if old is new or old.last_common_index(new) >= index:
+        return None
+    known = context.find(("committed", index))
+    if known is None:
+        return None
+    term = known.value[1].term
+    if not log_holds(old, index, term) or log_holds(new, index, term):
+        return None
+    holders = context.holders(index, term)
+    hosts = context.facts.hosts
+    used = [context.configuration_of(hosts[holder].server) for holder in holders]
+    if any(is_quorum(holders, configuration) for configuration in used):
+        return None
+    me = context.new.id
+    return Breach(
+        f"The disk of {context.naming.name(me)} lost entry {index}, although {context.naming.name(known.server)} knew that this "
+        f"entry was committed. Now {_copies_text(holders, context.naming)}. A majority is "
+        f"{_majority_words(context.configuration_of(context.new))}.",
+        frozenset({me, known.server, *holders}),
+        known.event,
+        index,
+    )
+
+
+def correct_match_index(context: CheckContext) -> Breach | None:
+    """A leader's match index for a server is never higher than what that server has on disk.
+
+    For each server f, including the leader itself: the disk of f has all entries up to
+    match_index[f], and they are equal to the leader's entries. A snapshot can replace them. For
+    each follower f, next_index[f] is higher than match_index[f].
+
+    If the disk of f has a higher term than the leader, f is not checked. A newer leader may already
+    have replaced entries that f had confirmed to the old leader.
+    """
+    leader, role, was = context.new, context.new.role, context.old.role
+    if not isinstance(role, Leader):
+        return None
+    known, following = (
+        (was.match_index, was.next_index) if isinstance(was, Leader) else (_NOTHING, _NOTHING)
+    )
+    if role.match_index is known and role.next_index is following:
+        return None
+    next_indexes = role.next_index
+    for follower, match in role.match_index.items():
+        next_index = next_indexes.get(follower)
+        if match == known.get(follower) and next_index == following.get(follower):
+            continue
+        if next_index is not None and next_index <= match:
+            return Breach(
+                f"{context.naming.name(leader.id)} knows that {context.naming.name(follower)} has all entries up to entry {match}. "
+                f"But the next entry that {context.naming.name(leader.id)} will send to {context.naming.name(follower)} is entry "
+                f"{next_index}.",
+                frozenset({leader.id, follower}),
+                context.last_change(leader.id, "server.role"),
+                match,
+            )
+        if match and not _holds_acknowledged(leader, match, context.facts.hosts[follower]):
+            return _progress_breach(context, leader, follower, match, follower)
+    return None
+
+
+def progress_kept(context: CheckContext) -> Breach | None:
+    """Check the property ``correct_match_index`` when a disk loses entries."""
+    old, new = context.before.disk.durable.log, context.after.disk.durable.log
+    if old is new:
+        return None
+    me = context.new.id
+    for host in context.leaders():
+        role = host.server.role
+        assert isinstance(role, Leader)
+        match = role.match_index.get(me, 0)
+        if (
+            host.server.id != me
+            and match
+            and not _holds_acknowledged(host.server, match, context.after)
+        ):
+            breach = _progress_breach(context, host.server, me, match, host.server.id)
+            if context.runs:
+                return breach
+            advice = lost_entries_advice(host.server.id, me, context.naming)
+            return attrs.evolve(breach, explanation=f"{breach.explanation} {advice}")
+    return None
+
+
+def lost_entries_advice(leader: int, follower: int, naming: Naming) -> str:
+    """Say how to repair a follower whose disk has lost entries that the follower had confirmed."""
+    return (
+        f"Raft relies on disks that keep their data, so {naming.name(leader)} does not send the lost entries "
+        f"again. {naming.name(follower)} must join the cluster again as a new member: remove {naming.name(follower)} "
+        "from the members, and then add it again."
+    )
+
+
+def _holds_acknowledged(leader: Server, match: int, host: Host) -> bool:
+    # After a disk has lost data, the leader's match index is too high until the next rejection.
+    if "durable" in host.unknown or host.disk.lost_by:
+        return True
+    return has_confirmed_entries(leader, match, host.disk.durable)
+
+
+def has_confirmed_entries(leader: Server, match: int, follower: Persistent | Server) -> bool:
+    """Return whether a follower has the entries up to ``match``, which it has confirmed to the leader.
+
+    In a higher term, another leader may have replaced these entries.
+    """
+    return follower.current_term > leader.current_term or (
+        match <= follower.log.last_index and _agree(leader.log, follower.log, match)
+    )
+
+
+def _agree(one: Log, other: Log, index: int) -> bool:
+    """Return whether two logs have the same term at ``index``, so that the entries there are equal.
+
+    If one of the logs has compacted the entry, return True.
+    """
+    mine, theirs = one.term_at(index), other.term_at(index)
+    return mine == theirs or mine is None or theirs is None
+
+
+def _progress_breach(
+    context: CheckContext, leader: Server, follower: int, match: int, other: int
+) -> Breach:
+    return Breach(
+        f"The leader {context.naming.name(leader.id)} stores {match} as the match index of {context.naming.name(follower)}. But the disk "
+        f"of {context.naming.name(follower)} does not have all entries of {context.naming.name(leader.id)} up to entry {match}.",
+        frozenset({leader.id, follower}),
+        context.last_change(other, "disk.durable" if other == follower else "server"),
+        match,
+    )
+
+
+def write_before_sending(context: CheckContext) -> Breach | None:
+    """A server writes its term and vote to disk before it sends them, and entries before it confirms them.
+
+    When a server sends a message to another server, the sender's disk has:
+
+    - a term at least as high as the term of the message;
+    - the vote in the message, if the vote is from the term on disk;
+    - all entries that the message confirms, if the message is from the term on disk.
+
+    If the disk already has a higher term than the message, nothing more is checked. A leader can
+    send entries before they are on its own disk (dissertation §10.2.1). Parts of a snapshot are not
+    checked until the snapshot is complete.
+    """
+    durable = context.after.disk.durable
+    for flight in context.flights:
+        early = unsaved_content(flight.message, flight.target, durable, context.naming)
+        if early:
+            me = context.new.id
+            target = f" to {context.naming.name(flight.target)}" if flight.target > 0 else ""
+            return Breach(
+                f"{context.naming.name(me)} sent the message {messages.message_name(flight.message)}{target} before {context.naming.name(me)} had "
+                f"written {early} to its disk.",
+                frozenset({me} | ({flight.target} if flight.target > 0 else set())),
+                context.last_change(me, "disk.durable"),
+                getattr(flight.message, "match_index", 0),
+                key=early,
+            )
+    return None
+
+
+def unsaved_content(  # noqa: PLR0911 - one case per message type
+    message: messages.Message, target: Address, durable: Persistent, naming: Naming
+) -> str:
+    """Return what a message to ``target`` says before it is on the sender's disk, or an empty text."""
+    term = durable.current_term
+    if not isinstance(message, _BETWEEN_SERVERS) or message.term < term:
+        return ""
+    if message.term > term:
+        return f"term {message.term}"
+    match message:
+        case messages.RequestVoteRequest(candidate_id=me) if durable.voted_for != me:
+            return f"its vote for itself in term {term}"
+        case messages.RequestVoteResponse(vote_granted=True) if durable.voted_for != target:
+            return f"its vote for {naming.name(target)} in term {term}"
+        case messages.AppendEntriesResponse(success=True, match_index=index):
+            return f"entry {index}" if index > durable.log.last_index else ""
+        case messages.InstallSnapshotResponse(installed=True, last_included_index=index):
+            return f"entry {index}" if index > durable.log.last_index else ""
+    return ""
+
+
+_BETWEEN_SERVERS = (
+    messages.RequestVoteRequest
+    | messages.RequestVoteResponse
+    | messages.AppendEntriesRequest
+    | messages.AppendEntriesResponse
+    | messages.InstallSnapshotRequest
+    | messages.InstallSnapshotResponse
+)

@@ -1,0 +1,211 @@
+"""Check election safety, log matching, leader completeness and state machine safety (Figure 3).
+
+The docstring of each check defines a property. Each check returns the first violation in an event.
+"""
+
+from raftviz.core.properties.check_context import Breach, CheckContext
+from raftviz.raft.server import Leader, Server
+
+
+def election_safety(context: CheckContext) -> Breach | None:
+    """In each term, at most one server is elected leader."""
+    leader = context.new
+    known = context.first(("leader", leader.current_term), leader.id)
+    if known is None or known.server == leader.id:
+        return None
+    return Breach(
+        f"{context.naming.name(leader.id)} was elected leader of term {leader.current_term}, although "
+        f"{context.naming.name(known.server)} had already been elected leader of this term.",
+        frozenset({leader.id, known.server}),
+        known.event,
+        key=leader.current_term,
+    )
+
+
+def log_matching(context: CheckContext) -> Breach | None:
+    """If two logs contain an entry with the same index and term, they are equal up to this entry.
+
+    The check compares all entries that ever had the same index and term. These entries must have
+    the same content, and the entries directly before them must have the same term. By induction,
+    the logs are then equal up to this entry. Only a new entry can violate the property. So each new
+    entry is compared with the first entry that had the same index and term.
+    """
+    log, facts = context.new.log, context.facts
+    previous = log.term_at(context.last_common_index)
+    for entry in log.slice_with_compacted(context.last_common_index + 1, log.last_index):
+        if previous is None:  # the term of the previous entry is unknown
+            previous = log.term_at(entry.index - 1)
+        if previous is None:
+            previous = entry.term
+            continue
+        shown = (previous, entry.content)
+        known = facts.first(
+            ("entry", entry.index, entry.term), shown, context.new.id, context.number
+        )
+        if known is not None and known.value != shown:
+            differs = (
+                "the commands of these entries differ"
+                if known.value[1] != entry.content
+                else "the entries before them are from different terms"
+            )
+            # A server can lose an entry in a crash, and then store a different entry with the same
+            # index and term. So ``known.server`` can be the same server as ``context.new``.
+            return Breach(
+                f"{context.naming.name(context.new.id)} has an entry with index {entry.index} and term {entry.term}. "
+                f"{context.naming.name(known.server)} had an entry with the same index and term, but {differs}.",
+                frozenset({context.new.id, known.server}),
+                known.event,
+                entry.index,
+            )
+        previous = entry.term
+    return None
+
+
+def leader_completeness(context: CheckContext) -> Breach | None:
+    """If an entry is committed in a term, it is in the log of every leader of a higher term.
+
+    If a server knows in term t that an entry is committed, each leader of a term higher than t has
+    this entry in its log or snapshot.
+
+    A leader of an old term can still be running. It need not have the entries that a newer leader
+    commits.
+    """
+    if isinstance(context.new.role, Leader) and not isinstance(context.old.role, Leader):
+        # Find the last entry that was committed in an earlier term. If the new leader has this
+        # entry, it also has all entries before it (Log Matching).
+        index = context.facts.committed()
+        while index and _committed_in(context, index) >= context.new.current_term:
+            index -= 1
+        return _lacks(context, context.new, index)
+    index = context.new.commit_index
+    known = context.find(("committed", index))
+    if known is None or known.event != context.number:
+        # The entry was committed in an earlier event. All leaders were already checked after that
+        # event.
+        return None
+    for host in context.facts.hosts.values():
+        if host.server.current_term > context.new.current_term and host in context.leaders():
+            broken = _lacks(context, host.server, index)
+            if broken is not None:
+                return broken
+    return None
+
+
+def _committed_in(context: CheckContext, index: int) -> int:
+    known = context.find(("committed", index))
+    # In a recording, it can be unknown which entry was committed at this index.
+    return -1 if known is None else int(known.value[0])
+
+
+def _lacks(context: CheckContext, leader: Server, index: int) -> Breach | None:
+    known = context.find(("committed", index)) if index else None
+    log = leader.log
+    if known is None or index <= log.snapshot_index:
+        return None
+    if known.value[0] >= leader.current_term:
+        return None
+    if index <= log.last_index and log[index] == known.value[1]:
+        return None
+    # If the entry is committed in this event, the earlier event is the election of the leader.
+    elected = context.find(("leader", leader.current_term))
+    earlier = elected if elected is not None and known.event == context.number else known
+    return Breach(
+        f"{context.naming.name(leader.id)} is the leader of term {leader.current_term}, but its log does not have the "
+        f"committed entry {index}. {context.naming.name(known.server)} knew in term {known.value[0]} that this "
+        "entry was committed.",
+        frozenset({leader.id, known.server}),
+        earlier.event,
+        index,
+    )
+
+
+def state_machine_safety(context: CheckContext) -> Breach | None:
+    """No two servers ever apply different entries at the same index."""
+    new, facts = context.new, context.facts
+    for entry in new.log.slice_with_compacted(context.old.last_applied + 1, new.last_applied):
+        known = facts.first(("applied", entry.index), entry, new.id, context.number)
+        if known is not None and known.value is not entry and known.value != entry:
+            context.conflict = known
+            # After a restart, a server applies its entries again. So a single server can apply two
+            # different entries at the same index.
+            who = (
+                f"{context.naming.name(new.id)} applied two"
+                if new.id == known.server
+                else f"{context.naming.name(new.id)} and {context.naming.name(known.server)} applied"
+            )
+            return Breach(
+                f"{who} different entries at index {entry.index}.",
+                frozenset({new.id, known.server}),
+                known.event,
+                entry.index,
+            )
+    return None
+
+
+def ordering(context: CheckContext) -> Breach | None:
+    """The indexes and terms of a server are in the correct order.
+
+    For each server: snapshot index ≤ last_applied ≤ commit_index ≤ last log index. The terms of the
+    log entries never decrease. The first term is at least the term of the snapshot, and the last
+    term is at most the current term.
+    """
+    server, log = context.new, context.new.log
+    if not (
+        log.snapshot_index <= server.last_applied <= server.commit_index <= log.last_index
+        and log.last_term <= server.current_term
+    ):
+        broken = _disorder(context)
+        if broken is not None:
+            return broken
+    if log is not context.old.log:
+        previous = log.term_at(context.last_common_index) or 0
+        for entry in log.slice(context.last_common_index + 1, log.last_index):
+            if entry.term < previous:
+                return Breach(
+                    f"Entry {entry.index} of {context.naming.name(server.id)} is from term {entry.term}, but the entry "
+                    f"before it is from term {previous}. Terms in a log must not decrease.",
+                    frozenset({server.id}),
+                    context.last_change(server.id, "server.log"),
+                    entry.index,
+                )
+            previous = entry.term
+    return None
+
+
+def _disorder(context: CheckContext) -> Breach | None:
+    server, log = context.new, context.new.log
+    marks = (
+        (
+            "snapshot ends at entry",
+            log.snapshot_index,
+            "last applied entry is",
+            server.last_applied,
+        ),
+        ("last applied entry is", server.last_applied, "commit index is", server.commit_index),
+        ("commit index is", server.commit_index, "log ends at entry", log.last_index),
+        ("last log entry is from term", log.last_term, "current term is", server.current_term),
+    )
+    known = zip(marks, _DISORDER_NEEDS, strict=True)
+    wrong = (mark for mark, needs in known if mark[1] > mark[3] and not needs & context.unknown)
+    mark = next(wrong, None)
+    if mark is None:
+        return None
+    less, low, more, high = mark
+    return Breach(
+        f"On {context.naming.name(server.id)}, the {less} {low}, but the {more} {high}.",
+        frozenset({server.id}),
+        context.last_change(server.id, "server"),
+        low if "term" not in less else log.last_index,
+        key=less,
+    )
+
+
+_DISORDER_NEEDS = (
+    frozenset({"log", "entries", "last_applied"}),
+    frozenset({"last_applied", "commit_index"}),
+    frozenset({"commit_index", "log"}),
+    frozenset({"log", "current_term"}),
+)
+"""The function ``ordering`` makes four comparisons. Each row contains the fields of a server that
+one comparison needs.
+"""

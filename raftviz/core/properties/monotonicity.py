@@ -1,0 +1,173 @@
+"""Check that terms and commit indexes never decrease, and that votes and committed entries remain."""
+
+from raftviz.core.properties.check_context import Breach, CheckContext
+from raftviz.core.sim.fault_reasons import PANIC
+from raftviz.raft.log import Log
+from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
+from raftviz.raft.server import Leader
+
+
+def monotonic_term(context: CheckContext) -> Breach | None:
+    """The current term of a server never decreases.
+
+    The term in memory never decreases while the server runs. The term on disk never decreases, even
+    if the server crashes. A server starts with the term from its disk.
+
+    If a term is not on disk yet, the server may lose it in a crash. No other server has received
+    this term (see ``write_before_sending``).
+    """
+    me = context.new.id
+    if context.runs:
+        old, new = context.old.current_term, context.new.current_term
+    else:
+        old, new = context.before.disk.durable.current_term, context.new.current_term
+    uses_disk = not context.runs
+    if new >= old:
+        old = context.before.disk.durable.current_term
+        new, uses_disk = context.after.disk.durable.current_term, True
+    if new >= old or (uses_disk and "durable" in context.unknown):
+        return None
+    return Breach(
+        f"The term of {context.naming.name(me)} decreased from {old} to {new}.",
+        frozenset({me}),
+        context.last_change(me, "server.current_term"),
+        key=old,
+    )
+
+
+def monotonic_commit_index(context: CheckContext) -> Breach | None:
+    """While a server runs, its commit index never decreases. A restart may decrease it (§5.5)."""
+    old, new = context.old, context.new
+    if new.commit_index >= old.commit_index or not context.runs:
+        return None
+    return Breach(
+        f"The commit index of {context.naming.name(new.id)} decreased from {old.commit_index} to "
+        f"{new.commit_index} while the server was running.",
+        frozenset({new.id}),
+        context.last_change(new.id, "server.commit_index"),
+        old.commit_index,
+    )
+
+
+def vote_once(context: CheckContext) -> Breach | None:
+    """A server votes for at most one candidate in each term, even if it crashes.
+
+    The check compares all votes of a server in a term: in its memory while the server runs, on its
+    disk, and in its messages. A vote request counts as the candidate's vote for itself.
+
+    A crash can delete a vote that is not on disk yet. This is no violation, because no other server
+    has received this vote.
+    """
+    old, new = context.old, context.new
+    same_term = context.runs and old.current_term == new.current_term
+    if same_term and old.voted_for not in (0, new.voted_for):
+        event = context.last_change(new.id, "server.voted_for")
+        return _voted_twice(context, new.current_term, old.voted_for, new.voted_for, event)
+    durable, before = context.after.disk.durable, context.before.disk.durable
+    if durable.voted_for and (durable.voted_for, durable.current_term) != (
+        before.voted_for,
+        before.current_term,
+    ):
+        broken = _cast(context, durable.current_term, durable.voted_for)
+        if broken is not None:
+            return broken
+    return None
+
+
+def disclosed_votes(context: CheckContext) -> Breach | None:
+    """Check the property ``vote_once`` for the votes in a server's messages."""
+    for flight in context.flights:
+        message = flight.message
+        if isinstance(message, RequestVoteRequest):
+            broken = _cast(context, message.term, message.candidate_id)
+        elif isinstance(message, RequestVoteResponse) and message.vote_granted:
+            broken = _cast(context, message.term, flight.target)
+        else:
+            continue
+        if broken is not None:
+            return broken
+    return None
+
+
+def _cast(context: CheckContext, term: int, candidate: int) -> Breach | None:
+    known = context.first(("vote", context.new.id, term), candidate)
+    if known is None or known.value == candidate:
+        return None
+    return _voted_twice(context, term, known.value, candidate, known.event)
+
+
+def _voted_twice(context: CheckContext, term: int, once: int, twice: int, event: int) -> Breach:
+    me = context.naming.name(context.new.id)
+    again = f"voted for {context.naming.name(twice)}" if twice else "deleted this vote"
+    return Breach(
+        f"{me} voted for {context.naming.name(once)} in term {term}, and then {again} in the same term.",
+        frozenset({context.new.id, once, twice} - {0}),
+        event,
+        key=term,
+    )
+
+
+def leader_append_only(context: CheckContext) -> Breach | None:
+    """A leader never deletes or replaces entries in its own log while it is the leader."""
+    old, new = context.old, context.new
+    if (
+        context.last_common_index >= old.log.last_index
+        or not isinstance(old.role, Leader)
+        or not isinstance(new.role, Leader)
+        or old.current_term != new.current_term
+    ):
+        return None
+    lost = context.last_common_index + 1
+    return Breach(
+        f"{context.naming.name(new.id)} is the leader of term {new.current_term}, but it deleted or replaced entry "
+        f"{lost} of its own log.",
+        frozenset({new.id}),
+        context.entry_event(lost, old.log.term_at(lost)),
+        lost,
+    )
+
+
+def committed_entries_kept(context: CheckContext) -> Breach | None:
+    """No server ever loses a committed entry.
+
+    When at least one server knows that an entry is committed, no running server deletes this entry
+    from its log. No disk loses the entry, even in a crash. But a snapshot may replace the entry.
+    """
+    if context.runs and context.new.log is not context.old.log:
+        broken = _lost(context, context.old.log, context.new.log, context.last_common_index, "log")
+        if broken is not None:
+            return broken
+    old, new = context.before.disk.durable.log, context.after.disk.durable.log
+    if old is new or "durable" in context.unknown:
+        return None
+    return _lost(context, old, new, old.last_common_index(new), "disk")
+
+
+def no_panic(context: CheckContext) -> Breach | None:
+    """The algorithm never stops a server because of an impossible state.
+
+    Only a bug can cause such a state. For example, the server needs an entry that does not exist,
+    or it must replace an entry that is already in a snapshot.
+    """
+    because = next((b for b in context.record.because if b.reason == PANIC), None)
+    if because is None:
+        return None
+    return Breach(
+        because.sentence, frozenset({context.new.id}), context.record.cause, key=context.number
+    )
+
+
+def _lost(context: CheckContext, old: Log, new: Log, kept: int, where: str) -> Breach | None:
+    lost = kept + 1
+    if kept >= old.last_index or lost <= new.snapshot_index or lost > context.facts.committed():
+        return None
+    known = context.find(("committed", lost))
+    if known is None or (lost > old.snapshot_index and old[lost] != known.value[1]):
+        return None
+    return Breach(
+        f"{context.naming.name(context.new.id)} lost entry {lost} from its {where}, although {context.naming.name(known.server)} "
+        "knew that this entry was committed.",
+        frozenset({context.new.id, known.server}),
+        known.event,
+        lost,
+    )

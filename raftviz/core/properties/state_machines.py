@@ -1,0 +1,127 @@
+"""Check that state machines and snapshots have the state that results from the log entries."""
+
+from raftviz.core.properties.check_context import Breach, CheckContext, is_correct
+from raftviz.raft.log import Command, Entry
+from raftviz.raft.state_machine import Replica
+from raftviz.system.plurals import counted
+
+
+def applied_in_order(context: CheckContext) -> Breach | None:
+    """A running server applies the entries of its log in order, each exactly once.
+
+    While a server runs, last_applied never decreases. Its state machine always equals the result of
+    entries 1 to last_applied, each executed once and in order.
+
+    If a server skips, repeats or swaps entries, its state becomes wrong. So the check compares the
+    state with the correct state, which was stored when the first server applied the same entry. If
+    a client's command is executed twice, this violates ``exactly_once_execution`` instead.
+    """
+    old, new = context.old, context.new
+    if context.runs and new.last_applied < old.last_applied:
+        return Breach(
+            f"The last applied entry of {context.naming.name(new.id)} was entry {old.last_applied}, but is now only entry "
+            f"{new.last_applied}. This index must not decrease while the server is running.",
+            frozenset({new.id}),
+            context.last_change(new.id, "server.last_applied"),
+            old.last_applied,
+        )
+    known = context.replayed
+    if known is None or not context.contradicted or _repeated(context):
+        return None
+    mistake = f"{context.naming.name(new.id)} skipped an entry or executed an entry incorrectly."
+    if known.server != new.id:
+        mistake = (
+            f"After the same entries, {context.naming.name(known.server)} had a different state."
+        )
+    return Breach(
+        f"{context.naming.name(new.id)} has applied {counted(new.last_applied, 'entry')}, but its state machine has "
+        f"the wrong state. {mistake}",
+        frozenset({new.id, known.server}),
+        _earlier(context),
+        new.last_applied,
+    )
+
+
+def exactly_once_execution(context: CheckContext) -> Breach | None:
+    """If a log contains a command of a client several times, each server executes it only once.
+
+    If a client receives no response, it sends its request again, with the same serial number. So a log
+    can contain a command twice (§8). A server has executed the second entry if this made its state
+    wrong, or if it had not stored the result of the first entry.
+    """
+    repeated = _repeated(context) if context.deviates or context.conflict else None
+    if repeated is None:
+        return None
+    entry, command, first_index = repeated
+    if not context.contradicted and _remembers(context.new.replica, command):
+        return None
+    first = context.find(("applied", first_index))
+    return Breach(
+        f"{context.naming.name(context.new.id)} executed the command “{command.text}” of {context.naming.name(command.client)} a second "
+        f"time. The log contains this command twice: as entry {first_index} and as entry {entry.index}.",
+        frozenset({context.new.id}),
+        -1 if first is None else first.event,
+        entry.index,
+    )
+
+
+def _repeated(context: CheckContext) -> tuple[Entry, Command, int] | None:
+    """Return an entry that the server has applied in this event, and that repeats an earlier command.
+
+    Also return this command, and the index of the first entry with this command. Commands that only
+    read data do not count, because repeating them has no effect.
+    """
+    for entry in context.new.log.slice_with_compacted(
+        context.old.last_applied + 1, context.new.last_applied
+    ):
+        command = entry.command
+        if command is None or not command.client or context.new.replica.is_read(command.text):
+            continue
+        known = context.find(("command", command.client, command.serial))
+        if known is not None and known.value != entry.index:
+            return entry, command, known.value
+    return None
+
+
+def _remembers(replica: Replica, command: Command) -> bool:
+    """Return whether a server recognizes a repeated command, or rejects it because the session has expired."""
+    serial, _ = replica.sessions.get(command.session_key, (0, ""))
+    return serial >= command.serial or (command.session > 0 and not serial)
+
+
+def correct_snapshots(context: CheckContext) -> Breach | None:
+    """A snapshot contains exactly the state that results from the log entries that it replaces.
+
+    The property applies to each snapshot that a server creates, receives or starts with. The
+    snapshot contains the state and the results for clients after entry last_included_index. This
+    entry has the term last_included_term, and the server's log starts directly after this entry.
+    """
+    snapshot, log, me = context.new.snapshot, context.new.log, context.new.id
+    if snapshot is None:
+        return None
+    index, term = snapshot.last_included_index, snapshot.last_included_term
+    known = context.find(("replica", index, term))
+    servers = {me}
+    if known is None:
+        why = "no server has applied this entry yet"
+    elif (log.snapshot_index, log.snapshot_term) != (index, term):
+        why = f"the log of {context.naming.name(me)} starts after entry {log.snapshot_index} (term {log.snapshot_term})"
+    elif not is_correct(snapshot.replica, known.value):
+        if context.contradicted and index == context.new.last_applied:
+            # The wrong state of this server is already reported. Do not also report the server's
+            # snapshot of this state.
+            return None
+        servers.add(known.server)
+        why = f"{context.naming.name(known.server)} had a different state after this entry"
+    else:
+        return None
+    return Breach(
+        f"The snapshot of {context.naming.name(me)} ends at entry {index} (term {term}), but {why}.",
+        frozenset(servers),
+        -1 if known is None else known.event,
+        index,
+    )
+
+
+def _earlier(context: CheckContext) -> int:
+    return -1 if context.replayed is None else context.replayed.event

@@ -1,0 +1,184 @@
+"""Parse a file that contains a JSON object in each line. Errors contain the line and the column."""
+
+import json
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple, NoReturn
+
+from raftviz.core.recordings import schema
+from raftviz.core.recordings.json_validation import InvalidValue, Json, mapping
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_file import decode_ansi
+
+_LONG = 1 << 16
+
+_BOM = b"\xef\xbb\xbf"
+
+
+class Line(NamedTuple):
+    """A parsed line of a recording: its number (from 1), its text and its JSON object.
+
+    ``end`` is the number of bytes from the start of the file to the end of the line.
+    """
+
+    number: int
+    text: str
+    told: dict[str, Json]
+    end: int
+
+
+def objects(lines: Iterable[bytes]) -> Iterator[Line]:
+    """Parse all lines of a file. Skip empty lines. If a line is invalid, raise ScriptError."""
+    read = 0
+    for number, raw in enumerate(lines, 1):
+        read += len(raw)
+        check_size(read, number)
+        check_line(raw, number)
+        if raw.isspace() or not raw:
+            continue
+        if number == 1:
+            raw = raw.removeprefix(_BOM)  # noqa: PLW2901 - the same line without its byte order mark
+        text = _decoded(raw, number)
+        yield Line(number, text, _parsed(text, number, whole=raw.endswith(b"\n")), read)
+
+
+def check_size(size: int, number: int = 0) -> None:
+    """Raise ScriptError if a recording with this number of bytes is too large.
+
+    ``number`` is the number of the line up to which the bytes were counted.
+    """
+    if size > schema.MAX_SIZE:
+        raise ScriptError(f"the recording is larger than {schema.MAX_SIZE >> 30} GiB", number, 1)
+
+
+def check_line(line: bytes, number: int) -> None:
+    """Raise ScriptError if a line is too long. ``number`` is the number of the line."""
+    if len(line) > schema.MAX_LINE:
+        raise ScriptError(f"the line is longer than {schema.MAX_LINE >> 20} MiB", number, 1)
+    if len(line) > _LONG and sum(map(line.count, (b",", b"[", b"{", b":"))) > schema.MAX_VALUES:
+        raise ScriptError(f"the line has more than {schema.MAX_VALUES:,} values", number, 1)
+
+
+def part_count(told: Mapping[str, Json]) -> int:
+    """Return the number of log entries and messages in a JSON object that has no invalid fields."""
+    count = 0
+    for key, value in told.items():
+        if type(value) is dict and not key.startswith("x-"):
+            count += part_count(value)
+        elif type(value) is list and key in ("entries", "sends"):
+            count += len(value)
+        if type(value) is list and key in ("sends", "writes", "messages"):
+            count += sum(part_count(item) for item in value if type(item) is dict)
+    return count
+
+
+def _decoded(raw: bytes, number: int) -> str:
+    try:
+        return raw.decode()
+    except UnicodeDecodeError as error:
+        if raw.startswith(b"{") and (text := decode_ansi(raw)):
+            return text
+        column = len(raw[: error.start].decode(errors="replace")) + 1
+        raise ScriptError("the line is not valid UTF-8 text", number, column) from None
+
+
+def _parsed(text: str, number: int, *, whole: bool) -> dict[str, Json]:
+    """Return the JSON object in a line. ``whole`` is true if the line ends with a line break.
+
+    If the last line of the file has no line break, the file may be incomplete.
+    """
+    try:
+        found = _DECODER.decode(text)
+    except json.JSONDecodeError as error:
+        if not whole and text.lstrip().startswith("{"):
+            message = "the file is incomplete: it ends in the middle of this line"
+            raise ScriptError(message, number, len(text) + 1) from None
+        message = "the line is not valid JSON. Each line must contain one JSON object"
+        raise ScriptError(message, number, error.colno) from None
+    except RecursionError:
+        raise ScriptError(
+            "the lists or objects in this line are nested too deeply", number, 1
+        ) from None
+    except ValueError as error:  # the line contains NaN, or a number with thousands of digits
+        message = (
+            str(error) if isinstance(error, InvalidValue) else "a number in this line is too large"
+        )
+        raise ScriptError(message, number, 1) from None
+    try:
+        return mapping(found)
+    except InvalidValue as wrong:
+        raise error_at(wrong, number, text) from None
+
+
+def _no_constant(word: str) -> NoReturn:
+    raise InvalidValue(f"{word} is not a valid JSON number")
+
+
+_DECODER = json.JSONDecoder(parse_constant=_no_constant)
+
+
+def error_at(wrong: InvalidValue, number: int, text: str) -> ScriptError:
+    """Return an error for an invalid value. It contains the line and the column of the value."""
+    return ScriptError(wrong.message, number, column_of(text, wrong.path))
+
+
+# Find the column of an invalid value
+
+_SPACE = re.compile(r"[ \t\r\n]*")
+
+
+def column_of(line: str, path: tuple[str | int, ...]) -> int:
+    """Return the column (from 1) of a value in a line of JSON.
+
+    ``path`` contains the keys and indexes that lead to the value. For example, ``("sends", 0, "to")``
+    is the key ``to`` in the first item of the list ``sends``. If the value is missing, return the
+    column of the object or list that should contain it.
+    """
+    at = _skip_spaces(line, 0)
+    for step in path:
+        inside = (
+            _value_of_key(line, at, step)
+            if isinstance(step, str)
+            else _value_of_item(line, at, step)
+        )
+        if inside is None:
+            break
+        at = inside
+    return at + 1
+
+
+def _skip_spaces(line: str, at: int) -> int:
+    found = _SPACE.match(line, at)
+    return found.end() if found else at
+
+
+def _value_of_key(line: str, at: int, wanted: str) -> int | None:
+    """Return the position of a key's value in a JSON object, or None if the key is missing.
+
+    If the object contains the key several times, return the position of the last value.
+    """
+    found = None
+    at = _skip_spaces(line, at + 1)
+    while line[at : at + 1] == '"':
+        key, at = _DECODER.raw_decode(line, at)
+        at = _skip_spaces(line, _skip_spaces(line, at) + 1)
+        if key == wanted:
+            found = at
+        at = _next_value(line, at)
+    return found
+
+
+def _value_of_item(line: str, at: int, wanted: int) -> int | None:
+    at = _skip_spaces(line, at + 1)
+    for _ in range(wanted):
+        if line[at : at + 1] in ("]", ""):
+            return None
+        at = _next_value(line, at)
+    return None if line[at : at + 1] in ("]", "") else at
+
+
+def _next_value(line: str, at: int) -> int:
+    """Skip a value in a JSON list or object. Return where the next value begins, or where the list ends."""
+    _, at = _DECODER.raw_decode(line, at)
+    at = _skip_spaces(line, at)
+    return _skip_spaces(line, at + 1) if line[at : at + 1] == "," else at

@@ -1,0 +1,117 @@
+"""Write messages to a recording, and read them. Their types and fields have the names from the Raft paper.
+
+In JSON data, a command consists of the fields ``command``, ``client``, ``serial`` and ``session``.
+"""
+
+from typing import Any
+
+import attrs
+
+from raftviz.core.recordings import json_validation as valid
+from raftviz.core.recordings.address_map import Names
+from raftviz.core.recordings.field_converters import SERVER, SERVER_OR_NOBODY, Told, table_of
+from raftviz.core.recordings.json_validation import InvalidValue, get, inside, need
+from raftviz.core.recordings.server_builder import DecodeContext
+from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
+from raftviz.raft.addresses import Address
+from raftviz.raft.log import Command
+from raftviz.raft.messages import MESSAGE_TYPES, Message, NotLeader, message_name
+from raftviz.system.immutable import NOTHING
+
+_SERVERS = {"candidate_id": SERVER, "leader_id": SERVER_OR_NOBODY}
+"""The fields of messages that contain a server. The types of all other fields determine their format."""
+
+_TABLES = {kind: table_of(kind, **_SERVERS) for kind in MESSAGE_TYPES.values()}
+
+_COMMAND = ("command", "client", "serial", "session")
+
+FIELDS: dict[type, tuple[str, ...]] = {
+    kind: tuple(it for name in names for it in (_COMMAND if name == "command" else (name,)))
+    for kind, names in _TABLES.items()
+}
+"""The names of the fields of each class of messages, as in a recording.
+
+In a recording, a command consists of several fields.
+"""
+
+OF_MESSAGES = frozenset({"type", *(field for fields in FIELDS.values() for field in fields)})
+"""The names of all fields that messages can have in a recording."""
+
+_read_type = valid.one_of(*MESSAGE_TYPES)
+
+_RARE = ("leadership_transfer", "round", "configuration")
+"""Fields that a recording contains only if their value is neither 0 nor empty."""
+
+
+def encode_message(message: Message, sender: Address, context: DecodeContext) -> Told:
+    """Convert the type and the fields of a message to JSON data."""
+    told: Told = {"type": message_name(message)}
+    for name, converter in _TABLES[type(message)].items():
+        value = getattr(message, name)
+        if name == "command":
+            told |= _encode_command(value, sender, context.names)
+        elif value or name not in _RARE:
+            told[name] = converter.write(value, None, context)
+    return told
+
+
+def _encode_command(command: Command, sender: Address, names: Names) -> Told:
+    """Convert a command in a message to JSON data.
+
+    If the client itself sends the message, its name is left out.
+    """
+    told: Told = {"command": command.text}
+    if command.client != sender:
+        told["client"] = names.of(command.client)
+    told["serial"] = command.serial
+    if command.session:
+        told["session"] = command.session
+    return told
+
+
+def decode_message(
+    told: Told, sender: Address, context: DecodeContext
+) -> tuple[Message, frozenset[str]]:
+    """Read a message from JSON data. Return the message, and the names of its fields with unknown values."""
+    kind = MESSAGE_TYPES[need(told, "type", _read_type)]
+    known = ("type", *FIELDS[kind])
+    stray = next((key for key in told if key in OF_MESSAGES and key not in known), None)
+    if stray is not None:
+        raise InvalidValue(
+            f"the field “{stray}” is not allowed in a message of type {told['type']}", stray
+        )
+    values: dict[str, Any] = {}
+    unknown = []
+    for name, converter in _TABLES[kind].items():
+        if name == "command":
+            values[name] = _command(told, sender, context.names)
+            unknown += [field for field in ("command", "serial") if field not in told]
+        elif name in told:
+            with inside(name):
+                values[name] = converter.read(told[name], None, context)
+        elif name in _SERVERS and kind is not NotLeader and sender > 0:
+            values[name] = sender
+        else:
+            field = attrs.fields_dict(kind)[name]
+            if field.default is attrs.NOTHING:
+                unknown.append(name)
+                values[name] = (field.type or int)()  # 0, False or an empty value
+    _check_entries(values)
+    return kind(**values), frozenset(unknown) if unknown else NOTHING
+
+
+def _command(told: Told, sender: Address, names: Names) -> Command:
+    words = get(told, "command", valid.text, UNKNOWN_COMMAND.text)
+    client = get(told, "client", names.client_or_nobody, min(sender, 0))
+    return Command(
+        words, client, get(told, "serial", valid.integer, 0), get(told, "session", valid.integer, 0)
+    )
+
+
+def _check_entries(values: dict[str, Any]) -> None:
+    entries = values.get("entries")
+    if entries and entries[0].index != values["prev_log_index"] + 1:
+        message = (
+            f"entry {entries[0].index} cannot follow prev_log_index {values['prev_log_index']}"
+        )
+        raise InvalidValue(message, "entries", 0)

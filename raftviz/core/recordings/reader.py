@@ -1,0 +1,263 @@
+"""Read a recording line by line, check each line, and create the history of the recorded cluster.
+
+Most recordings are read twice: first by ``prescan``, then by this module.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+
+from raftviz.core.recordings import json_validation as valid
+from raftviz.core.recordings import schema
+from raftviz.core.recordings.address_map import read_names
+from raftviz.core.recordings.branch_reader import Track
+from raftviz.core.recordings.clients_and_network import (
+    unknown_client,
+    unknown_network,
+)
+from raftviz.core.recordings.entries import Entries
+from raftviz.core.recordings.events import EVENTS, EventReader, decode_part
+from raftviz.core.recordings.field_converters import Told
+from raftviz.core.recordings.flights import FlightReader
+from raftviz.core.recordings.json_lines import error_at, objects, part_count
+from raftviz.core.recordings.json_validation import Clock, InvalidValue, Json, get, inside, need
+from raftviz.core.recordings.prescan import PrescanIndex
+from raftviz.core.recordings.server_builder import DecodeContext, unknown_host
+from raftviz.core.recordings.settings import SETTINGS, decode_log_times, decode_settings
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.history import NETWORK, Branch, BranchLabel, History, Part, Recording, State
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.world import Watcher
+from raftviz.raft.addresses import Address
+from raftviz.system.immutable import NOTHING
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.plurals import counted
+from raftviz.system.text_rules import without_control_characters
+
+Lines = Callable[[], Iterable[bytes]]
+"""A function that returns the lines of a recording. To read the lines again, call the function again."""
+
+_PROGRESS = 100
+"""The reader pauses after this number of lines, so that the window stays responsive."""
+
+_COUNTED = 10_000
+"""The number of lines to count before the window can respond again. This takes a few milliseconds."""
+
+_HEADER = frozenset(
+    {"schema", "version", "title", "servers", "events", "settings", "origin_us", "complete", "logs"}
+)
+_read_kind = valid.one_of("start", "branch", *EVENTS, any_case=False)
+_START = frozenset({"kind", "part", "state"})
+_BRANCH = frozenset(
+    {"kind", "branch", "name", "note", "colour", "hidden", "parent", "fork", "time_us"}
+)
+
+
+class RecordingReader:
+    """Reads a recording from a file. ``read`` stores the result in ``history`` and ``title``."""
+
+    history: History
+
+    def __init__(
+        self,
+        lines: Lines,
+        watch: Callable[[History], Watcher] | None = None,
+        *,
+        keeps_times: bool = False,
+    ) -> None:
+        """Create the reader. With ``keeps_times``, the history begins at ``origin_us`` and not at 0."""
+        self.title = ""
+        self._keeps_times = keeps_times
+        self._lines = lines
+        self._watch = watch
+        self._prescan = PrescanIndex()
+        self._expected: int | None = None
+        self._events = self._parts = 0
+        self._tracks: dict[int, Track] = {}
+        self._began = False
+
+    @property
+    def looks(self) -> int:
+        """How often the reader must read the file: once if the recording is complete, otherwise twice."""
+        return 1 if self._prescan.is_complete else 2
+
+    def read(self) -> Iterator[int]:
+        """Read the recording. Regularly yield how many bytes have been read so far, to show the progress.
+
+        If the file is read twice, its bytes count twice. Raises ScriptError if a line is invalid.
+
+        Before the first event, the reader passes the new history to ``watch``. ``watch`` returns a
+        function that the reader then calls with each event.
+        """
+        yield from self._check_event_count()
+        size = last = 0
+        for size in self._prescan.scan(self._lines()):
+            yield size
+        for _ in self._prescan.collect_commands(self._lines()):
+            yield size
+        for line in objects(self._lines()):
+            try:
+                self._read_line(line.told, first=not last)
+            except InvalidValue as wrong:
+                raise error_at(wrong, line.number, line.text) from wrong
+            last = line.number
+            if last % _PROGRESS == 0:
+                yield size + line.end
+        self._finish(last)
+
+    def _check_event_count(self) -> Iterator[int]:
+        """Raise ScriptError if the recording has too many events.
+
+        Counting them takes about a second, but reading them would take minutes.
+        """
+        first = next(objects(self._lines()), None)
+        events = first.told.get("events") if first is not None else 0
+        if events is None:
+            events = -schema.MAX_BRANCHES  # the line of a branch can also contain a time
+            for number, line in enumerate(self._lines()):
+                events += b'"time_us"' in line
+                if events > schema.MAX_EVENTS:
+                    break
+                if number % _COUNTED == 0:
+                    yield 0
+        if type(events) is int and events > schema.MAX_EVENTS:
+            raise ScriptError(f"the recording has more than {counted(schema.MAX_EVENTS, 'event')}")
+
+    def _finish(self, last: int) -> None:
+        if not last:
+            raise ScriptError("the file is empty", 1, 1)
+        self._begin()
+        if self._expected is not None and self._events < self._expected:
+            events = f"{self._events:,} of {counted(self._expected, 'event')}"
+            raise ScriptError(f"the file is incomplete: it contains only {events}", last + 1, 1)
+
+    def _read_line(self, told: Told, *, first: bool) -> None:
+        if first:
+            self._read_header(told)
+            return
+        kind = need(told, "kind", _read_kind)
+        if kind == "start":
+            self._read_start(told)
+        elif kind == "branch":
+            self._begin()
+            self._read_branch(told)
+        else:
+            self._begin()
+            self._read_event(told)
+        self._parts += part_count(told)
+        if self._parts > schema.MAX_PARTS:
+            raise InvalidValue(
+                f"the recording has more than {schema.MAX_PARTS:,} log entries and messages"
+            )
+
+    # Read the header and the initial state
+
+    def _read_header(self, told: Told) -> None:
+        if told.get("schema") != schema.SCHEMA:
+            raise InvalidValue(
+                f"this file is not a recording: the first line must contain “schema”: “{schema.SCHEMA}”"
+            )
+        version = need(told, "version", lambda it: valid.integer(it, 1))
+        if version > schema.VERSION:
+            message = f"the recording has format version {version}, but this raftviz reads only version {schema.VERSION}. Install a newer version of raftviz to open it."
+            raise InvalidValue(message, "version")
+        valid.known_keys(told, _HEADER)
+        names = need(told, "servers", read_names)
+        complete = get(told, "complete", valid.truth, default=False)
+        self.title = without_control_characters(get(told, "title", valid.text, ""))
+        self._expected = get(told, "events", valid.integer, None)
+        self._clock = Clock(get(told, "origin_us", valid.integer, 0), keeps_times=self._keeps_times)
+        size = len(names.servers)
+        read = get(told, "settings", lambda it: decode_settings(it, size), None)
+        settings, untold = read or (Settings(servers=size), SETTINGS)
+        times = get(told, "logs", decode_log_times, None)
+        self._settings = settings
+        self._recording = Recording(names.custom, untold, complete, log_times=times)
+        entries = Entries(names, self._prescan.entries, all_told=complete)
+        blank = settings.options.blank
+        context = self._context = DecodeContext(names, entries, blank, self._clock)
+        self._flights = FlightReader(context, self._prescan)
+        self._reader = EventReader(context, self._flights, size)
+        never = frozenset({"language"}) if "options" in untold else NOTHING
+        self._states: dict[Address, Part] = {
+            **{server: unknown_host(server, blank, never) for server in range(1, size + 1)},
+            **{it: unknown_client(it) for it in sorted(self._prescan.clients, reverse=True)},
+            NETWORK: unknown_network(settings, untold),
+        }
+
+    def _read_start(self, told: Told) -> None:
+        if self._began:
+            raise InvalidValue("a “start” line must come before the first event", "kind")
+        valid.known_keys(told, _START)
+        address = need(told, "part", self._context.names.part)
+        before = self._states.get(address) or unknown_client(address)
+        self._states[address] = need(
+            told, "state", lambda it: decode_part(before, it, self._context)
+        )
+
+    def _begin(self) -> None:
+        """Create the history from the lines that describe the start of the cluster. Do this only once."""
+        if self._began:
+            return
+        self._began = True
+        parts, network = self._states.items(), self._states[NETWORK]
+        assert isinstance(network, Network)
+        hosts = {server: host for server, host in parts if isinstance(host, Host)}
+        clients = {address: client for address, client in parts if isinstance(client, Client)}
+        start = State(self._clock.start_us, hosts, clients, network, {})
+        self.history = History(self._settings, start, self._recording)
+        track = self._tracks[0] = Track(self.history, self.history.root, None)
+        track.watcher = self._watch(self.history) if self._watch is not None else None
+
+    # Read branches and events
+
+    def _read_branch(self, told: Told) -> None:
+        valid.known_keys(told, _BRANCH)
+        number = need(told, "branch", lambda it: valid.integer(it, 0, schema.MAX_BRANCHES))
+        branch = self._root(told) if number == 0 else self._new_branch(told, number)
+        label = branch.label
+        name = get(told, "name", valid.name, label.name)
+        note = get(told, "note", valid.text, "")
+        branch.label = BranchLabel(name, note, get(told, "colour", valid.integer, label.color))
+        branch.hidden = get(told, "hidden", valid.truth, default=False)
+
+    def _root(self, told: Told) -> Branch:
+        if "parent" in told or "fork" in told:
+            raise InvalidValue("branch 0 cannot have a “parent” or a “fork”", "branch")
+        return self.history.root
+
+    def _new_branch(self, told: Told, number: int) -> Branch:
+        if number in self._tracks:
+            raise InvalidValue(f"a previous line has already started branch {number}", "branch")
+        parent = need(told, "parent", self._track)
+        fork = need(told, "fork", valid.integer)
+        with inside("fork"):
+            count = parent.event(fork - 1) + 1 if fork else 0
+        forked_us = get(told, "time_us", self._clock.instant, parent.branch.time_at(count))
+        if forked_us < parent.branch.time_at(count):
+            raise InvalidValue(
+                "“time_us” is before the last event that this branch shares with its parent branch",
+                "time_us",
+            )
+        branch = self.history.open_branch(parent.branch, count, forked_us)
+        track = self._tracks[number] = Track(self.history, branch, parent, fork)
+        track.watcher = parent.watcher
+        return branch
+
+    def _track(self, value: Json) -> Track:
+        track = self._tracks.get(valid.integer(value, 0, schema.MAX_BRANCHES))
+        if track is None:
+            raise InvalidValue(f"unknown branch {value}")
+        return track
+
+    def _read_event(self, told: Told) -> None:
+        track = get(told, "branch", self._track, self._tracks[0])
+        self._flights.branch = told.get("branch", 0)
+        self._reader.read(track, told, need(told, "time_us", self._clock.instant))
+        self._events += 1
+        if self._events > schema.MAX_EVENTS:
+            raise InvalidValue(f"the recording has more than {counted(schema.MAX_EVENTS, 'event')}")
+        if self._expected is not None and self._events > self._expected:
+            raise InvalidValue(
+                f"this is event {self._events:,}, but the first line says that the recording has only {counted(self._expected, 'event')}"
+            )

@@ -1,0 +1,145 @@
+"""Write the reasons for events to a recording, and read them. An example is “S2 votes for S3”.
+
+Each reason has an id, a section of the Raft paper, a sentence and the values in this sentence. The
+reader finds a reason by its id. Recordings of old versions of raftviz have no ids. For them, the reader
+looks for the sentence in ``assets/traces/old-reasons.json``. If it finds no reason, it keeps the
+sentence without values.
+"""
+
+import json
+from functools import cache
+
+from raftviz.core.recordings import json_validation as valid
+from raftviz.core.recordings.field_converters import Told
+from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
+from raftviz.core.recordings.schema import MAX_TERM
+from raftviz.core.sim.all_reasons import ALL_REASONS
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
+from raftviz.raft.reasons import Explanation, Reason
+from raftviz.resources import asset_path
+
+_BY_ID = {reason.id: reason for reason in ALL_REASONS}
+
+KEYS = frozenset({"id", "rule", "section", "sentence", "notable", "values"})
+"""The keys of a reason in a recording. Only recordings of old versions contain ``rule``."""
+
+_MOST_KEPT = 10_000
+
+_TYPES: dict[str, tuple[type, ...]] = {
+    **dict.fromkeys(
+        ("command", "why", "lost", "members", "option", "rule", "result", "expected"), (str,)
+    ),
+    **dict.fromkeys(("granted", "holders", "heard", "learners"), (frozenset,)),
+    "majority": (int, str),  # a number, such as 3, or a text, such as “2 of 3 old and 2 of 3 new”
+}
+"""The possible types of the values that a reason contains, by the name of the value.
+
+Values that are not listed here are integers.
+"""
+
+
+def reason_out(because: Explanation) -> Told:
+    """Convert the reason for an event to JSON data."""
+    reason = because.reason
+    told: Told = {"id": reason.id} if reason.id else {}
+    told |= {"section": reason.section, "sentence": because.sentence}
+    if reason.notable:
+        told["notable"] = True
+    values = because.values
+    if values:
+        told["values"] = {
+            key: sorted(value) if isinstance(value, frozenset) else value
+            for key, value in values.items()
+        }
+    return told
+
+
+class Reasons:
+    """Reads the reasons for events from a recording. To save memory, equal reasons share one object."""
+
+    def __init__(self, naming: Naming = STANDARD_NAMING) -> None:
+        self._naming = naming
+        self._known: dict[str, Explanation] = {}
+
+    def reason(self, value: Json) -> Explanation:
+        """Read the reason for an event. It is a JSON object or only a sentence."""
+        told = valid.mapping({"sentence": value} if isinstance(value, str) else value)
+        known = self._known.get(str(told))
+        if known is None:
+            known = _read(told, self._naming)
+            if len(self._known) < _MOST_KEPT:
+                self._known[str(told)] = known
+        return known
+
+
+def _read(told: Told, naming: Naming) -> Explanation:
+    valid.known_keys(told, KEYS)
+    sentence = need(told, "sentence", valid.sentence)
+    reason_id, rule, section = (get(told, key, valid.text, "") for key in ("id", "rule", "section"))
+    notable = get(told, "notable", valid.truth, default=False)
+    values = get(told, "values", _values, {})
+    if all(type(value) in _TYPES.get(key, (int,)) for key, value in values.items()):
+        known_id = reason_id or _old_id(rule, section, sentence, values, naming)
+        if known_id in _BY_ID:
+            known = Explanation(_BY_ID[known_id], values, naming)
+            if _is_complete(known):
+                return known
+    template = sentence.replace("{", "{{").replace("}", "}}")
+    return Explanation(Reason(reason_id, section, template, notable), {})
+
+
+def _is_complete(because: Explanation) -> bool:
+    """Return whether the recording contains all values that the sentence of a reason needs."""
+    try:
+        return bool(because.sentence)
+    except KeyError:
+        return False
+
+
+def _old_id(
+    rule: str, section: str, sentence: str, values: dict[str, object], naming: Naming
+) -> str:
+    """Return the id of a reason from an old recording, which contains only the sentence.
+
+    If no reason has this sentence, return an empty text.
+    """
+    for reason_id, template in _old_sentences().get((rule, section), ()):
+        try:
+            if Explanation(_BY_ID[reason_id], values, naming).format(template) == sentence:
+                return reason_id
+        except KeyError:
+            continue  # this event lacks a value that the template needs, so try the next template
+    return ""
+
+
+@cache
+def _old_sentences() -> dict[tuple[str, str], list[tuple[str, str]]]:
+    """Return the sentences of old versions of raftviz, each with the id of the reason that it explains.
+
+    The keys are the rule and the section of the reason.
+    """
+    found: dict[tuple[str, str], list[tuple[str, str]]] = {}
+    old = json.loads(asset_path("traces", "old-reasons.json").read_text(encoding="utf-8"))
+    for reason_id, told in old.items():
+        known = found.setdefault((told["rule"], told["section"]), [])
+        known += [(reason_id, sentence) for sentence in told["sentences"]]
+    return found
+
+
+def _values(value: Json) -> dict[str, object]:
+    found: dict[str, object] = {}
+    for key, item in valid.mapping(value).items():
+        if type(item) is int:
+            found[key] = valid.integer(item, -MAX_TERM, MAX_TERM)
+        elif isinstance(item, list):
+            found[key] = frozenset(
+                valid.integer(number, -(1 << 31), 1 << 31) for number in valid.items(item)
+            )
+        elif isinstance(item, str):
+            found[key] = valid.text(item)
+        else:
+            raise InvalidValue(
+                f"expected a number, a string or a list of numbers, but found {valid.shown(item)}",
+                key,
+            )
+    return found

@@ -1,0 +1,50 @@
+"""The titles and descriptions of the cluster's options that you can change during a run."""
+
+from raftviz.core.scenario.cluster_grammar import SETTINGS
+from raftviz.system.immutable import value
+
+_MEANINGS = {setting.key: setting.meaning for setting in SETTINGS}
+
+
+@value
+class OptionText:
+    """A title and a description for an option of the cluster, or for one of its possible values.
+
+    ``value`` is the name of the option, or the possible value.
+    """
+
+    value: str
+    title: str
+    about: str
+
+
+SWITCHES = (
+    OptionText("pre_vote", "PreVote", _MEANINGS["pre_vote"]),
+    OptionText("check_quorum", "CheckQuorum", _MEANINGS["check_quorum"]),
+)
+"""The options that are on or off."""
+
+READS = (
+    OptionText(
+        "log", "through the log",
+        "The leader appends each read to its log, like a write. This is slow, but always correct.",
+    ),
+    OptionText(
+        "index", "read index",
+        "The leader sends heartbeats before it answers, to confirm that it is still the leader. Followers "
+        "can also answer, after they have asked the leader for the index of the last committed entry.",
+    ),
+    OptionText(
+        "lease", "lease",
+        "For a short time after each round of heartbeats, the leader answers reads at once. This is "
+        "correct only if the clocks of the servers run at nearly the same speed.",
+    ),
+    OptionText(
+        "local", "local",
+        "Each server answers from its own state, without asking other servers. The answer can be outdated.",
+    ),
+)  # fmt: skip
+"""The ways in which servers can answer the read requests of clients."""
+
+SESSIONS = OptionText("sessions", "Client sessions", _MEANINGS["sessions"])
+"""The option that limits the number of client sessions."""

@@ -1,0 +1,162 @@
+"""The rules for servers in each role (Figure 2, Rules for Servers)."""
+
+from raftviz.core.reference.rulebook.rule import Chapter, Rule, changes
+from raftviz.raft import leader, rules
+from raftviz.raft.algorithm import handle_server_message
+from raftviz.raft.apply import apply_committed
+from raftviz.raft.election import count_vote, start_election
+from raftviz.raft.follower import handle_append_entries, step_down
+from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.replication_requests import append_entries_request, next_requests
+
+ALL_SERVERS = Chapter(
+    "Rules for Servers · all servers",
+    (
+        Rule(
+            "apply",
+            "Apply each committed entry to the state machine, in the order of the log and exactly once.",
+            (apply_committed,),
+            seen_in=changes(lambda was, now: was.last_applied < now.last_applied),
+            section="§5.3",
+        ),
+        Rule(
+            "retry-apply",
+            "If a server cannot apply an entry because of a temporary error, the server tries again before "
+            "it applies the next entry.",
+            (rules.applied_after_failure, apply_committed),
+        ),
+        Rule(
+            "step-down",
+            "If a message contains a higher term than current_term, set current_term to the higher term "
+            "and become a follower.",
+            (step_down, rules.vote_in_term, handle_server_message),
+        ),
+        Rule(
+            "ignore-stale",
+            "Ignore responses whose term is lower than current_term.",
+            (rules.accepts_term, handle_server_message),
+        ),
+    ),
+)
+
+FOLLOWERS = Chapter(
+    "Rules for Servers · followers",
+    (
+        Rule(
+            "hear-leader",
+            "Reset the election timer after each message from the current leader. As long as these "
+            "messages arrive in time, no follower starts an election.",
+            (handle_append_entries,),
+        ),
+        Rule(
+            "follow-leader",
+            "The sender of an AppendEntries request with the current term is the leader of this term. A "
+            "candidate that receives such a request becomes a follower.",
+            (handle_append_entries,),
+        ),
+    ),
+)
+
+CANDIDATES = Chapter(
+    "Rules for Servers · candidates",
+    (
+        Rule(
+            "start-election",
+            "If the election timeout of a follower or candidate expires, the server starts an election. "
+            "It increases its term, votes for itself, resets its election timer and sends vote requests "
+            "to all other servers.",
+            (
+                start_election,
+                rules.vote_request_recipients,
+                rules.timer_for_election,
+                rules.last_log,
+            ),
+        ),
+        Rule(
+            "count-votes",
+            "Count the received votes, but at most one vote from each server.",
+            (count_vote, rules.add_vote),
+        ),
+        Rule(
+            "win",
+            "If a majority of the servers has voted for this candidate, become the leader and send "
+            "heartbeats to all other servers at once.",
+            (rules.quorum, rules.wins_at_once, leader.become_leader, rules.begins_with_no_op),
+        ),
+        Rule(
+            "late-vote",
+            "Ignore votes that arrive after the end of the election.",
+            (count_vote,),
+        ),
+    ),
+)
+
+LEADERS = Chapter(
+    "Rules for Servers · leaders",
+    (
+        Rule(
+            "heartbeat",
+            "Send heartbeats to all followers at regular intervals, so that no follower starts an "
+            "election. A leader has no election timeout.",
+            (leader.send_heartbeats, rules.heartbeat_to, start_election),
+        ),
+        Rule(
+            "take-command",
+            "Append each command from a client to the log as an entry of the current term, and send "
+            "the entry to the followers.",
+            (leader.accept_command, rules.entry_term),
+        ),
+        Rule(
+            "send-entries",
+            "Send each follower all log entries from the index next_index on. Also send the index and the term of "
+            "the entry before them.",
+            (append_entries_request, rules.prev_log_term, next_requests),
+            seen_in=lambda record: any(
+                isinstance(flight.message, AppendEntriesRequest) and flight.message.entries
+                for flight in record.flights
+            ),
+            section="§5.3",
+        ),
+        Rule(
+            "count-copies",
+            "If a follower accepts the entries, increase match_index and next_index for this follower. "
+            "A response confirms only the entries of its own request.",
+            (
+                rules.match_index_after_success,
+                rules.next_index_after_success,
+                leader.count_copy,
+            ),
+        ),
+        Rule(
+            "back-off",
+            "If a follower rejects the entries because its log does not match, decrease next_index for "
+            "this follower and try again. To save time, skip all entries of a term at once instead of one "
+            "entry at a time.",
+            (rules.back_off, leader.backtrack_next_index),
+        ),
+        Rule(
+            "commit",
+            "If a majority of the servers stores an entry of the leader's current term on disk, commit "
+            "this entry and all entries before it.",
+            (rules.leader_commit_index, rules.replicated_index, leader.advance_commit_index),
+        ),
+        Rule(
+            "own-term-only",
+            "If a majority stores an entry of an earlier term, this is not enough to commit the entry. A "
+            "later leader could still replace the entry.",
+            (rules.leader_commit_index,),
+        ),
+        Rule(
+            "late-answer",
+            "A server that is no longer the leader ignores responses to its AppendEntries requests.",
+            (leader.handle_append_entries_response,),
+        ),
+        Rule(
+            "batch",
+            "A leader may collect several commands for a short time and send them together.",
+            (leader.accept_command, leader.send_batch),
+        ),
+    ),
+)
+
+CHAPTERS = (ALL_SERVERS, FOLLOWERS, CANDIDATES, LEADERS)

@@ -1,0 +1,481 @@
+"""Read and write actions, such as ``crash S1``.
+
+The fields of an action determine its syntax: after the first word, the values of the fields follow.
+``SYNTAX`` describes how each type of field is written. Scenarios, lessons and saved sessions use the
+same syntax.
+"""
+
+import math
+import re
+from collections.abc import Callable, Iterable, Sequence
+from functools import cache, partial
+from types import NoneType
+from typing import Any, get_args
+
+import attrs
+
+from raftviz.core.scenario.tokens import (
+    COMMAND_ENDS,
+    MOST_CLIENTS,
+    TokenStream,
+    tokenize,
+)
+from raftviz.core.scenario.typed_text import QUOTES, keyword, spellings
+from raftviz.core.sim.actions import action as fields
+from raftviz.core.sim.actions.action import (
+    ROLES,
+    Action,
+    Groups,
+    MessageSelector,
+    OptionValue,
+    Target,
+)
+from raftviz.core.sim.actions.targets import KIND_WORDS
+from raftviz.core.sim.actions.types import BY_WORD, CHANGEABLE
+from raftviz.core.sim.server_settings import (
+    CLOCK_SPEEDS,
+    LONGEST_SETTING_US,
+    SHORTEST_TIMER_US,
+    speed_words,
+)
+from raftviz.core.sim.units import duration_text, ms_words, span_words
+from raftviz.raft.addresses import Naming, standard_name
+from raftviz.raft.state_machine import command_words
+from raftviz.system.immutable import value
+from raftviz.system.plurals import ordinal
+
+
+@value
+class FieldSyntax:
+    """How people write the value of a field.
+
+    ``usage`` stands for the value in descriptions of the syntax, and ``example`` is a typical value.
+    ``read`` parses the value in a scenario, and ``write`` returns its text. ``say`` describes the value
+    in a sentence. If the value ``names_servers``, ``say`` also receives the ``naming`` of the run.
+
+    If the syntax belongs to several fields, ``read`` returns a tuple with their values.
+    """
+
+    usage: str
+    example: str
+    read: Callable[[TokenStream], Any]
+    write: Callable[..., str]
+    say: Callable[..., str]
+    names_servers: bool = False
+
+
+def target_text(target: Target) -> str:
+    """Return the target of an action as text, such as ``S3``, ``leader`` or ``"the old leader"``."""
+    if isinstance(target, int):
+        return standard_name(target)
+    return target if target in (*ROLES, "*") else f'"{target}"'
+
+
+def targets_text(targets: Sequence[Target]) -> str:
+    """Return several targets as text, such as ``S1 S2``."""
+    return " ".join(map(target_text, targets))
+
+
+def link_text(source: Target, target: Target, *, both: bool = True) -> str:
+    """Return a link as text: ``S1 <-> S2``, or ``S1 -> S2`` if ``both`` is False."""
+    return f"{target_text(source)} {'<->' if both else '->'} {target_text(target)}"
+
+
+def selector_text(selector: MessageSelector) -> str:
+    """Return the description of a message as text, such as ``2nd AppendEntries S1 -> S2``."""
+    order = f"{ordinal(selector.nth)} " if selector.nth > 1 else ""
+    return f"{order}{selector.kind} {link_text(selector.source, selector.target, both=False)}"
+
+
+def command_text(command: str) -> str:
+    """Return a command for the state machine as text. If necessary, add quotation marks."""
+    words = command.split(" ")
+    plain = all(word.split() == [word] and word[0] not in f"#{QUOTES}" for word in words)
+    ends = any(keyword(word) in COMMAND_ENDS for word in words)
+    return command if plain and not ends else f'"{command}"'
+
+
+def percent_text(probability: float) -> str:
+    """Return a probability as text, such as ``12.5%``."""
+    return f"{probability * 100:.8f}".rstrip("0").rstrip(".") + "%"
+
+
+def span_text(span: tuple[int, int]) -> str:
+    """Return a range of durations as text: ``10ms..15ms``, or ``10ms`` if both ends are equal."""
+    low, high = map(duration_text, span)
+    return low if low == high else f"{low}..{high}"
+
+
+def server_words(target: Target, naming: Naming) -> str:
+    """Return a server as text: “S3”, “the leader” or “a follower”."""
+    if isinstance(target, int):
+        return naming.name(target)
+    return "the leader" if target == "leader" else f"a {target}"
+
+
+def _servers_words(targets: Iterable[Target], naming: Naming) -> str:
+    """Return several servers as text: “S1, S2 and S4”."""
+    *first, last = (server_words(one, naming) for one in targets)
+    return f"{', '.join(first)} and {last}" if first else last
+
+
+def _link_words(source: Target, target: Target, both: bool, naming: Naming) -> str:  # noqa: FBT001 - a field of actions
+    between = ("between", "and") if both else ("from", "to")
+    return (
+        f"{between[0]} {server_words(source, naming)} {between[1]} {server_words(target, naming)}"
+    )
+
+
+def _partition_words(groups: Groups, one_way: bool, naming: Naming) -> str:  # noqa: FBT001 - a field of actions
+    sides = [_servers_words(group, naming) for group in groups]
+    if one_way:
+        return f"block all messages from {sides[0]} to {sides[1]}"
+    if len(sides) > 2:
+        return f"divide the servers into {len(sides)} groups: {'; '.join(sides)}"
+    return f"separate {sides[0]} from {sides[1] if len(sides) == 2 else 'all other servers'}"
+
+
+def _message_words(choice: MessageSelector, naming: Naming) -> str:
+    """Return the description of a message: “a heartbeat from S1 to S2”."""
+    kind = KIND_WORDS[choice.kind]
+    article = "an" if kind[0] in "AI" else "a"
+    source, target = (
+        "" if end == "*" else f" {word} {server_words(end, naming)}"
+        for word, end in (("from", choice.source), ("to", choice.target))
+    )
+    return f"{article if choice.nth == 1 else f'the {ordinal(choice.nth)}'} {kind}{source}{target}"
+
+
+def _read_times(line: TokenStream, *, what: str, least_us: int) -> tuple[int, int]:
+    """Read a range of durations for a setting of servers. ``what`` is the name of the setting."""
+    line.join_values()
+    word = line.take(f"{what}, such as 100ms")
+    limits = f"{what} must be from {duration_text(least_us)} to {duration_text(LONGEST_SETTING_US)}"
+    span = None if word.keyword.startswith("-") else line.span(word, math.inf)
+    if span is None or span[0] < least_us or span[1] > LONGEST_SETTING_US:
+        raise line.error(f"{limits}, but it is {word}", word)
+    return span
+
+
+def _read_time(line: TokenStream, *, what: str, least_us: int) -> int:
+    word = line.peek()
+    low, high = _read_times(line, what=what, least_us=least_us)
+    if low != high:
+        raise line.error(f"{what} is one duration, such as {duration_text(low)}, not a range", word)
+    return low
+
+
+def _read_speed(line: TokenStream) -> float:
+    word = line.take("the speed of the clock, such as 120%")
+    match = re.fullmatch(r"([\d.]+)%", "".join(spellings(word.text)))
+    if match is None or not CLOCK_SPEEDS[0] <= float(match[1]) / 100 <= CLOCK_SPEEDS[1]:
+        low, high = map(percent_text, CLOCK_SPEEDS)
+        limits = f"the speed of a clock must be a percentage from {low} to {high}, such as 120%"
+        raise line.error(f"{limits}, but it is {word}", word)
+    return round(float(match[1]) / 100, 10)
+
+
+def _read_interval(line: TokenStream) -> int:
+    if line.accept("off"):
+        return 0
+    if not line.accept("every"):
+        raise line.error("expected “off”, or “every” and a duration, such as “every 100ms”")
+    return line.interval()
+
+
+def _read_members(line: TokenStream) -> tuple[Target, ...]:
+    line.split_links()
+    voters = [line.server()]
+    while (word := line.peek()) is not None and word.keyword not in ("as", "to"):
+        voters.append(line.server())
+    return tuple(voters)
+
+
+def _read_variant(line: TokenStream) -> tuple[str, bool]:
+    word = line.peek()
+    variant = line.variant()
+    # In a lesson, a code can replace the name of a bug that students must find. Then the event must
+    # not show the name of the bug either.
+    return variant, word is not None and word.keyword == variant
+
+
+def _option_text(option: OptionValue) -> str:
+    return "on" if option is True else str(option or "off")
+
+
+def _read_option(line: TokenStream) -> tuple[str, OptionValue]:
+    word = line.take("an option, such as pre_vote")
+    option = word.keyword
+    if option not in CHANGEABLE:
+        raise line.unknown(f"unknown option “{word.text}”", word, CHANGEABLE)
+    if option == "sessions":
+        return option, line.count_or_off()
+    values = {_option_text(one): one for one in CHANGEABLE[option]}
+    known = ", ".join(values)
+    choice = line.take(f"one of: {known}")
+    if choice.keyword not in values:
+        message = f"{option} cannot be “{choice.text}”. Choose one of: {known}."
+        raise line.error(message, choice)
+    return option, values[choice.keyword]
+
+
+def _read_reseed(line: TokenStream) -> tuple[int, bool]:
+    return line.count(1, _HIGHEST_RESEED), bool(line.accept("fresh-timers"))
+
+
+_HIGHEST_RESEED = 10**12
+
+SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
+    (Target,): FieldSyntax(
+        "SERVER", "S2", TokenStream.server, target_text, server_words, names_servers=True
+    ),
+    (fields.Targets,): FieldSyntax(
+        "SERVERS", "S1 S2 S3 S4", _read_members, targets_text, _servers_words, names_servers=True
+    ),
+    (fields.Learners,): FieldSyntax(
+        "SERVERS   (or none)",
+        "S4 S5",
+        lambda line: () if line.accept("none") or line.accept("off") else _read_members(line),
+        lambda learners: targets_text(learners) or "none",
+        lambda learners, naming: _servers_words(learners, naming) if learners else "none",
+        names_servers=True,
+    ),
+    (Target, Target, bool): FieldSyntax(
+        "SERVER -> SERVER   (or <-> for both directions)",
+        "S1 -> S2",
+        TokenStream.link,
+        lambda source, target, both: link_text(source, target, both=both),
+        _link_words,
+        names_servers=True,
+    ),
+    (fields.Link,): FieldSyntax(
+        "SERVER <-> SERVER",
+        "S1 <-> S2",
+        lambda line: line.link()[:2],
+        lambda link: link_text(*link),
+        lambda link, naming: f"the link {_link_words(link[0], link[1], both=True, naming=naming)}",
+        names_servers=True,
+    ),
+    (Groups, bool): FieldSyntax(
+        "SERVERS | SERVERS …   (or -> for one direction)",
+        "S1 S2 | S3 S4 S5",
+        TokenStream.groups,
+        lambda groups, one_way: (" -> " if one_way else " | ").join(map(targets_text, groups)),
+        _partition_words,
+        names_servers=True,
+    ),
+    (MessageSelector,): FieldSyntax(
+        "[NTH] MESSAGE SERVER -> SERVER",
+        "2nd AppendEntries leader -> *",
+        TokenStream.choice,
+        selector_text,
+        _message_words,
+        names_servers=True,
+    ),
+    (fields.Duration,): FieldSyntax(
+        "DURATION", "40ms", TokenStream.duration, duration_text, ms_words
+    ),
+    (fields.LatencyRange,): FieldSyntax(
+        "RANGE", "10..15ms", TokenStream.span, span_text, span_words
+    ),
+    (fields.TimeoutRange,): FieldSyntax(
+        "RANGE",
+        "100..110ms",
+        partial(_read_times, what="the election timeout", least_us=SHORTEST_TIMER_US),
+        span_text,
+        span_words,
+    ),
+    (fields.HeartbeatInterval,): FieldSyntax(
+        "DURATION",
+        "80ms",
+        partial(_read_time, what="the heartbeat interval", least_us=SHORTEST_TIMER_US),
+        duration_text,
+        ms_words,
+    ),
+    (fields.DiskRange,): FieldSyntax(
+        "RANGE",
+        "500ms",
+        partial(_read_times, what="the time of a disk write", least_us=0),
+        span_text,
+        span_words,
+    ),
+    (fields.ApplyDelay,): FieldSyntax(
+        "DURATION",
+        "20ms",
+        partial(_read_time, what="the delay before a server applies an entry", least_us=0),
+        duration_text,
+        ms_words,
+    ),
+    (fields.ClockSpeed,): FieldSyntax("PERCENT", "120%", _read_speed, percent_text, speed_words),
+    (fields.Interval,): FieldSyntax(
+        "every DURATION   (or off)",
+        "every 100ms",
+        _read_interval,
+        lambda every_us: f"every {duration_text(every_us)}" if every_us else "off",
+        lambda every_us: (
+            f"make a client send a request every {ms_words(every_us)}"
+            if every_us
+            else "stop the regular client requests"
+        ),
+    ),
+    (fields.Probability,): FieldSyntax(
+        "PERCENT", "10%", TokenStream.probability, percent_text, lambda part: f"{part * 100:.4g}%"
+    ),
+    (fields.SeedNumber, bool): FieldSyntax(
+        "NUMBER [fresh-timers]",
+        "17",
+        _read_reseed,
+        lambda number, fresh: f"{number} fresh-timers" if fresh else str(number),
+        lambda number, fresh: (
+            f"other random numbers (number {number}){' and new election timeouts' if fresh else ''}"
+        ),
+    ),
+    (fields.CommandText,): FieldSyntax(
+        "COMMAND", "x=1", TokenStream.command, command_text, command_words
+    ),
+    (fields.RequestClient,): FieldSyntax(
+        "CLIENT", "C1", TokenStream.client, "C{}".format, "C{}".format
+    ),
+    (fields.AnyClient,): FieldSyntax(
+        "CLIENT", "C1", lambda line: line.client(MOST_CLIENTS), "C{}".format, "C{}".format
+    ),
+    (fields.OptionName, OptionValue): FieldSyntax(
+        "NAME VALUE",
+        "pre_vote on",
+        _read_option,
+        lambda option, to: f"{option} {_option_text(to)}",
+        lambda option, to: f"“{option}” to “{_option_text(to)}”",
+    ),
+    (fields.VariantName, bool): FieldSyntax(
+        "VARIANT",
+        "commit_any_term",
+        _read_variant,
+        lambda variant, _: variant,
+        lambda variant, is_named: f"the bug “{variant}”" if is_named else "a bug",
+    ),
+}
+"""How people write each type of field. Some syntax describes several consecutive fields.
+
+To let actions have a field of another type, define the type in ``core/sim/actions/action.py``, and add a
+row.
+"""
+
+
+@value
+class ActionPart:
+    """A part of an action: one field, or several fields that people write together.
+
+    ``after`` is the word before the value, such as “by” in “delay Heartbeat S1 -> S2 by 20ms”. If an
+    optional part is missing, descriptions of the action contain ``absent`` instead. In descriptions,
+    ``said_after`` can replace ``after``.
+    """
+
+    names: tuple[str, ...]
+    types: tuple[object, ...]
+    after: str
+    is_optional: bool
+    absent: str = ""
+    said_after: str = ""
+
+    @property
+    def syntax(self) -> FieldSyntax:
+        """The syntax of the value."""
+        return SYNTAX[self.types]
+
+    def values(self, found: Any) -> dict[str, Any]:
+        """Return the value of each field. ``found`` is a tuple if the part has several fields."""
+        return dict(zip(self.names, found if len(self.names) > 1 else (found,), strict=True))
+
+    def text(self, act: Action, write: Callable[..., str], after: str = "") -> str:
+        """Return this part as text, or an empty text if the action does not have it."""
+        values = [getattr(act, name) for name in self.names]
+        return "" if values[0] is None else f"{after or self.after} {write(*values)}".lstrip()
+
+
+def parts_of(kind: type[Action]) -> tuple[ActionPart, ...]:
+    """Return the parts of an action, in the order in which people write them."""
+    return _parts_of(kind)  # type: ignore[arg-type]  # mypy believes that classes have no hash
+
+
+@cache
+def _parts_of(kind: type[Action]) -> tuple[ActionPart, ...]:
+    left, parts = list(attrs.fields(kind)), []
+    while left:
+        types = [_type_without_none(field.type) for field in left]
+        count = next(n for n in range(len(left), 0, -1) if tuple(types[:n]) in SYNTAX)
+        first, after = left[0], left[0].metadata.get("after", "")
+        names = tuple(field.name for field in left[:count])
+        is_optional = first.default is not attrs.NOTHING
+        absent, said = (first.metadata.get(key, "") for key in ("absent", "said_after"))
+        parts.append(ActionPart(names, tuple(types[:count]), after, is_optional, absent, said))
+        del left[:count]
+    return tuple(parts)
+
+
+def _type_without_none(type_: object) -> object:
+    """Return the type ``T`` for the type ``T | None``."""
+    types = get_args(type_)
+    return types[0] if NoneType in types else type_
+
+
+def usage_of(kind: type[Action]) -> str:
+    """Return the syntax of an action, such as ``request COMMAND [to SERVER] [from CLIENT]``."""
+    parts = ((f"{part.after} {part.syntax.usage}".lstrip(), part) for part in parts_of(kind))
+    return " ".join((kind.word, *(f"[{text}]" if p.is_optional else text for text, p in parts)))
+
+
+def example_of(kind: type[Action]) -> str:
+    """Return an example of an action, such as ``request x=1 to S2 from C1``."""
+    parts = (f"{part.after} {part.syntax.example}".lstrip() for part in parts_of(kind))
+    return " ".join((kind.word, *parts))
+
+
+def act_from_text(text: str, servers: int, machine: str = "") -> Action:
+    """Parse an action, such as ``crash S1``, for a cluster with this number of servers.
+
+    If a person has typed the action, ``machine`` is the state machine of the cluster, such as ``map``.
+    Then a command that the state machine does not know is an error. Raises ScriptError with the column
+    of the first wrong word.
+    """
+    line = TokenStream(tokenize(text, 1), 1, len(text) + 1, servers, machine)
+    act = read_act(line)
+    line.end()
+    for warning in line.warnings:
+        raise warning
+    return act
+
+
+def read_act(line: TokenStream) -> Action:
+    """Parse the action at the current position of the line."""
+    word = line.take("an action, such as “crash leader”")
+    kind = BY_WORD.get(word.keyword)
+    if kind is None:
+        raise line.unknown(f"unknown action “{word.text}”", word, BY_WORD)
+    values: dict[str, Any] = {}
+    left = [*parts_of(kind)]
+    while part := next((part for part in left if not part.after or line.accept(part.after)), None):
+        left.remove(part)
+        values |= part.values(part.syntax.read(line))
+    if missing := [part.after for part in left if not part.is_optional]:
+        raise line.error(f"expected “{missing[0]}”, as in “{example_of(kind)}”")
+    return kind(**values)
+
+
+def act_to_text(act: Action) -> str:
+    """Return an action as text, such as ``crash S1``. ``act_from_text`` is the inverse."""
+    parts = (part.text(act, part.syntax.write) for part in parts_of(type(act)))
+    return " ".join(filter(None, (act.word, *parts)))
+
+
+def act_phrase(act: Action, naming: Naming, **said: str) -> str:
+    """Describe an action in plain English, such as “crash the leader”.
+
+    ``said`` contains other descriptions of some fields, by the name of the field.
+    """
+    words = {}
+    for part in parts_of(type(act)):
+        syntax = part.syntax
+        say = partial(syntax.say, naming=naming) if syntax.names_servers else syntax.say
+        text = said.get(part.names[0]) or part.text(act, say, part.said_after) or part.absent
+        words[part.names[0]] = f" {text}" if text and part.is_optional else text
+    return act.phrase.format(**words) or " ".join((act.word, *words.values()))

@@ -1,0 +1,516 @@
+"""What a condition in a scenario can contain: names, fields of servers, and functions."""
+
+from collections.abc import Callable, Mapping
+from weakref import WeakKeyDictionary
+
+import attrs
+
+from raftviz.core.properties.checker import Checker
+from raftviz.core.properties.client_operations import ResponseReader
+from raftviz.core.properties.properties import PROPERTIES
+from raftviz.core.scenario.tokens import MESSAGE_KINDS
+from raftviz.core.scenario.value_types import (
+    COMMAND,
+    NUMBER,
+    SERVER,
+    SWITCH,
+    TEXT,
+    ValueType,
+    one_of,
+)
+from raftviz.core.sim.actions.targets import is_of_kind, leader_of
+from raftviz.core.sim.actions.types import BY_WORD, CHANGEABLE
+from raftviz.core.sim.branch_statistics import BranchStatisticsCache
+from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.members import members_of
+from raftviz.core.sim.server_fields import SERVER_FIELDS
+from raftviz.core.sim.server_settings import settings_of
+from raftviz.core.sim.state_view import Evaluate, StateView, Value
+from raftviz.core.sim.units import in_ms
+from raftviz.raft.cluster import READS
+from raftviz.raft.quorum import Configuration, majority
+from raftviz.raft.server import Candidate, Follower, Leader
+from raftviz.raft.variants import VARIANTS
+from raftviz.system.immutable import value
+
+
+def _leaders(scene: StateView) -> list[Host]:
+    return [h for h in scene.hosts.values() if h.is_up and isinstance(h.server.role, Leader)]
+
+
+def _members(scene: StateView) -> Configuration:
+    initial = scene.settings.cluster.configuration
+    return members_of(scene.hosts.values(), initial).configuration
+
+
+def _count_role(role: type) -> Evaluate:
+    return lambda scene: sum(
+        host.is_up and isinstance(host.server.role, role) and "role" not in host.unknown
+        for host in scene.hosts.values()
+    )
+
+
+def _votes(_: StateView, host: Host | None) -> int:
+    role = host.server.role if host else None
+    return len(role.granted) if isinstance(role, Candidate) else 0
+
+
+def _following(scene: StateView) -> int:
+    leader = leader_of(scene.hosts)
+    return sum(
+        host.is_up
+        and isinstance(host.server.role, Follower)
+        and leader is not None
+        and host.server.role.leader_id == leader.id
+        and host.server.current_term == leader.server.current_term
+        for host in scene.hosts.values()
+    )
+
+
+def _logs_agree(cache: BranchStatisticsCache, scene: StateView) -> bool:
+    """Return whether all running members have the same log, and have committed all its entries.
+
+    Entries that a snapshot has replaced count as equal. If the log of a member is unknown, return
+    False.
+    """
+    hosts = [scene.hosts[member] for member in _members(scene).members]
+    if any(host.unknown & {"log", "entries", "commit_index"} for host in hosts):
+        return False
+    up = [host for host in hosts if host.is_up]
+    if any(host.server.commit_index != host.server.log.last_index for host in up):
+        return False
+    # Compare all other logs with the log that has the smallest snapshot, because this log contains
+    # the most entries.
+    fullest = min(up, key=lambda host: host.server.log.snapshot_index, default=None)
+    return fullest is None or all(cache.logs(scene).are_equal(host, fullest) for host in up)
+
+
+_RESPONSE_READERS = WeakKeyDictionary[BranchStatisticsCache, ResponseReader]()
+"""The reader that belongs to each cache. The cache cannot store it, because ``sim`` does not import ``checks``."""
+
+
+def _is_linearizable(cache: BranchStatisticsCache, scene: StateView) -> bool:
+    """Return False if the check finds a response that no order of the operations explains.
+
+    Unlike ``violated``, this also works in the temporary branch that answers a question.
+    """
+    branch, count = scene.place
+    reader = _RESPONSE_READERS.get(cache)
+    if reader is None or reader.branch is not branch:
+        reader = _RESPONSE_READERS[cache] = ResponseReader(scene.history, branch, reader)
+    return not reader.is_violated(count)
+
+
+@value
+class Name:
+    """A name that conditions can use, such as ``leader``, with the type of its value and a description.
+
+    If ``needs_cache`` is True, the first parameter of ``read`` is a ``BranchStatisticsCache``. The
+    value can then depend on earlier events.
+    """
+
+    read: Callable[..., Value]
+    meaning: str
+    type: ValueType = NUMBER
+    needs_cache: bool = False
+
+
+NAMES: dict[str, Name] = {
+    "leader": Name(
+        lambda scene: leader_of(scene.hosts),
+        "the current leader; if several servers are leaders, the one with the highest term",
+        SERVER,
+    ),
+    "any_leader": Name(
+        lambda scene: bool(_leaders(scene)), "whether any server is a leader", SWITCH
+    ),
+    "leaders": Name(
+        lambda scene: len(_leaders(scene)),
+        "the number of running servers that are leaders; during a partition, it can be above 1",
+    ),
+    "candidates": Name(_count_role(Candidate), "the number of running servers that are candidates"),
+    "most_votes": Name(
+        lambda scene: max((_votes(scene, host) for host in scene.hosts.values()), default=0),
+        "the highest number of votes that any candidate has received",
+    ),
+    "servers": Name(lambda scene: len(scene.hosts), "the number of servers in the cluster"),
+    "voters": Name(
+        lambda scene: sum(_members(scene).has_vote(server) for server in scene.hosts),
+        "the number of servers that are voting members",
+    ),
+    "learners": Name(
+        lambda scene: len(_members(scene).learners),
+        "the number of servers that receive all entries but do not vote yet",
+    ),
+    "joint_consensus": Name(
+        lambda scene: bool(_members(scene).outgoing),
+        "whether majorities of both the old and the new voting members are needed now",
+        SWITCH,
+    ),
+    "majority": Name(
+        lambda scene: majority(len(_members(scene).voters)),
+        "the number of voting members that form a majority",
+    ),
+    "followers": Name(_count_role(Follower), "the number of running servers that are followers"),
+    "following": Name(_following, "the number of running followers that know the current leader"),
+    "term": Name(
+        lambda scene: max(host.server.current_term for host in scene.hosts.values()),
+        "the highest term of any server",
+    ),
+    "time": Name(lambda scene: in_ms(scene.time_us), "the simulated time in ms"),
+    "messages": Name(lambda scene: len(scene.flights), "the number of messages in flight"),
+    "partitioned": Name(
+        lambda scene: bool(scene.network.groups), "whether the network is partitioned", SWITCH
+    ),
+    "answered": Name(
+        lambda scene: sum(client.answered for client in scene.clients.values()),
+        "the number of client requests that have received a response",
+    ),
+    "waiting": Name(
+        lambda scene: sum(client.operation is not None for client in scene.clients.values()),
+        "the number of client requests that wait for a response",
+    ),
+    "logs_agree": Name(
+        _logs_agree,
+        "whether all running members have the same log and have committed all of it",
+        SWITCH,
+        needs_cache=True,
+    ),
+    "split_votes": Name(
+        lambda cache, scene: cache.statistics(scene).count_split_votes(scene),
+        "the number of split votes in a row; in a lesson, since the step began",
+        needs_cache=True,
+    ),
+    "leaderless": Name(
+        lambda cache, scene: cache.statistics(scene).leaderless_ms(scene),
+        "for how many ms the cluster has had no leader; in a lesson, since the step began",
+        needs_cache=True,
+    ),
+    "any_violation": Name(
+        lambda scene: any(_violated(scene, one.name) for one in PROPERTIES),
+        "whether any property was violated; in a lesson, since the step began",
+        SWITCH,
+    ),
+    "linearizable": Name(
+        _is_linearizable,
+        "false if the check of linearizability has rejected a response on this branch, otherwise true",
+        SWITCH,
+        needs_cache=True,
+    ),
+    "lost_answers": Name(
+        lambda cache, scene: len(cache.statistics(scene).lost_commands),
+        "the number of commands that were confirmed to a client but are no longer on any disk",
+        needs_cache=True,
+    ),
+    "connected": Name(
+        lambda cache, scene: len(cache.statistics(scene).connected_servers),
+        "the number of servers that have exchanged a message with another server; in a lesson, since the step began",
+        needs_cache=True,
+    ),
+}
+"""The names that a condition can use, such as ``leader``. Names of servers, such as ``S1``, are missing."""
+
+
+def _field(name: str, meaning: str, kind: ValueType = NUMBER) -> Name:
+    field = SERVER_FIELDS[name]
+    return Name(
+        lambda _, host: field.value_in(host) if field.is_known(host) else None, meaning, kind
+    )
+
+
+ATTRIBUTES: dict[str, Name] = {
+    "term": _field("current_term", "the current term of the server"),
+    "current_term": _field("current_term", "the same as “term”"),
+    "voted_for": _field(
+        "voted_for",
+        "the number of the candidate that the server voted for in its current term, or 0",
+    ),
+    "role": _field(
+        "role",
+        'the role of the server: "follower", "pre-candidate", "candidate" or "leader"',
+        one_of("follower", "pre-candidate", "candidate", "leader"),
+    ),
+    "is_voter": Name(
+        lambda scene, host: _members(scene).has_vote(host.id),
+        "whether the server is a voting member of the cluster",
+        SWITCH,
+    ),
+    "is_learner": Name(
+        lambda scene, host: host.id in _members(scene).learners,
+        "whether the server receives all entries but does not vote yet",
+        SWITCH,
+    ),
+    "commit_index": _field(
+        "commit_index", "the index of the last entry that the server knows to be committed"
+    ),
+    "last_applied": _field(
+        "last_applied", "the index of the last entry that the server has applied"
+    ),
+    "last_log_index": _field("last_log_index", "the index of the last entry in the server's log"),
+    "last_log_term": _field("last_log_term", "the term of the last entry in the server's log"),
+    "snapshot_index": _field(
+        "snapshot_index",
+        "the index of the last entry in the server's snapshot, or 0 without a snapshot",
+    ),
+    "id": Name(lambda _, host: host.id, "the number of the server: 3 for S3"),
+}
+"""The fields of a server that a condition can use, such as ``term`` in ``leader.term``."""
+
+
+def _status_is(status: Status) -> Callable[[StateView, Host | None], Value]:
+    return lambda _, host: (
+        host is not None and host.status is status and "status" not in host.unknown
+    )
+
+
+def _committed(scene: StateView, command: Value) -> Value:
+    branch, count = scene.place
+    return branch.committed(count).has_command(str(command))
+
+
+def _holders(cache: BranchStatisticsCache, scene: StateView, command: Value) -> Value:
+    return sum(cache.logs(scene).contains(host, str(command)) for host in scene.hosts.values())
+
+
+def _act_times(cache: BranchStatisticsCache, scene: StateView, word: Value) -> list[int]:
+    """Return the times at which an action was performed. ``word`` is its first word, such as ``crash``."""
+    return cache.statistics(scene).acts.get(BY_WORD[str(word)], [])
+
+
+def _was_done(cache: BranchStatisticsCache, scene: StateView, word: Value) -> Value:
+    return len(_act_times(cache, scene, word))
+
+
+def _time_since(cache: BranchStatisticsCache, scene: StateView, word: Value) -> Value:
+    times = _act_times(cache, scene, word)
+    return in_ms(scene.time_us - times[-1]) if times else None
+
+
+def _in_flight(scene: StateView, kind: Value) -> Value:
+    return sum(is_of_kind(flight.message, str(kind)) for flight in scene.flights.values())
+
+
+def _has(
+    cache: BranchStatisticsCache, scene: StateView, host: Host | None, command: Value
+) -> Value:
+    return host is not None and cache.logs(scene).contains(host, str(command))
+
+
+def _holds_value(_: StateView, host: Host | None, key: Value) -> Value:
+    if host is None or not host.is_up:
+        return None
+    return host.server.replica.machine.values.get(str(key))
+
+
+def _log_term(_: StateView, host: Host | None, index: Value) -> Value:
+    if host is None or not isinstance(index, int) or index < 1:
+        return None
+    log = host.server.log
+    return log.term_at(index) if index <= log.last_index else None
+
+
+def _voted(_: StateView, voter: Host | None, candidate: Host | None) -> Value:
+    return voter is not None and candidate is not None and voter.server.voted_for == candidate.id
+
+
+def _seen_by_leader(which: str) -> Callable[[StateView, Host | None], Value]:
+    def ask(scene: StateView, host: Host | None) -> Value:
+        leader = leader_of(scene.hosts)
+        if host is None or leader is None:
+            return None
+        found: Value = SERVER_FIELDS[which].value_in(leader).get(host.id)
+        return found
+
+    return ask
+
+
+def _acknowledged(scene: StateView, index: Value) -> Value:
+    """Return how many followers have confirmed to the leader that they store the entry at ``index``."""
+    leader = leader_of(scene.hosts)
+    if leader is None or not isinstance(index, int):
+        return None
+    known = SERVER_FIELDS["match_index"].value_in(leader)
+    return sum(matched >= index for server, matched in known.items() if server != leader.id)
+
+
+def _durable(_: StateView, host: Host | None) -> Value:
+    if host is None:
+        return False
+    disk, server = host.disk.durable, host.server
+    return (
+        disk.current_term == server.current_term
+        and disk.voted_for == server.voted_for
+        and disk.log == server.log
+    )
+
+
+def _overwritten(cache: BranchStatisticsCache, scene: StateView, disks: Value) -> Value:
+    if not isinstance(disks, int) or disks < 1:
+        return None
+    return cache.statistics(scene).overwritten[disks]
+
+
+def _reaches(scene: StateView, one: Host | None, other: Host | None) -> Value:
+    return one is not None and other is not None and not scene.network.is_cut(one.id, other.id)
+
+
+def _disk_time(scene: StateView, host: Host | None) -> Value:
+    return host and in_ms(settings_of(scene.settings, scene.network, host.id).disk_us[1])
+
+
+def _clock_speed(scene: StateView, host: Host | None) -> Value:
+    return host and round(100 * settings_of(scene.settings, scene.network, host.id).clock, 6)
+
+
+def _option(scene: StateView, option: Value) -> Value:
+    """Return the current value of an option of the cluster."""
+    value: Value = getattr(scene.network.current_options(scene.settings.options), str(option))
+    return value
+
+
+def _violated(scene: StateView, name: Value) -> Value:
+    """Return whether a property is violated. Return None if the properties are not checked."""
+    checker, (branch, count) = scene.watcher, scene.place
+    if not isinstance(checker, Checker):
+        return None
+    return checker.is_violated(str(name), branch, scene.since, count)
+
+
+@value
+class Function:
+    """A function that conditions can call, such as ``crashed(S1)``, with a description.
+
+    ``result`` and ``arguments`` are the types of its result and its arguments. None means any type. If
+    ``takes`` contains words, the argument must be one of these words. Quotation marks around the word
+    are optional. ``results`` contains the words for which the result has another type.
+    If ``needs_cache`` is True, the first parameter of ``call`` is a ``BranchStatisticsCache``.
+    """
+
+    call: Callable[..., Value]
+    meaning: str
+    result: ValueType = NUMBER
+    arguments: tuple[ValueType | None, ...] = (SERVER,)
+    takes: tuple[str, ...] = ()
+    results: Mapping[str, ValueType] = attrs.field(factory=dict)
+    needs_cache: bool = False
+
+
+FUNCTIONS: dict[str, Function] = {
+    "crashed": Function(_status_is(Status.CRASHED), "crashed(S1): whether S1 is crashed", SWITCH),
+    "paused": Function(_status_is(Status.PAUSED), "paused(S1): whether S1 is paused", SWITCH),
+    "up": Function(_status_is(Status.UP), "up(S1): whether S1 is running", SWITCH),
+    "votes": Function(_votes, "votes(S3): the number of votes that the candidate S3 has received"),
+    "voted": Function(
+        _voted,
+        "voted(S2, S3): whether S2 voted for S3 in its current term",
+        SWITCH,
+        (SERVER, SERVER),
+    ),
+    "committed": Function(
+        _committed,
+        'committed("x=1"): whether an entry with this command is committed',
+        SWITCH,
+        (COMMAND,),
+    ),
+    "copies": Function(
+        _holders,
+        'copies("x=1"): the number of servers that have this command in their log',
+        arguments=(COMMAND,),
+        needs_cache=True,
+    ),
+    "has": Function(
+        _has,
+        'has(S2, "x=1"): whether this command is in the log of S2',
+        SWITCH,
+        (SERVER, COMMAND),
+        needs_cache=True,
+    ),
+    "term_at": Function(
+        _log_term,
+        "term_at(S2, 3): the term of entry 3 in the log of S2",
+        arguments=(SERVER, NUMBER),
+    ),
+    "value": Function(
+        _holds_value,
+        'value(S2, "x"): the value of x in the state machine of S2, as text such as "1"',
+        TEXT,
+        (SERVER, None),
+    ),
+    "next_index": Function(
+        _seen_by_leader("next_index"),
+        "next_index(S2): the index of the next entry that the leader sends to S2",
+    ),
+    "match_index": Function(
+        _seen_by_leader("match_index"),
+        "match_index(S2): the index of the last entry that S2 has in common with the leader, as far "
+        "as the leader knows",
+    ),
+    "acknowledged": Function(
+        _acknowledged,
+        "acknowledged(3): the number of followers that have confirmed entry 3 to the leader",
+        arguments=(NUMBER,),
+    ),
+    "durable": Function(
+        _durable, "durable(S1): whether the term, vote and log of S1 are on its disk", SWITCH
+    ),
+    "disk_time": Function(
+        _disk_time, "disk_time(S1): the longest time in ms that a write takes on the disk of S1"
+    ),
+    "clock_speed": Function(
+        _clock_speed, "clock_speed(S1): the speed of the clock of S1 in percent, without its drift"
+    ),
+    "overwritten": Function(
+        _overwritten,
+        "overwritten(3): the number of commands that were on at least 3 disks at the same time, but "
+        "are now on fewer than 3",
+        arguments=(NUMBER,),
+        needs_cache=True,
+    ),
+    "reaches": Function(
+        _reaches,
+        "reaches(S1, S2): whether the network can deliver messages from S1 to S2",
+        SWITCH,
+        (SERVER, SERVER),
+    ),
+    "in_flight": Function(
+        _in_flight,
+        "in_flight(RequestVote): the number of messages of this type in flight",
+        takes=MESSAGE_KINDS,
+    ),
+    "did": Function(
+        _was_done,
+        "did(crash): how often this action was performed; in a lesson, since the step began",
+        takes=tuple(BY_WORD),
+        needs_cache=True,
+    ),
+    "time_since": Function(
+        _time_since,
+        "time_since(crash): the time in ms since this action was performed for the last time",
+        takes=tuple(BY_WORD),
+        needs_cache=True,
+    ),
+    "violated": Function(
+        _violated,
+        "violated(election_safety): whether this property was violated; in a lesson, since the step began",
+        SWITCH,
+        takes=tuple(one.name for one in PROPERTIES),
+    ),
+    "plays": Function(
+        lambda scene, variant: variant in scene.network.all_variants,
+        "plays(no_sessions): whether at least one server runs the algorithm with this bug",
+        SWITCH,
+        takes=tuple(VARIANTS),
+    ),
+    "option": Function(
+        _option,
+        'option(pre_vote): the current value of this option for all servers, such as True, or "lease" for reads',
+        takes=tuple(CHANGEABLE),
+        results={
+            "pre_vote": SWITCH,
+            "check_quorum": SWITCH,
+            "campaign": SWITCH,
+            "reads": one_of(*READS),
+        },
+    ),
+}
+"""The functions that a condition can call, such as ``crashed(S1)``."""

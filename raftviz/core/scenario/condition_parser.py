@@ -1,0 +1,344 @@
+"""Parse conditions on the state of the cluster, such as ``leader.term >= 3``.
+
+Conditions are written like Python expressions, for example ``crashed(S1) and not leader``. But they
+can only contain comparisons, ``and``, ``or``, ``not``, and the names in ``condition_functions``. So
+a scenario from the internet cannot run harmful code.
+"""
+
+import ast
+import operator
+import re
+from collections.abc import Callable
+from functools import partial
+from itertools import pairwise
+from typing import Any
+
+from raftviz.core.scenario import typed_text
+from raftviz.core.scenario.condition_functions import (
+    ATTRIBUTES,
+    FUNCTIONS,
+    NAMES,
+)
+from raftviz.core.scenario.value_types import COMMAND, SERVER, SWITCH, ValueType, one_of
+from raftviz.core.sim.branch_statistics import BranchStatisticsCache
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.state_view import Evaluate, StateView, Value
+from raftviz.raft.state_machine import standard_command
+from raftviz.system.immutable import value
+from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.system.plurals import counted
+
+MAX_CONDITION = 500
+"""The maximum length of a condition, in characters."""
+
+_MAX_NODES = 100
+
+
+@value
+class Condition:
+    """A condition, and the text from which it was parsed."""
+
+    text: str
+    evaluate: Evaluate
+
+    def holds(self, scene: StateView) -> bool:
+        """Return whether the condition is true in this state of the cluster.
+
+        If the cluster has no leader, ``leader.term >= 3`` is false.
+        """
+        return bool(self.evaluate(scene))
+
+    @property
+    def negated(self) -> "Condition":
+        """The condition that is true if this condition is false."""
+        return Condition(f"not ({self.text})", lambda scene: not self.holds(scene))
+
+
+_COMPARE: dict[type, Callable[[Any, Any], Any]] = {
+    ast.Eq: operator.eq,
+    ast.NotEq: operator.ne,
+    ast.Lt: operator.lt,
+    ast.LtE: operator.le,
+    ast.Gt: operator.gt,
+    ast.GtE: operator.ge,
+}
+
+_WORD = r"(?!(?:and|or|not)\b)[^\s()\"=<>!]+"
+_SHORT = re.compile(
+    rf"""\b(committed|copies)\s+
+    ( ["{typed_text.QUOTES}] [^"{typed_text.QUOTES}]* ["{typed_text.QUOTES}]
+    | [^\s()"{typed_text.QUOTES}=]+ \s*=(?!=)\s* ["{typed_text.QUOTES}] [^"{typed_text.QUOTES}]* ["{typed_text.QUOTES}]
+    | [^\s()"{typed_text.QUOTES}][^\s()"]*=[^\s()"]* | [^\s()"{typed_text.QUOTES}=]+\s+=(?!=)\s*[^\s()"=]+
+    | [-+{typed_text.DASHES}]\s*\d+
+    | (?: (?:get|del|lock|unlock) | append\s+{_WORD} | cas\s+{_WORD}\s+{_WORD} ) \s+{_WORD}
+    | get\b )""",
+    re.VERBOSE | re.IGNORECASE,
+)
+_CORRECTIONS = (
+    (r"=>", ">="),
+    (r"=<", "<="),
+    (r"<>", "!="),
+    (r"\s*&&\s*", " and "),
+    (r"\s*\|\|\s*", " or "),
+    (r"!(?!=)\s*", "not "),
+    (r"(?<![=!<>])=(?!=)", "=="),
+    (rf"\b({'|'.join(FUNCTIONS)})\s+({_WORD})", r"\1(\2)"),
+)
+"""Operators of other languages and functions without parentheses, and what to write instead."""
+_IDENTIFIER = re.compile(r"[^\W\d]\w*")
+_SPELLINGS = {
+    word.lower(): word
+    for word in ("and", "or", "not", "True", "False", *NAMES, *ATTRIBUTES, *FUNCTIONS)
+}
+
+
+def parse_condition(
+    text: str,
+    servers: int,
+    line: int = 0,
+    column: int = 0,
+    cache: BranchStatisticsCache | None = None,
+) -> Condition:
+    """Parse a condition. ``committed x=1`` is short for ``committed("x=1")``.
+
+    ``line`` and ``column`` say where the condition begins in its file. If the condition has an
+    error, this function raises a ScriptError with this position.
+
+    Conditions that are evaluated one after the other should share a ``cache``. Otherwise, each of
+    them reads all events again.
+    """
+    if len(text) > MAX_CONDITION:
+        raise ScriptError(f"the condition is longer than {MAX_CONDITION} characters", line, column)
+    try:
+        tree = _parse(text)
+    except _SYNTAX_ERRORS as error:
+        form = _corrected(text, servers)
+        hint = f" “{form}”" if form else ", for example, “leader.term >= 3”"
+        message = f"cannot read the condition “{text}”. Write{hint}."
+        raise ScriptError(message, line, column) from error
+    if sum(1 for _ in ast.walk(tree)) > _MAX_NODES:
+        raise ScriptError(
+            f"the condition has more than {_MAX_NODES} names, numbers and operators", line, column
+        )
+    try:
+        if isinstance(tree.body, ast.Constant) and isinstance(tree.body.value, str):
+            _check_truth(tree.body)
+        compiler = _Compiler(servers, cache or BranchStatisticsCache())
+        return Condition(text, compiler.compile(tree.body))
+    except ScriptError as error:
+        raise ScriptError(error.message, line, column) from error
+
+
+_SYNTAX_ERRORS = (SyntaxError, ValueError, RecursionError, MemoryError)
+
+
+def _parse(text: str) -> ast.Expression:
+    """Return the syntax tree of a condition. Raises one of ``_SYNTAX_ERRORS``."""
+    spelled_out = typed_text.outside_quotes(_SHORT.sub(_call_of, text), _as_python)
+    return ast.parse(spelled_out.strip() or "?", mode="eval")
+
+
+def _call_of(short: re.Match[str]) -> str:
+    """Return ``committed("x=1")`` for ``committed x=1``."""
+    command = typed_text.typed_command(short[2])
+    return f'{short[1]}("{typed_text.plain(command) if command[:1] in typed_text.DASHES else command}")'
+
+
+def _corrected(text: str, servers: int) -> str:
+    """Return the correct form of a condition in the syntax of another language, or an empty text."""
+    for wrong, correct in _CORRECTIONS:
+        text = typed_text.outside_quotes(text, partial(re.sub, wrong, correct))
+    try:
+        _Compiler(servers, BranchStatisticsCache()).compile(_parse(text).body)
+    except (*_SYNTAX_ERRORS, ScriptError):
+        return ""
+    return text
+
+
+def _as_python(text: str) -> str:
+    """Return a part of a condition with the characters and names that the parser knows."""
+    return _IDENTIFIER.sub(lambda word: _spelling(word[0]), typed_text.plain(text))
+
+
+def _spelling(word: str) -> str:
+    """Return the usual spelling of a name, such as ``S1`` for ``s1``."""
+    is_server = word[0] == "s" and word[1:].isdecimal()
+    return word.upper() if is_server else _SPELLINGS.get(word.lower(), word)
+
+
+def _text_of(node: ast.expr) -> str:
+    return ast.unparse(node).replace("'", '"')
+
+
+def _not_allowed(node: ast.expr) -> ScriptError:
+    return ScriptError(f"“{ast.unparse(node)}” is not allowed in a condition")
+
+
+def _type_of(node: ast.expr) -> ValueType:
+    """Return the type of the value of an expression that has no errors."""
+    match node:
+        case ast.Constant(value=bool() | int() | float() | str() as constant):
+            return one_of(constant)
+        case ast.Name(id=name):
+            return NAMES[name].type if name in NAMES else SERVER
+        case ast.Attribute(attr=field):
+            return ATTRIBUTES[field].type
+        case ast.Call(func=ast.Name(id=called), args=arguments):
+            function = FUNCTIONS[called]
+            word = _word_of(arguments[0], called, function.takes) if function.takes else ""
+            return function.results.get(word, function.result)
+    return SWITCH
+
+
+def _check_comparison(a: ast.expr, b: ast.expr) -> None:
+    """Raise ScriptError if two compared values can never be equal, as in ``leader.role == "Leader"``."""
+    if isinstance(a, ast.Constant):
+        a, b = b, a
+    type_of_a, type_of_b = _type_of(a), _type_of(b)
+    if not isinstance(a, ast.Constant) and not type_of_a.can_equal(type_of_b):
+        raise ScriptError(
+            f"“{_text_of(a)}” can never be equal to {type_of_b.description}: its value is "
+            f"{type_of_a.description}"
+        )
+
+
+def _check_truth(node: ast.expr) -> None:
+    """Raise ScriptError if a text or a number stands in the place of a condition."""
+    if isinstance(node, ast.Constant) and not isinstance(node.value, bool):
+        raise ScriptError(
+            f"{_text_of(node)} is not a condition. Write a whole comparison, such as "
+            "“leader.term >= 3”, without quotation marks around it."
+        )
+
+
+class _Compiler:
+    def __init__(self, servers: int, cache: BranchStatisticsCache) -> None:
+        self.servers = servers
+        self.cache = cache
+
+    def compile(self, node: ast.expr) -> Evaluate:
+        method = getattr(self, f"_{type(node).__name__.lower()}", None)
+        if method is None:
+            raise _not_allowed(node)
+        compiled: Evaluate = method(node)
+        return compiled
+
+    def _boolop(self, node: ast.BoolOp) -> Evaluate:
+        parts = [self.compile(value) for value in node.values]
+        for part in node.values:
+            _check_truth(part)
+        if isinstance(node.op, ast.And):
+            return lambda scene: all(part(scene) for part in parts)
+        return lambda scene: any(part(scene) for part in parts)
+
+    def _unaryop(self, node: ast.UnaryOp) -> Evaluate:
+        operand = self.compile(node.operand)
+        if isinstance(node.op, ast.Not):
+            _check_truth(node.operand)
+            return lambda scene: not operand(scene)
+        raise _not_allowed(node)
+
+    def _compare(self, node: ast.Compare) -> Evaluate:
+        values = [self.compile(value) for value in (node.left, *node.comparators)]
+        relations = [_COMPARE.get(type(op)) for op in node.ops]
+        if None in relations:
+            raise _not_allowed(node)
+        known = [relation for relation in relations if relation is not None]
+        for a, b in pairwise((node.left, *node.comparators)):
+            _check_comparison(a, b)
+
+        def compare(scene: StateView) -> bool:
+            seen = [_comparable(value(scene)) for value in values]
+            return all(
+                _holds(relation, a, b)
+                for relation, a, b in zip(known, seen, seen[1:], strict=False)
+            )
+
+        return compare
+
+    def _constant(self, node: ast.Constant) -> Evaluate:
+        value = node.value
+        if not isinstance(value, bool | int | float | str):
+            raise _not_allowed(node)
+        return lambda _: value
+
+    def _name(self, node: ast.Name) -> Evaluate:
+        if match := re.fullmatch(r"S(\d{1,6})", node.id):
+            number = int(match[1])
+            if not 1 <= number <= self.servers:
+                raise ScriptError(
+                    f"unknown server {node.id}: the cluster has {counted(self.servers, 'server')}"
+                )
+            return lambda scene: scene.hosts[number]
+        if node.id not in NAMES:
+            is_role = node.id in ATTRIBUTES["role"].type.values
+            hint = ". Write quotation marks around a role." if is_role else ""
+            raise ScriptError(f"unknown name “{node.id}”" + (hint or did_you_mean(node.id, NAMES)))
+        name = NAMES[node.id]
+        return partial(name.read, self.cache) if name.needs_cache else name.read
+
+    def _attribute(self, node: ast.Attribute) -> Evaluate:
+        if node.attr not in ATTRIBUTES:
+            raise ScriptError(
+                f"unknown field “{node.attr}” of a server" + did_you_mean(node.attr, ATTRIBUTES)
+            )
+        owner, read = self.compile(node.value), ATTRIBUTES[node.attr].read
+        if _type_of(node.value) != SERVER:
+            raise ScriptError(f"“.{node.attr}” needs a server, such as S1 or leader")
+
+        def attribute(scene: StateView) -> Value:
+            host = owner(scene)
+            return None if host is None else read(scene, host)
+
+        return attribute
+
+    def _call(self, node: ast.Call) -> Evaluate:
+        called = node.func.id if isinstance(node.func, ast.Name) else ast.unparse(node.func)
+        if called not in FUNCTIONS:
+            raise ScriptError(f"unknown function “{called}”" + did_you_mean(called, FUNCTIONS))
+        function = FUNCTIONS[called]
+        call = partial(function.call, self.cache) if function.needs_cache else function.call
+        if len(node.args) != len(function.arguments) or node.keywords:
+            example = function.meaning.partition(": ")[0]
+            expected = counted(len(function.arguments), "argument")
+            raise ScriptError(f"“{called}” needs {expected}, such as {example}")
+        if function.takes:
+            word = _word_of(node.args[0], called, function.takes)
+            return lambda scene: call(scene, word)
+        for argument, type_ in zip(node.args, function.arguments, strict=True):
+            match argument:
+                case ast.Constant(value=str() as text) if type_ == COMMAND:
+                    argument.value = standard_command(typed_text.typed_command(text))
+        arguments = [self.compile(argument) for argument in node.args]
+        for argument, type_ in zip(node.args, function.arguments, strict=True):
+            if type_ is not None and not type_.accepts(_type_of(argument)):
+                raise ScriptError(f"“{called}” needs {type_.description}")
+        return lambda scene: call(scene, *(argument(scene) for argument in arguments))
+
+
+def _word_of(node: ast.expr, called: str, known: tuple[str, ...]) -> str:
+    """Return the word that a condition passes to a function, such as ``crash`` in ``did(crash)``.
+
+    Words with a hyphen need quotation marks, as in ``did("fill-disk")``.
+    """
+    word = node.id if isinstance(node, ast.Name) else None
+    if isinstance(node, ast.Constant) and isinstance(node.value, str):
+        word = node.value
+    found = typed_text.known_word(word, known) if word is not None else None
+    if found is None:
+        said = ast.unparse(node)
+        raise ScriptError(
+            f"“{said}” is not a valid argument of “{called}”" + did_you_mean(said, known)
+        )
+    return found
+
+
+def _comparable(value: Value) -> Value:
+    return value.id if isinstance(value, Host) else value
+
+
+def _holds(relation: Callable[[Any, Any], Any], a: Value, b: Value) -> bool:
+    try:
+        return bool(relation(a, b))
+    except TypeError:  # if there is no leader, “leader.term >= 3” compares None with 3
+        return False

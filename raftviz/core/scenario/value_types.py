@@ -1,0 +1,45 @@
+"""The types of values in conditions, such as numbers and servers.
+
+The parser uses the types to find comparisons that can never be true, such as ``leader.role ==
+"Leader"``.
+"""
+
+from raftviz.system.immutable import value
+
+
+@value
+class ValueType:
+    """The type of a value in a condition. ``description`` describes the possible values.
+
+    If there are only a few possible values, ``values`` contains them. Text can never be equal to a
+    number, a server, True or False.
+    """
+
+    description: str
+    is_text: bool = False
+    values: tuple[bool | int | float | str, ...] = ()
+
+    def can_equal(self, other: "ValueType") -> bool:
+        """Return whether a value of this type can be equal to a value of the other type."""
+        if self.values and other.values:
+            return any(one in other.values for one in self.values)
+        return self.is_text == other.is_text
+
+    def accepts(self, argument: "ValueType") -> bool:
+        """Return whether a function that needs this type can be called with a value of another type."""
+        return self.is_text == argument.is_text and (self == SERVER) == (argument == SERVER)
+
+
+NUMBER = ValueType("a number, such as 3")
+SERVER = ValueType("a server, such as S3")
+COMMAND = ValueType('a command in quotation marks, such as "x=1"', is_text=True)
+TEXT = ValueType('text in quotation marks, such as "1"', is_text=True)
+SWITCH = ValueType("True or False", values=(True, False))
+
+
+def one_of(*values: bool | int | float | str) -> ValueType:
+    """Return the type of a value that can only be one of these values."""
+    texts = [f'"{one}"' if isinstance(one, str) else str(one) for one in values]
+    *first, last = texts
+    description = f"{', '.join(first)} or {last}" if first else last
+    return ValueType(description, isinstance(values[0], str), values)

@@ -1,0 +1,332 @@
+"""Auto speed: play notable events slowly, and other events fast.
+
+Each notable event limits the speed for some time before and after the event. ``speed_at`` returns the
+highest speed that obeys all limits and changes smoothly. So playback is already slow when a notable
+event happens.
+
+The speed never changes what happens in the cluster. Speeds are in simulated µs per real second.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from math import ceil
+from typing import TYPE_CHECKING
+
+from raftviz.core.session.milestones import milestone_at
+from raftviz.core.session.notability import is_notable
+from raftviz.core.sim.history import Branch, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import NEVER, US_PER_S
+from raftviz.core.sim.world import World
+from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
+from raftviz.raft.server import Candidate, Leader, PreCandidate
+from raftviz.system.immutable import frequent_value
+
+if TYPE_CHECKING:
+    from raftviz.core.session.history_cursor import HistoryCursor
+    from raftviz.core.session.stretch import Stretch
+
+ELECTION_S = 3.25
+"""The number of real seconds in which playback shows an election."""
+
+HEARTBEAT_S = 0.5
+"""The minimum number of real seconds that pass during playback from one heartbeat to the next.
+
+This limit only applies while messages are in flight.
+"""
+
+MESSAGE_S = 0.1
+"""The minimum number of real seconds for which playback shows a message. This is six frames."""
+
+NOTABLE_SLOWDOWN = 5
+"""How many times slower playback is during notable events, such as elections, than between them."""
+
+NOTABLE_S = (0.3, 0.7)
+"""How long playback is slow before and after a notable event, in real seconds."""
+
+ACCELERATION = 3.0
+"""How strongly the playback speed can change, so that it never jumps.
+
+This is the maximum change of the speed per simulated µs. In one real second, the speed can change
+by a factor of at most e³, which is about 20.
+"""
+
+SLOWEST = 100.0
+"""The lowest speed, in simulated µs per real second. It is above 0, so that playback never stops."""
+
+_STEP_S = 0.02
+"""The average speed in a period is computed from its speed at intervals of this many real seconds."""
+
+_TABLE_S = 0.15
+"""``speed_changes`` returns a speed at most at intervals of this many real seconds."""
+
+_EVENTS_A_FRAME = 250
+"""The maximum number of future events to read in each frame. Reading them takes about 10 ms."""
+
+
+_MOST_AHEAD = 5_000
+"""The maximum number of events that one simulation predicts.
+
+After that, a new simulation starts at the end of the branch, and the old one is deleted to save
+memory.
+"""
+
+
+class EventLookahead:
+    """Reads the next events of the displayed branch in order. The first event has the index ``count``.
+
+    At the end of the branch, the next events are not simulated yet. A second simulation then predicts
+    them. The prediction is correct, because the same cluster always behaves in the same way if the user
+    does nothing.
+    """
+
+    def __init__(self, cursor: "HistoryCursor", count: int) -> None:
+        self.count = count
+        self._cursor = cursor
+        self._branch = cursor.branch
+        self._recorded = len(cursor.branch)
+        self._own_rules = cursor.history.own_rules
+        self._ahead: World | None = None
+
+    def are_current(self) -> bool:
+        """Return whether the predicted events are still correct.
+
+        They are wrong after an action of the user, or if the cursor has moved to another branch. They are
+        also wrong if the user has changed a rule.
+        """
+        branch, recorded = self._branch, self._recorded
+        self._recorded = len(branch)
+        if self._own_rules is not self._cursor.history.own_rules:
+            return False
+        if branch is not self._cursor.branch:
+            return False
+        if recorded != self._recorded and any(branch.acts(recorded, self._recorded)):
+            return False
+        return self._ahead is None or self.count - self._ahead.branch.fork < _MOST_AHEAD
+
+    def read(self, until_us: float) -> Record | None:
+        """Return the next event, or None if it happens after the time ``until_us``."""
+        branch = self._branch
+        if self.count < len(branch):
+            record = branch[self.count]
+            if record.time_us > until_us:
+                return None
+            self.count += 1
+            return record
+        if self._cursor.is_recording:
+            return None
+        if self._ahead is None or self._ahead.place[1] != self.count:
+            self._ahead = self._simulate_ahead()
+        if self._ahead.next_us() > until_us:
+            return None
+        self.count += 1
+        return self._ahead.step()
+
+    @property
+    def is_own_step(self) -> bool:
+        """Whether the event that was read last is a step of the user's own command."""
+        if self._ahead is not None and self.count > len(self._branch):
+            milestone = milestone_at(self._cursor.history, self._ahead.branch, self.count - 1)
+        else:
+            milestone = self._cursor.milestones.at(self._branch, self.count - 1)
+        return milestone is not None and milestone.is_own
+
+    def _simulate_ahead(self) -> World:
+        branch, history = self._branch, self._cursor.history
+        end_us = self._cursor.end_of(branch)
+        state = history.state_at(branch, len(branch), end_us)
+        beside = Branch(len(history.branches), "ahead", branch, len(branch), end_us)
+        return World.on_detached_branch(history, beside, state)
+
+
+@frequent_value
+class SpeedLimit:
+    """The highest playback speed that is allowed between two simulated times, in simulated µs per second."""
+
+    start_us: float
+    end_us: float
+    speed: float
+
+
+def speed_at(time_us: float, limits: Iterable[SpeedLimit]) -> float:
+    """Return the playback speed at this time: the highest speed that obeys all limits.
+
+    Near a limit, the speed is already lower, so that it never changes abruptly.
+    """
+    # This runs for a hundred limits several times per frame. With ``min`` and ``max``, it would take
+    # three times as long.
+    highest = float(NEVER)
+    for limit in limits:
+        speed = limit.speed
+        if time_us < limit.start_us:
+            speed += ACCELERATION * (limit.start_us - time_us)
+        elif time_us > limit.end_us:
+            speed += ACCELERATION * (time_us - limit.end_us)
+        if speed < highest:  # noqa: PLR1730 - a call of `min` takes longer
+            highest = speed
+    return max(highest, SLOWEST)
+
+
+class SpeedLimits:
+    """Finds the events around the displayed time that must be played slowly, and limits the speed there."""
+
+    def __init__(self, cursor: "HistoryCursor") -> None:
+        settings: Settings = cursor.history.settings
+        self._cursor = cursor
+        self._heartbeat_speed = settings.heartbeat_us / HEARTBEAT_S
+        self.ahead_us = settings.heartbeat_us + settings.election_timeout_us[0]
+        """How far to read ahead to find notable events, in simulated µs.
+
+        In this time, an election usually ends, or a new election starts.
+        """
+        self._events: EventLookahead | None = None
+        self._time_us = 0.0
+        self._known_us = 0.0
+        """The simulated time up to which all events have been read."""
+        self._limits: list[SpeedLimit] = []
+        self._elections: dict[int, int] = {}
+        """The time at which each current candidate started its election."""
+        self._pre_votes: dict[int, int] = {}
+        """The time at which each server asked for pre-votes, if it has not started an election yet."""
+
+    def around(self, time_us: float) -> list[SpeedLimit]:
+        """Return the limits for the playback speed before and after this time."""
+        self._read_ahead(time_us)
+        known_us = self._known_us
+        limits = [SpeedLimit(known_us, NEVER, 0.0), *self._limits]
+        # If no winner is known yet, an election limits the speed by the time that it has lasted so far.
+        for start_us in self._elections.values():
+            limits += (SpeedLimit(start_us, NEVER, (known_us - start_us) / ELECTION_S),)
+        return limits
+
+    @property
+    def valid_until_us(self) -> float:
+        """The time up to which the last result of ``around`` is complete. Unread events are far from it."""
+        return self._time_us + (0 if self._elections else (self._known_us - self._time_us) / 8)
+
+    def _read_ahead(self, time_us: float) -> None:
+        events = self._events
+        if events is None or not (
+            events.are_current() and self._time_us <= time_us <= self._known_us
+        ):
+            count = self._cursor.branch.count_at(time_us - self.ahead_us)
+            events = self._events = EventLookahead(self._cursor, count)
+            self._limits, self._elections, self._pre_votes = [], {}, {}
+        self._time_us = time_us
+        self._drop_past_limits(time_us)
+        until_us = time_us + self.ahead_us
+        left = _EVENTS_A_FRAME
+        while left:
+            record = events.read(until_us)
+            if record is None:
+                self._known_us = until_us
+                break
+            self._known_us = record.time_us
+            notable = is_notable(record) or self._cursor.is_violation(events.count - 1)
+            self._add_limits_of(record, notable=notable or events.is_own_step)
+            left -= record.time_us > time_us
+
+    def _drop_past_limits(self, time_us: float) -> None:
+        """Of the limits that have ended, keep the strictest. All of them now rise at the same rate."""
+        kept, strictest, lowest = [], None, ACCELERATION * self.ahead_us
+        for limit in self._limits:
+            if limit.end_us >= time_us:
+                kept.append(limit)
+            elif (speed := limit.speed + ACCELERATION * (time_us - limit.end_us)) < lowest:
+                strictest, lowest = limit, speed
+        self._limits = [strictest, *kept] if strictest else kept
+
+    def _add(self, limit: SpeedLimit) -> None:
+        """Add a limit. If it continues the previous one, join them, so that the list stays short."""
+        last = self._limits[-1] if self._limits else None
+        if not (
+            last and last.speed == limit.speed and last.start_us <= limit.start_us <= last.end_us
+        ):
+            self._limits.append(limit)
+        elif limit.end_us > last.end_us:
+            self._limits[-1] = SpeedLimit(last.start_us, limit.end_us, limit.speed)
+
+    def _add_limits_of(self, record: Record, *, notable: bool) -> None:
+        now = record.time_us
+        if notable:
+            speed = self._heartbeat_speed / NOTABLE_SLOWDOWN
+            before_s, after_s = NOTABLE_S
+            self._add(SpeedLimit(now - before_s * speed, now + after_s * speed, speed))
+        if record.flights and (
+            flights := [due - now for f in record.flights if now < (due := f.due_us) < NEVER]
+        ):
+            self._add(SpeedLimit(now, now + max(flights), self._heartbeat_speed))
+            if min(flights) < MESSAGE_S * self._heartbeat_speed:
+                self._add(SpeedLimit(now, now + min(flights), min(flights) / MESSAGE_S))
+        self._follow_election(record)
+
+    def _follow_election(self, record: Record) -> None:
+        """If a candidate wins an election in this event, add a speed limit for the whole election.
+
+        If a server becomes a candidate, only store when its election started. If the server first
+        asked for pre-votes, the election starts with them.
+        """
+        before, after = record.before, record.after
+        if not isinstance(before, Host) or not isinstance(after, Host):
+            return
+        role = after.server.role
+        if type(role) is PreCandidate:
+            if any(because.reason is ASK_PRE_VOTES for because in record.because):
+                self._pre_votes[after.id] = record.time_us
+                self._elections.pop(after.id, None)
+            return
+        asked_us = self._pre_votes.pop(after.id, record.time_us)
+        if type(role) is Candidate:
+            if after.server.current_term != before.server.current_term:
+                self._elections[after.id] = asked_us
+            return
+        start_us = self._elections.pop(after.id, None)
+        if start_us is not None and type(role) is Leader:
+            self._add(
+                SpeedLimit(start_us, record.time_us, (record.time_us - start_us) / ELECTION_S)
+            )
+
+
+def average_speed(speed_limits: Iterable[SpeedLimits], time_us: float, wall_s: float) -> float:
+    """Return the average playback speed in the next ``wall_s`` seconds, in simulated seconds per second."""
+    limits = [limit for around in speed_limits for limit in around.around(time_us)]
+    steps = ceil(wall_s / _STEP_S)
+    end_us = time_us
+    for _ in range(steps):
+        end_us += speed_at(end_us, limits) * wall_s / steps
+    return (end_us - time_us) / (wall_s * US_PER_S)
+
+
+def frame_times(
+    cursor: "HistoryCursor", start_us: float, end_us: float, frame_s: float
+) -> Iterator[float]:
+    """Yield the simulated time of each frame, if the events of a branch are played with *Auto* speed."""
+    limits = (SpeedLimits(cursor),)
+    time_us = start_us
+    while time_us < end_us:
+        yield time_us
+        time_us += average_speed(limits, time_us, frame_s) * frame_s * US_PER_S
+    yield end_us
+
+
+def speed_changes(stretches: "Sequence[Stretch]") -> Iterator[tuple[float, float]]:
+    """Yield each time at which *Auto* speed changes while stretches play together, and the new speed.
+
+    The speeds are in simulated seconds per real second.
+    """
+    limits = [SpeedLimits(stretch.cursor) for stretch in stretches]
+    time_us, speed = stretches[0].start.time_us, 0.0
+    near, valid_until_us = list[SpeedLimit](), time_us
+    while time_us <= stretches[0].end.time_us:
+        if time_us >= valid_until_us:
+            near = [limit for side in limits for limit in side.around(time_us)]
+            valid_until_us = min(side.valid_until_us for side in limits)
+        new = speed_at(time_us, near) / US_PER_S
+        if abs(new - speed) > 0.03 * new:
+            speed = new
+            yield time_us, speed
+        else:
+            # The logs of real clusters can be quiet for days. Skip to the second before the next event.
+            quiet_us = min(one.branch.latest_us(one.branch.count_at(time_us)) for one in stretches)
+            time_us = max(time_us, quiet_us - US_PER_S - limits[0].ahead_us)
+        time_us += new * _TABLE_S * US_PER_S

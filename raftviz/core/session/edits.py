@@ -1,0 +1,134 @@
+"""Change the branches and bookmarks of a session, so that users can undo these edits. Find bookmarks."""
+
+import attrs
+
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.session.branch_tree import branch_tree_of
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import EditError, checked_name, checked_note, free_name
+from raftviz.core.sim.history import Branch, BranchLabel
+
+
+def _change(session: Session, title: str, target: object, **new: object) -> None:
+    """Change attributes of an object. An undo restores their old values."""
+    old = {name: getattr(target, name) for name in new}
+
+    def become(values: dict[str, object]) -> None:
+        for name, value in values.items():
+            setattr(target, name, value)
+
+    session.perform_edit(title, lambda: become(new), lambda: become(old))
+
+
+# Branches
+
+
+def edit_branch_label(session: Session, branch: Branch, label: BranchLabel) -> None:
+    """Change the name, note or color of a branch.
+
+    Raises EditError if the name is already used, or if the note is too long.
+    """
+    name = checked_name(label.name, session.branch_names(but=branch))
+    new = BranchLabel(name, checked_note(label.note), label.color)
+    if new != branch.label:
+        # After an undo, two branches can share a label object. Change this object instead of
+        # replacing it, so that both branches get the new label.
+        _change(session, f"edit branch “{name}”", branch.label, **attrs.asdict(new))
+
+
+def delete_branch(session: Session, branch: Branch) -> None:
+    """Delete a branch by hiding it. Other branches that start from this branch remain.
+
+    If the window shows the deleted branch, it then shows the branch that shares the most events
+    with the deleted one. Raises EditError if no other branch is visible.
+    """
+    if session.history.visible == [branch]:
+        raise EditError("this is the only branch, so it cannot be deleted")
+    before = session.cursor
+
+    def redo() -> None:
+        branch.hidden = True
+        session.leave_hidden_branch()
+
+    def undo() -> None:
+        branch.hidden = False
+        session.restore_cursor(before)
+
+    session.perform_edit(f"delete branch “{branch.name}”", redo, undo)
+
+
+# Bookmarks
+
+
+def add_bookmark(session: Session, name: str = "", note: str = "") -> Bookmark:
+    """Add a bookmark at the displayed time.
+
+    Raises EditError if the name is already used, or if the note is too long.
+    """
+    taken = {bookmark.name for bookmark in session.bookmarks}
+    name = checked_name(name, taken) if name else free_name("bookmark 1", taken)
+    bookmark = Bookmark(session.branch, session.count, session.time_us, name, checked_note(note))
+    _change(session, f"add bookmark “{name}”", session, bookmarks=(*session.bookmarks, bookmark))
+    return bookmark
+
+
+def change_bookmark(session: Session, bookmark: Bookmark, name: str, note: str) -> Bookmark:
+    """Change the name or note of a bookmark, and return the new bookmark.
+
+    Raises EditError if the name is already used, or if the note is too long.
+    """
+    taken = {other.name for other in session.bookmarks if other is not bookmark}
+    changed = attrs.evolve(bookmark, name=checked_name(name, taken), note=checked_note(note))
+    new = tuple(changed if other is bookmark else other for other in session.bookmarks)
+    _change(session, f"edit bookmark “{bookmark.name}”", session, bookmarks=new)
+    return changed
+
+
+def delete_bookmark(session: Session, bookmark: Bookmark) -> None:
+    """Delete a bookmark."""
+    new = tuple(other for other in session.bookmarks if other is not bookmark)
+    _change(session, f"delete bookmark “{bookmark.name}”", session, bookmarks=new)
+
+
+def bookmarks_on(session: Session, branch: Branch) -> list[Bookmark]:
+    """Return the bookmarks on a branch, in the order of their positions."""
+    found = [bookmark for bookmark in session.bookmarks if bookmark.is_on(branch)]
+    return sorted(found, key=lambda bookmark: (bookmark.count, bookmark.time_us))
+
+
+def branch_for_bookmark(session: Session, bookmark: Bookmark) -> Branch | None:
+    """Return a branch on which the window can show the bookmark. If possible, return the current branch.
+
+    Return None if all branches with this bookmark are hidden.
+    """
+    here = session.branch
+    if bookmark.is_on(here):
+        return here
+    tree = branch_tree_of(session.history)
+    return tree.owner(bookmark.branch, bookmark.count, bookmark.time_us)
+
+
+def bookmark_at_cursor(session: Session) -> Bookmark | None:
+    """Return the bookmark at the displayed position, or None.
+
+    Several bookmarks can be between the same two events. Then return the one nearest to the
+    displayed time.
+    """
+    here = [
+        bookmark
+        for bookmark in session.bookmarks
+        if bookmark.count == session.count and bookmark.is_on(session.branch)
+    ]
+    return min(here, key=lambda one: abs(one.time_us - session.time_us), default=None)
+
+
+def next_bookmark(session: Session, *, back: bool = False) -> Bookmark | None:
+    """Return the next bookmark after the displayed time on the current branch, or None.
+
+    If ``back`` is True, return the last bookmark before the displayed time instead.
+    """
+    here = (session.count, session.time_us)
+    found = bookmarks_on(session, session.branch)
+    if back:
+        return next((b for b in reversed(found) if (b.count, b.time_us) < here), None)
+    return next((b for b in found if (b.count, b.time_us) > here), None)

@@ -1,0 +1,80 @@
+"""Choose the event that the sentence below the stage tells, and hold it long enough to be read."""
+
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.milestones import Milestone, Topic, Weight
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Branch, Moment
+from raftviz.core.sim.secrecy import NO_SECRETS
+
+HOLD_S = 2.0
+"""During playback, the sentence stays for this number of seconds, unless a heavier milestone happens."""
+
+
+class HeldEvent:
+    """Chooses the event that the sentence tells: a milestone, or the event onto which the user has stepped.
+
+    Call ``follow`` whenever the displayed time changes, and when playback starts or stops.
+    """
+
+    def __init__(self) -> None:
+        self._branch: Branch | None = None
+        self._read = 0
+        """The number of events in the branch that have been read so far."""
+        self._count = 0
+        """The number of events up to and including the event that the sentence tells."""
+        self._weight = Weight.BACKGROUND
+        self._waiting: list[Milestone] = []
+        """The milestones that can be told next: the heaviest one since the told event, and the last one."""
+        self._since_s = 0.0
+        self._secrecy = NO_SECRETS
+
+    def follow(self, session: Session, now_s: float) -> bool:
+        """Choose an event for the new displayed time. Return whether the sentence can have changed.
+
+        ``now_s`` is the real time in seconds.
+        """
+        before, branch, count = self._shown, session.branch, session.count
+        is_next = branch is self._branch and self._read <= count
+        if (
+            session.playback.playing
+            and is_next
+            and not (session.is_on_event and self._read < count)
+        ):
+            if self._read < count:
+                self._waiting += session.milestones.told_between(branch, self._read, count)
+            self._tell_next(now_s)
+        else:
+            told, moment = session.milestones.told(branch, count), session.told_moment
+            is_told = told is not None and told.number + 1 == moment.count
+            self._tell(moment.count, told.weight if told and is_told else Weight.DETAIL, now_s)
+            self._waiting = []
+        self._branch, self._read, self._secrecy = branch, count, session.spoilers.secrecy
+        return before != self._shown
+
+    @property
+    def _shown(self) -> tuple[object, ...]:
+        """Everything on which the words of the sentence depend."""
+        return self._branch, self._count, self._weight, self._secrecy.hides_conclusions
+
+    def _tell_next(self, now_s: float) -> None:
+        if not self._waiting:
+            return
+        last = self._waiting[-1]
+        best = max(reversed(self._waiting), key=lambda milestone: milestone.weight)
+        if (
+            best.weight > self._weight
+            or (best.is_urgent and best.weight == self._weight and best.kind is not Topic.RESPONSE)
+            or now_s - self._since_s >= HOLD_S
+            or not self._count
+        ):
+            self._tell(best.number + 1, best.weight, now_s)
+            self._waiting = [] if last is best else [last]
+        else:
+            self._waiting = [best, last]
+
+    def _tell(self, count: int, weight: Weight, now_s: float) -> None:
+        self._count, self._weight, self._since_s = count, weight, now_s
+
+    def moment(self, session: Session) -> Moment:
+        """Return the state of the cluster after the chosen event."""
+        return moment_after(session.moment, self._count)

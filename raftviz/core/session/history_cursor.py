@@ -1,0 +1,322 @@
+"""The cursor: the position in a history that the window shows. It can move forward and back.
+
+If the cursor moves past the end of a branch, it simulates new events. Before the end, it only moves
+along the events that already exist. One history can have several cursors.
+"""
+
+import itertools
+import time
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from raftviz.core.properties.checker import Checker
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.milestone_index import Milestones
+from raftviz.core.session.spoiler_guard import SpoilerGuard
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Branch, History, Moment, Record
+from raftviz.core.sim.units import NEVER
+from raftviz.core.sim.world import World
+from raftviz.system.immutable import value
+
+MAX_EVENTS_A_TICK = 3_000
+"""The maximum number of events simulated in one frame, so that the window stays responsive.
+
+If a frame needs more events, playback is slower than the speed that the user has chosen.
+"""
+
+_EVENT_S = 30e-6
+"""The time in seconds in which an event is usually simulated."""
+
+_SEARCH_S = 1.0
+"""The maximum time in seconds to search for an event if the cluster uses the user's own rules."""
+
+
+@value
+class SimultaneousEvents:
+    """The position of an event among all events that happen at the same time.
+
+    ``place`` is 1 for the first of these events, and ``all`` is the number of these events. If
+    ``more`` is True, the simulation will add more events at this time.
+    """
+
+    place: int
+    all: int
+    more: bool
+
+
+class HistoryCursor:
+    """The position in a history that the window shows. Users can move this position forward and back.
+
+    ``moment`` is the state of the cluster at this position. At the end of a branch, the cursor can
+    simulate new events. In a recording, this is not possible.
+    """
+
+    def __init__(self, history: History, checker: Checker) -> None:
+        self.history = history
+        self.checker = checker
+        self.branch = history.root
+        self.count = 0
+        self.spoilers = SpoilerGuard()
+        self.replacement_branches: dict[int, Branch] = {}
+        """The branches that have replaced other branches after an undo. The keys are the old branch numbers.
+        """
+        self._time_us = 0.0
+        self._milestones = Milestones(history, checker)
+        self._stepped_to: Cursor | None = None
+        self._worlds: dict[int, World] = {}
+        """The simulated cluster at the end of each branch, by the number of the branch."""
+
+    def second_cursor(self) -> "HistoryCursor":
+        """Return a new cursor at the same position of the same history. It can move independently."""
+        second = HistoryCursor(self.history, self.checker)
+        second.replacement_branches, second._worlds = self.replacement_branches, self._worlds
+        second.spoilers, second._milestones = self.spoilers, self.milestones
+        second.restore_cursor(self.cursor)
+        return second
+
+    # Read the current position
+
+    @property
+    def time_us(self) -> int:
+        """The simulated time that the window shows."""
+        return int(self._time_us)
+
+    @property
+    def moment(self) -> Moment:
+        """The state of the cluster at the displayed time."""
+        return Moment(self.history, self.branch, self.count, self.time_us, self.spoilers.secrecy)
+
+    @property
+    def cursor(self) -> Cursor:
+        """The displayed position in the history. ``restore_cursor`` can later return to this position."""
+        return Cursor(self.branch, self.count, self._time_us)
+
+    @property
+    def milestones(self) -> Milestones:
+        """The events of the history that matter to a learner."""
+        if self._milestones.history is not self.history:  # A real cluster drops its old events.
+            self._milestones = Milestones(self.history, self.checker)
+        return self._milestones
+
+    @property
+    def is_on_event(self) -> bool:
+        """Whether the cursor came here for the last event itself, by a step or an action, and not by time."""
+        return self._stepped_to == self.cursor
+
+    @property
+    def told_moment(self) -> Moment:
+        """The moment after the event that the sentence below the stage tells while playback is paused."""
+        return self.moment if self.is_on_event else self.milestones.told_moment(self.moment)
+
+    @property
+    def is_recording(self) -> bool:
+        """Whether the history was read from a recording, and so cannot be changed."""
+        return self.history.is_recording
+
+    @property
+    def at_end(self) -> bool:
+        """Whether the displayed position is after the last event of the branch."""
+        return self.count == len(self.branch)
+
+    @property
+    def at_this_instant(self) -> SimultaneousEvents:
+        """The position of the last displayed event among all events that happen at the same time."""
+        if not self.count:
+            return SimultaneousEvents(0, 0, more=False)
+        time_us, branch = self.branch.time_at(self.count), self.branch
+        before = branch.count_at(time_us - 1)
+        world = self._worlds.get(branch.number)
+        more = self.at_end and world is not None and world.next_us() == time_us
+        return SimultaneousEvents(self.count - before, branch.count_at(time_us) - before, more=more)
+
+    @property
+    def violations(self) -> list[Violation]:
+        """The violations of properties that happened before the displayed time."""
+        return self.checker.violations_at(self.branch, self.count)
+
+    def is_violation(self, number: int) -> bool:
+        """Return whether the event with the index ``number`` has violated a property."""
+        violations = self.checker.violations and self.checker.violations_at(self.branch, number + 1)
+        return bool(violations) and violations[-1].event == number
+
+    # Move the cursor
+
+    def advance_to(self, time_us: float, most: int = MAX_EVENTS_A_TICK) -> bool:
+        """Move to a time. If necessary, simulate up to ``most`` new events.
+
+        Return False if this was not enough to reach the time.
+        """
+        self._time_us = self.simulate_until(time_us, most)
+        self.count = self.branch.count_at(self._time_us)
+        return self._time_us >= time_us
+
+    def step(self) -> None:
+        """Move to the position after the next event. If necessary, simulate this event."""
+        if self.at_end and self.simulate_next() is None:
+            return
+        self._go_to_count(self.count + 1)
+
+    def step_back(self) -> None:
+        """Move to the position before the previous event."""
+        self._go_to_count(max(0, self.count - 1))
+
+    def step_to(self, wanted: Callable[[Record], bool]) -> bool:
+        """Move to the next event for which ``wanted`` returns True. Return whether such an event was found.
+
+        Simulate at most ``MAX_EVENTS_A_TICK`` new events.
+        """
+        for number in range(self.count, len(self.branch)):
+            if wanted(self.branch[number]):
+                self._go_to_count(number + 1)
+                return True
+        found, until_s = False, self._deadline(_SEARCH_S)
+        for _ in range(MAX_EVENTS_A_TICK):
+            record = self.simulate_next()
+            found = record is not None and wanted(record)
+            if found or record is None or time.monotonic() > until_s:
+                break
+        if not self.at_end:
+            self._go_to_count(len(self.branch))
+        return found
+
+    def step_to_milestone(self) -> bool:
+        """Move to the next event at which a presentation stops. Return whether there is one."""
+        numbers = itertools.count(self.count)
+        return self.step_to(lambda _: self.milestones.is_stop(self.branch, next(numbers)))
+
+    def seek(self, time_us: float) -> None:
+        """Move to a time. If the simulation has not reached this time yet, move to the end of the branch."""
+        time_us = min(max(self.branch.begins_us, time_us), self.end_of(self.branch))
+        self._time_us = float(time_us)
+        self.count = self.branch.count_at(self._time_us)
+
+    def seek_event(self, number: int) -> None:
+        """Move to the position after the event with the index ``number``."""
+        self._go_to_count(min(max(0, number + 1), len(self.branch)))
+
+    def go_to_start(self) -> None:
+        """Move to the start of the branch."""
+        self._go_to_count(0)
+
+    def go_to_end(self) -> None:
+        """Move to the end of the branch."""
+        self.seek(self.end_of(self.branch))
+
+    def restore_cursor(self, cursor: Cursor) -> None:
+        """Move to a position that was saved before.
+
+        After an undo, a new branch can replace the branch of this position. Then move to the new
+        branch.
+        """
+        self.branch = self.visible_branch(cursor.branch)
+        self.count, self._time_us = cursor.count, cursor.time_us
+
+    def leave_hidden_branch(self) -> None:
+        """If the branch was deleted, show the most similar visible branch instead."""
+        # If an undo has replaced the branch, this call moves the cursor to the new branch.
+        self.restore_cursor(self.cursor)
+        hidden, visible = self.branch, self.history.visible
+        if hidden.hidden and visible:
+            nearest = max(visible, key=hidden.shared_with)
+            count = min(self.count, hidden.shared_with(nearest))
+            # The other branch may not be simulated up to the current time. So move the cursor at
+            # most to the end of its simulated part.
+            known_us = nearest.latest_us(count) if count < len(nearest) else self.end_of(nearest)
+            self.restore_cursor(Cursor(nearest, count, min(self._time_us, known_us)))
+
+    def switch_to_branch(self, branch: Branch) -> None:
+        """Move to the same time in another branch. If that branch ends earlier, move to its end."""
+        self.branch = branch
+        self.seek(self._time_us)
+
+    def visible_branch(self, branch: Branch) -> Branch:
+        """If a new branch has replaced this branch after an undo, return the new branch.
+
+        Otherwise, return this branch.
+        """
+        while branch.number in self.replacement_branches:
+            branch = self.replacement_branches[branch.number]
+        return branch
+
+    def _go_to_count(self, count: int) -> None:
+        self.count = count
+        self._time_us = float(self.branch.time_at(count))
+        self._stepped_to = self.cursor
+
+    # Simulate new events
+
+    def simulate_until(self, time_us: float, most: int = MAX_EVENTS_A_TICK) -> float:
+        """Simulate the branch up to a time. The window still shows the same position.
+
+        Simulate at most ``most`` events. Return the time that was reached. If the cluster uses the user's
+        own rules, each event takes longer, so simulate fewer events.
+        """
+        if time_us < self.end_of(self.branch):
+            return time_us
+        if self.is_recording:
+            return float(self.end_of(self.branch))
+        world, until_s = self._world(), self._deadline(most * _EVENT_S)
+        for _ in range(most):
+            if world.next_us() > time_us:
+                # No more events happen up to this time. So only set the clock of the cluster to
+                # this time.
+                world.run_until(int(time_us))
+                return time_us
+            world.step()
+            if until_s < NEVER and time.monotonic() > until_s:
+                break
+        return float(world.time_us)
+
+    def _deadline(self, limit_s: float) -> float:
+        """Return the real time until which the cursor can simulate events, in seconds.
+
+        Only clusters with the user's own rules have a time limit, so that the window can react.
+        """
+        return time.monotonic() + limit_s if self.history.own_rules else NEVER
+
+    def simulate_next(self) -> Record | None:
+        """Simulate one event at the end of the branch, and return this event. The cursor does not move.
+
+        If no event can happen, for example in a recording, return None.
+        """
+        return None if self.is_recording else self._world().step()
+
+    def set_own_rules(self, rules: Mapping[str, Callable[..., Any]]) -> None:
+        """Use the functions in ``rules`` for all new events, instead of the rules with the same names."""
+        self.history.own_rules = rules
+        for world in self._worlds.values():
+            world.update_rules()
+
+    def end_of(self, branch: Branch) -> int:
+        """Return the time up to which a branch is simulated."""
+        world = self._worlds.get(branch.number)
+        recorded = branch.time_at(len(branch))
+        return max(recorded, world.time_us if world else 0, branch.forked_us)
+
+    @property
+    def next_us(self) -> int:
+        """The time of the next event after the displayed position, or ``NEVER`` if there is none."""
+        return self.next_new_us if self.at_end else self.branch[self.count].time_us
+
+    @property
+    def next_new_us(self) -> int:
+        """The time of the next event that the simulation will add, or ``NEVER`` if there is none."""
+        return NEVER if self.is_recording else self._world().next_us()
+
+    @property
+    def settled_us(self) -> int:
+        """The time up to which the branch is complete. New events can only happen later."""
+        end = self.end_of(self.branch)
+        return end - 1 if self.next_new_us <= end else end
+
+    def _world(self) -> World:
+        """Return the simulated cluster at the end of the branch."""
+        world = self._worlds.get(self.branch.number)
+        return world or self._use_world(World.at(self.history, self.branch))
+
+    def _use_world(self, world: World) -> World:
+        world.watcher = self.checker
+        self.branch = world.branch
+        self._worlds[self.branch.number] = world
+        return world

@@ -1,0 +1,217 @@
+"""Find the milestones of a branch quickly, and decide which of them the sentence below the stage tells."""
+
+from bisect import bisect_left
+from collections.abc import Sequence
+from functools import partial
+from itertools import islice
+from operator import attrgetter
+
+import attrs
+
+from raftviz.core.properties.checker import Checker
+from raftviz.core.session.branch_index import BranchIndex, Indexes
+from raftviz.core.session.milestones import Milestone, Topic, Weight, milestone_at
+from raftviz.core.session.own_commands import own_request
+from raftviz.core.sim.history import Branch, History, Moment, Record
+from raftviz.raft.addresses import Address
+
+QUIET_HEARTBEATS = 4
+"""After a milestone, background traffic is not told for this number of heartbeat intervals."""
+
+MOST_QUIET_US = 500_000
+"""Even with rare heartbeats, background traffic is told again after this time."""
+
+READ_AT_ONCE = 4_000
+"""The number of events that the window reads at once. This takes about 40 ms."""
+
+MOST_STOPS = 40
+"""If a presentation would stop more often in a row, it skips the lighter milestones."""
+
+_REPLICATION = frozenset(
+    {Topic.APPEND, Topic.FIRST_COPY, Topic.COPY, Topic.MAJORITY, Topic.COMMIT, Topic.CATCH_UP, Topic.REPAIR}
+)  # fmt: skip
+
+_number = attrgetter("number")
+
+
+class _Index(BranchIndex):
+    """The milestones of a branch, including those that it shares with its parent."""
+
+    def __init__(self, history: History, branch: Branch, parent: "_Index | None") -> None:
+        super().__init__(branch, parent)
+        self._history = history
+        self._quiet_us = QUIET_HEARTBEATS * history.settings.heartbeat_us
+        self.all: list[Milestone] = []
+        self.told: list[Milestone] = []
+        self._waiting: set[Address] = set()
+        """The clients that wait for the response to an own command."""
+        self._foreground: Milestone | None = None
+        """The last milestone that was told and is not background traffic."""
+        if parent is not None:
+            self._take_over(parent)
+
+    def _take_over(self, parent: "_Index") -> None:
+        branch, fork = self.branch, self.branch.fork
+        self.all, self.told = _between(parent.all, 0, fork), _between(parent.told, 0, fork)
+        self._waiting = {
+            one for one in branch.parts(fork) if own_request(branch, fork, one) is not None
+        }
+        self._foreground = next((one for one in reversed(self.told) if one.weight), None)
+
+    def _note(self, number: int, record: Record) -> None:
+        milestone = milestone_at(self._history, self.branch, number)
+        if milestone is None:
+            return
+        self.all.append(milestone)
+        if milestone.kind is Topic.REQUEST:
+            self._waiting.add(record.part)
+        elif milestone.kind is Topic.RESPONSE:
+            self._waiting.discard(record.part)
+        if self._is_told(milestone, record.time_us):
+            self.told.append(milestone)
+            if milestone.weight:
+                self._foreground = milestone
+
+    def _is_told(self, milestone: Milestone, time_us: int) -> bool:
+        """Return False if a milestone would talk over an own command, or over a recent key moment."""
+        last = self._foreground
+        age_us = time_us - self.branch[last.number].time_us if last else 0
+        recent = last if age_us < self._quiet_us else None
+        if milestone.weight is Weight.BACKGROUND:
+            return not self._waiting and (recent is None or age_us >= MOST_QUIET_US)
+        if milestone.kind is Topic.VOTE:  # Votes no longer matter when the election is decided.
+            return recent is None or recent.kind not in (Topic.TIE, Topic.WIN, Topic.OVERWRITE)
+        if milestone.kind not in _REPLICATION:
+            return True
+        if recent is not None and recent.kind is Topic.OVERWRITE:
+            # Only the overwritten command itself, or a command that was sent later, can follow.
+            request = milestone.request
+            return request is not None and (request == recent.request or request > recent.number)
+        is_answer_recent = recent is not None and recent.kind is Topic.RESPONSE
+        return milestone.is_own or not (self._waiting or is_answer_recent)
+
+
+def _between(milestones: Sequence[Milestone], first: int, last: int) -> list[Milestone]:
+    low, high = (bisect_left(milestones, end, key=_number) for end in (first, last))
+    return [*milestones[low:high]]
+
+
+class Milestones:
+    """The milestones of all branches of a history. Each event is read once, when it is first needed."""
+
+    def __init__(self, history: History, checker: Checker) -> None:
+        self.history = history
+        self.checker = checker
+        self._indexes: Indexes[_Index] = Indexes(partial(_Index, history))
+
+    def is_near(self, branch: Branch, count: int) -> bool:
+        """Return whether a question about ``count`` events needs to read only a few more of them."""
+        return self._indexes.unread(branch, count) <= READ_AT_ONCE
+
+    def read_on(self, branch: Branch) -> None:
+        """Read the next part of a long branch."""
+        self._indexes.read_on(branch, READ_AT_ONCE)
+
+    def at(self, branch: Branch, number: int) -> Milestone | None:
+        """Return ``milestone_at`` for an event. This is faster if the event has already been read."""
+        index = self._indexes.read_on(branch, 0, number + 1)
+        if index is None:
+            return milestone_at(self.history, branch, number)
+        at = bisect_left(index.all, number, key=_number)
+        return index.all[at] if at < len(index.all) and index.all[at].number == number else None
+
+    def between(self, branch: Branch, first: int, last: int) -> list[Milestone]:
+        """Return the milestones from the event ``first`` to ``last - 1``, in order.
+
+        Of the violations, only the first one of each property is a milestone.
+        """
+        found = _between(self._indexes.of(branch, last).all, first, last)
+        return self._with_violations(found, branch, first, last)
+
+    def told_between(self, branch: Branch, first: int, last: int) -> list[Milestone]:
+        """Return the milestones from the event ``first`` to ``last - 1`` that the sentence tells."""
+        found = _between(self._indexes.of(branch, last).told, first, last)
+        return self._with_violations(found, branch, first, last)
+
+    def _with_violations(
+        self, found: list[Milestone], branch: Branch, first: int, last: int
+    ) -> list[Milestone]:
+        violations = [one for one in self._violations(branch, last) if one.number >= first]
+        if not violations:
+            return found
+        return sorted({one.number: one for one in (*found, *violations)}.values(), key=_number)
+
+    def _violations(self, branch: Branch, count: int) -> list[Milestone]:
+        events = {
+            one.property: one.event for one in reversed(self.checker.violations_at(branch, count))
+        }
+        return [
+            Milestone(one, Topic.VIOLATION, Weight.VIOLATION) for one in events.values() if one >= 0
+        ]
+
+    def told(self, branch: Branch, count: int) -> Milestone | None:
+        """Return the milestone that the sentence tells after ``count`` events, or None if there is none."""
+        told = self._indexes.of(branch, count).told
+        at = bisect_left(told, count, key=_number)
+        return max(
+            [*self._violations(branch, count), *told[max(0, at - 1) : at]],
+            key=_number,
+            default=None,
+        )
+
+    def told_moment(self, moment: Moment) -> Moment:
+        """Return the moment after the event that the sentence tells at a paused moment."""
+        told, branch, count = self.told(moment.branch, moment.count), moment.branch, moment.count
+        # A presentation that stops at an event tells this event.
+        if count and moment.time_us == branch.time_at(count) and self.is_stop(branch, count - 1):
+            return moment
+        return moment_after(moment, told.number + 1 if told else 0)
+
+    def is_stop(self, branch: Branch, number: int) -> bool:
+        """Return whether a presentation can stop after an event."""
+        return bool(self._stops(branch, number, number + 1))
+
+    def _stops(self, branch: Branch, first: int, last: int) -> list[Milestone]:
+        told = {one.number for one in self.told_between(branch, first, last)}
+        return [
+            one
+            for one in self.between(branch, first, last)
+            if one.is_stop and (one.number in told or one.weight >= Weight.STEP)
+        ]
+
+    def stops(self, branch: Branch, first: int, last: int) -> list[int]:
+        """Return the positions between two positions at which a presentation stops, as numbers of events.
+
+        It stops only once for each time: after the last of the heaviest milestones.
+        """
+        stops, found = self._stops(branch, first, last), dict[int, int]()
+        stops.sort(key=attrgetter("weight"))
+        for least in Weight:
+            found = {
+                branch[one.number].time_us: one.number + 1 for one in stops if one.weight >= least
+            }
+            if len(found) <= MOST_STOPS:
+                break
+        return sorted(found.values())
+
+    def last_stop(self, branch: Branch, count: int, server: int = 0) -> int | None:
+        """Return the last event among the first ``count`` at which a presentation can stop, or None.
+
+        If ``server`` is not 0, search only the events of this server.
+        """
+        known = self._indexes.of(branch, count).all
+        numbers = (
+            known[at].number for at in reversed(range(bisect_left(known, count, key=_number)))
+        )
+        stops = (
+            one for one in numbers if server in (0, branch[one].part) and self.is_stop(branch, one)
+        )
+        violations = [one.number for one in self._violations(branch, count) if not server]
+        return max([*violations, *islice(stops, 1)], default=None)
+
+
+def moment_after(moment: Moment, count: int) -> Moment:
+    """Return the moment after the first ``count`` events of the same branch."""
+    if count == moment.count:
+        return moment
+    return attrs.evolve(moment, count=count, time_us=moment.branch.time_at(count))

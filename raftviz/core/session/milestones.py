@@ -1,0 +1,348 @@
+"""Decide which events matter to a learner. Such an event is a *milestone*.
+
+This one choice serves the story, the sentence below the stage and the stops of a presentation. Heartbeats,
+responses that change nothing and the settings with which a lesson prepares its scene are no milestones.
+Most milestones are read from the state before and after an event, because recordings can lack reasons.
+"""
+
+from enum import Enum, IntEnum, auto
+
+from raftviz.core.session.own_commands import own_request, request_of
+from raftviz.core.session.split_vote import split_votes
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.clients.client import OLD_ANSWER, SKIP, Client
+from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.history import Branch, History, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.server_settings import settings_of
+from raftviz.raft import reasons as why
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.log import Entry
+from raftviz.raft.messages import AppendEntriesRequest, ClientRequest, ClientResponse, NotLeader
+from raftviz.raft.quorum import is_quorum
+from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
+from raftviz.system.immutable import frequent_value
+
+
+class Weight(IntEnum):
+    """How much a milestone matters. If there is no time or no room for all, the heavier ones stay."""
+
+    BACKGROUND = 0
+    """An event of a command that a client sends regularly."""
+    DETAIL = 1
+    STEP = 2
+    RESULT = 3
+    TURN = 4
+    """An event that changes the course of the run, such as a crash."""
+    VIOLATION = 5
+
+
+class Topic(Enum):
+    """What a milestone is about."""
+
+    ACTION = auto()
+    """A fault or another action, or a server that stops or starts by itself."""
+    CAMPAIGN = auto()
+    VOTE = auto()
+    """A server grants, refuses or counts a vote."""
+    LOG_BEHIND = auto()
+    """A server refuses its vote because of the candidate's log."""
+    TIE = auto()
+    WIN = auto()
+    STEP_DOWN = auto()
+    REQUEST = auto()
+    DETOUR = auto()
+    """A server or the network handles a request, and no log changes."""
+    RETRY = auto()
+    APPEND = auto()
+    FIRST_COPY = auto()
+    COPY = auto()
+    MAJORITY = auto()
+    COMMIT = auto()
+    RESPONSE = auto()
+    REPAIR = auto()
+    """A step of the search for the point at which two logs match, or the rejection of an old leader."""
+    CATCH_UP = auto()
+    OVERWRITE = auto()
+    OTHER = auto()
+    """An event with another notable reason, such as a change of the members."""
+    VIOLATION = auto()
+
+
+_NO_STOPS = frozenset({Topic.VOTE, Topic.LOG_BEHIND, Topic.DETOUR, Topic.COPY, Topic.REPAIR})
+
+
+@frequent_value
+class Milestone:
+    """An event that matters. ``number`` is the number of the event.
+
+    ``request`` is the number of the action that sent the user's own command, if the event is about one.
+    ``entries`` are the log entries that the event is about, and ``holders`` store the last of them.
+    """
+
+    number: int
+    kind: Topic
+    weight: Weight
+    request: int | None = None
+    entries: tuple[Entry, ...] = ()
+    holders: tuple[int, ...] = ()
+
+    @property
+    def is_own(self) -> bool:
+        """Whether the event is about the user's own command."""
+        return self.request is not None
+
+    @property
+    def is_stop(self) -> bool:
+        """Whether a presentation stops after this kind of event."""
+        return self.kind not in _NO_STOPS
+
+    @property
+    def is_urgent(self) -> bool:
+        """Whether playback tells this event at once, in place of another one of the same weight."""
+        return self.is_own or self.kind in (Topic.ACTION, Topic.OVERWRITE)
+
+
+_STAGING = (
+    acts.SetLatency, acts.SetRequests, acts.Wake, acts.SendBatch, acts.FinishWrite, acts.Timeout,
+    acts.Hold, acts.Release, acts.Delay, acts.Deliver, acts.Request, acts.RedrawTimer, acts.FinishApply,
+)  # fmt: skip
+"""The actions that only decide when something happens. Their effects can matter, but they do not."""
+
+_BY_REASON = {
+    why.REFUSE_VOTE_LOG_BEHIND.id: Topic.LOG_BEHIND,
+    extensions.REFUSE_PRE_VOTE_LOG.id: Topic.LOG_BEHIND,
+    **dict.fromkeys(
+        (one.id for one in (
+            why.GRANT_VOTE, why.COUNT_VOTE, why.REFUSE_VOTE_ALREADY_VOTED, why.REFUSE_VOTE_STALE_TERM,
+            extensions.GRANT_PRE_VOTE, extensions.REFUSE_PRE_VOTE_LEADER, extensions.IGNORE_VOTE_REQUEST,
+        )),
+        Topic.VOTE,
+    ),
+    **dict.fromkeys(
+        (one.id for one in (
+            why.REJECT_MISSING, why.REJECT_MISMATCH, why.REJECT_COMMITTED, why.BACK_OFF,
+            why.REJECT_STALE_LEADER, why.REJECT_SECOND_LEADER, why.STORE_CHUNK,
+        )),
+        Topic.REPAIR,
+    ),
+}  # fmt: skip
+
+_ROUTINE = frozenset(
+    one.id
+    for one in (
+        why.FOLLOW_LEADER, why.STEP_DOWN, why.COMPACT, why.LEADER_COMMITS, extensions.ASK_PRE_VOTES,
+    )
+)  # fmt: skip
+"""Notable reasons that matter only together with a change of the state, or after an action."""
+
+_DATA_LOSS = (acts.Wipe, acts.RestoreBackup)
+
+_LOG_FIELDS = frozenset({"log", "entries"})
+
+
+def milestone_at(history: History, branch: Branch, number: int) -> Milestone | None:
+    """Return what matters about an event, or None if nothing does. Violations are not checked here."""
+    record = branch[number]
+    event, before, after = record.event, record.before, record.after
+    found = None
+    if type(event) is Lost:
+        return _of_loss(branch, number, event)
+    if isinstance(after, Client):
+        found = _of_client(branch, number, record, after)
+    elif isinstance(after, Host) and isinstance(before, Host):
+        has_new_status = before.status is not after.status and "status" not in before.unknown
+        if has_new_status or (type(event) is Acted and type(event.act) in _DATA_LOSS):
+            return Milestone(number, Topic.ACTION, Weight.TURN)
+        if before.server is not after.server:
+            found = _of_server(history, branch, number, before, after)
+        found = found or _of_reasons(branch, number, record)
+        if found is not None and found.kind in (Topic.CAMPAIGN, Topic.VOTE, Topic.LOG_BEHIND):
+            is_split = split_votes(history, branch, number + 1)
+            if is_split and not split_votes(history, branch, number):
+                return Milestone(number, Topic.TIE, Weight.RESULT)
+    if found is None and type(event) is Acted and _is_told(history, event):
+        return Milestone(number, Topic.ACTION, Weight.TURN)
+    return found
+
+
+def _is_told(history: History, event: Acted) -> bool:
+    act = event.act
+    if isinstance(act, acts.VariantAction):
+        return act.is_named and not (event.note or history.hidden_variants or history.is_bug_hunt)
+    # After a drop, the loss of the message is the milestone.
+    return not event.note and not isinstance(act, (*_STAGING, acts.Drop))
+
+
+def _of_loss(branch: Branch, number: int, event: Lost) -> Milestone | None:
+    flight, request = event.flight, None
+    if isinstance(flight.message, ClientRequest):
+        request = request_of(branch, number, flight.message.command)
+    elif isinstance(flight.message, ClientResponse | NotLeader):
+        request = own_request(branch, number, flight.target, flight.message.serial)
+    if event.why == "dropped":
+        return Milestone(number, Topic.ACTION, Weight.STEP, request)
+    if request is None or event.why == "untold":
+        return None
+    return Milestone(number, Topic.DETOUR, Weight.STEP, request)
+
+
+def _of_client(branch: Branch, number: int, record: Record, after: Client) -> Milestone | None:
+    old = record.before.operation if isinstance(record.before, Client) else None
+    if old is None and type(record.event) is not Acted:
+        return None
+    request = own_request(branch, number + (old is None), after.id)
+    if request is None:
+        return None
+    if old is None:
+        return Milestone(number, Topic.REQUEST, Weight.STEP, request)
+    if after.operation is None:
+        return Milestone(number, Topic.RESPONSE, Weight.RESULT, request)
+    if after.operation.attempts > old.attempts:
+        return Milestone(number, Topic.RETRY, Weight.STEP, request)
+    is_news = any(because.reason not in (SKIP, OLD_ANSWER) for because in record.because)
+    return Milestone(number, Topic.DETOUR, Weight.STEP, request) if is_news else None
+
+
+def _of_reasons(branch: Branch, number: int, record: Record) -> Milestone | None:
+    event, found = record.event, None
+    if type(event) is Delivered and type(event.flight.message) is ClientRequest:
+        request = request_of(branch, number, event.flight.message.command)
+        if request is not None:
+            return Milestone(number, Topic.DETOUR, Weight.STEP, request)
+    for because in record.because:
+        reason = because.reason
+        if reason.notable and reason.id not in _ROUTINE:
+            return Milestone(number, Topic.OTHER, Weight.STEP)
+        if reason.id in _BY_REASON:
+            request = _carried_request(branch, number, record)
+            found = Milestone(number, _BY_REASON[reason.id], Weight.DETAIL, request)
+        elif reason is extensions.ANSWER_READS:
+            for flight in record.flights:
+                if (request := own_request(branch, number, flight.target)) is not None:
+                    return Milestone(number, Topic.DETOUR, Weight.STEP, request)
+    return found
+
+
+def _carried_request(branch: Branch, number: int, record: Record) -> int | None:
+    """Return the request of the last own command among the entries that an event delivers."""
+    event = record.event
+    if type(event) is not Delivered or type(event.flight.message) is not AppendEntriesRequest:
+        return None
+    entries = reversed(event.flight.message.entries)
+    requests = (request_of(branch, number, entry.command) for entry in entries)
+    return next((one for one in requests if one is not None), None)
+
+
+def _of_server(
+    history: History, branch: Branch, number: int, before: Host, after: Host
+) -> Milestone | None:
+    old, new, unknown = before.server, after.server, before.unknown | after.unknown
+    has_new_log = old.log is not new.log and _LOG_FIELDS.isdisjoint(unknown)
+    if has_new_log and (lost := _deleted_entries(old, new)):
+        requests = (request_of(branch, number, entry.command) for entry in lost)
+        request = next((one for one in requests if one is not None), None)
+        return Milestone(number, Topic.OVERWRITE, Weight.TURN, request, lost)
+    found = None if "role" in after.unknown else _of_role(number, old, new)
+    if found is None and new.commit_index > old.commit_index and "commit_index" not in unknown:
+        found = _of_commit(history, branch, number, old, new)
+    if found is None and has_new_log and new.log.last_index > old.log.last_index:
+        found = _of_new_entries(history, branch, number, old, new)
+    if found is not None and found.kind is not Topic.WIN:
+        # A change of the members, for example, matters more than the entry that contains it.
+        other = _of_reasons(branch, number, branch[number]) if found.entries else None
+        if other is not None and other.kind is Topic.OTHER and not found.is_own:
+            return other
+    return found
+
+
+def _deleted_entries(old: Server, new: Server) -> tuple[Entry, ...]:
+    """Return the entries that a server has deleted. Entries that a snapshot replaces are not deleted."""
+    last = old.log.last_index
+    if last < new.log.snapshot_index or new.log.term_at(last) == old.log.last_term:
+        return ()
+    return old.log.slice(old.log.last_common_index(new.log) + 1, last)
+
+
+def _of_role(number: int, old: Server, new: Server) -> Milestone | None:
+    was, role = type(old.role), type(new.role)
+    if role is was and (new.current_term == old.current_term or role is PreCandidate):
+        return None
+    if role is Leader:
+        return Milestone(number, Topic.WIN, Weight.RESULT)
+    if role in (Candidate, PreCandidate):
+        return Milestone(number, Topic.CAMPAIGN, Weight.STEP)
+    return Milestone(number, Topic.STEP_DOWN, Weight.RESULT) if was is Leader else None
+
+
+def _of_commit(
+    history: History, branch: Branch, number: int, old: Server, new: Server
+) -> Milestone | None:
+    is_leader = type(new.role) is Leader
+    if not is_leader and not history.is_recording:
+        return None
+    known = max(old.commit_index, branch.committed(number).last_index_in(new.log))
+    entries = new.log.slice_with_compacted(known + 1, new.commit_index)
+    if not entries:
+        return None
+    request, entries, weight = _subject(history, branch, number, entries)
+    weight = Weight.RESULT if request is not None else weight
+    return Milestone(number, Topic.COMMIT, weight, request, entries)
+
+
+def _of_new_entries(
+    history: History, branch: Branch, number: int, old: Server, new: Server
+) -> Milestone | None:
+    entries = new.log.slice_with_compacted(old.log.last_index + 1, new.log.last_index)
+    if not entries:
+        return None
+    committed = branch.committed(number)
+    commit = committed.event_of(entries[0].index, entries[0].term)
+    if commit is not None:
+        age_us = branch[number].time_us - branch.time_at(commit + 1)
+        current = settings_of(history.settings, history.network_at(branch, number), new.leader_id)
+        if commit < 0 or age_us > current.heartbeat_us:
+            is_pending = committed.last_index_in(new.log) < entries[-1].index
+            request = _carried_request(branch, number, branch[number]) if is_pending else None
+            return Milestone(number, Topic.CATCH_UP, Weight.STEP, request, entries)
+        entries = entries[max(0, committed.last_index_in(new.log) - old.log.last_index) :]
+        if not entries:
+            return None
+    request, entries, weight = _subject(history, branch, number, entries)
+    if type(new.role) is Leader:
+        return Milestone(number, Topic.APPEND, weight, request, entries, (new.id,))
+    index, term = entries[-1].index, entries[-1].term
+    hosts = [history.host_at(branch, server, number + 1) for server in history.start.hosts]
+    holders = tuple([host.id for host in hosts if host.server.log.term_at(index) == term])
+    members, others = history.settings.cluster.configuration_of(new), {*holders} - {new.id}
+    kind = Topic.FIRST_COPY if len(others) == 1 else Topic.COPY
+    # With parallel writes, the leader can still lack the entry on its disk. Then its copy does not count.
+    writing = {
+        host.id
+        for host in hosts
+        if type(host.server.role) is Leader
+        and host.disk.writes
+        and host.disk.durable.log.last_index < index
+    }
+    if is_quorum({*holders} - writing, members) and not is_quorum(others - writing, members):
+        kind = Topic.MAJORITY
+    elif kind is Topic.COPY and request is None:
+        return None
+    if request is None:
+        weight = min(weight, Weight.DETAIL)
+    return Milestone(number, kind, weight, request, entries, holders)
+
+
+def _subject(
+    history: History, branch: Branch, number: int, entries: tuple[Entry, ...]
+) -> tuple[int | None, tuple[Entry, ...], Weight]:
+    """Return the request, the entries and the weight of an event. Own commands hide all other entries."""
+    requests = [(request_of(branch, number, entry.command), entry) for entry in entries]
+    own = [(request, entry) for request, entry in requests if request is not None]
+    if own:
+        return own[-1][0], tuple([entry for _, entry in own]), Weight.STEP
+    is_background = all(
+        entry.command is not None and (entry.command.client or history.is_recording)
+        for entry in entries
+    )
+    return None, entries, Weight.BACKGROUND if is_background else Weight.STEP

@@ -1,0 +1,90 @@
+"""The state of playback: its speed, and whether it is running."""
+
+from bisect import bisect
+from fractions import Fraction
+from itertools import pairwise
+from math import sqrt
+
+import attrs
+
+from raftviz.core.sim.units import US_PER_S
+
+SPEEDS = (
+    *(Fraction(1, slow) for slow in (1000, 500, 200, 100, 50, 20, 10, 5, 2)),
+    *(Fraction(fast) for fast in (1, 2, 5, 10, 20, 50, 100)),
+)
+"""The available speeds, in simulated seconds per real second. The slowest speed comes first."""
+
+LONGEST_TICK_S = 0.25
+"""The maximum real time in seconds by which playback advances in one frame.
+
+The window can be busy for a longer time. Then playback continues from the same position and skips
+no events.
+"""
+
+
+def speed_text(speed: Fraction | None) -> str:
+    """Return a speed as text, such as ``1/50×`` or ``20×``. If the speed is None, return ``Auto``."""
+    if speed is None:
+        return "Auto"
+    return f"{speed.numerator}×" if speed.denominator == 1 else f"1/{speed.denominator}×"
+
+
+def nearest_speed(speed: float) -> Fraction:
+    """Return the speed in ``SPEEDS`` that is closest to ``speed``."""
+    return SPEEDS[bisect(_BETWEEN_SPEEDS, speed)]
+
+
+_BETWEEN_SPEEDS = [sqrt(slow * fast) for slow, fast in pairwise(SPEEDS)]
+
+
+@attrs.define
+class Playback:
+    """Whether playback is running, and at which speed."""
+
+    playing: bool = False
+    speed: Fraction | None = None
+    """The speed that a user or a lesson has chosen. None means *Auto*."""
+    auto_speed: float = 0.1
+    """The latest speed that *Auto* has computed, in simulated seconds per real second."""
+    pace: float = 1.0
+    """A factor for the speed that *Auto* computes. Below 1, playback is slower than usual."""
+    limit: float | None = None
+    """The highest speed at the displayed time, while playback follows a request of the user."""
+    obeys_limit: bool = True
+    """False if the user has chosen a speed after the request."""
+
+    def _limited(self, speed: float) -> float:
+        return min(speed, self.limit) if self.limit is not None and self.obeys_limit else speed
+
+    def choose_speed(self, speed: Fraction | None) -> None:
+        """Set the speed that the user chose. It also applies to the request that playback follows."""
+        self.speed, self.obeys_limit = speed, speed is None
+
+    @property
+    def current_speed(self) -> Fraction:
+        """The current playback speed. If it is *Auto*, the closest speed in ``SPEEDS``."""
+        if self.speed is None or self._limited(float(self.speed)) < float(self.speed):
+            return nearest_speed(self._exact_speed)
+        return self.speed
+
+    @property
+    def _exact_speed(self) -> float:
+        return self._limited(self.auto_speed if self.speed is None else float(self.speed))
+
+    def elapsed_us(self, wall_s: float) -> float:
+        """Return how far playback advances in ``wall_s`` real seconds, in simulated µs.
+
+        If playback is paused, return 0.
+        """
+        if not self.playing:
+            return 0.0
+        return min(wall_s, LONGEST_TICK_S) * US_PER_S * self._exact_speed
+
+    def change_speed(self, steps: int) -> None:
+        """Make playback faster by this number of steps in ``SPEEDS``.
+
+        If the number is negative, make playback slower.
+        """
+        at = SPEEDS.index(self.current_speed) + steps
+        self.speed = SPEEDS[min(max(at, 0), len(SPEEDS) - 1)]

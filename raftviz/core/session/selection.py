@@ -1,0 +1,115 @@
+"""The classes for objects that users can select in a panel, such as a server or a message."""
+
+from collections.abc import Collection
+
+from raftviz.raft.addresses import Address
+from raftviz.system.immutable import value
+
+
+@value
+class PickedServer:
+    """A selected server, by its number."""
+
+    id: int
+
+
+@value
+class PickedMessage:
+    """A selected message, by its id. The message is in flight, or was lost a moment ago."""
+
+    flight_id: int
+
+
+@value
+class PickedClient:
+    """A selected client, by its address. The address of the client C1 is -1."""
+
+    id: Address
+
+
+@value
+class PickedLink:
+    """A selected link between two servers. ``source`` is the server with the lower number."""
+
+    source: int
+    target: int
+
+
+@value
+class PickedEntry:
+    """A selected log entry of a server, by its index and term."""
+
+    server: int
+    index: int
+    term: int
+
+
+@value
+class PickedVote:
+    """A selected vote of a server for or against a candidate.
+
+    It can also be a pre-vote: the server only says whether it would vote for the candidate.
+    """
+
+    candidate: int
+    voter: int
+    term: int
+    is_pre_vote: bool = False
+
+
+@value
+class PickedEvent:
+    """An event of the current branch, by its number.
+
+    If the user selected a server and asked for an explanation, ``server`` is this server. The
+    explanation then begins with the role of the server. Otherwise, ``server`` is 0.
+    """
+
+    number: int
+    server: int = 0
+
+
+@value
+class PickedViolation:
+    """A violation of a property, by its position in the list of all violations."""
+
+    place: int
+
+
+@value
+class PickedField:
+    """A field of a server or a client, such as ``commit_index``.
+
+    A leader has a ``match_index`` for each follower. For this field, ``of`` is the number of the
+    follower.
+    """
+
+    owner: Address
+    field: str
+    of: Address = 0
+
+
+Picked = PickedServer | PickedMessage | PickedClient | PickedLink | PickedEntry | PickedVote
+"""Any object that users can select in a panel."""
+
+
+Subject = Picked | PickedEvent | PickedViolation | PickedField
+"""Anything that the *Why* panel can explain."""
+
+
+def server_of(picked: Picked | None) -> int | None:
+    """Return the number of the server to which the selected object belongs, or None.
+
+    A vote belongs to the candidate, not to the voter.
+    """
+    match picked:
+        case PickedServer(id=server) | PickedEntry(server=server) | PickedVote(candidate=server):
+            return server
+    return None
+
+
+def has_servers_of(picked: Picked | None, servers: Collection[int]) -> bool:
+    """Return whether the selected object can exist in a cluster that has only these servers."""
+    if isinstance(picked, PickedLink):
+        return all(address < 0 or address in servers for address in (picked.source, picked.target))
+    return server_of(picked) in (None, *servers)

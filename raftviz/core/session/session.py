@@ -1,0 +1,374 @@
+"""The session that is open in the window: a history with its branches, bookmarks and displayed position.
+
+If the window shows the end of a branch, an action continues this branch. If it shows an earlier
+time, an action creates a new branch, and the old branch does not change.
+"""
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+import attrs
+
+from raftviz.core.properties.checker import Checker
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.auto_speed import SpeedLimits, average_speed
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.session.followed_requests import FollowedRequests
+from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.session.playback import LONGEST_TICK_S, Playback
+from raftviz.core.session.undo import Cursor, Edit, EditError, checked_name, free_name
+from raftviz.core.sim.actions.action import ActionError
+from raftviz.core.sim.actions.types import Action
+from raftviz.core.sim.history import Branch, BranchLabel, History, Moment, Record
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.world import World, new_history
+from raftviz.system.immutable import value
+
+RECORDING = "a recording cannot be changed"
+"""The error message for actions and edits in a recording."""
+
+if TYPE_CHECKING:
+    from raftviz.core.scenario.runner import Failure, ScenarioRunner
+    from raftviz.core.scenario.syntax_tree import NumberedStatement, Scenario
+
+# Modules for scenarios are imported only when needed, so that the app starts faster.
+# ruff: noqa: PLC0415
+
+MAX_EVENTS_OF_A_LESSON = 50_000
+"""The maximum number of events that a lesson simulates at once. This takes about one second."""
+
+
+@value
+class LiveState:
+    """Which state of a real cluster the window shows.
+
+    - ``is_present`` is False if the user has paused or looks at an earlier time.
+    - ``age_us`` is the time that has passed on the servers since this state.
+    - ``note`` is a sentence about the recorded times, or "".
+    """
+
+    is_present: bool
+    age_us: int
+    note: str
+
+
+class Session(HistoryCursor):
+    """A history that users can play and change, with bookmarks. A recording can only be played.
+
+    Whenever users make a change that can be undone, the session calls the function ``on_edit``.
+    """
+
+    def __init__(self, history: History, checker: Checker, title: str = "") -> None:
+        super().__init__(history, checker)
+        self.title = title
+        self.playback = Playback()
+        self.speed_limits: tuple[SpeedLimits, ...] = (SpeedLimits(self),)
+        """The limits that make playback slow at notable events, if its speed is *Auto*.
+
+        If the window compares two branches, each of them has its own limits.
+        """
+        self.compared: HistoryCursor | None = None
+        """If the window compares two branches of this session, the position in the second branch.
+        Otherwise None.
+        """
+        self.is_right = False
+        """Whether the current branch is on the right side if the window compares two branches."""
+        self.bookmarks: tuple[Bookmark, ...] = ()
+        self.on_edit: Callable[[Edit], None] = lambda _: None
+        self.stops_at: Callable[[Violation], bool] = lambda _: True
+        """A function that returns whether playback must stop at a new violation of a property.
+
+        By default, playback stops at each violation. A lesson can change this.
+        """
+        self.pauses_after: Callable[[Record], bool] | None = None
+        """A function that returns whether playback must pause after an event. Used for one pause only."""
+        self.followed = FollowedRequests(self)
+        self.server_aliases: dict[str, int] = {}
+        """The names that a lesson has given to servers."""
+        self.named_positions: dict[str, Moment] = {}
+        """The bookmarks that a lesson has set, by name."""
+
+    @classmethod
+    def of_settings(cls, settings: Settings, title: str = "") -> "Session":
+        """Return a new session with a cluster that has these settings. No events have happened yet."""
+        history = new_history(settings)
+        return cls(history, Checker(history), title)
+
+    @classmethod
+    def of_scenario(cls, scenario: "Scenario") -> "Session":
+        """Run a scenario to its end, and return a session that shows the start of the scenario.
+
+        Raises ScriptError if a statement cannot be run.
+        """
+        from raftviz.core.scenario.runner import ScenarioRunner
+
+        player = ScenarioRunner(scenario)
+        checker = Checker(player.history)
+        player.watch(checker)
+        player.play()
+        return cls.of_player(player, checker)
+
+    @classmethod
+    def of_player(cls, player: "ScenarioRunner", checker: Checker) -> "Session":
+        """Return a session with the result of a scenario that was run.
+
+        The file of a saved session contains the displayed position, and the second branch if the
+        window compared two branches. The new session shows them again. Otherwise, it shows the
+        start.
+        """
+        session = cls(player.history, checker, player.scenario.title)
+        session.bookmarks = tuple(
+            Bookmark(at.branch, at.count, at.time_us, name, player.bookmark_notes[name])
+            for name, at in player.bookmarks.items()
+        )
+        session._worlds = dict(player.worlds)
+        if player.look is not None:
+            look = player.look
+            session.restore_cursor(Cursor(look.branch, look.count, look.time_us))
+            if player.compared is not None:
+                session.compared = session.second_cursor()
+                session.compared.switch_to_branch(player.compared)
+                session.is_right = player.is_right
+        return session
+
+    @property
+    def known_bookmarks(self) -> tuple[Bookmark, ...]:
+        """The bookmarks that can be shown. The name of a later bookmark could answer an open question."""
+        moment = self.moment
+        if not moment.secrecy.awaits_prediction:
+            return self.bookmarks
+        return tuple(one for one in self.bookmarks if one.time_us <= moment.known_us)
+
+    @property
+    def known_violations(self) -> list[Violation]:
+        """The violations on all branches, except for those that could answer an open question."""
+        moment = self.moment
+        if not moment.secrecy.awaits_prediction:
+            return self.checker.violations
+        return self.checker.violations_at(self.branch, moment.known_count)
+
+    @property
+    def is_real_cluster(self) -> bool:
+        """Whether the events come from servers that this window has started. They may have stopped since."""
+        return False
+
+    @property
+    def live_state(self) -> LiveState | None:
+        """Which state of a real cluster the window shows. In a simulation, this is None."""
+        return None
+
+    def tick(self, wall_s: float) -> bool:
+        """Continue playback after ``wall_s`` real seconds have passed. Return False if playback is paused."""
+        playback = self.playback
+        if not playback.playing or not wall_s:
+            return False
+        if playback.speed is None:
+            wall_s = min(wall_s, LONGEST_TICK_S)
+            speed = average_speed(self.speed_limits, self._time_us, wall_s)
+            playback.auto_speed = speed * playback.pace
+        playback.limit = self.followed.speed_limit()
+        self.play_to(self._time_us + playback.elapsed_us(wall_s))
+        return True
+
+    def play_to(self, time_us: float) -> None:
+        """Play up to a time. Stop playback at a new violation, or at the end of a recording."""
+        broken = len(self.checker.violations)
+        if self._reaches_pause(time_us) or (not self.advance_to(time_us) and self.is_recording):
+            self.playback.playing = False
+        self._stop_at_violation(broken)
+
+    def _reaches_pause(self, time_us: float) -> bool:
+        """Play up to the event after which playback must pause.
+
+        Return False if this event does not happen before ``time_us``.
+        """
+        while (self.pauses_after is not None or self.followed) and self.next_us <= time_us:
+            self.step()
+            if self.pauses_after is not None and self.pauses_after(self.branch[self.count - 1]):
+                self.pauses_after = None
+                return True
+            if self.followed.reason_to_pause():
+                return True
+        return False
+
+    def follow_request(self) -> None:
+        """Play the request in the last event slowly, and pause at its response."""
+        self.followed.add()
+        self.playback.obeys_limit = True
+
+    def _stop_at_violation(self, known: int) -> None:
+        """If a property was violated again, after ``known`` earlier violations, stop playback there."""
+        violation = next(filter(self.stops_at, self.checker.violations[known:]), None)
+        if violation is not None:
+            self.playback.playing = False
+            self.seek_event(violation.event)
+
+    # Perform actions and create branches
+
+    def obstacle(self, *kinds: type) -> str:  # noqa: ARG002 - a real cluster needs the argument
+        """Return why the user cannot perform these kinds of actions now, or an empty text."""
+        return RECORDING if self.is_recording else ""
+
+    @property
+    def can_extend_branch(self) -> bool:
+        """Whether an action now continues the current branch. Otherwise, the action creates a new branch."""
+        return self.at_end and self._time_us >= self.branch.forked_us
+
+    def dispatch(self, act: Action) -> Record | None:
+        """Perform an action at the displayed time. If later events exist, create a new branch for the action.
+
+        Return the new event, or None if the event follows later, as in a real cluster.
+
+        Raises ActionError if the action names a server that does not exist, or if the session is a
+        recording.
+        """
+        if self.is_recording:
+            raise ActionError(RECORDING)
+        act.check_names(self.history.settings.servers)
+        from raftviz.core.scenario.action_grammar import act_to_text
+        from raftviz.core.sim.actions.apply import perform
+
+        before, words = self.cursor, act_to_text(act.resolved(self.moment.state))
+        if self.can_extend_branch:
+            world = self._world()
+            # The branch may already be simulated beyond the cursor. The action must happen at the
+            # cursor, so go back to its time.
+            if world.time_us > self.time_us:
+                world = self._use_world(World.at(self.history, self.branch, time_us=self.time_us))
+            world.run_until_before(self.time_us)
+        else:
+            world = self._open_world(words)
+        record = perform(world, act)
+        self.count = len(self.branch)
+        self._time_us = float(max(self._time_us, world.time_us))
+        self._stepped_to = self.cursor
+        self._add_edit(words, before)
+        return record
+
+    def open_branch(self, name: str = "") -> Branch:
+        """Create a new branch at the displayed time, and show the new branch.
+
+        Raises EditError if the name is already used, or if the session is a recording.
+        """
+        if self.is_recording:
+            raise EditError(RECORDING)
+        before = self.cursor
+        if name:
+            name = checked_name(name, self.branch_names())
+        self.open_branch_without_undo(name or "new branch")
+        self._add_edit(f"create branch “{self.branch.name}”", before)
+        return self.branch
+
+    def run_statements(self, statements: "tuple[NumberedStatement, ...]") -> "list[Failure]":
+        """Run the statements of a lesson at the displayed time, and show the time after the last statement.
+
+        If later events exist, create a new branch. The user cannot undo the creation of this
+        branch. Return the conditions that did not become true. Raises ScriptError if a statement
+        cannot be run.
+        """
+        if not statements:
+            return []
+        if not self.can_extend_branch:
+            self._open_world("lesson")
+        player = self.runner_for(statements, MAX_EVENTS_OF_A_LESSON)
+        player.play()
+        self._use_world(player.world)
+        self.count = len(self.branch)
+        self._time_us = float(player.world.time_us)
+        return player.failures
+
+    def runner_for(
+        self, statements: "tuple[NumberedStatement, ...]", most: int = 0
+    ) -> "ScenarioRunner":
+        """Return a runner that continues the current branch. ``ScenarioRunner`` describes ``most``."""
+        from raftviz.core.scenario.runner import ScenarioRunner
+        from raftviz.core.scenario.syntax_tree import Scenario
+
+        world = self._world()
+        if self.time_us > world.time_us:
+            world.run_until_before(self.time_us)
+        scenario = Scenario(self.history.settings, statements)
+        return ScenarioRunner(scenario, world, self.server_aliases, self.named_positions, most)
+
+    def open_branch_without_undo(self, name: str) -> Branch:
+        """Create a new branch at the displayed time, and show the new branch.
+
+        Lessons call this method, because the user must not undo a part of the lesson.
+        """
+        world = self._open_world(name)
+        self.count = len(self.branch)
+        self._time_us = float(max(self._time_us, world.time_us))
+        return self.branch
+
+    def branch_names(self, but: Branch | None = None) -> set[str]:
+        """Return the names of all visible branches except the branch ``but``."""
+        branches = self.history.branches  # ``visible`` would sort them, which takes longer
+        return {branch.name for branch in branches if not branch.hidden and branch is not but}
+
+    def perform_edit(self, title: str, redo: Callable[[], None], undo: Callable[[], None]) -> None:
+        """Perform an edit by calling the function ``redo``. If the user undoes the edit, call ``undo``.
+
+        ``title`` is the name of the edit in the *Edit* menu.
+        """
+        redo()
+        self.on_edit(Edit(title, undo, redo))
+
+    def _add_edit(self, title: str, before: Cursor) -> None:
+        """Let the user undo and redo the last action or the last new branch.
+
+        ``title`` is the name of the edit. ``before`` is the displayed position before the action. A
+        history never deletes events. So undo hides the branch with the action, and shows a branch
+        without the action instead. Redo shows the first branch again.
+        """
+        after, line, stand_ins = self.cursor, before.branch, self.replacement_branches
+        shown, stood_in = line, stand_ins.get(line.number)
+        without: Branch | None = None
+
+        def undo() -> None:
+            nonlocal shown, stood_in, without
+            if after.branch is not line:
+                self.visible_branch(after.branch).hidden = True
+                self.restore_cursor(before)
+                return
+            if without is None:
+                without = self.history.open_branch(line, before.count, int(before.time_us))
+                without.label = line.label
+            shown, stood_in = self.visible_branch(line), stand_ins.get(line.number)
+            shown.hidden, without.hidden = True, False
+            stand_ins[line.number] = without
+            self.restore_cursor(attrs.evolve(before, branch=without))
+
+        def redo() -> None:
+            if without is None:
+                self.visible_branch(after.branch).hidden = False
+                self.restore_cursor(after)
+                return
+            without.hidden, shown.hidden = True, False
+            stand_ins.pop(line.number)
+            if stood_in is not None:
+                stand_ins[line.number] = stood_in
+            self.restore_cursor(attrs.evolve(after, branch=shown))
+
+        self.on_edit(Edit(title, undo, redo))
+
+    def _open_world(self, name: str) -> World:
+        return self._use_world(
+            World.at(
+                self.history,
+                self.branch,
+                count=self.count,
+                time_us=self.time_us,
+                new_branch=free_name(name, self.branch_names()),
+            )
+        )
+
+
+def is_fresh(session: Session) -> bool:
+    """Return whether a session is still unchanged: no events, no bookmarks and no renamed branch."""
+    history = session.history
+    return (
+        len(history.branches) == 1
+        and not len(history.root)
+        and not session.bookmarks
+        and history.root.label == BranchLabel("main")
+    )

@@ -1,0 +1,66 @@
+"""Edits that can be undone, and checks of the names and notes that users enter."""
+
+from collections.abc import Callable
+
+from raftviz.core.sim.history import Branch
+from raftviz.system.immutable import value
+from raftviz.system.text_rules import LONGEST_NAME, name_fault
+
+LONGEST_NOTE = 2_000
+"""The maximum number of characters in a note."""
+
+
+class EditError(ValueError):
+    """Raised if an edit is impossible. The message says why."""
+
+
+@value
+class Cursor:
+    """A position in a history: after the first ``count`` events of ``branch``, at a time in µs."""
+
+    branch: Branch
+    count: int
+    time_us: float
+
+
+@value
+class Edit:
+    """A change by the user that can be undone and redone. ``title`` is its name in the *Edit* menu."""
+
+    title: str
+    undo: Callable[[], None]
+    redo: Callable[[], None]
+
+
+def checked_name(name: str, taken: set[str]) -> str:
+    """Return a name without extra spaces. Raises EditError if the name is invalid or already used."""
+    name = " ".join(name.split())
+    if fault := name_fault(name):
+        raise EditError(fault)
+    if '"' in name:
+        raise EditError("the name must not contain quotation marks")
+    if name in taken:
+        raise EditError(f"the name “{name}” is already used")
+    return name
+
+
+def checked_note(note: str) -> str:
+    """Return a note without extra spaces. Raises EditError if the note is too long."""
+    if len(note) > LONGEST_NOTE:
+        raise EditError(
+            f"the note has {len(note):,} characters, but at most {LONGEST_NOTE:,} are allowed"
+        )
+    return note.strip()
+
+
+def free_name(name: str, taken: set[str]) -> str:
+    """Return a name that is not used yet: ``name``, or else ``name 2``, ``name 3`` and so on."""
+    name = " ".join(name.replace('"', "'").split())[:LONGEST_NAME]
+    stem, _, last = name.rpartition(" ")
+    if not (stem and last.isdigit()):
+        stem = name
+    number = 2
+    while name in taken:
+        name = f"{stem[: LONGEST_NAME - 5]} {number}"
+        number += 1
+    return name

@@ -1,0 +1,62 @@
+"""The actions that change the random numbers of a simulation."""
+
+import attrs
+
+from raftviz.core.sim.actions.action import Action, SeedNumber
+from raftviz.core.sim.actions.servers import ServerAction
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import NETWORK
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.world import World
+from raftviz.raft.addresses import name
+from raftviz.raft.server import Leader
+from raftviz.system.immutable import replace, value
+
+
+@value
+class Reseed(Action):
+    """Use other random numbers from now on. Each number gives another possible future.
+
+    Messages in flight, disk writes and running timers keep their end. With “fresh-timers”, the action
+    “redraw-timer” follows for each server whose election timer runs.
+    """
+
+    number: SeedNumber
+    fresh_timers: bool = False
+
+    word = "reseed"
+    phrase = "continue with {number}"
+    activity = "change the random numbers"
+
+    def perform(self, world: World) -> None:
+        """Change the random numbers, and then the timers.
+
+        An event changes only one part of the cluster. So each timer gets its own action in the history.
+        """
+        after = attrs.evolve(world.network, reseed=self.number)
+        world.record(Acted(Reseed(self.number)), -1, NETWORK, after, ())
+        if self.fresh_timers:
+            for host in tuple(world.hosts.values()):
+                if host.is_up and type(host.server.role) is not Leader:
+                    RedrawTimer(host.id).perform(world)
+
+
+@value
+class RedrawTimer(ServerAction):
+    """Draw the running election timeout of a server again.
+
+    The timer keeps its start, and never expires before the present. Use “reseed” first to choose the
+    random numbers.
+    """
+
+    word = "redraw-timer"
+    phrase = "draw the election timeout of {target} again"
+    activity = "draw election timeouts again"
+
+    def _obstacle(self, host: Host) -> str:
+        is_leader = type(host.server.role) is Leader
+        return f"{name(host.id)} is the leader, so it has no election timer" if is_leader else ""
+
+    def _change(self, world: World, host: Host) -> None:
+        after = replace(host, timer_us=world.timeouts.redraw(host, world.time_us))
+        world.record(Acted(self), -1, host.id, after, ())

@@ -1,0 +1,115 @@
+"""The actions on clients: send a request now, or send requests regularly."""
+
+import attrs
+
+from raftviz.core.sim.actions import action
+from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
+from raftviz.core.sim.actions.targets import resolve
+from raftviz.core.sim.clients import client
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.units import NEVER
+from raftviz.core.sim.world import World
+from raftviz.raft.addresses import name
+from raftviz.system.immutable import replace, value
+
+NO_REQUEST = "{} has no request to send"
+
+STILL_WAITING = "{} is still waiting for a response"
+
+NO_REGULAR_REQUESTS = "no client sends regular requests"
+
+
+@value
+class Request(Action):
+    """Send a command from a client to a server. Without “to”, the client chooses the server."""
+
+    command: action.CommandText
+    target: Target | None = attrs.field(default=None, metadata={"after": "to"})
+    client: action.RequestClient | None = attrs.field(default=None, metadata={"after": "from"})
+
+    word = "request"
+    phrase = "send the request “{command}”{client}{target}"
+    activity = "send commands"
+
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if the client is still waiting for a response."""
+        if self.client is not None:
+            _idle_client(scene, self.client)
+
+    def perform(self, world: World) -> None:
+        """Send the request."""
+        index = world.client_index
+        asker = index.idle_client() if self.client is None else _idle_client(world, self.client)
+        if self.target is not None:
+            server = resolve(world, self.target)
+        else:
+            knowing = replace(asker, leader=asker.leader or index.known_leader())
+            server = world.server_for(knowing, self.command)
+        after, because = client.send_request(
+            asker, self.command, server, world.time_us, world.current_settings
+        )
+        world.apply_client_change(Acted(self), -1, asker, after, because)
+
+
+def _idle_client(scene: ActionContext, number: int) -> Client:
+    """Return the client with this number. Raises NoEffect if it is waiting for a response."""
+    asker = scene.clients.get(-number, Client(-number))
+    if asker.operation is not None:
+        raise NoEffect(STILL_WAITING.format(name(asker.id)))
+    return asker
+
+
+@value
+class Wake(Action):
+    """Make a client send its next request now, or repeat a request without a response."""
+
+    client: action.AnyClient
+
+    word = "wake"
+    phrase = "make {client} send its request now"
+    activity = "make clients send requests"
+
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if the client has no request to send or to repeat."""
+        sleeper = scene.clients.get(-self.client)
+        if sleeper is None or sleeper.alarm_us >= NEVER:
+            raise NoEffect(NO_REQUEST.format(name(-self.client)))
+
+    def perform(self, world: World) -> None:
+        """Make the client send the request."""
+        self.check(world)
+        sleeper, now = world.clients[-self.client], world.time_us
+        if sleeper.wake_us <= sleeper.next_us:
+            awake = attrs.evolve(sleeper, wake_us=now)
+        else:
+            awake = attrs.evolve(sleeper, next_us=now)
+        world.record(Acted(self), -1, sleeper.id, awake, ())
+        world.wake_client(sleeper.id)
+
+
+@value
+class SetRequests(Action):
+    """Make a client send a request at this interval. “requests off” stops the client."""
+
+    every_us: action.Interval
+
+    word = "requests"
+    phrase = "{every_us}"
+    activity = "start or stop regular requests"
+
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if the action stops the regular requests, but there are none."""
+        if not self.every_us and not any(c.every_us for c in scene.clients.values()):
+            raise NoEffect(NO_REGULAR_REQUESTS)
+
+    def perform(self, world: World) -> None:
+        """Start or stop the regular requests of a client."""
+        self.check(world)
+        regular = next((c for c in world.clients.values() if c.every_us), None)
+        after = attrs.evolve(
+            regular or world.client_index.idle_client(),
+            every_us=self.every_us,
+            next_us=world.time_us + self.every_us if self.every_us else NEVER,
+        )
+        world.record(Acted(self), -1, after.id, after, ())

@@ -1,0 +1,167 @@
+"""The actions on the whole cluster: options, members and leadership."""
+
+import attrs
+
+from raftviz.core.sim import fault_reasons as faults
+from raftviz.core.sim.actions.action import (
+    Action,
+    ActionContext,
+    Learners,
+    NoEffect,
+    OptionName,
+    OptionValue,
+    Target,
+    Targets,
+)
+from raftviz.core.sim.actions.servers import ServerAction
+from raftviz.core.sim.actions.settings import FOR, chosen_server, for_server, network_with
+from raftviz.core.sim.actions.targets import leader_of, resolve
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import NETWORK
+from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.world import World
+from raftviz.raft import inputs
+from raftviz.raft.addresses import name
+from raftviz.raft.cluster import READS
+from raftviz.raft.reasons import Explanation
+from raftviz.system.immutable import value
+
+_TO = {"after": "to", "said_after": "through"}
+"""The metadata of the field ``server``, which names the leader that receives a change of the members."""
+
+
+def asked_leader(scene: ActionContext, chosen: Target | None) -> Host:
+    """Return the chosen leader, or else the leader with the highest term. Raise NoEffect without one."""
+    if chosen is None:
+        hosts, fault = scene.hosts, "the cluster has no leader now"
+    else:
+        server = resolve(scene, chosen)
+        hosts, fault = {server: scene.hosts[server]}, f"{name(server)} is not a running leader"
+    leader = leader_of(hosts)
+    if leader is None:
+        raise NoEffect(f"this action needs a leader, but {fault}")
+    return leader
+
+
+@value
+class ChangeMembers(Action):
+    """Ask the leader to make these servers the voting members of the cluster.
+
+    If several servers are leaders, “to” chooses one of them.
+    """
+
+    voters: Targets
+    server: Target | None = attrs.field(default=None, metadata=_TO)
+
+    word = "members"
+    phrase = "set the voting members to {voters}{server}"
+    activity = "change the members"
+
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if there is no leader to ask."""
+        asked_leader(scene, self.server)
+
+    def perform(self, world: World) -> None:
+        """Ask the leader."""
+        voters = tuple(resolve(world, voter) for voter in self.voters)
+        leader = asked_leader(world, self.server)
+        world.deliver_input(Acted(self), -1, leader, inputs.ChangeMembers(voters))
+
+
+@value
+class SetLearners(Action):
+    """Ask the leader to make exactly these servers learners, which receive the log but have no vote.
+
+    They stay learners until “members” names them. “learners none” removes all learners.
+    """
+
+    learners: Learners
+    server: Target | None = attrs.field(default=None, metadata=_TO)
+
+    word = "learners"
+    phrase = "set the learners to {learners}{server}"
+    activity = "change the learners"
+
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if there is no leader to ask."""
+        asked_leader(scene, self.server)
+
+    def perform(self, world: World) -> None:
+        """Ask the leader."""
+        learners = tuple(resolve(world, learner) for learner in self.learners)
+        leader = asked_leader(world, self.server)
+        world.deliver_input(Acted(self), -1, leader, inputs.ChangeLearners(learners))
+
+
+@value
+class TransferLeadership(ServerAction):
+    """Ask the leader to make another server the leader.
+
+    If several servers are leaders, “from” chooses one of them.
+    """
+
+    server: Target | None = attrs.field(default=None, metadata={"after": "from"})
+
+    word = "transfer"
+    phrase = "transfer the leadership{server} to {target}"
+    activity = "choose the next leader"
+    statuses = tuple(Status)
+
+    def host(self, scene: ActionContext) -> Host:
+        """Return the host of the next leader. Raise NoEffect if it already leads, or without a leader."""
+        host = ServerAction.host(self, scene)
+        if asked_leader(scene, self.server).id == host.id:
+            raise NoEffect(f"{name(host.id)} is already the leader")
+        return host
+
+    def _change(self, world: World, host: Host) -> None:
+        leader = asked_leader(world, self.server)
+        world.deliver_input(Acted(self), -1, leader, inputs.TransferLeadership(host.id))
+
+
+CHANGEABLE: dict[str, tuple[bool | int | str, ...]] = {
+    "pre_vote": (False, True),
+    "check_quorum": (False, True),
+    "reads": READS,
+    "sessions": (0, 1, 4),
+    "campaign": (False, True),
+    "parallel_write": (False, True),
+}
+"""The options that users can change during a simulation, with the possible values.
+
+``sessions`` can be any number. The numbers here are examples.
+"""
+
+
+@value
+class SetOption(Action):
+    """Change an option, for all servers or for one server.
+
+    The options are pre_vote, check_quorum, campaign and parallel_write (on or off), reads (log, index,
+    lease or local), and sessions (a number or off).
+    """
+
+    name: OptionName
+    value: OptionValue
+    server: Target | None = attrs.field(default=None, metadata=FOR)
+
+    word = "option"
+    phrase = "set the option {name}{server}"
+    activity = "change options"
+
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if the server does not exist now, or if it cannot have its own value."""
+        if chosen_server(self, scene) and self.name == "sessions":
+            raise NoEffect(
+                "the limit of sessions is replicated, so all servers have the same limit"
+            )
+
+    def perform(self, world: World) -> None:
+        """Change the option."""
+        self.check(world)
+        server = chosen_server(self, world)
+        after = network_with(world.settings, world.network, server, self.name, self.value)
+        if after is None:
+            raise NoEffect(f"the option “{self.name}” already has this value")
+        because = Explanation(faults.SET_OPTION, {"option": self.name, **for_server(server)})
+        world.record(Acted(self), -1, NETWORK, after, (because,))

@@ -1,0 +1,242 @@
+"""The actions on disks, logs and state machines, such as damaging or filling a disk."""
+
+from typing import ClassVar
+
+import attrs
+
+from raftviz.core.sim import fault_reasons as faults
+from raftviz.core.sim.actions.servers import ServerAction, resume_writes
+from raftviz.core.sim.disks import disk_image as platter
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.host import Disk, Host, Status, host_after_crash
+from raftviz.core.sim.world import World
+from raftviz.raft.addresses import name
+from raftviz.raft.inputs import Compact as CompactInput
+from raftviz.raft.reasons import Reason, explain
+from raftviz.raft.server import Persistent
+from raftviz.system.immutable import value
+
+NO_SPACE = "the disk of {} is full"
+
+NO_WRITE = "{} has no disk write in progress"
+
+_ANY = tuple(Status)
+
+
+@value
+class Compact(ServerAction):
+    """Replace the applied entries in a server's log with a snapshot."""
+
+    word = "compact"
+    phrase = "compact the log of {target}"
+    activity = "create snapshots"
+
+    def _obstacle(self, host: Host) -> str:
+        if host.server.last_applied > host.server.log.snapshot_index:
+            return ""
+        return f"{name(host.id)} has no applied entries in its log, so it cannot take a snapshot"
+
+    def _change(self, world: World, host: Host) -> None:
+        world.deliver_input(Acted(self), -1, host, CompactInput())
+
+
+@value
+class Tear(ServerAction):
+    """Crash a server in the middle of a disk write."""
+
+    word = "tear"
+    phrase = "crash {target} during a disk write"
+    activity = "crash servers during disk writes"
+
+    def _obstacle(self, host: Host) -> str:
+        return "" if host.disk.writes else NO_WRITE.format(name(host.id))
+
+    def _change(self, world: World, host: Host) -> None:
+        torn = platter.torn_record(host.disk.writes[0].persistent)
+        after = host_after_crash(host, world.settings.options.blank, torn)
+        self._record(world, after, faults.TEAR)
+
+
+@value
+class Damage(ServerAction):
+    """Change one bit on a server's disk. The server detects the error when it restarts."""
+
+    word = "damage"
+    phrase = "damage the disk of {target}"
+    activity = "damage disks"
+    statuses = _ANY
+
+    def _obstacle(self, host: Host) -> str:
+        # While a server is crashed, several bits can change.
+        is_damaged = host.disk.bad_bits and host.status is not Status.CRASHED
+        return f"the disk of {name(host.id)} is already damaged" if is_damaged else ""
+
+    def _change(self, world: World, host: Host) -> None:
+        bit = world.draw_bit(host.id) % (len(platter.image_of(host.disk)) * 8)
+        self._record(world, host.with_disk(bad_bits=(*host.disk.bad_bits, bit)), faults.DAMAGE)
+
+
+@value
+class Backup(ServerAction):
+    """Copy the data on a server's disk. The copy replaces the previous backup of this server."""
+
+    word = "backup"
+    phrase = "back up the disk of {target}"
+    activity = "back up disks"
+    statuses = _ANY
+
+    def _obstacle(self, host: Host) -> str:
+        if host.disk.bad_bits:
+            return f"the disk of {name(host.id)} is damaged, so its data cannot be copied"
+        return ""
+
+    def _change(self, world: World, host: Host) -> None:
+        durable = host.disk.durable
+        because = explain(faults.BACKUP, host.id, **_summary(durable))
+        world.record(Acted(self), -1, host.id, host.with_disk(backup=durable), because)
+
+
+@value
+class _ReplaceData(ServerAction):
+    """An action that replaces all data on the disk of a crashed server."""
+
+    statuses = _ANY
+    reason: ClassVar[Reason]
+
+    def _data(self, host: Host) -> Persistent:
+        """Return the data that is on the disk after the action."""
+        raise NotImplementedError
+
+    def _obstacle(self, host: Host) -> str:
+        if host.status is Status.CRASHED:
+            return ""
+        me, state = name(host.id), "running" if host.is_up else "only paused"
+        return f"{me} is {state} and still uses its disk, so you must crash {me} first"
+
+    def _change(self, world: World, host: Host) -> None:
+        old, data = host.disk, self._data(host)
+        is_same = data == old.durable
+        disk = Disk(
+            old.durable if is_same else data,
+            backup=old.backup,
+            lost_by=old.lost_by if is_same else self.word,
+        )
+        after = host_after_crash(attrs.evolve(host, disk=disk), world.settings.options.blank)
+        because = explain(self.reason, host.id, exception=is_same, **_summary(data))
+        world.record(Acted(self), -1, host.id, after, because)
+        world.update_rules()
+
+
+@value
+class Wipe(_ReplaceData):
+    """Empty the disk of a crashed server. Raft assumes that this never happens."""
+
+    word = "wipe"
+    phrase = "wipe the disk of {target}"
+    activity = "wipe disks"
+    reason = faults.WIPE
+
+    def _data(self, host: Host) -> Persistent:  # noqa: ARG002 - used by another action
+        return Persistent()
+
+
+@value
+class RestoreBackup(_ReplaceData):
+    """Replace the data on the disk of a crashed server with its backup. All newer data is lost."""
+
+    word = "restore-backup"
+    phrase = "restore the backup of {target}"
+    activity = "restore backups"
+    reason = faults.RESTORE_BACKUP
+
+    def _obstacle(self, host: Host) -> str:
+        if host.disk.backup is None:
+            return f"{name(host.id)} has no backup, so you must back up its disk first"
+        return super()._obstacle(host)
+
+    def _data(self, host: Host) -> Persistent:
+        assert host.disk.backup is not None
+        return host.disk.backup
+
+
+def _summary(data: Persistent) -> dict[str, int]:
+    return {"term": data.current_term, "last_index": data.log.last_index}
+
+
+@value
+class FillDisk(ServerAction):
+    """Fill a server's disk. Writes to this disk wait until it has free space again."""
+
+    word = "fill-disk"
+    phrase = "fill the disk of {target}"
+    activity = "fill disks"
+    statuses = _ANY
+
+    def _obstacle(self, host: Host) -> str:
+        return f"the disk of {name(host.id)} is already full" if host.disk.full else ""
+
+    def _change(self, world: World, host: Host) -> None:
+        self._record(world, host.with_disk(full=True), faults.FULL)
+
+
+@value
+class FreeDisk(ServerAction):
+    """Free space on a full disk."""
+
+    word = "free-disk"
+    phrase = "free up space on the disk of {target}"
+    activity = "free disk space"
+    statuses = _ANY
+
+    def _obstacle(self, host: Host) -> str:
+        return "" if host.disk.full else f"the disk of {name(host.id)} is not full"
+
+    def _change(self, world: World, host: Host) -> None:
+        after = host.with_disk(full=False, writes=resume_writes(host, world.time_us))
+        self._record(world, after, faults.FREED)
+        world.queue.add_write(after)
+
+
+@value
+class FailWrite(ServerAction):
+    """Make a server's next disk write fail once. The server then repeats the write."""
+
+    word = "fail-write"
+    phrase = "make the next disk write of {target} fail"
+    activity = "make disk writes fail"
+
+    def _change(self, world: World, host: Host) -> None:
+        self._record(world, host.with_disk(fails=True), faults.FAIL_WRITE)
+
+
+@value
+class FinishWrite(ServerAction):
+    """Finish a server's oldest pending disk write now."""
+
+    word = "finish-write"
+    phrase = "finish the disk write of {target}"
+    activity = "finish disk writes"
+
+    def _obstacle(self, host: Host) -> str:
+        if not host.disk.writes:
+            return NO_WRITE.format(name(host.id))
+        return NO_SPACE.format(name(host.id)) if host.disk.full else ""
+
+    def _change(self, world: World, host: Host) -> None:
+        oldest, *later = host.disk.writes
+        after = host.with_disk(writes=(attrs.evolve(oldest, done_us=world.time_us), *later))
+        world.record(Acted(self), -1, host.id, after, ())
+        world.finish_write(host.id)
+
+
+@value
+class FailApply(ServerAction):
+    """Make the next command that a server applies fail once."""
+
+    word = "fail-apply"
+    phrase = "make {target} fail to execute its next command"
+    activity = "make commands fail"
+
+    def _change(self, world: World, host: Host) -> None:
+        server = attrs.evolve(host.server, replica=attrs.evolve(host.server.replica, fails=True))
+        self._record(world, attrs.evolve(host, server=server), faults.FAIL_APPLY)

@@ -1,0 +1,234 @@
+"""The actions on the network: partitions, cut links and link quality."""
+
+from typing import Any, ClassVar
+
+import attrs
+
+from raftviz.core.sim import fault_reasons as faults
+from raftviz.core.sim.actions import action
+from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
+from raftviz.core.sim.actions.settings import FOR
+from raftviz.core.sim.actions.targets import resolve
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import NETWORK
+from raftviz.core.sim.links.network import Flight, HeldFlight, Network
+from raftviz.core.sim.links.routes import CUT_PLACE
+from raftviz.core.sim.world import World
+from raftviz.raft.reasons import EXCEPTION, Explanation
+from raftviz.system.immutable import value
+
+NO_CUT_LINK = "no link is cut"
+
+
+@value
+class NetworkAction(Action):
+    """An action that replaces the state of the network."""
+
+    def _network_after(self, scene: ActionContext) -> Network:
+        """Return the network after the action. Raise NoEffect if it does not change."""
+        raise NotImplementedError
+
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if the action would not change the network."""
+        self._network_after(scene)
+
+    def perform(self, world: World) -> None:
+        """Change the network. Then check whether each message in flight can still reach its receiver."""
+        before, network = world.network, self._network_after(world)
+        if network.cuts is not before.cuts or network.groups is not before.groups:
+            for flight in tuple(world.flights.values()):
+                cut = network.is_cut(flight.source, flight.target)
+                changed = _flight_after_change(flight, world.time_us, cut=cut)
+                if changed is not flight:
+                    world.schedule_flight(changed)
+        world.record(Acted(self), -1, NETWORK, network, self._because())
+
+    def _because(self) -> tuple[Explanation, ...]:
+        return ()
+
+
+def _flight_after_change(flight: Flight, now_us: int, *, cut: bool) -> Flight:
+    """If the link is now cut, mark the message as lost. If the link works again, undo this."""
+    # While a message is held, it does not move. So it can be lost only after its release.
+    if isinstance(flight, HeldFlight):
+        caught = _flight_after_change(flight.caught, flight.since_us, cut=cut)
+        return flight if caught is flight.caught else attrs.evolve(flight, caught=caught)
+    if cut and flight.lost_us is None and flight.position(now_us) < CUT_PLACE:
+        stops = max(now_us, flight.time_of(CUT_PLACE))
+        return attrs.evolve(flight, lost_us=stops, lost_why="cut")
+    if not cut and flight.lost_why == "cut":
+        return attrs.evolve(flight, lost_us=None, lost_why="")
+    return flight
+
+
+def _directions(
+    scene: ActionContext, link: tuple[Target, Target], *, both: bool = True
+) -> set[tuple[int, int]]:
+    source, target = (resolve(scene, end) for end in link)
+    if source == target:
+        raise NoEffect("a server has no link to itself")
+    return {(source, target), (target, source)} if both else {(source, target)}
+
+
+@value
+class Partition(NetworkAction):
+    """Divide the servers into groups that cannot exchange messages.
+
+    Servers that you do not name form one more group.
+    """
+
+    groups: action.Groups
+    one_way: bool = False
+    """Whether only messages from the first group to the second group are lost."""
+
+    word = "partition"
+    phrase = "{groups}"
+    activity = "partition the network"
+
+    def _network_after(self, scene: ActionContext) -> Network:
+        groups = [frozenset(resolve(scene, t) for t in group) for group in self.groups]
+        named = [server for group in groups for server in group]
+        if len(named) != len(set(named)):
+            raise NoEffect("a server cannot be on two sides of a partition")
+        if not self.one_way:
+            groups.append(frozenset(scene.hosts) - frozenset(named))
+        sides = tuple(group for group in groups if group)
+        if len(sides) < 2:
+            raise NoEffect("all servers would be on the same side of the partition")
+        return scene.network.split(sides, one_way=self.one_way)
+
+    def _because(self) -> tuple[Explanation, ...]:
+        return (Explanation(faults.PARTITION, EXCEPTION if self.one_way else {}),)
+
+
+@value
+class Heal(NetworkAction):
+    """End the partition and restore all cut links."""
+
+    word = "heal"
+    phrase = "heal the network"
+    activity = "heal the network"
+
+    def _network_after(self, scene: ActionContext) -> Network:
+        if not scene.network.groups and not scene.network.cuts:
+            raise NoEffect(NO_CUT_LINK)
+        return attrs.evolve(scene.network, groups=(), cuts=frozenset())
+
+    def _because(self) -> tuple[Explanation, ...]:
+        return (Explanation(faults.HEAL, {}),)
+
+
+@value
+class Cut(NetworkAction):
+    """Cut the link between two servers. All messages on a cut link are lost."""
+
+    source: Target
+    target: Target
+    both: bool = False
+
+    word = "cut"
+    phrase = "cut the link {source}"
+    activity = "cut links"
+
+    def _network_after(self, scene: ActionContext) -> Network:
+        cuts = _directions(scene, (self.source, self.target), both=self.both)
+        return attrs.evolve(scene.network, cuts=scene.network.cuts | cuts)
+
+
+@value
+class Restore(NetworkAction):
+    """Restore a cut link."""
+
+    source: Target
+    target: Target
+    both: bool = False
+
+    word = "restore"
+    phrase = "restore the link {source}"
+    activity = "restore links"
+
+    def _network_after(self, scene: ActionContext) -> Network:
+        cuts = scene.network.cuts
+        left = cuts - _directions(scene, (self.source, self.target), both=self.both)
+        if left == cuts:
+            raise NoEffect("this link is not cut")
+        return attrs.evolve(scene.network, cuts=left)
+
+
+def with_quality(
+    scene: ActionContext, link: action.Link | None, server: Target | None, **changes: Any
+) -> Network:
+    """Return the network with another quality of one link, of the links of one server, or of all links."""
+    network = scene.network
+    if server is not None:
+        me = resolve(scene, server)
+        ends: list[tuple[Target, Target]] = [(me, other) for other in scene.hosts if other != me]
+        changed = {one for pair in (*ends, link) if pair for one in _directions(scene, pair)}
+        quality = network.quality
+    elif link is None:
+        changed, quality = {*network.links}, attrs.evolve(network.quality, **changes)
+    else:
+        changed, quality = _directions(scene, link), network.quality
+    links = {one: attrs.evolve(network.quality_of(*one), **changes) for one in changed}
+    return attrs.evolve(network, quality=quality, links={**network.links, **links})
+
+
+@value
+class _SetPercentage(NetworkAction):
+    """Set the probability that something happens to a message, on all links, one link or the links of a server."""
+
+    probability: action.Probability
+    link: action.Link | None = attrs.field(default=None, metadata={"after": "on"})
+    server: Target | None = attrs.field(default=None, metadata=FOR)
+
+    field: ClassVar[str]
+    """The field of ``LinkQuality`` that contains the probability."""
+
+    def _network_after(self, scene: ActionContext) -> Network:
+        return with_quality(scene, self.link, self.server, **{self.field: self.probability})
+
+
+@value
+class SetLoss(_SetPercentage):
+    """Set the percentage of messages that are lost, on all links, one link or the links of a server."""
+
+    word = "loss"
+    phrase = "set the share of lost messages{link} to {probability}{server}"
+    activity = "change the message loss"
+    field = "loss"
+
+
+@value
+class SetDuplication(_SetPercentage):
+    """Set the percentage of messages that are delivered twice, on all links, one link or the links of a server."""
+
+    word = "duplication"
+    phrase = "set the share of duplicated messages{link} to {probability}{server}"
+    activity = "change the message duplication"
+    field = "duplicate"
+
+
+@value
+class SetReorder(_SetPercentage):
+    """Set the percentage of messages that are delayed, so that later messages arrive first."""
+
+    word = "reordering"
+    phrase = "set the share of reordered messages{link} to {probability}{server}"
+    activity = "change the message order"
+    field = "reorder"
+
+
+@value
+class SetLatency(NetworkAction):
+    """Set the time that messages need to arrive, on all links, one link or the links of a server."""
+
+    latency_us: action.LatencyRange
+    link: action.Link | None = attrs.field(default=None, metadata={"after": "on"})
+    server: Target | None = attrs.field(default=None, metadata=FOR)
+
+    word = "latency"
+    phrase = "set the latency{link} to {latency_us}{server}"
+    activity = "change the latency"
+
+    def _network_after(self, scene: ActionContext) -> Network:
+        return with_quality(scene, self.link, self.server, latency_us=self.latency_us)

@@ -1,0 +1,1 @@
+"""The simulated clients, which send requests and repeat them."""

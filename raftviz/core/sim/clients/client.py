@@ -1,0 +1,299 @@
+"""Simulate clients, which send requests to the leader and repeat them if no response arrives (§8).
+
+A server on the minority side of a partition can name the old leader for ever. So a client tries all servers
+in turn, and no response changes whose turn is next (dissertation §6.2).
+"""
+
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import NEVER, ms
+from raftviz.raft.addresses import Address, name
+from raftviz.raft.log import Command
+from raftviz.raft.messages import ClientResponse, Message, NotLeader
+from raftviz.raft.reasons import Explanation, Reason
+from raftviz.raft.state_machine import SESSION_EXPIRED, registration
+from raftviz.system.immutable import NOTHING, Replaceable, frequent_value, replace
+
+
+@frequent_value
+class Operation(Replaceable):
+    """A client request that has no response yet.
+
+    ``asked`` is the server to which the client sent the request last. ``attempts`` is the number of
+    times that the client has sent the request.
+
+    If the client was redirected to ``asked``, ``turn`` is the last server that the client chose
+    itself. Otherwise it is 0. ``followed`` are the servers to which the client was redirected in this
+    round. A round begins when it is the turn of S1.
+    """
+
+    command: Command
+    invoked_us: int
+    asked: int
+    attempts: int = 1
+    turn: int = 0
+    followed: tuple[int, ...] = ()
+
+
+@frequent_value
+class Client(Replaceable):
+    """A simulated client. It sends its requests to the last leader that it knows.
+
+    If no response has arrived at ``wake_us``, the client tries another server. If the client sends
+    requests regularly, ``every_us`` is the time between two requests, and ``next_us`` is the time
+    of the next request.
+
+    If the servers store only a limited number of sessions, a client must register before it can
+    send commands (dissertation §6.3). ``session`` is the id of the client's session, or 0 before
+    the registration. ``waiting`` is the command to send after the registration.
+    """
+
+    id: Address
+    serial: int = 0
+    operation: Operation | None = None
+    leader: int = 0
+    wake_us: int = NEVER
+    every_us: int = 0
+    next_us: int = NEVER
+    answered: int = 0
+    last_result: str = ""
+    session: int = 0
+    waiting: str = ""
+
+    unknown = NOTHING
+    """The names of fields whose values are unknown: none, because this client is simulated."""
+
+    @property
+    def alarm_us(self) -> int:
+        """The time at which the client sends its next request, if no message arrives before."""
+        return min(self.wake_us, self.next_us)
+
+
+SESSION_LOST = Reason(
+    "session_expired",
+    "dissertation §6.3",
+    "{me} lost its session, so it cannot find out whether its last command was executed. The servers store "
+    "only a limited number of sessions.",
+    rule="expire-sessions",
+    notable=True,
+)
+REGISTERED_CLIENT = Reason(
+    "client_registered",
+    "dissertation §6.3",
+    "{me} has a session now, so it sent the request “{request}”. The servers create a session for each "
+    "client before it can send commands.",
+    rule="expire-sessions",
+)
+DONE = Reason(
+    "request_completed",
+    "§8",
+    "{me} learned that the command “{request}” is committed and executed.",
+    rule="be-answered",
+    fact="{me} received a response to its request “{request}”.",
+)
+ASK = Reason(
+    "request_sent", "§8", "{me} sent the request “{request}” to {other}.", rule="ask-leader"
+)
+FOLLOW_HINT = Reason(
+    "request_redirected",
+    "§8",
+    "{me} learned that {other} is the leader, so it sent the request “{request}” to {other}.",
+    rule="follow-hint",
+)
+WAIT_FOR_LEADER = Reason(
+    "leader_unknown",
+    "§8",
+    "{me} does not know yet which server is the leader. It waits for a short time and then sends its request "
+    "to another server.",
+    rule="follow-hint",
+)
+IGNORE_HINT = Reason(
+    "redirection_ignored",
+    "dissertation §6.2",
+    "The response names {leader} as the leader, but {me} has already tried {leader} without success. {me} "
+    "waits for a short time and then tries the next server.",
+    rule="follow-hint",
+)
+LEADER_LEARNED = Reason(
+    "leader_learned", "§8", "{me} learned that {leader} is the leader.", rule="follow-hint"
+)
+COPY_ARRIVED = Reason(
+    "request_copy_arrived",
+    "§8",
+    "{other} received another copy of the request “{request}” from {me}. All copies have the same serial "
+    "number, so the servers execute the command only once.",
+    rule="ask-again",
+)
+RETRY = Reason(
+    "request_retried",
+    "§8",
+    "{me} received no response in time, so it sent the request “{request}” again, to {other}. "
+    "{effect_of_repetition}.",
+    rule="ask-again",
+)
+OLD_ANSWER = Reason(
+    "duplicate_response",
+    "§8",
+    "{me} ignored a response, because it had already received another response to the same request.",
+    rule="be-answered",
+)
+SKIP = Reason(
+    "request_pending",
+    "§8",
+    "{me} sent no new request, because it is still waiting for the response to its last request.",
+    rule="ask-leader",
+)
+
+RETRY_DELAY_US = ms(50)
+"""If a server does not know the leader, the client repeats its request after this time.
+
+This time is a third of the shortest default election timeout.
+"""
+
+
+def send_request(
+    client: Client, text: str, server: int, now_us: int, settings: Settings, reason: Reason = ASK
+) -> tuple[Client, tuple[Explanation, ...]]:
+    """Send a new command to ``server``.
+
+    If the client must register first, send the registration now and the command later.
+    """
+    limit, waiting = settings.options.sessions, ""
+    session = client.session if limit else 0
+    if limit and not session:
+        text, waiting = registration(limit), text
+    serial = client.serial + 1
+    after = replace(
+        client,
+        serial=serial,
+        operation=Operation(Command(text, client.id, serial, session), now_us, server),
+        wake_us=now_us + settings.client_timeout_us,
+        waiting=waiting,
+    )
+    return after, (_because(reason, after),)
+
+
+def generate_command(machine: str, key: str, number: int, client: Address) -> str:
+    """Return a command for this type of state machine, such as ``x=3`` for request number 3.
+
+    For a lock, the command contains the name of the client instead of the number.
+    """
+    if machine == "counter":
+        return f"+{number}"
+    if machine == "lock":
+        return f"{'lock' if number % 2 else 'unlock'} {name(client)}"
+    return f"{key}={number}"
+
+
+def send_next_request(
+    client: Client, text: str, server: int, now_us: int, settings: Settings
+) -> tuple[Client, tuple[Explanation, ...]]:
+    """Send the next one of the requests that a client sends at regular intervals.
+
+    If the client is still waiting for a response, send nothing.
+    """
+    client = replace(client, next_us=now_us + client.every_us)
+    if client.operation is not None:
+        return client, (Explanation(SKIP, {"me": client.id}),)
+    return send_request(client, text, server, now_us, settings)
+
+
+def time_out(
+    client: Client, servers: int, now_us: int, settings: Settings
+) -> tuple[Client, tuple[Explanation, ...]]:
+    """Send the request again to the next server, because no response arrived in time.
+
+    If the client knows a leader, it first asks this leader once more. The request keeps its serial
+    number, so that the servers do not execute the command twice.
+    """
+    operation = client.operation
+    assert operation is not None
+    asked = client.leader
+    if not asked:
+        asked = (operation.turn or operation.asked) % servers + 1
+        operation = replace(operation, turn=0, followed=operation.followed if asked > 1 else ())
+    client = replace(client, operation=operation, leader=0)
+    return _send_again(client, asked, RETRY, now_us, settings.client_timeout_us)
+
+
+def receive_response(
+    client: Client, message: Message, now_us: int, settings: Settings
+) -> tuple[Client, tuple[Explanation, ...]]:
+    """Handle a response, which contains the result of the command or names the leader."""
+    operation = client.operation
+    serial = message.serial if isinstance(message, ClientResponse | NotLeader) else 0
+    if operation is None or serial != operation.command.serial:
+        return client, (Explanation(OLD_ANSWER, {"me": client.id}),)
+    if isinstance(message, ClientResponse):
+        if client.waiting:
+            asked = operation.asked
+            after = replace(client, leader=asked, session=int(message.result))
+            return send_request(after, client.waiting, asked, now_us, settings, REGISTERED_CLIENT)
+        because = (Explanation(DONE, {"me": client.id, "command": operation.command.text}),)
+        if settings.options.reads != "log" and settings.options.blank.is_read(
+            operation.command.text
+        ):
+            because = (because[0].with_text("fact"),)  # This read was never in the log.
+        if message.result == SESSION_EXPIRED:
+            client = replace(client, session=0)
+            because = (Explanation(SESSION_LOST, {"me": client.id}),)
+        done = replace(
+            client,
+            operation=None,
+            leader=operation.asked,
+            wake_us=NEVER,
+            answered=client.answered + 1,
+            last_result=message.result,
+        )
+        return done, because
+    assert isinstance(message, NotLeader)
+    return follow_hint(client, message.leader_id, now_us, settings)
+
+
+def follow_hint(
+    client: Client, leader: int, now_us: int, settings: Settings
+) -> tuple[Client, tuple[Explanation, ...]]:
+    """Send the request to the ``leader`` that a response names, but only once in each round.
+
+    Otherwise, wait for a short time. So servers that name each other cannot keep the client busy.
+    """
+    operation = client.operation
+    assert operation is not None
+    if not leader or leader == operation.asked:
+        because = Explanation(WAIT_FOR_LEADER, {"me": client.id})
+    elif leader in operation.followed:
+        because = Explanation(IGNORE_HINT, {"me": client.id, "leader": leader})
+    else:
+        if settings.retries_in_turn:
+            turn = operation.turn or operation.asked
+            operation = replace(operation, turn=turn, followed=(*operation.followed, leader))
+        client = replace(client, operation=operation, leader=leader)
+        return _send_again(client, leader, FOLLOW_HINT, now_us, settings.client_timeout_us)
+    return replace(client, leader=0, wake_us=now_us + RETRY_DELAY_US), (because,)
+
+
+def _send_again(
+    client: Client, server: int, reason: Reason, now_us: int, timeout_us: int
+) -> tuple[Client, tuple[Explanation, ...]]:
+    operation = client.operation
+    assert operation is not None
+    after = replace(
+        client,
+        operation=replace(operation, asked=server, attempts=operation.attempts + 1),
+        wake_us=now_us + timeout_us,
+    )
+    return after, (_because(reason, after),)
+
+
+def _because(reason: Reason, client: Client) -> Explanation:
+    operation = client.operation
+    assert operation is not None
+    values = {"me": client.id, "other": operation.asked, "command": operation.command.text}
+    return Explanation(reason, values)
+
+
+def is_new_attempt(before: Client, operation: Operation) -> bool:
+    """Return whether the client must send ``operation``, because it is new or repeated."""
+    known = before.operation
+    return (
+        known is None or known.command != operation.command or known.attempts != operation.attempts
+    )

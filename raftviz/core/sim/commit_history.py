@@ -1,0 +1,172 @@
+"""Says which log entries are committed at each time.
+
+A server loses its commit_index when it crashes, but its entries stay committed. So an entry is committed
+from the event in which a leader commits it. The commit_index of a server only says what this server knows.
+
+A recording may not contain the commits of the leader. Then an entry is committed as soon as any server
+knows this. If a bug makes a leader replace a committed entry, the leader can commit another entry with the
+same index. Then both entries are committed.
+"""
+
+from bisect import bisect_left
+from collections.abc import Iterable
+from operator import attrgetter
+
+from raftviz.core.sim.host import Host
+from raftviz.raft.log import Log
+from raftviz.raft.server import Leader
+from raftviz.system.immutable import value
+
+_event, _index = attrgetter("event"), attrgetter("index")
+
+
+@value(eq=False)
+class _Commit:
+    """In event number ``event``, the entries of ``log`` up to ``index`` were committed.
+
+    If they were already committed before the first event, ``event`` is -1.
+    """
+
+    event: int
+    index: int
+    log: Log
+
+
+_Commits = list[_Commit]
+"""Commits with ascending indexes. The log of each commit also contains all earlier committed entries."""
+
+
+class CommitHistory:
+    """The commits in the events of a branch.
+
+    ``hosts`` are the servers before the first event. ``logs`` are earlier commits.
+    """
+
+    def __init__(self, hosts: Iterable[Host] = (), logs: Iterable[_Commits] = ()) -> None:
+        self.logs = list(logs)
+        """The commits. The list has only one item, unless a bug makes a leader replace committed entries.
+
+        Then each log with different committed entries has its own item.
+        """
+        self._commands: dict[str, int] = {}
+        self._searched: list[int] = []
+        """For each item of ``logs``, the number of commits whose commands are in ``_commands``."""
+        self._earlier: tuple[CommitHistory, int] | None = None
+        """For a copy, the original and the number of its events. It finds the commands in these events."""
+        self._highest = max((commits[-1].index for commits in self.logs), default=0)
+        for host in hosts:
+            self.note(-1, host)
+
+    def note(self, event: int, host: Host) -> None:
+        """Store that the commit index of a server has increased in an event."""
+        log, index = host.server.log, host.server.commit_index
+        # A follower learns from a leader which entries are committed. So the follower's commit_index
+        # is only needed if a recording does not contain the commit of the leader.
+        known = 0 if event >= 0 and type(host.server.role) is Leader else self._highest
+        if index > log.last_index and "log" not in host.unknown:
+            index = log.last_index
+        if index <= known:
+            return
+        self._highest = max(self._highest, index)
+        for commits in self.logs:
+            last = commits[-1].index
+            if _is_same(commits, log, min(index, last)):
+                if index > last:
+                    commits.append(_Commit(event, index, log))
+                return
+        self.logs.append([_Commit(event, index, log)])
+
+    def until(self, count: int) -> "CommitHistory":
+        """Return a copy that contains only the first ``count`` events."""
+        logs = Committed(self, count).logs
+        copy = CommitHistory(logs=(commits[:known] for commits, known in logs))
+        copy._earlier, copy._searched = (self, count), [known for _, known in logs]
+        return copy
+
+    def event_of_command(self, command: str) -> int | None:
+        """Return the event in which a command was committed for the first time, or None."""
+        if self._earlier is not None:
+            original, count = self._earlier
+            if (found := original.event_of_command(command)) is not None and found < count:
+                return found
+        self._searched += [0] * (len(self.logs) - len(self._searched))
+        for place, commits in enumerate(self.logs):
+            for at in range(self._searched[place], len(commits)):
+                event, log = commits[at].event, commits[at].log
+                first = commits[at - 1].index + 1 if at else 1
+                for entry in log.slice_with_compacted(first, commits[at].index):
+                    if entry.command is not None:
+                        text = entry.command.text
+                        self._commands[text] = min(self._commands.get(text, event), event)
+            self._searched[place] = len(commits)
+        return self._commands.get(command)
+
+
+class Committed:
+    """The log entries that are committed after the first ``count`` events of a branch."""
+
+    def __init__(self, history: CommitHistory, count: int) -> None:
+        self.history = history
+        self._count = count
+        self.logs: list[tuple[_Commits, int]] = []
+        """The items of ``history.logs``, each with the number of commits in the first ``count`` events."""
+        self.last_index = 0
+        """The index of the last committed entry, or 0."""
+        # The logs call this class several times after each event, and loops are faster than generators.
+        for commits in history.logs:
+            if known := bisect_left(commits, count, key=_event):
+                self.logs.append((commits, known))
+                self.last_index = max(self.last_index, commits[known - 1].index)
+
+    def last_index_in(self, log: Log) -> int:
+        """Return the index of the last entry of ``log`` that is committed, or 0."""
+        last = 0
+        for commits, known in self.logs:
+            last = max(last, _last_same(commits, known, log))
+        return last
+
+    def event_of(self, index: int, term: int) -> int | None:
+        """Return the event in which this entry was committed, or None if the entry is not committed.
+
+        If the entry was already committed before the first event, return -1.
+        """
+        for commits, known in self.logs:
+            at = bisect_left(commits, index, hi=known, key=_index)
+            if at < known and commits[at].log.term_at(index) in (None, term):
+                return commits[at].event
+        return None
+
+    def before_start(self) -> CommitHistory:
+        """Return the commits for a new history that begins at this time."""
+        last = (commits[known - 1] for commits, known in self.logs)
+        return CommitHistory(logs=([_Commit(-1, one.index, one.log)] for one in last))
+
+    def has_command(self, command: str) -> bool:
+        """Return whether an entry with this command is committed."""
+        event = self.history.event_of_command(command)
+        return event is not None and event < self._count
+
+
+def _last_same(commits: _Commits, known: int, log: Log) -> int:
+    """Return the index up to which a log has the same entries as the first ``known`` commits."""
+    low, high = 0, min(commits[known - 1].index, log.last_index)
+    if high and _is_same(commits, log, high):
+        return high
+    # The logs have the same entries at the beginning. So find the last one with a binary search.
+    while low < high:
+        middle = (low + high + 1) // 2
+        if _is_same(commits, log, middle):
+            low = middle
+        else:
+            high = middle - 1
+    return low
+
+
+def _is_same(commits: _Commits, log: Log, index: int) -> bool:
+    """Return whether a log contains the entry that was committed at ``index``.
+
+    If a snapshot has replaced this entry in one of the logs, also return True.
+    """
+    committed = commits[bisect_left(commits, index, key=_index)].log
+    terms = committed.term_at(index), log.term_at(index)
+    return None in terms or terms[0] == terms[1]

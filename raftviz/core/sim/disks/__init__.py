@@ -1,0 +1,1 @@
+"""The simulated disks: their bytes, and the time of a write."""

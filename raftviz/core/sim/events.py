@@ -1,0 +1,85 @@
+"""The types of events in the history, such as ``Delivered``, ``Lost`` and ``TimedOut``."""
+
+from raftviz.core.sim.actions.action import Action
+from raftviz.core.sim.links.network import Flight
+from raftviz.raft.addresses import Address
+from raftviz.system.immutable import frequent_value, value
+
+
+@frequent_value
+class Delivered:
+    """A message arrived.
+
+    If the receiver is paused, ``waits`` is True, and the message is handled later.
+    """
+
+    flight: Flight
+    waits: bool = False
+
+
+@value
+class Lost:
+    """A message was lost, for example because its link was cut or the receiver had crashed.
+
+    ``why`` is a key of ``fault_reasons.LOST``, or a text from a recording. The key ``untold`` means
+    that a recording does not say whether the message arrived.
+    """
+
+    flight: Flight
+    why: str
+
+
+@value
+class TimedOut:
+    """A timer expired: the heartbeat timer of a leader, or the election timer of another server."""
+
+    server: int
+
+
+@value
+class Wrote:
+    """A server finished a disk write. If ``failed`` is True, the write failed and is repeated."""
+
+    server: int
+    failed: bool = False
+
+
+@value
+class Applied:
+    """The slow state machine of a server applied entries that the server had committed earlier."""
+
+    server: int
+
+
+@value
+class Woke:
+    """A client sent or repeated a request, or a leader sent a batch of commands."""
+
+    address: Address
+
+
+@value
+class Acted:
+    """A user, a lesson or a script performed an action.
+
+    If the action had no effect, ``note`` says why.
+    """
+
+    act: Action
+    note: str = ""
+
+
+@value
+class Noted:
+    """A server or client changed, but not because of a message, a timer or its disk.
+
+    For example, a recording does not name the cause. ``text`` describes the change, or is empty. In a history
+    from logs, ``violates`` is the name of a property if this event and its cause prove a violation.
+    """
+
+    address: Address
+    text: str = ""
+    violates: str = ""
+
+
+Event = Delivered | Lost | TimedOut | Wrote | Applied | Woke | Acted | Noted

@@ -1,0 +1,592 @@
+"""The history: a tree of branches with an immutable record for each event.
+
+A record contains the time, the event and its reasons. It also contains the host, client or network
+that the event changed, before and after the change, and the messages that were sent. The state at
+any time is read from these records, without simulating again.
+
+A branch shares the records of its parent up to the event where it forks. A position in a branch is
+a *count*: the number of events before this position.
+"""
+
+from array import array
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from typing import Any
+
+import attrs
+
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.commit_history import CommitHistory, Committed
+from raftviz.core.sim.events import Acted, Delivered, Event, Lost
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight, Network
+from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
+from raftviz.raft.addresses import STANDARD_NAMING, Address, Naming
+from raftviz.raft.reasons import Explanation
+from raftviz.system.immutable import frequent_value, value
+
+Part = Host | Client | Network
+"""A part of the cluster that one event can change: a host, a client or the network."""
+
+FLIGHTS_PER_EVENT = 1 << 12
+"""The maximum number of messages that one event can send.
+
+The id of a message is the number of the event that sent it, times this constant, plus a counter.
+"""
+
+NETWORK = 0
+"""The address that stands for the network in records. Hosts and clients have other addresses."""
+
+GROUP_SIZE = 64
+"""The maximum number of events that are appended at once.
+
+After this many events or more, the list of all messages in flight is stored again. With these lists,
+``Branch.flights`` needs to read only a few events.
+"""
+
+
+@frequent_value
+class Record:
+    """One event in the history. ``cause`` is the number of the event that caused this event, or -1.
+
+    ``part`` is the key of the host, client or network that changed. ``before`` and ``after`` are
+    the states of this part before and after the event. For a new client, ``before`` is None.
+    ``flights`` are the messages that were sent or changed, for example delayed.
+    """
+
+    time_us: int
+    event: Event
+    cause: int
+    part: Address
+    before: Part | None
+    after: Part
+    because: tuple[Explanation, ...]
+    flights: tuple[Flight, ...] = ()
+
+    @property
+    def ended(self) -> int | None:
+        """The id of the message that was delivered or lost in this event, or None."""
+        event = self.event
+        return event.flight.id if type(event) is Delivered or type(event) is Lost else None
+
+
+@value
+class State:
+    """The complete state of the cluster at one position of a branch."""
+
+    time_us: int
+    hosts: Mapping[int, Host]
+    clients: Mapping[Address, Client]
+    network: Network
+    flights: Mapping[int, Flight]
+
+
+@attrs.define
+class BranchLabel:
+    """The name, note and color of a branch."""
+
+    name: str
+    note: str = ""
+    color: int = 0
+
+
+class Branch:
+    """A branch: the first ``fork`` events of its parent, followed by its own events.
+
+    Users can change its ``label``. A ``hidden`` branch was deleted or undone, but its records
+    remain. ``commits`` are the commits before the first event, if the branch has no parent.
+    """
+
+    def __init__(
+        self,
+        number: int,
+        name: str,
+        parent: "Branch | None",
+        fork: int,
+        time_us: int,
+        commits: CommitHistory | None = None,
+    ) -> None:
+        self.number = number
+        self.label = BranchLabel(name, color=number)
+        self.parent = parent
+        self.fork = fork
+        self.forked_us = time_us
+        self.begins_us: int = time_us if parent is None else parent.begins_us
+        """The time before the first event. It is not 0 if older events were deleted."""
+        self.hidden = False
+        self._records: list[Record] = []
+        self._times: list[int] = []
+        self._by_part: dict[Address, array[int]] = defaultdict(partial(array, "q"))
+        self._acts: list[int] = []
+        self._checkpoints: list[tuple[int, dict[int, Flight]]] = []
+        self._note_at = GROUP_SIZE
+        self._latest: tuple[int, dict[int, Flight]] = (0, {})
+        self._commits = commits or CommitHistory() if parent is None else None
+
+    @property
+    def name(self) -> str:
+        """The name of the branch, which users can change."""
+        return self.label.name
+
+    def __len__(self) -> int:
+        return self.fork + len(self._records)
+
+    def __bool__(self) -> bool:
+        """Return True, even if the branch has no events, so that ``if branch`` tests only for None."""
+        return True
+
+    def __repr__(self) -> str:
+        return f"Branch({self.number}, {self.name!r}, {len(self)} events)"
+
+    def append(self, record: Record, flights: Mapping[int, Flight]) -> int:
+        """Append an event and return its number. ``flights`` are the messages in flight after this event."""
+        self.extend((record,), flights)
+        return len(self) - 1
+
+    def extend(self, records: Sequence[Record], flights: Mapping[int, Flight] | None) -> None:
+        """Append at most ``GROUP_SIZE`` events.
+
+        ``flights`` are the messages in flight after the last event, or None if they are unknown.
+        """
+        local, times, by_part = len(self._records), self._times, self._by_part
+        self._records += records
+        for record in records:
+            times.append(record.time_us)
+            by_part[record.part].append(local)
+            if type(record.event) is Acted:
+                self._acts.append(local)
+            before, after = record.before, record.after
+            if (
+                after is not before
+                and isinstance(after, Host)
+                and isinstance(before, Host)
+                and after.server.commit_index > before.server.commit_index
+            ):
+                self._all_commits.note(self.fork + local, after)
+            local += 1
+        if local >= self._note_at and flights is not None:
+            # Regularly store which messages are in flight. If there are many messages, store them
+            # less often to save memory.
+            self._checkpoints.append((self.fork + local, dict(flights)))
+            self._note_at = local + max(GROUP_SIZE, len(flights))
+
+    def shared_with(self, other: "Branch") -> int:
+        """Return the number of events that this branch has in common with ``other``."""
+        bounds = {line.number: count for line, count in self.with_ancestors(len(self))}
+        for line, count in other.with_ancestors(len(other)):
+            if line.number in bounds:
+                return min(count, bounds[line.number])
+        return 0
+
+    def with_ancestors(self, count: int) -> Iterator[tuple["Branch", int]]:
+        """Yield this branch, its parent, the parent of its parent and so on.
+
+        Each comes with the number of its first events that are among the first ``count`` events of this
+        branch.
+        """
+        line: Branch | None = self
+        while line is not None:
+            yield line, count
+            count = min(count, line.fork)
+            line = line.parent
+
+    def __getitem__(self, number: int) -> Record:
+        """Return the event with this number. Raises IndexError if the branch has no such event."""
+        if number >= self.fork:
+            return self._records[number - self.fork]
+        if number < 0:
+            raise IndexError(number)
+        branch = self._owner(number)
+        return branch._records[number - branch.fork]
+
+    def _owner(self, number: int) -> "Branch":
+        branch = self
+        while number < branch.fork and branch.parent is not None:
+            branch = branch.parent
+        return branch
+
+    def records(self, first: int = 0, last: int | None = None) -> Iterator[Record]:
+        """Yield the events from number ``first`` to ``last - 1``, in order."""
+        end = len(self) if last is None else last
+        if self.parent is not None and first < self.fork:
+            yield from self.parent.records(first, min(end, self.fork))
+            first = self.fork
+        yield from self._records[max(0, first - self.fork) : max(0, end - self.fork)]
+
+    def count_at(self, time_us: float) -> int:
+        """Return the number of events up to ``time_us``, including events at exactly this time."""
+        if self.parent is not None and (not self._times or time_us < self._times[0]):
+            return min(self.fork, self.parent.count_at(time_us))
+        return self.fork + bisect_right(self._times, time_us)
+
+    def time_at(self, count: int) -> int:
+        """Return the time at which the first ``count`` events have happened.
+
+        If ``count`` is 0, return the time at which the history begins.
+        """
+        return self[count - 1].time_us if count else self.begins_us
+
+    def latest_us(self, count: int) -> float:
+        """Return the time of the event that follows the first ``count`` events.
+
+        If the branch has no more events, return infinity.
+        """
+        return float(self[count].time_us) if count < len(self) else float("inf")
+
+    def last_change(self, part: Address, count: int) -> int | None:
+        """Return the number of the last event that changed ``part``, among the first ``count`` events.
+
+        Return None if no event changed it.
+        """
+        # Each frame calls this method many times, so it does not use ``with_ancestors``.
+        branch: Branch | None = self
+        while branch is not None:
+            changes = branch._by_part.get(part)
+            if changes and count > branch.fork:
+                at = bisect_left(changes, count - branch.fork)
+                if at:
+                    return branch.fork + changes[at - 1]
+            count = min(count, branch.fork)
+            branch = branch.parent
+        return None
+
+    def acts(self, first: int, count: int) -> Iterator[Record]:
+        """Yield the records of all actions from event ``first`` to ``count - 1``, newest first."""
+        return map(self.__getitem__, self.act_numbers(first, count))
+
+    def act_numbers(self, first: int, count: int) -> Iterator[int]:
+        """Yield the event numbers of all actions from ``first`` to ``count - 1``, newest first."""
+        for branch, end in self.with_ancestors(count):
+            at = bisect_left(branch._acts, end - branch.fork)
+            for local in reversed(branch._acts[:at]):
+                if branch.fork + local < first:
+                    return
+                yield branch.fork + local
+
+    def parts(self, count: int) -> set[Address]:
+        """Return the addresses of the hosts and clients that the first ``count`` events changed.
+
+        If the network changed, the result also contains ``NETWORK``.
+        """
+        return {
+            part
+            for branch, end in self.with_ancestors(count)
+            for part, changes in branch._by_part.items()
+            if changes[0] < end - branch.fork
+        }
+
+    def ending_of(self, flight_id: int) -> int | None:
+        """Return the number of the event in which a message arrived or was lost.
+
+        Return None if the message is still in flight. The search starts at the event that sent the
+        message, because most messages arrive soon.
+        """
+        ending = None
+        for number in range(flight_id // FLIGHTS_PER_EVENT + 1, len(self)):
+            record = self[number]
+            if record.ended == flight_id:
+                event = record.event
+                ending = number
+                if not (isinstance(event, Delivered) and event.waits):
+                    return ending
+                # The server was paused, so it could not read the message. When the server resumes,
+                # it receives the message again.
+        return ending
+
+    def flights(self, count: int) -> Mapping[int, Flight]:
+        """Return the messages in flight after the first ``count`` events.
+
+        The result is cached, because the next call usually has the same or a slightly higher
+        ``count``.
+        """
+        branch = self._owner(max(0, count - 1))
+        start, noted = branch._noted_before(count)
+        if start == count:
+            return noted
+        flying = dict(noted)
+        for record in branch.records(start, count):
+            for flight in record.flights:
+                flying[flight.id] = flight
+            if (ended := record.ended) is not None:
+                flying.pop(ended, None)
+        if count <= len(branch):
+            branch._latest = (count, flying)
+        return flying
+
+    def committed(self, count: int) -> Committed:
+        """Return the log entries that are committed after the first ``count`` events."""
+        return Committed(self._all_commits, count)
+
+    @property
+    def _all_commits(self) -> CommitHistory:
+        """The commits in all events of the branch."""
+        if self._commits is None:
+            assert self.parent is not None  # without a parent, ``_commits`` is never None
+            self._commits = self.parent._all_commits.until(self.fork)
+        return self._commits
+
+    def _noted_before(self, count: int) -> tuple[int, Mapping[int, Flight]]:
+        """Find the last list of messages in flight that is stored for a position up to ``count``.
+
+        Return the position of this list and the messages.
+        """
+        at = bisect_right(self._checkpoints, count, key=lambda noted: noted[0])
+        if at and self._checkpoints[at - 1][0] >= self._latest[0]:
+            return self._checkpoints[at - 1]
+        if self.fork < self._latest[0] <= count:
+            return self._latest
+        if at:
+            return self._checkpoints[at - 1]
+        return self.fork, self.parent.flights(self.fork) if self.parent is not None else {}
+
+
+@value
+class Recording:
+    """Additional information about a history that was read from a recording.
+
+    - ``names`` are the names of servers in the recording, if they differ from S1, S2 and so on.
+    - ``untold`` are the settings that the recording does not contain. They have default values.
+    - ``complete`` says whether the recording contains all events, according to its header.
+    - ``is_live`` says whether the cluster is still running. Then its servers add more events.
+    - ``log_times`` is not None if the events are lines of logs. It says how their times are shown.
+    """
+
+    names: Mapping[int, str]
+    untold: frozenset[str]
+    complete: bool
+    is_live: bool = False
+    log_times: TimeDisplay | None = None
+    naming: Naming = attrs.field(
+        init=False, default=attrs.Factory(lambda self: Naming.of(self.names), takes_self=True)
+    )
+
+
+class History:
+    """All branches of a cluster, and the state before the first event.
+
+    If the history comes from a ``recording``, no new events can be added. ``commits`` are the commits
+    before the first event. If they are None, they are read from the ``start``.
+    """
+
+    def __init__(
+        self,
+        settings: Settings,
+        start: State,
+        recording: Recording | None = None,
+        commits: CommitHistory | None = None,
+    ) -> None:
+        self.settings = settings
+        self.start = start
+        self.recording = recording
+        self.hidden_variants: frozenset[str] = frozenset()
+        """The bugs that a lesson enables, but has not explained yet. The window does not name them."""
+        self.is_bug_hunt: bool = False
+        """Whether students search for an enabled bug. Then new events say what happened, but not why."""
+        self._own_rules: Mapping[str, Callable[..., Any]] = {}
+        self.needs_own_rules = False
+        """Whether some events can depend on rules that the user wrote."""
+        commits = commits or CommitHistory(start.hosts.values())
+        self.root = Branch(0, "main", None, 0, start.time_us, commits)
+        self.branches = [self.root]
+        self._latest: tuple[Branch, int, _Parts] | None = None
+
+    def open_branch(self, parent: Branch, count: int, time_us: int, name: str = "") -> Branch:
+        """Create a branch after the first ``count`` events of ``parent``."""
+        number = len(self.branches)
+        branch = Branch(number, name or f"branch {number}", parent, count, time_us)
+        self.branches.append(branch)
+        return branch
+
+    @property
+    def own_rules(self) -> Mapping[str, Callable[..., Any]]:
+        """Functions that the user wrote. New events use each of them instead of the rule with its name."""
+        return self._own_rules
+
+    @own_rules.setter
+    def own_rules(self, rules: Mapping[str, Callable[..., Any]]) -> None:
+        self._own_rules = rules
+        self.needs_own_rules = self.needs_own_rules or bool(rules)
+
+    @property
+    def naming(self) -> Naming:
+        """The names of the servers in all texts and pictures of this history."""
+        return STANDARD_NAMING if self.recording is None else self.recording.naming
+
+    @property
+    def is_recording(self) -> bool:
+        """Whether raftviz cannot simulate more events, because this is a recording or a real cluster."""
+        return self.recording is not None
+
+    @property
+    def is_from_logs(self) -> bool:
+        """Whether the events are lines of logs. Then the state can change between two events."""
+        return self.recording is not None and self.recording.log_times is not None
+
+    @property
+    def times(self) -> TimeDisplay:
+        """How the times of this history are shown."""
+        return (self.recording.log_times if self.recording else None) or SINCE_START
+
+    @property
+    def is_live(self) -> bool:
+        """Whether this is the history of a real cluster that is still running."""
+        return self.recording is not None and self.recording.is_live
+
+    @property
+    def is_repeatable(self) -> bool:
+        """Whether the same actions always lead to the same events, so that a ``.raft`` file can store them."""
+        return not (self.is_recording or self.needs_own_rules)
+
+    @property
+    def visible(self) -> list[Branch]:
+        """The branches that are neither deleted nor undone, oldest first.
+
+        After an undo, a new branch can replace a hidden branch. The new branch then has the label
+        of the hidden branch, and the same place in this list.
+        """
+        positions: dict[int, int] = {}
+        for branch in self.branches:
+            positions.setdefault(id(branch.label), branch.number)
+        shown = [branch for branch in self.branches if not branch.hidden]
+        return sorted(shown, key=lambda branch: positions[id(branch.label)])
+
+    def part_at(self, branch: Branch, part: Address, count: int) -> Part | None:
+        """Return a host, a client or the network as it was after the first ``count`` events.
+
+        Return None for a client that did not exist yet.
+        """
+        number = branch.last_change(part, count)
+        if number is not None:
+            return branch[number].after
+        if part == NETWORK:
+            return self.start.network
+        return self.start.hosts.get(part) or self.start.clients.get(part)
+
+    def host_at(self, branch: Branch, server: int, count: int) -> Host:
+        """Return the host of a server as it was after the first ``count`` events."""
+        host = self.part_at(branch, server, count)
+        assert isinstance(host, Host)
+        return host
+
+    def network_at(self, branch: Branch, count: int) -> Network:
+        """Return the network as it was after the first ``count`` events."""
+        network = self.part_at(branch, NETWORK, count)
+        assert isinstance(network, Network)
+        return network
+
+    def state_at(self, branch: Branch, count: int, time_us: int | None = None) -> State:
+        """Return the complete state after the first ``count`` events of ``branch``.
+
+        The last state is cached, because several panels show the same state.
+        """
+        latest = self._latest
+        if latest is None or latest[0] is not branch or latest[1] != count:
+            latest = self._latest = (branch, count, self._read(branch, count))
+        return State(branch.time_at(count) if time_us is None else time_us, *latest[2])
+
+    def _read(self, branch: Branch, count: int) -> "_Parts":
+        clients = {}
+        for address in sorted({*self.start.clients, *branch.parts(count)}, reverse=True):
+            client = self.part_at(branch, address, count) if address < 0 else None
+            if isinstance(client, Client):
+                clients[address] = client
+        hosts = {server: self.host_at(branch, server, count) for server in self.start.hosts}
+        return hosts, clients, self.network_at(branch, count), branch.flights(count)
+
+
+_Parts = tuple[Mapping[int, Host], Mapping[Address, Client], Network, Mapping[int, Flight]]
+"""The parts of a state: hosts, clients, network, and messages in flight."""
+
+
+@value
+class Moment:
+    """A point in the history: a number of events in a branch, and a simulated time.
+
+    The time is between the last of these events and the next event.
+    """
+
+    history: History
+    branch: Branch
+    count: int
+    time_us: int
+    secrecy: Secrecy = NO_SECRETS
+    """What a description of this moment must omit, because it would answer an open question."""
+
+    @property
+    def known_count(self) -> int:
+        """The number of events of the branch that can be shown. Later events would reveal an answer."""
+        if not self.secrecy.hides_later_events:
+            return len(self.branch)
+        known = min(self.secrecy.known_count, self.branch.count_at(self.secrecy.known_us))
+        return max(self.count, known)
+
+    @property
+    def known(self) -> "Moment":
+        """This moment, on a branch that ends before the hidden events. That branch is not in the history."""
+        count, branch = self.known_count, self.branch
+        if count == len(branch):
+            return self
+        known = Branch(-1, branch.name, branch, count, branch.time_at(count))
+        return Moment(self.history, known, self.count, self.time_us, self.secrecy)
+
+    @property
+    def known_us(self) -> int:
+        """The time up to which events can be shown, or ``NEVER``."""
+        return max(self.time_us, self.secrecy.known_us)
+
+    @property
+    def state(self) -> State:
+        """The complete state at this moment."""
+        return self.history.state_at(self.branch, self.count, self.time_us)
+
+    @property
+    def naming(self) -> Naming:
+        """The names of the servers."""
+        return self.history.naming
+
+    @property
+    def variants(self) -> tuple[str, ...]:
+        """The names of the deliberate bugs in Raft that are enabled at this moment, on any server."""
+        return self.network.all_variants
+
+    @property
+    def network(self) -> Network:
+        """The network at this moment, with the settings that actions have changed."""
+        return self.history.network_at(self.branch, self.count)
+
+    @property
+    def named_variants(self) -> tuple[str, ...]:
+        """The names of the deliberate bugs in Raft that are enabled at this moment.
+
+        If a lesson hides the name of an enabled bug, the result is empty.
+        """
+        on = self.variants
+        return on if self.history.hidden_variants.isdisjoint(on) else ()
+
+    @property
+    def hides_bug(self) -> bool:
+        """Whether a lesson hides the name of a deliberate bug that is enabled now."""
+        return bool(self.variants) and not self.named_variants
+
+    @property
+    def committed(self) -> Committed:
+        """The log entries that are committed at this moment."""
+        return self.branch.committed(self.count)
+
+    @property
+    def last(self) -> Record | None:
+        """The last event before this moment, or None."""
+        return self.branch[self.count - 1] if self.count else None
+
+
+def hosts_at(moment: Moment) -> dict[int, Host]:
+    """Return the hosts of all servers, as they were at this moment of the history."""
+    history = moment.history
+    return {
+        server: history.host_at(moment.branch, server, moment.count)
+        for server in sorted(history.start.hosts)
+    }

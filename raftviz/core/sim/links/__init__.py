@@ -1,0 +1,1 @@
+"""The simulated network: its links, the routes of messages, and partitions."""

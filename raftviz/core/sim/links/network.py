@@ -1,0 +1,255 @@
+"""The simulated network: link quality, cut links, partitions and messages in flight."""
+
+from collections.abc import Callable, Mapping
+from itertools import chain, product
+from typing import Any, Self
+
+import attrs
+
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.addresses import Address
+from raftviz.raft.cluster import Options
+from raftviz.raft.messages import Message
+from raftviz.system.immutable import NOTHING, Replaceable, frequent_value, value
+
+REORDER_FACTOR = 3
+"""A reordered message is delayed by this factor times the highest latency of its link.
+
+Messages that were sent later can then overtake the reordered message.
+"""
+
+Link = tuple[Address, Address]
+"""One direction of a link: the sender and the receiver."""
+
+TIMING = ("election_timeout_us", "heartbeat_us", "disk_us", "apply_us", "clock")
+"""The settings of timers, disks and clocks that can change after the start (see ``ServerSettings``)."""
+
+SettingValue = bool | int | float | str | tuple[int, int]
+"""The value of an option, or of a setting in ``TIMING``."""
+
+
+@value
+class LinkQuality:
+    """The quality of a link.
+
+    ``latency_us`` is the lowest and the highest latency. ``loss``, ``duplicate`` and ``reorder``
+    are the probabilities that a message is lost, duplicated or reordered, from 0 to 1.
+    """
+
+    latency_us: tuple[int, int]
+    loss: float = 0.0
+    duplicate: float = 0.0
+    reorder: float = 0.0
+
+    @property
+    def slowest_us(self) -> int:
+        """The longest time that a message can take on this link."""
+        return self.latency_us[1] * (1 + REORDER_FACTOR if self.reorder else 1)
+
+
+@value
+class Network:
+    """The current state of the network, and the settings that actions have changed.
+
+    - ``quality``: the quality of all links that are not in ``links``.
+    - ``cuts``: the links that lose all messages.
+    - ``groups``: the sides of a partition, or empty.
+    - ``variants``: the deliberate bugs of all servers that are not in ``server_variants``.
+    - ``options``: the options of the cluster that changed after the start.
+    - ``timing``: the settings in ``TIMING`` that changed for all servers after the start.
+    - ``overrides``: for single servers, the options and settings that differ from those of all servers.
+    - ``server_variants``: for single servers, the bugs that they have instead of ``variants``.
+    - ``reseed``: the number of the last action ``reseed``, which changes all later random numbers, or 0.
+    """
+
+    quality: LinkQuality
+    links: Mapping[Link, LinkQuality] = attrs.field(factory=dict)
+    cuts: frozenset[Link] = frozenset()
+    groups: tuple[frozenset[int], ...] = ()
+    variants: tuple[str, ...] = ()
+    options: Mapping[str, bool | int | str] = attrs.field(factory=dict)
+    timing: Mapping[str, SettingValue] = attrs.field(factory=dict)
+    overrides: Mapping[int, Mapping[str, SettingValue]] = attrs.field(factory=dict)
+    server_variants: Mapping[int, tuple[str, ...]] = attrs.field(factory=dict)
+    reseed: int = 0
+
+    unknown = NOTHING
+    """The names of fields that a recording does not contain. A simulation has all fields."""
+
+    def current_options(self, initial: Options, server: int = 0) -> Options:
+        """Return the options of a server, or of all servers (0). ``initial`` are the options at the start."""
+        changes: dict[str, Any] = {**self.options}
+        if server in self.overrides:
+            changes |= {
+                key: own for key, own in self.overrides[server].items() if key not in TIMING
+            }
+        return attrs.evolve(initial, **changes) if changes else initial
+
+    def timing_of(self, server: int) -> dict[str, Any]:
+        """Return the settings in ``TIMING`` that have changed for a server, or for all servers (0)."""
+        if server not in self.overrides:
+            return {**self.timing}
+        changes = {**self.timing, **self.overrides[server]}
+        return {key: own for key, own in changes.items() if key in TIMING}
+
+    def variants_of(self, server: int) -> tuple[str, ...]:
+        """Return the names of the deliberate bugs that a server has."""
+        return self.server_variants.get(server, self.variants)
+
+    @property
+    def all_variants(self) -> tuple[str, ...]:
+        """The names of the deliberate bugs that are enabled, for all servers or for single servers."""
+        if not self.server_variants:
+            return self.variants
+        return tuple(dict.fromkeys(chain(self.variants, *self.server_variants.values())))
+
+    def with_variants(self, change: Callable[[tuple[str, ...]], tuple[str, ...]]) -> Self:
+        """Return the network in which ``change`` has replaced the bugs of each server."""
+        usual = change(self.variants)
+        changed = {server: change(own) for server, own in self.server_variants.items()}
+        single = {server: own for server, own in changed.items() if own != usual}
+        return attrs.evolve(self, variants=usual, server_variants=single)
+
+    @property
+    def changed_settings(self) -> tuple[object, ...]:
+        """Everything that determines how the servers work, to compare two networks."""
+        return self.variants, self.options, self.timing, self.overrides, self.server_variants
+
+    def split(self, groups: tuple[frozenset[int], ...], *, one_way: bool = False) -> Self:
+        """Return the network with a new partition, which replaces the existing partition.
+
+        If ``one_way`` is True, only messages from the first group to the second group are lost.
+        """
+        if not one_way:
+            return attrs.evolve(self, groups=groups)
+        source, target = groups
+        cuts = (self.cuts - {*product(target, source)}) | {*product(source, target)}
+        return attrs.evolve(self, groups=(), cuts=cuts)
+
+    def quality_of(self, source: Address, target: Address) -> LinkQuality:
+        """Return the quality of one direction of a link."""
+        return self.links.get((source, target), self.quality) if self.links else self.quality
+
+    def is_cut(self, source: Address, target: Address) -> bool:
+        """Return whether a cut or a partition blocks the messages from ``source`` to ``target``."""
+        if self.cuts and (source, target) in self.cuts:
+            return True
+        return bool(self.groups) and self.is_parted(source, target)
+
+    def loses_all(self, source: Address, target: Address) -> bool:
+        """Return whether no message from ``source`` reaches ``target``, by a cut or by a loss of 100 %."""
+        return self.is_cut(source, target) or self.quality_of(source, target).loss >= 1
+
+    def is_parted(self, source: Address, target: Address) -> bool:
+        """Return whether two servers are on different sides of the partition.
+
+        A partition does not affect clients, so clients can reach all servers.
+        """
+        if source < 0 or target < 0:
+            return False
+        return not any(source in group and target in group for group in self.groups)
+
+
+@frequent_value
+class Flight(Replaceable):
+    """A message in flight, with the time when it was sent, and the time when it arrives or is lost.
+
+    ``progress`` is the position of the message on its link at ``since_us``, from 0 to 1. From then
+    on, the message moves at a constant speed until it arrives at ``arrives_us`` or is lost at
+    ``lost_us``. ``lost_why`` is ``loss``, ``cut``, ``dropped`` or empty. ``cause`` is the number of
+    the event that sent the message.
+    """
+
+    id: int
+    source: Address
+    target: Address
+    message: Message
+    cause: int
+    sent_us: int
+    arrives_us: int
+    lost_us: int | None = None
+    lost_why: str = ""
+    since_us: int = -1
+    progress: float = 0.0
+
+    unknown = NOTHING
+    """The names of fields that a recording does not contain. A simulation has all fields."""
+
+    @property
+    def due_us(self) -> int:
+        """The time at which the message arrives or is lost."""
+        return self.arrives_us if self.lost_us is None else self.lost_us
+
+    def position(self, time_us: float) -> float:
+        """Return the position of the message on its link at ``time_us``, from 0 to 1."""
+        since = self.since_us if self.since_us >= 0 else self.sent_us
+        span = self.arrives_us - since
+        if span <= 0:
+            return 1.0
+        part = (time_us - since) / span
+        return self.progress + (1.0 - self.progress) * min(1.0, max(0.0, part))
+
+    def time_of(self, position: float) -> int:
+        """Return the time when the message reaches ``position``.
+
+        If the message had already reached this position at ``since_us``, return ``since_us``.
+        """
+        since = self.since_us if self.since_us >= 0 else self.sent_us
+        if position <= self.progress:
+            return since
+        part = (position - self.progress) / (1.0 - self.progress)
+        return since + round(part * (self.arrives_us - since))
+
+    def hold(self, now_us: int) -> "HeldFlight":
+        """Return this message, stopped at its current position until it is released."""
+        place = self.position(now_us)
+        return HeldFlight(
+            self.id,
+            self.source,
+            self.target,
+            self.message,
+            self.cause,
+            self.sent_us,
+            NEVER,
+            since_us=now_us,
+            progress=place,
+            caught=self,
+        )
+
+    def release(self, now_us: int) -> "Flight":  # noqa: ARG002 - used in HeldFlight
+        """Return this message unchanged, because it is not held."""
+        return self
+
+
+@frequent_value
+class HeldFlight(Flight):
+    """A message that a user holds: it does not move or arrive.
+
+    ``caught`` is the message as it was at ``since_us``, when the user stopped it. After its
+    release, the message continues at its old speed.
+    """
+
+    caught: Flight = attrs.field(kw_only=True)
+
+    def position(self, time_us: float) -> float:  # noqa: ARG002 - same signature as in Flight
+        """Return the position of the message on its link, which does not change."""
+        return self.progress
+
+    def hold(self, now_us: int) -> Self:  # noqa: ARG002 - same signature as in Flight
+        """Return this message unchanged, because it is already held."""
+        return self
+
+    def release(self, now_us: int) -> Flight:
+        """Return the message after the user has released it.
+
+        The message arrives later by the time for which it was held.
+        """
+        caught, waited_us = self.caught, now_us - self.since_us
+        lost_us = caught.lost_us
+        return attrs.evolve(
+            caught,
+            since_us=now_us,
+            progress=self.progress,
+            arrives_us=max(now_us, caught.arrives_us + waited_us),
+            lost_us=None if lost_us is None else max(now_us, lost_us + waited_us),
+        )

@@ -1,0 +1,190 @@
+"""Find the sides of a partition, the members that each side uses, and the sides that can commit.
+
+Each server uses the latest configuration in its own log. If the members change during a partition, the
+sides can therefore use different configurations.
+"""
+
+from collections.abc import Collection, Mapping
+from functools import lru_cache
+
+import attrs
+
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Link, LinkQuality, Network
+from raftviz.core.sim.members import Members, members_of
+from raftviz.raft.cluster import Cluster
+from raftviz.raft.quorum import Configuration, is_quorum
+from raftviz.raft.rules import log_is_up_to_date
+from raftviz.raft.server import Leader, Server
+from raftviz.system.immutable import value
+
+
+@value
+class PartitionSide:
+    """One side of a partition: servers that can exchange messages only with each other.
+
+    ``members`` is the configuration that these servers use.
+    """
+
+    servers: tuple[int, ...]
+    members: Configuration
+    can_commit: bool
+
+
+def partition_sides(
+    hosts: Mapping[int, Host], network: Network, cluster: Cluster
+) -> tuple[PartitionSide, ...]:
+    """Return the sides of a partition. The result is empty if the network is not partitioned.
+
+    ``cluster`` contains the members of the cluster at the start, and its current options.
+    """
+    members = side_members(hosts, network, cluster.configuration)
+    return tuple(
+        PartitionSide(
+            tuple(sorted(group)),
+            members[min(group)].configuration,
+            _can_commit(hosts, network, group, cluster),
+        )
+        for group in separate_groups(tuple(hosts), network)
+    )
+
+
+def side_members(
+    hosts: Mapping[int, Host], network: Network, initial: Configuration
+) -> dict[int, Members]:
+    """For each server, return the configuration that its side of the partition uses.
+
+    Without a partition, all servers are on the same side. ``initial`` contains the members of the
+    cluster at the start.
+    """
+    found: dict[int, Members] = {}
+    for group in separate_groups(tuple(hosts), network) or (hosts,):
+        members = members_of([hosts[server] for server in group], initial)
+        found |= dict.fromkeys(group, members)
+    return found
+
+
+def side_members_at(moment: Moment) -> dict[int, Members]:
+    """For each server, return the configuration that its side uses at ``moment``."""
+    state, initial = moment.state, moment.history.settings.cluster.configuration
+    return side_members(state.hosts, state.network, initial)
+
+
+def separate_groups(servers: tuple[int, ...], network: Network) -> tuple[frozenset[int], ...]:
+    """Return the groups of servers that cannot exchange messages with each other.
+
+    A link that works only in one direction does not connect two servers: one of them could send a
+    request, but would receive no response. If all servers are in one group, return an empty tuple.
+    """
+    if not network.cuts and not network.groups:
+        return ()
+    return _separate_groups(servers, network.cuts, network.groups)
+
+
+@lru_cache(maxsize=64)
+def _separate_groups(
+    servers: tuple[int, ...], cuts: frozenset[Link], groups: tuple[frozenset[int], ...]
+) -> tuple[frozenset[int], ...]:
+    network = Network(LinkQuality((0, 0)), cuts=cuts, groups=groups)
+    found, rest = [], set(servers)
+    while rest:
+        group: set[int] = set()
+        border = {min(rest)}
+        while border:
+            rest -= border
+            group |= border
+            border = {b for b in rest if any(_is_connected(network, a, b) for a in border)}
+        found.append(frozenset(group))
+    return tuple(found) if len(found) > 1 else ()
+
+
+def _is_connected(network: Network, one: int, other: int) -> bool:
+    return not (network.is_cut(one, other) or network.is_cut(other, one))
+
+
+def _can_commit(
+    hosts: Mapping[int, Host], network: Network, servers: Collection[int], cluster: Cluster
+) -> bool:
+    """Return whether these servers can elect a leader and commit entries without other servers.
+
+    If a server receives heartbeats from a leader outside this group, it does not start an election.
+    Often, it does not vote for other servers either (``_may_vote``).
+    """
+    running = [hosts[server].server for server in servers if hosts[server].is_up]
+    own = {one: _with_own_options(cluster, network, one) for one in hosts}
+    heard = _heard_leaders(hosts, network, running, own)
+    return any(
+        can_lead(
+            candidate,
+            [
+                other
+                for other in running
+                if _is_connected(network, candidate.id, other.id)
+                and _may_vote(own[other.id], other, heard[other.id] - {candidate.id})
+            ],
+            cluster.configuration,
+        )
+        for candidate in running
+        if cluster.configuration_of(candidate).has_vote(candidate.id)
+        and not heard[candidate.id]
+        and (own[candidate.id].options.campaign or isinstance(candidate.role, Leader))
+    )
+
+
+def _with_own_options(cluster: Cluster, network: Network, server: int) -> Cluster:
+    if server not in network.overrides:
+        return cluster
+    return attrs.evolve(cluster, options=network.current_options(cluster.options, server))
+
+
+def _may_vote(cluster: Cluster, server: Server, heard: set[int]) -> bool:
+    """Return whether a server can vote for a candidate while it receives heartbeats from other leaders."""
+    return not heard or not (cluster.options.pre_vote or cluster.protects_leader(server))
+
+
+def _heard_leaders(
+    hosts: Mapping[int, Host],
+    network: Network,
+    servers: Collection[Server],
+    own: Mapping[int, Cluster],
+) -> dict[int, set[int]]:
+    """For each of these servers, return the leaders whose heartbeats it receives and accepts.
+
+    A leader does not receive its own heartbeats. With CheckQuorum, ignore all leaders, because a leader
+    without a majority soon steps down (dissertation §6.2).
+    """
+    leaders = [
+        host.server
+        for host in hosts.values()
+        if host.is_up
+        and isinstance(host.server.role, Leader)
+        and not own[host.id].options.check_quorum
+    ]
+    return {
+        server.id: {
+            leader.id
+            for leader in leaders
+            if leader.id != server.id
+            and leader.current_term >= server.current_term
+            and server.id in own[leader.id].configuration_of(leader).members
+            and not network.is_cut(leader.id, server.id)
+        }
+        for server in servers
+    }
+
+
+def can_lead(leader: Server, connected: Collection[Server], initial: Configuration) -> bool:
+    """Return whether ``leader`` can get a majority with the votes of the ``connected`` servers.
+
+    If the members changed, some servers can still have an old configuration. A server whose log is
+    more up-to-date than the log of ``leader`` does not vote for ``leader`` (§5.4.1).
+    """
+    members = leader.log.configuration or initial
+    followers = {
+        other.id
+        for other in connected
+        if (other.log.configuration or initial) == members
+        or log_is_up_to_date(other.log, leader.log.last_index, leader.log.last_term)
+    }
+    return is_quorum(followers, members)

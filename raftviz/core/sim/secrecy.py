@@ -1,0 +1,50 @@
+"""What raftviz must not show of a run, because it would answer an open question.
+
+Each ``Moment`` carries this value, so a function that describes a moment needs no other argument:
+
+- Before it states a conclusion, such as “cannot commit”, it reads ``moment.secrecy.hides_conclusions``.
+- If it reads events after the moment, it stops at ``moment.known_count``, or reads ``moment.known``.
+
+The state of the cluster and its past are never secret. Students need them to find the answer.
+"""
+
+from raftviz.core.sim.units import NEVER
+from raftviz.system.immutable import value
+
+UNNAMED_VIOLATION = "Error"
+"""The label of a server that violates a property which a lesson has not introduced yet."""
+
+
+@value
+class Secrecy:
+    """What the window, the projector, pages and handouts omit. The owner is ``SpoilerGuard``."""
+
+    hides_conclusions: bool = False
+    """Whether to omit what follows from the state, such as which side of a partition can commit."""
+    known_count: int = NEVER
+    known_us: int = NEVER
+    """Events after this number and this time are hidden until the displayed time has reached them."""
+    unmarked_servers: frozenset[int] = frozenset()
+    """The servers that raftviz must not select or highlight by itself, because each can be the answer."""
+    hides_terms: bool = False
+    """Whether the stage omits terms and other details that a lesson has not introduced yet."""
+
+    def property_name(self, title: str) -> str:
+        """Return what to call the property of Raft with this title, at the start of a sentence."""
+        return "A guarantee" if self.hides_terms else title
+
+    @property
+    def hides_later_events(self) -> bool:
+        """Whether events can be hidden although they are already simulated."""
+        return self.known_us < NEVER
+
+    @property
+    def awaits_prediction(self) -> bool:
+        """Whether a question asks what happens next."""
+        return self.hides_conclusions and self.hides_later_events
+
+
+NO_SECRETS = Secrecy()
+
+OPEN_QUESTION = Secrecy(hides_conclusions=True, known_count=0, known_us=0)
+"""For a picture that can be seen before any of its questions is answered, for example on paper."""

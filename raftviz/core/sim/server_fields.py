@@ -1,0 +1,255 @@
+"""The fields of servers, clients and the network: one row for each field.
+
+The inspector, tooltips, comparisons, conditions, reports, plots and recordings use these tables. If a
+package needs more, such as the JSON format of a recording, it stores this under the name of the field.
+"""
+
+from collections.abc import Callable, Iterable, Mapping
+from operator import attrgetter
+from typing import Any
+
+import attrs
+
+from raftviz.core.sim.history import Part
+from raftviz.core.sim.links.network import SettingValue
+from raftviz.core.sim.server_settings import setting_words
+from raftviz.core.sim.units import NEVER, in_ms
+from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.extensions.leader_tasks import PendingRead
+from raftviz.raft.server import FollowerRead, Persistent, role_name
+from raftviz.system.immutable import value
+
+
+@value
+class PartField:
+    """A field of a server, a client or the network.
+
+    - ``path``: the attributes that lead from a ``Host``, a ``Client`` or the ``Network`` to the value.
+    - ``name``: the name of the field in the code, in recordings and in reports. Usually, it is the
+      last attribute in ``path``.
+    - ``label``: the name that users read. Usually, it is the same as ``name``.
+    - ``text``: returns the value as users read it, with the names of the servers. It is None if the type
+      of the value determines the text.
+    - ``fact``: the kind of fact (see ``core/explain/causes/fact_index.py``) that says which event set the value.
+    - ``unknown``: the name in ``Host.unknown`` if a recording does not contain the value.
+    - ``shown``: whether the inspector shows the value in a row of its own if it is neither 0 nor empty.
+      The inspector always shows the most important fields.
+    - ``about``: what the field means, for the guide to recordings. The guide describes the fields that
+      other Raft implementations record with examples, so their rows need no such text.
+    """
+
+    path: str
+    label: str = ""
+    text: Callable[[Any, Naming], str] | None = None
+    name: str = attrs.Factory(lambda self: self.path.rpartition(".")[2], takes_self=True)
+    fact: str = ""
+    unknown: str = attrs.Factory(lambda self: self.name, takes_self=True)
+    shown: bool = False
+    about: str = ""
+    read: Callable[[Any], Any] = attrs.Factory(lambda self: attrgetter(self.path), takes_self=True)
+
+    def value_in(self, part: Part | None) -> Any:
+        """Return the value, or None if the field does not exist, such as the votes of a follower."""
+        try:
+            return self.read(part)
+        except AttributeError:
+            return None
+
+    def is_known(self, part: Part) -> bool:
+        """Return whether the value is known. In a simulation, all values are known."""
+        return not part.unknown or part.unknown.isdisjoint(
+            (self.unknown, *(of for path, of in _CONTAINERS.items() if self.path.startswith(path)))
+        )
+
+
+_CONTAINERS = {"server.role.": "role", "server.log.": "log", "disk.durable.": "durable"}
+"""Objects whose fields are all unknown if the object is unknown, with their names in ``Host.unknown``."""
+
+
+def _server_text(server: Address, naming: Naming) -> str:
+    return naming.name(server)
+
+
+def _time_text(time_us: int, _: Naming) -> str:
+    return f"{in_ms(time_us):,.1f} ms" if time_us < NEVER else "never"
+
+
+def _votes_text(voters: frozenset[int], naming: Naming) -> str:
+    return f"from {naming.names(voters)}"
+
+
+def _reads_text(reads: Iterable[PendingRead | FollowerRead], _: Naming) -> str:
+    return ", ".join(read.command.text for read in reads)
+
+
+def _servers_text(servers: Iterable[int], naming: Naming) -> str:
+    return naming.names(frozenset(servers)) if servers else "none"
+
+
+def _settings_text(changes: Mapping[str, SettingValue], _: Naming) -> str:
+    return ", ".join(setting_words(*change) for change in changes.items()) or "none"
+
+
+def _overrides_text(overrides: Mapping[int, Mapping[str, SettingValue]], naming: Naming) -> str:
+    parts = (f"{_settings_text(own, naming)} for {naming.name(n)}" for n, own in overrides.items())
+    return "; ".join(parts) or "none"
+
+
+def _backup_text(backup: Persistent | None, _: Naming) -> str:
+    if backup is None:
+        return "none"
+    return f"term {backup.current_term}, last entry {backup.log.last_index}"
+
+
+def _by_name(*fields: PartField) -> dict[str, PartField]:
+    return {field.name: field for field in fields}
+
+
+SERVER_FIELDS = _by_name(
+    PartField("status"),
+    PartField("server.current_term", fact="term"),
+    PartField("server.role", read=lambda host: role_name(host.server)),
+    PartField("server.voted_for", text=_server_text, fact="vote"),
+    PartField("server.role.leader_id", "known leader", _server_text, name="leader", fact="follows"),
+    PartField("server.role.granted", "votes", _votes_text, fact="granted", unknown="votes"),
+    PartField("server.role.refused", "rejected by", fact="refused", unknown="votes"),
+    PartField("server.log", fact="stored"),
+    PartField("server.log.last_index", name="last_log_index"),
+    PartField("server.log.last_term", name="last_log_term"),
+    PartField("server.log.snapshot_index", unknown="entries"),
+    PartField("server.role.match_index", fact="match"),
+    PartField("server.role.next_index"),
+    PartField(
+        "server.role.flow",
+        "AppendEntries requests without a response",
+        unknown="next_index",
+        about="for each follower, the requests to which the leader has not received a response yet",
+    ),
+    PartField("server.commit_index", fact="commit"),
+    PartField("server.last_applied", fact="applied"),
+    PartField("server.replica", "state machine", name="machine", fact="applied"),
+    PartField(
+        "server.snapshot", fact="snapshot", shown=True, about="the last snapshot of the server"
+    ),
+    PartField(
+        "server.role.incoming",
+        "incoming snapshot",
+        about="the parts of a snapshot that a follower has received",
+    ),
+    PartField(
+        "server.role.batched",
+        "last entry before the batch",
+        unknown="next_index",
+        about="the index of the last entry that the leader can send now. The leader collects the later entries, and then sends them together",
+    ),
+    PartField("server.role.tasks.heard", "responding servers"),
+    PartField("server.role.tasks.beats", "heartbeats"),
+    PartField("server.role.tasks.lease_until", "lease"),
+    PartField("server.role.tasks.confirmed", "confirmed heartbeats"),
+    PartField("server.role.tasks.rounds", "open rounds"),
+    PartField("server.role.tasks.change", "change of the members"),
+    PartField("server.role.tasks.transfer.target", "next leader", _server_text),
+    PartField(
+        "server.role.reads",
+        "pending reads",
+        _reads_text,
+        shown=True,
+        about="the read requests that a follower has not answered yet",
+    ),
+    PartField("server.role.tasks.reads", "pending reads", _reads_text, "leader_reads", shown=True),
+    PartField(
+        "server.role.tasks",
+        "tasks of the leader",
+        about="additional data of a leader that uses extensions of Raft, such as CheckQuorum or membership changes",
+    ),
+    PartField("timer_us", "end of the timer", _time_text, "timer", fact="timer"),
+    PartField("disk.durable.current_term", "term on disk", name="term_on_disk"),
+    PartField("disk.durable.voted_for", "vote on disk", _server_text, "vote_on_disk"),
+    PartField("disk.durable.log", "log on disk", name="log_on_disk"),
+    PartField("disk.durable.snapshot", "snapshot on disk", name="snapshot_on_disk"),
+    PartField("disk.durable", "data on disk", fact="durable"),
+    PartField(
+        "disk.writes",
+        "pending writes",
+        unknown="durable",
+        about="the disk writes that the server has started but not finished",
+    ),
+    PartField("disk.full", "disk full", name="disk_full", about="“true” if the disk is full"),
+    PartField(
+        "disk.fails",
+        "next write fails",
+        name="disk_fails",
+        about="“true” if an error will occur the next time the server writes to its disk",
+    ),
+    PartField(
+        "disk.torn",
+        "incomplete record on disk",
+        name="torn_record",
+        about="the incomplete data on the disk of a server that crashed during a write",
+    ),
+    PartField(
+        "disk.bad_bits", "damaged bits on disk", about="the positions of damaged bits on the disk"
+    ),
+    PartField(
+        "disk.backup",
+        text=_backup_text,
+        shown=True,
+        about="the copy of the disk that the action “backup” has made",
+    ),
+    PartField(
+        "disk.lost_by",
+        "disk lost data by",
+        shown=True,
+        about="“wipe” or “restore-backup”, if this action has deleted data from the disk",
+    ),
+    PartField(
+        "backlog",
+        "waiting messages",
+        about="the ids of the messages that arrived while the server was paused, and that the server will process later",
+    ),
+    PartField(
+        "batch_us",
+        "end of the batch timer",
+        _time_text,
+        about="the time in µs at which the leader will send the entries that it has collected",
+    ),
+    PartField(
+        "applies",
+        "commits that wait for the state machine",
+        about="the committed entries that a slow state machine has not applied yet: for each commit, the “index” of the last entry, the time “due_us” and the event (“cause”)",
+    ),
+    PartField(
+        "refuses",
+        "refuses to start",
+        about="the reason why the server could not restart after a crash, such as damaged data on its disk",
+    ),
+)
+"""The fields of a server, by name. Fields that influence other fields come first."""
+
+CLIENT_FIELDS = _by_name(
+    PartField("operation", "request", fact="asked"),
+    PartField("leader", text=_server_text),
+    PartField("serial", unknown="operation"),
+    PartField("wake_us", "end of the request timeout", _time_text, unknown="operation"),
+    PartField("next_us", "time of the next request", _time_text),
+    PartField("every_us", "request interval"),
+    PartField("answered", "completed requests", fact="done"),
+    PartField("last_result", "last response"),
+    PartField("session"),
+    PartField("waiting"),
+)
+"""The fields of a client, by name. Fields that influence other fields come first."""
+
+NETWORK_FIELDS = _by_name(
+    PartField("cuts", "cut links"),
+    PartField("groups", "partition"),
+    PartField("quality"),
+    PartField("links"),
+    PartField("all_variants", "enabled bugs", name="variants"),
+    PartField("server_variants", "servers with other bugs", _servers_text),
+    PartField("options", "changed options"),
+    PartField("timing", "changed timers", _settings_text),
+    PartField("overrides", "settings of single servers", _overrides_text),
+    PartField("reseed", "number of the last “reseed”"),
+)
+"""The fields of the network, by name."""

@@ -1,0 +1,221 @@
+"""The settings that apply to one server at a moment, and how they differ from those of all servers.
+
+``Settings`` contains the values at the start. Later changes are part of the ``Network``, so each state and
+each branch has its own values.
+"""
+
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import attrs
+
+from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import US_PER_S, ms, ms_words, span_words
+from raftviz.raft.addresses import name
+from raftviz.raft.cluster import Options
+from raftviz.system.immutable import value
+
+SHORTEST_TIMER_US = ms(1)
+"""The shortest election timeout or heartbeat interval that an action can set."""
+
+LONGEST_SETTING_US = 3600 * US_PER_S
+"""The longest duration that an action can set for a timer, a disk or a state machine."""
+
+CLOCK_SPEEDS = (0.01, 10.0)
+"""The lowest and the highest speed of a clock."""
+
+BROADCASTS_PER_TIMEOUT = 2
+"""The shortest election timeout must be at least this many broadcast times. Otherwise, raftviz warns."""
+
+
+@value
+class ServerSettings:
+    """The settings of one server. All times are in µs, and ranges include both ends.
+
+    ``apply_us`` is the time between committing an entry and applying it. ``clock`` is the speed of the
+    server's clock: with 1.2, the clock runs 20 % too fast, so the timers of the server expire earlier.
+    """
+
+    election_timeout_us: tuple[int, int]
+    heartbeat_us: int
+    disk_us: tuple[int, int]
+    apply_us: int = 0
+    clock: float = 1.0
+    options: Options = attrs.field(factory=Options)
+    variants: tuple[str, ...] = ()
+
+    def real_us(self, measured_us: int) -> int:
+        """Return how long a duration really takes if the server measures it with its clock."""
+        return measured_us if self.clock == 1 else max(1, round(measured_us / self.clock))
+
+
+def settings_of(settings: Settings, network: Network, server: int = 0) -> ServerSettings:
+    """Return the current settings of a server. For the server 0, return the values for all servers."""
+    initial = ServerSettings(
+        settings.election_timeout_us,
+        settings.heartbeat_us,
+        settings.disk_us,
+        options=network.current_options(settings.options, server),
+        variants=network.variants_of(server),
+    )
+    changes = network.timing_of(server)
+    return attrs.evolve(initial, **changes) if changes else initial
+
+
+def with_timers(settings: Settings, own: ServerSettings) -> Settings:
+    """Return the settings of a cluster in which all servers have the timers and the disk of one server."""
+    return attrs.evolve(
+        settings,
+        election_timeout_us=own.election_timeout_us,
+        heartbeat_us=own.heartbeat_us,
+        disk_us=own.disk_us,
+    )
+
+
+# Describe settings
+
+
+@value
+class _Wording:
+    """How texts describe a setting. ``clause`` contains a field for the value."""
+
+    title: str
+    clause: str
+    words: Callable[[Any], str]
+
+
+def speed_words(speed: float) -> str:
+    """Return the speed of a clock as text, such as “120 %”."""
+    return f"{speed * 100:.6g} %"
+
+
+_WORDINGS = {
+    "election_timeout_us": _Wording("timeout", "its election timeout is {}", span_words),
+    "heartbeat_us": _Wording("heartbeat", "its heartbeat interval is {}", ms_words),
+    "disk_us": _Wording("disk", "its disk takes {}", span_words),
+    "apply_us": _Wording("apply", "it applies committed entries after {}", ms_words),
+    "clock": _Wording("clock", "the speed of its clock is {}", speed_words),
+}
+
+_OPTION_TITLES = {"pre_vote": "PreVote", "check_quorum": "CheckQuorum"}
+
+
+def setting_words(setting: str, new: Any) -> str:
+    """Return a setting or an option with its value, such as “disk 500 ms” or “no PreVote”."""
+    if wording := _WORDINGS.get(setting):
+        return f"{wording.title} {wording.words(new)}"
+    title = _OPTION_TITLES.get(setting, setting.replace("_", " "))
+    return title if new is True else f"{title} {new}" if new else f"no {title}"
+
+
+@value
+class Difference:
+    """One way in which a server differs from the values for all servers.
+
+    ``setting`` is a field of ``ServerSettings``, or the name of an option or of a bug. ``badge`` is a short
+    text, such as “disk 500 ms”. ``words`` is a clause, such as “its disk takes 500 ms instead of 1–2 ms”.
+    ``is_bug`` marks the differences that a view must omit while a lesson hides a bug.
+    """
+
+    setting: str
+    badge: str
+    words: str
+    is_bug: bool = False
+
+
+def differences(settings: Settings, network: Network, server: int) -> tuple[Difference, ...]:
+    """Return how a server differs from the values for all servers."""
+    if server not in network.overrides and server not in network.server_variants:
+        return ()
+    usual, own = settings_of(settings, network), settings_of(settings, network, server)
+    return (
+        *_timing_differences(usual, own),
+        *_option_differences(usual.options, own.options),
+        *_variant_differences(usual.variants, own.variants),
+    )
+
+
+def _timing_differences(usual: ServerSettings, own: ServerSettings) -> Iterator[Difference]:
+    for setting, wording in _WORDINGS.items():
+        theirs, mine = getattr(usual, setting), getattr(own, setting)
+        if mine != theirs:
+            clause = wording.clause.format(wording.words(mine))
+            words = f"{clause} instead of {wording.words(theirs)}"
+            yield Difference(setting, setting_words(setting, mine), words)
+
+
+def _option_differences(usual: Options, own: Options) -> Iterator[Difference]:
+    for option in (field.name for field in attrs.fields(Options) if field.init):
+        theirs, mine = getattr(usual, option), getattr(own, option)
+        if mine == theirs:
+            continue
+        if option == "campaign":
+            words = "it can start elections" if mine else "it never starts an election"
+        elif isinstance(mine, bool):
+            words = f"it {'uses' if mine else 'does not use'} {setting_words(option, new=True)}"
+        else:
+            words = f"its option “{option}” is “{mine}” instead of “{theirs}”"
+        yield Difference(option, setting_words(option, mine), words)
+
+
+def _variant_differences(usual: tuple[str, ...], own: tuple[str, ...]) -> Iterator[Difference]:
+    for variant in sorted({*usual} ^ {*own}):
+        badge, has = ("bug", "has") if variant in own else ("without bug", "does not have")
+        yield Difference(variant, badge, f"it {has} the bug “{variant}”", is_bug=True)
+
+
+# Warn of settings with which a cluster hardly keeps a leader
+
+
+def timing_warning(settings: Settings, network: Network, server: int = 0) -> str:
+    """Return a sentence if the timers break the timing requirement of Raft (§5.6), or an empty text.
+
+    For the server 0, consider the values for all servers.
+    """
+    warnings = (one(settings, network, server) for one in (broadcast_warning, heartbeat_warning))
+    return next(filter(None, warnings), "")
+
+
+def heartbeat_warning(settings: Settings, network: Network, server: int = 0) -> str:
+    """Return a sentence if a follower can time out between two heartbeats, or an empty text.
+
+    For the server 0, consider all leaders and followers. Otherwise, ``server`` is one of the two.
+    """
+    has_usual = len(network.overrides) < settings.servers
+    servers = [0] * has_usual + sorted({*network.overrides, server} - {0})
+    current = {one: settings_of(settings, network, one) for one in servers}
+    for leader, leading in current.items():
+        for follower, following in current.items():
+            if (leader == follower and leader) or (server and server not in (leader, follower)):
+                continue
+            heartbeat_us = leading.real_us(leading.heartbeat_us)
+            timeout_us = following.real_us(following.election_timeout_us[0])
+            if heartbeat_us >= timeout_us and following.options.campaign and settings.servers > 1:
+                return (
+                    f"The heartbeat interval{_of(leader)} ({ms_words(heartbeat_us)}) is not shorter than "
+                    f"the shortest election timeout{_of(follower)} ({ms_words(timeout_us)}), so "
+                    f"{name(follower) if follower else 'followers'} can time out although "
+                    f"{name(leader) if leader else 'the leader'} works (§5.6)."
+                )
+    return ""
+
+
+def broadcast_warning(settings: Settings, network: Network, server: int) -> str:
+    """Return a sentence if messages and disk writes take too long for the election timeout, or ""."""
+    own = settings_of(settings, network, server)
+    links = [quality for link, quality in network.links.items() if server in link]
+    latency_us = max(quality.latency_us[1] for quality in (network.quality, *links))
+    broadcast_us = 2 * latency_us + own.disk_us[1]
+    timeout_us = own.real_us(own.election_timeout_us[0])
+    if BROADCASTS_PER_TIMEOUT * broadcast_us <= timeout_us:
+        return ""
+    return (
+        f"A request, a disk write{_of(server)} and the response take up to {ms_words(broadcast_us)}, but "
+        f"Raft needs much less than the shortest election timeout of {ms_words(timeout_us)} "
+        "(broadcastTime ≪ electionTimeout, §5.6)."
+    )
+
+
+def _of(server: int) -> str:
+    return f" of {name(server)}" if server else ""

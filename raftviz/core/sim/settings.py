@@ -1,0 +1,114 @@
+"""The settings of a simulated cluster: size, seed, latencies, timeouts and initial state."""
+
+from collections.abc import Mapping
+from functools import lru_cache
+
+import attrs
+
+from raftviz.core.sim.links.network import LinkQuality, Network
+from raftviz.core.sim.units import ms
+from raftviz.raft.cluster import Cluster, Options
+from raftviz.raft.quorum import Configuration
+from raftviz.raft.server import Persistent
+from raftviz.system.immutable import value
+
+MAX_SERVERS = 51
+"""The maximum number of servers in a cluster. Most clusters have five or seven."""
+
+
+@lru_cache(maxsize=MAX_SERVERS)
+def _first_servers(count: int) -> Configuration:
+    return Configuration(tuple(range(1, count + 1)))
+
+
+@value
+class Settings:
+    """The settings of a cluster. All times are in µs, and ranges include both ends.
+
+    The paper recommends election timeouts of 150–300 ms (§9.3). The heartbeat interval is a third
+    of the shortest election timeout. The latency of 10–15 ms is higher than in most networks, so
+    that users can see the messages move. Disk writes take 1–2 ms, as on a solid-state disk.
+
+    The guide to scenarios contains the following descriptions.
+
+    - ``members``: The number of servers that are members at the start. With 3, the members are S1, S2
+      and S3. The other servers can join later. By default, all servers are members.
+    - ``seed``: The number on which all random events depend. The same seed always gives the same run.
+    - ``latency_us``: The time that a message needs to reach its receiver.
+    - ``election_timeout_us``: The range of election timeouts. Each server chooses a random time in this
+      range.
+    - ``heartbeat_us``: The time between two heartbeats of a leader. If it is not shorter than the election
+      timeout, followers start elections although the leader works.
+    - ``disk_us``: The time that a server needs to write to its disk.
+    - ``loss``: The percentage of messages that are lost.
+    - ``duplicate``: The percentage of messages that arrive twice.
+    - ``reorder``: The percentage of messages that are delayed, so that later messages can arrive first.
+    - ``requests_us``: The time between two requests of a client that sends requests regularly. With
+      “off”, clients send only the requests in the scenario.
+    - ``client_timeout_us``: How long a client waits for a response before it sends its request to another
+      server.
+    - ``retries_in_turn``: Whether a client without a response tries all servers in turn. With “off”, it
+      tries the server after the one that it asked last, so it may never find the leader. In a saved
+      session without this setting, the value is “off”.
+    - ``batch_us``: The longest time for which a leader collects commands before it sends them together.
+    - ``drift``: The maximum clock error. With 5%, a clock can be up to 5 % too fast or too slow.
+    """
+
+    servers: int = 5
+    members: int = 0
+    seed: int = 1
+    latency_us: tuple[int, int] = (ms(10), ms(15))
+    election_timeout_us: tuple[int, int] = (ms(150), ms(300))
+    heartbeat_us: int = ms(50)
+    disk_us: tuple[int, int] = (ms(1), ms(2))
+    loss: float = 0.0
+    duplicate: float = 0.0
+    reorder: float = 0.0
+    requests_us: int = 0
+    client_timeout_us: int = ms(300)
+    retries_in_turn: bool = True
+    batch_us: int = ms(5)
+    drift: float = 0.0
+    options: Options = attrs.field(factory=Options)
+    variants: tuple[str, ...] = ()
+    """The names of the deliberate bugs that are enabled at the start."""
+    start: Mapping[int, Persistent] = attrs.field(factory=dict)
+    """The data on the disks at the start, by server id. Servers without data have an empty disk."""
+
+    @property
+    def configuration(self) -> Configuration:
+        """The members at the start."""
+        return _first_servers(self.members or self.servers)
+
+    @property
+    def cluster(self) -> Cluster:
+        """The cluster with its initial members and options, and without deliberate bugs."""
+        shortest, drift = self.election_timeout_us[0], self.options.clock_drift
+        # a recording can contain a heartbeat interval of 0
+        heartbeat_us = max(1, self.heartbeat_us)
+        slowest_beat = heartbeat_us * (1 + drift)
+        return Cluster(
+            self.configuration,
+            self.options,
+            timeout_beats=max(1, self.quorum_timeout_us // heartbeat_us),
+            lease_beats=int(shortest * (1 - drift) / slowest_beat),
+        )
+
+    @property
+    def quorum_timeout_us(self) -> int:
+        """The time after which a leader steps down if a majority does not respond (CheckQuorum).
+
+        This is the shortest election timeout, or longer if disks or links are very slow.
+        """
+        response_us = 2 * self.latency_us[1] + 3 * self.disk_us[1]
+        return max(self.election_timeout_us[0], response_us, self.heartbeat_us)
+
+    @property
+    def quality(self) -> LinkQuality:
+        """The initial quality of all links."""
+        return LinkQuality(self.latency_us, self.loss, self.duplicate, self.reorder)
+
+    @property
+    def network(self) -> Network:
+        """The network at the start."""
+        return Network(self.quality, variants=self.variants)

@@ -1,0 +1,1 @@
+"""Lessons, homework and the exercises of *Write Raft*, without their windows."""

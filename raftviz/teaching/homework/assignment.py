@@ -1,0 +1,299 @@
+"""Read an assignment: a class plan in which slides have points.
+
+An assignment needs no other file. Its lessons are embedded or are first editions (``editions.py``). So a student
+and the teacher read the same items in each release of raftviz, and a file from a stranger reads nothing else.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from enum import StrEnum
+from functools import cache, partial
+from hashlib import blake2b
+
+import attrs
+
+from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.teaching.homework.own_question import question_lesson, read_question
+from raftviz.teaching.lessons import weekly_bug
+from raftviz.teaching.lessons.editions import (
+    EXPLANATION,
+    WorkKeys,
+    edition_of,
+    first_edition,
+    work_keys,
+)
+from raftviz.teaching.lessons.final_test.numbers import (
+    MAX_NUMBER,
+    ids_of_test,
+    name_of_test,
+    number_of_test,
+    title_of_test,
+)
+from raftviz.teaching.lessons.hidden_variants import draw_number
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.progress.evidence import step_ids
+from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
+from raftviz.teaching.lessons.slides.embedded_files import homework_lesson, lesson_directive
+from raftviz.teaching.lessons.source import (
+    GeneratedLesson,
+    LessonNotFoundError,
+    LessonSource,
+    LessonText,
+    errors_of,
+    final_test_source,
+)
+from raftviz.teaching.write_raft.exercises import EXERCISES
+
+OWN_LESSON = "homework-"
+"""The beginning of the names of the lessons and questions that an assignment contains."""
+
+PERSONAL_TEST = "test:personal"
+"""The link to a test whose questions differ from student to student."""
+
+
+class ItemKind(StrEnum):
+    """What a student must do for an item."""
+
+    LESSON = "lesson"
+    STEP = "step"
+    CHALLENGE = "challenge"
+    EXERCISE = "exercise"
+    TEST = "test"
+    QUESTION = "question"
+
+
+@attrs.frozen
+class AssignmentItem:
+    """A part of an assignment that gives points. Its ``id`` stays if the teacher moves or renames it.
+
+    Exercises have no lesson. The methods that return a lesson or its text raise LessonNotFoundError.
+    """
+
+    id: str
+    kind: ItemKind
+    title: str
+    points: int
+    assignment_id: str
+    source: LessonSource | None = None
+    """The lesson, if it is the same for all students. Exercises and personal tests have none."""
+    step: str = ""
+    """The id of the only step that counts, or an empty text if all steps count."""
+    rule: str = ""
+    """The rule that the student writes in an exercise, such as ``may_vote``."""
+    line: int = attrs.field(default=0, eq=False)
+    text_hash: str = ""
+    """Makes items with different texts unequal, for caches."""
+    unclear_places: tuple[int, ...] | None = None
+    """For a personal test, what the student's file says about it. See ``Submission.unclear_places``."""
+
+    @property
+    def is_personal_test(self) -> bool:
+        """Whether each student gets other questions."""
+        return self.kind is ItemKind.TEST and self.source is None
+
+    def test_number(self, student_id: str) -> int:
+        """Return the number of this student's test. Case and spaces in the id do not matter."""
+        if self.source is not None:
+            return number_of_test(str(self.source))
+        key = f"{self.assignment_id}\0{_normalized(student_id)}"
+        return int.from_bytes(blake2b(key.encode(), digest_size=8).digest()) % MAX_NUMBER + 1
+
+    def source_for(self, student_id: str) -> LessonSource:
+        """Return where this student's lesson comes from."""
+        if self.kind is ItemKind.EXERCISE:
+            raise LessonNotFoundError(f"the exercise “{self.title}” has no lesson")
+        if self.source is not None:
+            return self.source
+        number = self.test_number(student_id)
+        test = final_test_source(number, self.unclear_places)
+        # With the number from the title, a student could open the same test outside of the homework.
+        old, new = f"title: {title_of_test(number)}", "title: Personal test"
+        return attrs.evolve(test, generate=lambda: test.generate().replace(old, new, 1))
+
+    def work_keys(self, student_id: str) -> WorkKeys:
+        """Return the names under which the student's work is stored. This generates no test."""
+        if self.kind is ItemKind.TEST:
+            return (name_of_test(self.test_number(student_id)),)
+        return work_keys(self.lesson_for(student_id, 0))
+
+    def is_lesson(self, lesson: Lesson, student_id: str) -> bool:
+        """Return whether work on this lesson counts for the item. This generates no other lesson."""
+        can_be = self.kind is ItemKind.TEST or str(self.source) == lesson.name
+        return can_be and self.work_keys(student_id)[0] == work_keys(lesson)[0]
+
+    def work_ids(self, student_id: str) -> set[str]:
+        """Return the ids of the questions and tasks that give points. This generates no test."""
+        if self.kind is ItemKind.TEST:
+            return {*ids_of_test(self.test_number(student_id)).questions}
+        lesson = self.lesson_for(student_id)
+        return {id_ for at in self.steps_of(lesson) for id_ in step_ids(lesson.steps[at])}
+
+    def edition(self, student_id: str) -> str:
+        """Return the edition of this student's lesson."""
+        return edition_of(self.text_for(student_id, 0).data)
+
+    def text_for(self, student_id: str, draw: int | None = None) -> LessonText:
+        """Return the text of this student's lesson, with which the window can start the lesson.
+
+        If the lesson hides a bug, ``draw`` chooses the bug. By default, the student id chooses it.
+        """
+        source = self.source_for(student_id)
+        with errors_of(source):
+            text = LessonText.read(source, draw or 0)
+        if draw is not None:
+            return text
+        student = _normalized(student_id)
+        return text.with_draw(lambda head: draw_number(student, head) if head.candidates else 0)
+
+    def lesson_for(self, student_id: str, draw: int | None = None) -> Lesson:
+        """Return the whole lesson without its pictures, also if only one step counts. It is cached."""
+        return self.text_for(student_id, draw).parse()
+
+    def steps_of(self, lesson: Lesson) -> range:
+        """Return the indexes of the steps that count in the item's lesson."""
+        if not self.step:
+            return range(len(lesson.steps))
+        at = lesson.ids.steps.index(self.step)
+        return range(at, at + 1)
+
+
+@attrs.frozen
+class Assignment:
+    """Homework. ``id`` stays when the teacher edits it. ``fingerprint`` changes with what affects points."""
+
+    id: str
+    title: str
+    items: tuple[AssignmentItem, ...]
+    fingerprint: str
+    data: bytes = attrs.field(eq=False, repr=False)
+    """The contents of the file. Send these to another process, because items cannot be pickled."""
+
+    @property
+    def points(self) -> int:
+        """The possible points."""
+        return sum(item.points for item in self.items)
+
+    def item(self, item_id: str) -> AssignmentItem | None:
+        """Return the item with this id, or None."""
+        return next((item for item in self.items if item.id == item_id), None)
+
+
+def read_assignment(data: bytes) -> Assignment:
+    """Read an assignment from the bytes of its file. Raises ScriptError.
+
+    This simulates nothing. So some errors in the teacher's own questions appear only in ``lesson_for``.
+    """
+    plan = read_plan(data)
+    if not plan.has_points:
+        message = "this class plan is no assignment; give a slide points, as in “- 3 points: …”"
+        raise ScriptError(message, plan.slides[0].line, 1)
+    own_id, items, contents = plan.assignment_id, dict[str, AssignmentItem](), []
+    lessons: dict[str, list[str]] = {}
+    for slide in (one for one in plan.slides if one.points):
+        item = _item(slide, own_id)
+        if first := items.get(item.id):
+            message = f"“{item.title}” is the same homework as “{first.title}”; delete one of them"
+            raise ScriptError(message, slide.line, 1)
+        items[item.id] = attrs.evolve(item, text_hash=_digest(slide.content))
+        text = _graded_text(slide)
+        if slide.lesson and lessons.setdefault(slide.lesson_name, text) != text:
+            message = f"the file contains two different lessons “{slide.lesson_name}”; rename one"
+            raise ScriptError(message, slide.line, 1)
+        contents.append((item.id, item.points, text))
+    fingerprint = _digest(sorted(contents))
+    return Assignment(own_id, plan.title, tuple(items.values()), fingerprint, data)
+
+
+def _digest(value: object) -> str:
+    return blake2b(ascii(value).encode(), digest_size=8).hexdigest()
+
+
+def _normalized(student_id: str) -> str:
+    return "".join(student_id.split()).casefold()
+
+
+def _graded_text(slide: Slide) -> list[str]:
+    """Return the teacher's own texts that affect the points of a slide."""
+    if slide.lesson:
+        lesson = lesson_directive(slide.directives, slide.lesson_name)
+        return lesson.text.split() if lesson else []
+    return [
+        word for one in slide.directives for word in EXPLANATION.sub("", one.whole_text).split()
+    ]
+
+
+def _item(slide: Slide, assignment_id: str) -> AssignmentItem:
+    item = AssignmentItem(
+        slide.activity, ItemKind.TEST, slide.title, slide.points, assignment_id, line=slide.line
+    )
+    # Teachers' lessons often have equal names, and each must have its own progress.
+    prefix = f"{OWN_LESSON}{assignment_id}-"
+    if slide.lesson:
+        return _lesson_item(slide, item, prefix)
+    if slide.activity == PERSONAL_TEST:
+        return item
+    scheme, _, rule = slide.activity.partition(":")
+    if scheme == "test":
+        raise ScriptError(f"write the link to a test as “{PERSONAL_TEST}”", slide.line, 1)
+    if scheme and rule not in EXERCISES:
+        message = f"there is no exercise for the rule “{rule}”" + did_you_mean(rule, EXERCISES)
+        raise ScriptError(message, slide.line, 1)
+    if scheme:
+        return attrs.evolve(item, kind=ItemKind.EXERCISE, rule=rule)
+    question = read_question(slide)
+    if question is None:
+        message = (
+            f"“{slide.title}” has points, but nothing to do; add a question, or link to a lesson, "
+            "an exercise or a test"
+        )
+        raise ScriptError(message, slide.line, 1)
+    name = question.id[:100]
+    # Progress stores the position of an answer, so a changed question must not take over old answers.
+    lesson = f"{prefix}question-{name}-{_digest(_graded_text(slide))[:6]}"
+    source = GeneratedLesson(lesson, cache(partial(question_lesson, slide)))
+    return attrs.evolve(item, id=f"question:{name}", kind=ItemKind.QUESTION, source=source)
+
+
+def _lesson_item(slide: Slide, item: AssignmentItem, prefix: str) -> AssignmentItem:
+    name, _, step = slide.lesson.partition("#")
+    if {*name} & {*"/\\.:"}:  # An assignment from a stranger must not read other files.
+        raise ScriptError(f"“{name}” is not the name of a lesson", slide.line, 1)
+    if name == weekly_bug.NAME:
+        week = weekly_bug.name_of_week(weekly_bug.today())
+        message = f"this lesson changes each week; name one week, such as “{week}”"
+        raise ScriptError(message, slide.line, 1)
+    source = homework_lesson(slide, prefix)
+    if source is None:
+        known = [one.name for one in shipped_summaries() if first_edition(one.name)]
+        message = (
+            f"lesson “{name}” not found{did_you_mean(name, known)}. To put a lesson into this file, "
+            "save it with “Set homework…”"
+        )
+        raise ScriptError(message.replace("?.", "?"), slide.line, 1)
+    item = attrs.evolve(item, id=f"lesson:{slide.lesson}", source=source, step=step)
+    if number_of_test(str(source)) and not step:
+        return item
+    with _lines_in_plan(slide):
+        text = LessonText.read(source)
+        lesson = text.decode() if slide.directives else text.parse()
+    if step and step not in lesson.ids.steps:
+        message = f"the lesson “{lesson.title}” has no step “{step}”"
+        raise ScriptError(message + did_you_mean(step, lesson.ids.steps), slide.line, 1)
+    whole = ItemKind.CHALLENGE if lesson.is_challenge else ItemKind.LESSON
+    item = attrs.evolve(item, kind=ItemKind.STEP if step else whole)
+    if not any(lesson.steps[at].has_work for at in item.steps_of(lesson)):
+        message = f"“{slide.title}” has no question and no task, so it cannot give points"
+        raise ScriptError(message, slide.line, 1)
+    return item
+
+
+@contextmanager
+def _lines_in_plan(slide: Slide) -> Iterator[None]:
+    """Let an error in a slide's lesson name a line of the class plan."""
+    try:
+        yield
+    except ScriptError as error:
+        embedded = lesson_directive(slide.directives, slide.lesson_name)
+        line = embedded.line + error.line if embedded else slide.line
+        raise ScriptError(error.message, line, 1) from error

@@ -1,0 +1,197 @@
+"""The results of grading: the points of each student, the mistakes of the class, and unusable files."""
+
+from enum import StrEnum
+
+import attrs
+
+from raftviz.teaching.lessons.progress.evidence import Forfeit
+
+
+@attrs.frozen
+class AnswerResult:
+    """A student's first answer to one question."""
+
+    key: str
+    """Identifies the question in its item. In a test, it identifies the kind of the question."""
+    question: str
+    answer: str
+    """The answer in words. It is empty if the student has not answered, or has seen the solution first."""
+    is_correct: bool
+    misconception: str = ""
+    """What the lesson says about this wrong answer."""
+    is_shown: bool = False
+    """Whether the answer is missing because the student has seen the solution first."""
+
+
+class Effort(StrEnum):
+    """What a student's file says about the work on an item, apart from the points."""
+
+    NONE = "none"
+    OWN = "own"
+    SHOWN = "shown"
+    """The student has lost points by seeing a solution first. ``Forfeit`` says how."""
+
+
+@attrs.frozen
+class ItemScore:
+    """A student's result in one item of an assignment. A part is a question, a task or an exercise."""
+
+    item_id: str
+    possible: float
+    parts: int
+    correct_parts: int
+    answers: tuple[AnswerResult, ...] = ()
+    is_checked: bool = True
+    """False if the item is an exercise whose code was not run, or whose check did not end."""
+    fault: str = ""
+    """Why the student's work could not be replayed to its end."""
+    effort: Effort = Effort.NONE
+    forfeits: tuple[Forfeit, ...] = ()
+
+    @property
+    def points(self) -> float:
+        """The points that the student has earned, rounded to two decimal places."""
+        return round(self.possible * self.correct_parts / self.parts, 2) if self.parts else 0
+
+
+@attrs.frozen
+class Score:
+    """A student's results, in the order of the assignment's items."""
+
+    items: tuple[ItemScore, ...]
+
+    @property
+    def total(self) -> float:
+        """The sum of the student's points."""
+        return round(sum(item.points for item in self.items), 2)
+
+    @property
+    def possible(self) -> float:
+        """The sum of the points that the assignment offers."""
+        return round(sum(item.possible for item in self.items), 2)
+
+
+@attrs.frozen
+class GradeColumn:
+    """An item of the assignment, as a column of the table."""
+
+    item_id: str
+    title: str
+    possible: float
+
+
+@attrs.frozen
+class GradeRow:
+    """The points of one student."""
+
+    student_id: str
+    name: str
+    points: tuple[float | None, ...]
+    """One number for each column. None stands for code that was not checked."""
+    file: str
+    efforts: tuple[Effort, ...] = ()
+    """One value for each column."""
+    forfeits: tuple[tuple[Forfeit, ...], ...] = ()
+    """For each column, how the student has seen solutions first."""
+
+    @property
+    def total(self) -> float:
+        """The sum of the points for the work that was checked."""
+        return round(sum(points or 0 for points in self.points), 2)
+
+    @property
+    def final_total(self) -> float | None:
+        """The total for tables. It is None if work was not checked, because this would count as 0."""
+        return None if None in self.points else self.total
+
+
+@attrs.frozen
+class WrongAnswer:
+    """A wrong answer, the number of students who gave it, and the misconception that it stands for."""
+
+    answer: str
+    count: int
+    misconception: str
+
+
+@attrs.frozen
+class QuestionSummary:
+    """How the class answered one question, or one kind of question of a test."""
+
+    item_title: str
+    question: str
+    asked: int
+    correct: int
+    wrong_answers: tuple[WrongAnswer, ...]
+    """The most frequent answer comes first."""
+    shown: int = 0
+    """How many of the ``unanswered`` have seen the solution first."""
+
+    @property
+    def wrong(self) -> int:
+        """The number of wrong answers."""
+        return sum(answer.count for answer in self.wrong_answers)
+
+    @property
+    def unanswered(self) -> int:
+        """How often the question was not answered, or answered only after its solution was shown."""
+        return self.asked - self.correct - self.wrong
+
+
+class Cause(StrEnum):
+    """Why a file is listed."""
+
+    DUPLICATE = "duplicate"
+    OTHER_ASSIGNMENT = "other assignment"
+    OTHER_VERSION = "other version"
+    RENAMED = "renamed"
+    DAMAGED = "damaged"
+    OTHER_FILE = "other file"
+    LIMIT = "limit"
+    UNREADABLE = "unreadable"
+    REPLAY = "replay"
+    LEFT_OUT = "left out"
+    FAILED_CODE = "failed code"
+    UNCHECKED_CODE = "unchecked code"
+
+
+@attrs.frozen
+class FileProblem:
+    """A file that the teacher should know about. ``file`` also names the archive that contains the file."""
+
+    file: str
+    cause: Cause
+    sentence: str
+    is_graded: bool = False
+    """Whether the table contains the points of this file nevertheless."""
+
+
+@attrs.frozen
+class Gradebook:
+    """The grades of a class for one assignment."""
+
+    title: str
+    columns: tuple[GradeColumn, ...]
+    rows: tuple[GradeRow, ...]
+    """One row for each student, sorted by name."""
+    questions: tuple[QuestionSummary, ...]
+    """The question with the most wrong answers comes first."""
+    problems: tuple[FileProblem, ...]
+
+    @property
+    def possible(self) -> float:
+        """The sum of the points that the assignment offers."""
+        return round(sum(column.possible for column in self.columns), 2)
+
+    @property
+    def has_unchecked_code(self) -> bool:
+        """Whether points are missing, because the code of students was not checked."""
+        return any(None in row.points for row in self.rows)
+
+
+@attrs.frozen
+class GradingProgress:
+    """How many of the files have been graded."""
+
+    done: int
+    total: int

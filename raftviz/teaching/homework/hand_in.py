@@ -1,0 +1,121 @@
+"""Collect a student's stored work on an assignment, and write the file that the student hands in."""
+
+from collections.abc import Collection, Mapping
+from pathlib import Path
+
+import attrs
+
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_rules import normal_id
+from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, ItemKind
+from raftviz.teaching.homework.scoring import score_item
+from raftviz.teaching.homework.submission import SeenResult, Submission, submission_bytes
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, step_ids
+from raftviz.teaching.lessons.progress.evidence_replay import replay
+from raftviz.teaching.lessons.progress.move_log import MoveLog
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.running.runner import LessonRun
+
+
+def submission_of(
+    store: ProgressStore, assignment: Assignment, name: str, student_id: str
+) -> Submission:
+    """Return the work of the store's current student. This changes nothing, and checks neither name nor id.
+
+    To store the name and the id, call ``ProgressStore.identify``. Raises LessonNotFoundError.
+    """
+    name, student_id = " ".join(name.split()), normal_id(student_id)
+    found = {item.id: evidence_of(store, item, student_id) for item in assignment.items}
+    evidence = {id_: one for id_, one in found.items() if one != Evidence()}
+    lessons = [item for item in assignment.items if item.kind is not ItemKind.EXERCISE]
+    results = {
+        item.id: SeenResult(
+            item.edition(student_id), score_item(item, found[item.id], student_id).correct_parts
+        )
+        for item in lessons
+        if item.id in evidence
+    }
+    left_out = {
+        item.id: len(ids)
+        for item in lessons
+        if (ids := store.evidence.left_out(item.work_keys(student_id)) & item.work_ids(student_id))
+    }
+    submission = submission_with(assignment, name, student_id, evidence)
+    return attrs.evolve(submission, results=results, left_out=left_out)
+
+
+def submission_with(
+    assignment: Assignment, name: str, student_id: str, evidence: Mapping[str, Evidence]
+) -> Submission:
+    """Return the submission that contains this evidence."""
+    from raftviz.teaching.lessons.final_test.generator import unclear_places  # noqa: PLC0415 - slow to import
+
+    unclear = {
+        item.id: unclear_places(item.test_number(student_id))
+        for item in assignment.items
+        if item.is_personal_test and item.id in evidence
+    }
+    return Submission(
+        assignment.id, assignment.title, assignment.fingerprint, name, student_id, evidence, unclear
+    )
+
+
+def write_submission(submission: Submission, path: Path) -> None:
+    """Write the file. Raises SubmissionError or OSError."""
+    write_atomically(path, submission_bytes(submission))
+
+
+def evidence_of(store: ProgressStore, item: AssignmentItem, student_id: str) -> Evidence:
+    """Return the current student's work on one item. Raises LessonNotFoundError."""
+    if item.kind is ItemKind.EXERCISE:
+        return Evidence(code=store.evidence.code(item.rule))
+    keys, wanted = item.work_keys(student_id), item.work_ids(student_id)
+    attempts = [one for one in store.evidence.attempts(keys) if one.ids[0] in wanted]
+    if item.kind is ItemKind.CHALLENGE and not attempts:
+        lesson = item.lesson_for(student_id)
+        if lesson.name in keys:
+            attempts = _attempts_in_session(lesson, store.best_session(lesson.ids))
+    others = wanted - {one.ids[0] for one in attempts}
+    tries = sorted(pair for pair in store.evidence.stored(keys).items() if pair[0] in others)
+    return Evidence(
+        _merged(attempts),
+        tuple((id_, first.chosen) for id_, first in tries if first.chosen),
+        forfeits=tuple((id_, first.forfeit) for id_, first in tries if first.forfeit),
+    )
+
+
+def _merged(attempts: Collection[Attempt]) -> tuple[Attempt, ...]:
+    """If an attempt is the beginning of a longer one, let the longer one count for its ids, too."""
+    merged: list[Attempt] = []
+    for short in sorted(attempts, key=lambda one: -len(one.moves)):
+        for at, long in enumerate(merged):
+            if (long.draw, long.moves[: len(short.moves)]) == (short.draw, short.moves):
+                merged[at] = attrs.evolve(long, ids=(*short.ids, *long.ids))
+                break
+        else:
+            merged.append(short)
+    return tuple(merged)
+
+
+def _attempts_in_session(lesson: Lesson, text: str) -> list[Attempt]:
+    """Convert the solution of a challenge, which progress before version 5 stores as a session."""
+    if not text:
+        return []
+    try:
+        session = Session.of_scenario(parse_scenario(text))
+    except ScriptError:
+        return []
+    branch, first = session.branch, LessonRun(lesson).session.count
+    if first > len(branch):
+        return []
+    start = Cursor(branch, first, branch.time_at(first))
+    end = Cursor(branch, len(branch), branch.time_at(len(branch)))
+    log = MoveLog((), start).plus("observe", end, end, first, end.count)
+    attempt = Attempt(tuple(step_ids(lesson.steps[0])), log.moves)
+    # The session can solve another edition of the challenge.
+    return [attempt] if replay(Evidence((attempt,)), lambda _: lesson).tasks else []

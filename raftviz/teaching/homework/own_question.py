@@ -1,0 +1,138 @@
+"""Write a teacher's own question into a slide, and turn such a slide into a lesson with one step."""
+
+import json
+from contextlib import suppress
+
+import attrs
+
+from raftviz.core.sim.settings import MAX_SERVERS
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions, RecordError
+from raftviz.teaching.lessons.authoring.templates import start_of
+from raftviz.teaching.lessons.model import Option, Question
+from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
+from raftviz.teaching.lessons.parsing.outline import id_from
+from raftviz.teaching.lessons.parsing.parser import decode_lesson
+from raftviz.teaching.lessons.parsing.question_parser import ALWAYS, parse_question
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.lessons.slides.moments import ShownMoment, question_directive, reading_moment
+
+
+@attrs.frozen
+class WrittenAnswer:
+    """An answer as a teacher types it. ``belief`` is the variant in which it would be correct, if any."""
+
+    text: str
+    is_correct: bool = False
+    misconception: str = ""
+    belief: str = ""
+
+
+@attrs.frozen
+class WrittenQuestion:
+    """A question with a marked answer, as a teacher types it. Without an ``id``, the text gives one."""
+
+    text: str = ""
+    answers: tuple[WrittenAnswer, ...] = ()
+    because: str = ""
+    is_shuffled: bool = True
+    id: str = ""
+
+    @classmethod
+    def of(cls, slide: Slide) -> "WrittenQuestion | None":
+        """Return the question of a slide, or None if the slide contains more than this class can store."""
+        with suppress(ScriptError):
+            one = read_question(slide) if len(slide.directives) == 1 else None
+            if one is not None and not one.is_simulated and not one.lesson:
+                answers = tuple(
+                    WrittenAnswer(each.text, each.condition is ALWAYS, each.because, each.belief)
+                    for each in one.options
+                )
+                return cls(one.question, answers, one.because, one.is_shuffled, one.id)
+        return None
+
+    def directive(self) -> Directive:
+        """Return the directive ``{predict}``. Raises ScriptError if the question is incomplete."""
+        if not _one_line(self.text):
+            raise ScriptError("write the question")
+        if len(self.answers) < 2:
+            raise ScriptError("write at least two answers")
+        if not any(answer.is_correct for answer in self.answers):
+            raise ScriptError("mark the correct answer")
+        options = tuple(
+            Option(_one_line(one.text), ALWAYS, 0)
+            if one.is_correct
+            else Option(
+                _one_line(one.text), ALWAYS.negated, 0, one.belief, _one_line(one.misconception)
+            )
+            for one in self.answers
+        )
+        because = _one_line(self.because)
+        own_id = self.id or id_from(self.text[:100])
+        question = Question(0, _one_line(self.text), own_id, options, because, is_marked=True)
+        return question_directive(attrs.evolve(question, is_shuffled=self.is_shuffled))
+
+
+def _one_line(text: str) -> str:
+    return " ".join(text.replace("`", "'").split())
+
+
+def question_of(slide: Slide) -> Directive | None:
+    """Return the directive ``{predict}`` of a slide, or None."""
+    return next((one for one in reversed(slide.directives) if one.name == "predict"), None)
+
+
+def read_question(slide: Slide) -> Question | None:
+    """Return the question of a slide without opening its run, or None. Raises ScriptError."""
+    directive = question_of(slide)
+    if directive is None:
+        return None
+    if not directive.rest:
+        raise directive.error("after “{predict}”, add the text of the question")
+    question = parse_question(directive, MAX_SERVERS, (), "", {})
+    if len(slide.directives) == 1 and not question.is_marked:
+        raise directive.error("a question with a condition needs a “{moment}”")
+    return question
+
+
+def question_lesson(slide: Slide) -> str:
+    """Return the text of the lesson that asks the question of a slide. Raises ScriptError."""
+    question = question_of(slide)
+    assert question is not None
+    asking = directive_text("predict", question.lines, question.rest)
+    if len(slide.directives) == 1:
+        return _lesson(slide, "seed: 1", asking)
+    moment = _moment_of(slide)
+    session, prediction = moment.session, moment.prediction
+    assert prediction is not None
+    session.restore_cursor(prediction.asked)
+    start, actions = start_of(session), RecordedActions(session)
+    with suppress(RecordError, ScriptError):
+        if prediction.question.is_simulated:  # The answer depends on the later actions of the run.
+            session.restore_cursor(prediction.known)
+            asking += directive_text("do", later) if (later := actions.lines([])) else ""
+        text = _lesson(slide, start, asking)
+        run = LessonRun(decode_lesson(text.encode(), ""))
+        asked = run.current.question
+        if start and asked and run.questions.correct_answer(asked).value == prediction.correct:
+            return text
+    raise question.error(
+        "students' raftviz cannot repeat the run of this question; choose a moment of a short "
+        "simulated run, not of a recording or a bug hunt"
+    )
+
+
+def _lesson(slide: Slide, start: str, blocks: str) -> str:
+    title = json.dumps(" ".join(slide.title.split())[:200] or "Question", ensure_ascii=False)
+    return f"---\ntitle: {title}\n{start}\n---\n\n# Question\n\n{blocks}"
+
+
+def _moment_of(slide: Slide) -> ShownMoment:
+    reading = reading_moment(slide.directives, None)
+    while True:
+        try:
+            next(reading)
+        except StopIteration as done:
+            moment: ShownMoment = done.value
+            return moment

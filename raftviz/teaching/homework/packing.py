@@ -1,0 +1,83 @@
+"""Put lessons, pictures and scenarios into an assignment, so that it is one file whose items never change."""
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import attrs
+
+from raftviz.files import scenario_files
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_file import decode_text
+from raftviz.teaching.lessons import catalog, weekly_bug
+from raftviz.teaching.lessons.authoring.needed_files import picture_paths
+from raftviz.teaching.lessons.editions import first_edition
+from raftviz.teaching.lessons.final_test.numbers import number_of_test
+from raftviz.teaching.lessons.parsing.directive import Directive
+from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide
+from raftviz.teaching.lessons.slides.embedded_files import file_directives, lesson_directive
+from raftviz.teaching.lessons.slides.moments import SETTINGS, moment_directive, own_scenario
+from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText
+
+
+def packed(
+    plan: ClassPlan,
+    folder: Path | None,
+    lesson_folders: Sequence[Path],
+    earlier: Sequence[Slide] = (),
+) -> ClassPlan:
+    """Return the plan with all files that it needs. ``folder`` contains the plan. Raises ScriptError.
+
+    A lesson that is already embedded stays as it is, unless it is the teacher's own, and another slide needs
+    it, too. ``earlier`` has the slides of the version that students may have. Their lessons of raftviz stay.
+    """
+    folders = [*filter(None, [folder]), *lesson_folders]
+    files = {
+        one.lesson_name: one.directives
+        for one in earlier
+        if one.points and one.lesson and first_edition(one.lesson_name)
+    }
+    slides = []
+    try:
+        for slide in plan.slides:
+            name = slide.lesson_name
+            if name and name not in files and not lesson_directive(slide.directives, name):
+                files[name] = _lesson_files(slide, folders)
+        for slide in plan.slides:
+            directives = files.get(slide.lesson_name) or _with_scenario(slide, folder)
+            is_same = directives is slide.directives
+            slides.append(
+                slide if is_same else attrs.evolve(slide, directives=directives, source="")
+            )
+    except (LessonNotFoundError, scenario_files.UnreadableError, OSError) as error:
+        raise ScriptError(str(error)) from error
+    return attrs.evolve(plan, slides=tuple(slides))
+
+
+def _lesson_files(slide: Slide, folders: Sequence[Path]) -> tuple[Directive, ...]:
+    """Return the directives that contain a slide's lesson. A first edition and a test need none."""
+    name, _, step = slide.lesson.partition("#")
+    if {*name} & {*"/\\.:"}:  # A plan from a stranger must not read other files.
+        raise ScriptError(f"“{name}” is not the name of a lesson")
+    if number_of_test(name) or name == weekly_bug.NAME:
+        return ()
+    lesson = LessonText.read(catalog.find_lesson(name, folders, step))
+    text = decode_text(lesson.data, kind="lesson")
+    if first_edition(name, step) == (lesson.name, text):
+        return ()
+    shown = lesson.parse_with_pictures().pictures
+    pictures = picture_paths(text, lesson.path.parent) if lesson.path else ()
+    return file_directives(
+        name, text, {source: file.read_bytes() for source, file in pictures if source in shown}
+    )
+
+
+def _with_scenario(slide: Slide, folder: Path | None) -> tuple[Directive, ...]:
+    """Return the directives of a slide, in which a ``{session}`` replaces the teacher's own scenario."""
+    path = own_scenario(slide.directives, folder) if folder else None
+    if path is None:
+        return slide.directives
+    moment = next(one for one in slide.directives if one.name == "moment")
+    settings = {key: text for key, (text, _) in moment.settings(SETTINGS).items()}
+    session = Directive("session", "", scenario_files.read_text(str(path)).splitlines(), 0)
+    questions = (one for one in slide.directives if one.name == "predict")
+    return moment_directive(settings | {"scenario": ""}), *questions, session

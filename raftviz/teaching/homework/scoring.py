@@ -1,0 +1,141 @@
+"""Compute a student's points by replaying the evidence in a submission.
+
+The student's window and the teacher's table both use ``score``, so they show the same numbers.
+"""
+
+from collections.abc import Mapping
+from functools import lru_cache, partial
+
+import attrs
+
+from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, ItemKind
+from raftviz.teaching.homework.code_checks import RuleCode
+from raftviz.teaching.homework.gradebook import AnswerResult, Effort, ItemScore, Score
+from raftviz.teaching.homework.submission import Submission
+from raftviz.teaching.lessons.answers import answer_words, belief_text
+from raftviz.teaching.lessons.final_test.numbers import QUESTIONS
+from raftviz.teaching.lessons.model import Question
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.progress.evidence import Evidence, Forfeit, task_id
+from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer, replay
+
+_CACHED_ITEMS = 32
+
+_WRONG_IN_TEST = "a wrong answer (each student has other answers)"
+
+
+def score(assignment: Assignment, submission: Submission) -> Score:
+    """Return a student's points, without those for exercises. Raises LessonNotFoundError.
+
+    An item has a ``fault`` if its replay fails, or differs from what the student's raftviz has shown.
+    """
+    return Score(tuple(_confirmed_score(item, submission) for item in assignment.items))
+
+
+def _confirmed_score(item: AssignmentItem, submission: Submission) -> ItemScore:
+    item = attrs.evolve(item, unclear_places=submission.unclear_places.get(item.id))
+    student_id, seen = submission.student_id, submission.results.get(item.id)
+    result = score_item(item, submission.evidence.get(item.id, Evidence()), student_id)
+    if seen is None or result.fault or item.kind is ItemKind.EXERCISE:
+        return result
+    if seen.edition != item.edition(student_id):
+        return attrs.evolve(result, fault="the student's raftviz has asked other questions")
+    if seen.correct_parts != result.correct_parts:
+        fault = (
+            f"the student's raftviz has counted {seen.correct_parts} correct questions and tasks, "
+            f"but the replay counts {result.correct_parts}"
+        )
+        return attrs.evolve(result, fault=fault)
+    return result
+
+
+def codes_of(assignment: Assignment, submission: Submission) -> dict[str, RuleCode]:
+    """Return the code that a student has written for exercises, by the ids of the items."""
+    return {
+        item.id: RuleCode(item.rule, evidence.code)
+        for item in assignment.items
+        if item.rule and (evidence := submission.evidence.get(item.id)) and evidence.code
+    }
+
+
+def with_checked_code(result: Score, passes: Mapping[str, bool]) -> Score:
+    """Add the points of exercises. ``passes`` says for the ids of items whether the code has passed."""
+    return Score(
+        tuple(
+            attrs.evolve(item, correct_parts=int(passes[item.item_id]), is_checked=True)
+            if item.item_id in passes
+            else item
+            for item in result.items
+        )
+    )
+
+
+@lru_cache(maxsize=_CACHED_ITEMS)  # The window asks again after each change of any item.
+def score_item(item: AssignmentItem, evidence: Evidence, student_id: str) -> ItemScore:
+    """Return a student's points for one item. This runs no code of the student."""
+    effort = Effort.NONE if evidence == Evidence() else Effort.OWN
+    if item.kind is ItemKind.EXERCISE:
+        return ItemScore(item.id, item.points, 1, 0, is_checked=not evidence.code, effort=effort)
+    if item.kind is ItemKind.TEST and effort is Effort.NONE:  # Generating a test is slow.
+        return ItemScore(item.id, item.points, QUESTIONS, 0)
+    lesson_of = partial(item.lesson_for, student_id)
+    lesson = lesson_of(evidence.attempts[0].draw if evidence.attempts else None)
+    steps = [lesson.steps[at] for at in item.steps_of(lesson)]
+    replayed = replay(evidence, lesson_of)
+    earned = replayed.tasks | replayed.answers.keys()
+    shown = {id_: cause for id_, cause in evidence.forfeits if id_ not in earned}
+    answers = tuple(
+        attrs.evolve(
+            _answer_result(item, question, replayed.answers.get(question.id)),
+            is_shown=question.id in shown,
+        )
+        for step in steps
+        for question in step.predictions
+    )
+    parts = [task_id(one.id, at) in replayed.tasks for one in steps for at in range(len(one.tasks))]
+    parts += (answer.is_correct for answer in answers)
+    if item.kind is ItemKind.CHALLENGE:
+        parts = [all(parts)]
+    return ItemScore(
+        item.id,
+        item.points,
+        len(parts),
+        sum(parts),
+        answers,
+        fault=replayed.problem,
+        effort=Effort.SHOWN if shown else effort,
+        forfeits=tuple(cause for cause in Forfeit if cause in shown.values()),
+    )
+
+
+def _answer_result(
+    item: AssignmentItem, question: Question, first: FirstAnswer | None
+) -> AnswerResult:
+    text, words, misconception = question.question, "", ""
+    if first is not None:
+        words = answer_words(first.question, first.value)
+        misconception = "" if first.is_right else _misconception(first)
+    is_right = first is not None and first.is_right
+    if item.kind is ItemKind.TEST and question.lesson:
+        topic = _lesson_titles().get(question.lesson, question.lesson)
+        if first is not None and not is_right:
+            misconception = misconception or f"The student should repeat the lesson “{topic}”."
+        if item.source is None:  # Only the topic of a question is the same for all students.
+            text = f"Question {_number_in(question.id)}, about “{topic}”"
+            words = _WRONG_IN_TEST if words and not is_right else words
+    return AnswerResult(question.id, text, words, is_right, misconception)
+
+
+def _misconception(first: FirstAnswer) -> str:
+    if variant := first.question.belief(first.value):
+        return f"The student thinks that {belief_text(variant)}."
+    return first.question.why_wrong(first.value)
+
+
+def _number_in(question_id: str) -> str:
+    return "".join(filter(str.isdigit, question_id))
+
+
+@lru_cache(maxsize=1)
+def _lesson_titles() -> Mapping[str, str]:
+    return {one.name: one.title for one in shipped_summaries()}

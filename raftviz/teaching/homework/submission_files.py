@@ -1,0 +1,132 @@
+"""Find the files of students in folders and zip archives, and read them one at a time.
+
+Nothing is unpacked to the disk, so the names in an archive never become paths.
+"""
+
+import os
+from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
+from pathlib import Path, PurePosixPath
+from typing import NamedTuple
+
+from raftviz.system.archives import MAX_UNPACKED, zip_members
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_rules import for_display
+from raftviz.teaching.homework.gradebook import Cause, FileProblem
+from raftviz.tools.log_files.reading.log_source import CHUNK, MAX_RATIO, LimitError
+
+MAX_FILES = 20_000
+"""The maximum number of files in one folder, with its subfolders, or in one archive."""
+
+_ZIP_STARTS = (b"PK\x03\x04", b"PK\x05\x06")
+
+_SYSTEM_NAMES = frozenset({"__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini"})
+"""File managers create these files and folders without being asked."""
+
+
+class FoundFile(NamedTuple):
+    """A file that may be homework. ``name`` begins with the name of its folder or archive."""
+
+    name: str
+    chunks: Iterator[bytes]
+
+    def read(self, max_size: int) -> bytes | FileProblem:
+        """Return the content, or why it cannot be read. Call this before you ask for the next file."""
+        data = b""
+        try:
+            for chunk in self.chunks:
+                data += chunk
+                if data.startswith(_ZIP_STARTS):
+                    words = "this is a document or an archive, not homework. If it contains homework, unpack it"
+                    return problem(self.name, Cause.OTHER_FILE, words)
+                if len(data) > max_size:
+                    words = f"this file has more than {max_size:,} bytes, which is too large for homework"
+                    return problem(self.name, Cause.LIMIT, words)
+        except (OSError, ScriptError) as error:
+            return _unreadable(self.name, error)
+        return data
+
+
+def problem(name: str, cause: Cause, sentence: str, *, is_graded: bool = False) -> FileProblem:
+    """Return a problem whose texts each fit into one line, whatever a student has written."""
+    return FileProblem(for_display(name), cause, for_display(sentence), is_graded)
+
+
+def find_files(paths: Sequence[Path]) -> Iterator[FoundFile | FileProblem]:
+    """Yield the files in ``paths``, and in the folders and archives among them. Yield each file once."""
+    seen: set[str] = set()
+    for path in paths:
+        found = _files_in(path) if os.path.isdir(path) else [(path.name, path)]  # noqa: PTH112 - never raises
+        for one in found:
+            if isinstance(one, FileProblem):
+                yield one
+            elif (real := os.path.realpath(one[1])) not in seen:
+                seen.add(real)
+                yield from _contents_of(*one)
+
+
+def _files_in(folder: Path) -> Iterable[tuple[str, Path] | FileProblem]:
+    top = folder.resolve().name
+    found: list[tuple[str, Path] | FileProblem] = []
+
+    def name_of(path: Path) -> str:
+        return PurePosixPath(top, *path.relative_to(folder).parts).as_posix()
+
+    def report(error: OSError) -> None:
+        found.append(_unreadable(name_of(Path(error.filename)), error))
+
+    for parent, folders, files in os.walk(folder, onerror=report):
+        folders[:] = sorted(set(folders) - _SYSTEM_NAMES)
+        for path in (Path(parent, name) for name in sorted(set(files) - _SYSTEM_NAMES)):
+            words = "this is a link, and raftviz follows no links in folders"
+            is_link = os.path.islink(path)  # noqa: PTH114 - never raises
+            name = name_of(path)
+            found.append(problem(name, Cause.OTHER_FILE, words) if is_link else (name, path))
+        if len(found) > MAX_FILES:
+            return [_too_many(top)]
+    return found
+
+
+def _contents_of(name: str, path: Path) -> Iterator[FoundFile | FileProblem]:
+    try:
+        path.stat()
+        if not path.is_file():  # Reading a named pipe could take forever.
+            yield problem(name, Cause.OTHER_FILE, "this is not a regular file")
+        elif path.suffix.lower() == ".zip":
+            yield from _members_of(name, path)
+        else:
+            with path.open("rb") as file:
+                yield FoundFile(name, iter(partial(file.read, CHUNK), b""))
+    except (OSError, ScriptError) as error:
+        yield _unreadable(name, error)
+
+
+def _members_of(name: str, path: Path) -> Iterator[FoundFile | FileProblem]:
+    if sum(member.chunks is not None for member in zip_members(name, path)) > MAX_FILES:
+        yield _too_many(name)
+        return
+    for member in zip_members(name, path):
+        inner = f"{name}/{member.path}"
+        if member.path.endswith("/") or _SYSTEM_NAMES.intersection(member.path.split("/")):
+            continue
+        if member.chunks is None:
+            yield problem(inner, Cause.OTHER_FILE, "this is a link, not a file")
+        else:
+            yield FoundFile(inner, member.chunks)
+
+
+def _too_many(name: str) -> FileProblem:
+    words = f"this contains more than {MAX_FILES:,} files. Grade a part of them at a time"
+    return problem(name, Cause.LIMIT, words)
+
+
+def _unreadable(name: str, error: OSError | ScriptError) -> FileProblem:
+    if isinstance(error, OSError):
+        return problem(name, Cause.UNREADABLE, f"this cannot be read: {error.strerror or error}")
+    if isinstance(error, LimitError):
+        words = (
+            f"this archive is too large. It can have {MAX_FILES:,} files with {MAX_UNPACKED:,} bytes, "
+            f"and become {MAX_RATIO} times as large when it is unpacked. Grade a part of it at a time"
+        )
+        return problem(name, Cause.LIMIT, words)
+    return problem(name, Cause.UNREADABLE, error.message.replace(name, "this file", 1))

@@ -1,0 +1,1 @@
+"""Help teachers to write lessons: templates, recorded actions and the checker."""

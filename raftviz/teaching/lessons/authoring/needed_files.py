@@ -1,0 +1,111 @@
+"""Find the files that a class plan or a lesson needs beside it, and copy them to another folder."""
+
+import contextlib
+import filecmp
+import os
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+
+import attrs
+
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_file import decode_text
+from raftviz.teaching.lessons import catalog
+from raftviz.teaching.lessons.parsing.markdown import is_safe_picture, references
+from raftviz.teaching.lessons.parsing.outline import name_of
+from raftviz.teaching.lessons.parsing.pictures import file_in
+from raftviz.teaching.lessons.slides.class_plan import ClassPlan
+from raftviz.teaching.lessons.slides.moments import own_scenario
+from raftviz.teaching.lessons.source import LessonNotFoundError, read_bytes
+
+
+@attrs.frozen
+class FileCopy:
+    """A needed file, and the path of its copy."""
+
+    source: Path
+    target: Path
+
+    @property
+    def replaces(self) -> bool:
+        """Whether another file already has the path of the copy."""
+        return os.path.lexists(self.target)
+
+    def write(self) -> None:
+        """Write the copy. Raises OSError."""
+        self.target.parent.mkdir(parents=True, exist_ok=True)
+        write_atomically(self.target, self.source.read_bytes())
+
+
+def copies_for_plan(plan: ClassPlan, folders: Sequence[Path], target: Path) -> list[FileCopy]:
+    """Return the lessons, pictures and scenarios of a plan that the folder ``target`` lacks.
+
+    ``folders`` are the folder of the plan, and then other folders with lessons.
+    """
+    scenarios = (own_scenario(one.directives, folders[0]) for one in plan.slides if folders)
+    links = [link for slide in plan.slides for link in slide.links]
+    return _lacking(
+        *(FileCopy(path, target / path.name) for path in scenarios if path),
+        *_linked_lessons(links, folders, target),
+    )
+
+
+def copies_for_text(text: str, folder: Path, target: Path) -> list[FileCopy]:
+    """Return the pictures that the folder ``target`` lacks for the text of a lesson in ``folder``."""
+    return _lacking(*_pictures(text, folder, target))
+
+
+def names_text(copies: Iterable[FileCopy]) -> str:
+    """Return the names of the first files, for a sentence."""
+    names = [one.target.name for one in copies]
+    return ", ".join(names[:5]) + (f" and {len(names) - 5} more" if names[5:] else "")
+
+
+def _linked_lessons(links: list[str], folders: Sequence[Path], target: Path) -> Iterator[FileCopy]:
+    """Yield the lessons to which the links lead, also through other lessons, and their pictures."""
+    own: dict[str, catalog.LessonFile] = {}
+    for one in catalog.all_lessons(folders):
+        if not catalog.is_bundled(one.path):
+            for name in (one.name, *(one.lesson.former_names if one.lesson else ())):
+                own.setdefault(name, one)
+    # Two files with different numbers, such as 01-votes.md and 02-votes.md, are the same lesson.
+    taken = {name_of(path): path for path in reversed([*catalog.lessons_in(target)])}
+    while links:
+        scheme, _, name = links.pop(0).partition("#")[0].partition(":")
+        found = own.pop(name, None) if scheme == "lesson" else None
+        if found is None:
+            continue
+        yield FileCopy(found.path, taken.get(found.name, target / found.path.name))
+        with contextlib.suppress(LessonNotFoundError, ScriptError):
+            text = decode_text(read_bytes(found.path), kind="lesson")
+            yield from _pictures(text, found.path.parent, target)
+            links += [link for kind, link, _ in references(text) if kind == "link"]
+
+
+def _pictures(text: str, folder: Path, target: Path) -> Iterator[FileCopy]:
+    for _, path in picture_paths(text, folder):
+        yield FileCopy(path, target / path.relative_to(folder))
+
+
+def picture_paths(text: str, folder: Path) -> Iterator[tuple[str, Path]]:
+    """Yield the name and file of each picture in a text. This does not parse the lesson, because it can have errors."""
+    for kind, source, _ in references(text):
+        if kind != "picture" or not is_safe_picture(source):
+            continue
+        with contextlib.suppress(OSError):
+            path = file_in(folder, source)
+            # A lesson from a stranger must not copy other files through a symbolic link.
+            if path.is_file() and path.resolve().is_relative_to(folder.resolve()):
+                yield source, path
+
+
+def _lacking(*copies: FileCopy) -> list[FileCopy]:
+    return [one for one in dict.fromkeys(copies) if not _is_done(one)]
+
+
+def _is_done(copy: FileCopy) -> bool:
+    try:
+        return filecmp.cmp(copy.source, copy.target, shallow=False)
+    except OSError:
+        return False

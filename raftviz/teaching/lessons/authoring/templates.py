@@ -1,0 +1,261 @@
+"""The texts with which a teacher's lesson begins: an example, the start of a run, or a copy."""
+
+import json
+import re
+from itertools import count
+from pathlib import Path
+
+from raftviz.core.scenario.cluster_grammar import cluster_lines
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.host import Host
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions, RecordError
+from raftviz.teaching.lessons.parsing.outline import FrontMatter, name_of
+from raftviz.teaching.lessons.parsing.parser import decode_lesson
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.source import LessonSource, LessonText
+
+_HEADER = """---
+title: {title}
+minutes: 5
+servers: 5
+start: leader S1 in term 2
+goals: [leader]
+"""
+
+_LESSON = """part: My lessons
+order: 100
+---
+
+"""
+
+_FIRST_STEP = """# The first step
+
+Describe what the student sees, in a few short sentences. You can link a term to \
+the [glossary](word:leader). Each heading begins a step. The steps below are \
+examples of tasks and questions. Replace their texts with your own, and delete \
+the steps that you do not need.
+"""
+
+_EXAMPLES = """# A task
+
+A task asks the student to change the cluster. The task is done as soon as its \
+condition is true. Write a solution for each task. Students can watch it if they \
+are stuck, and raftviz uses it to check your lesson.
+
+{task}
+# What will happen?
+
+Ask the question before the event happens. raftviz simulates what follows to find \
+the correct answer. So the answer is correct even if the student has acted at \
+another time than your solution. Students read your explanation after the result.
+
+{question}
+# A question with your own answers
+
+A question needs no condition. Write two to eight answers, and mark the right one \
+with an x. Good wrong answers are mistakes that your students really make. Each \
+student sees the answers in a different order.
+
+```{{predict}} Why does each server choose a random election timeout?
+- [x] So that one server usually starts an election before the others
+- [ ] So that the fastest server becomes the leader
+- [ ] So that the servers send fewer heartbeats
+because: If all servers timed out together, they would often split the votes.
+```
+
+# A task with a hint
+
+Each step continues with the cluster of the previous step. A hint stays hidden \
+until the student opens it. Only teachers see the notes, for example on their own \
+screen during a class.
+
+{second_task}
+```{{hint}}
+Right-click the server to see what you can do with it.
+```
+
+```{{notes}}
+Ask the class what a server still knows after a restart.
+```
+
+# Summary
+
+End with the idea that students should remember, in one or two sentences. A last \
+question shows whether they have understood it. Students need about ten minutes \
+for a lesson with eight steps and four questions.
+
+```{{predict}} What does a server keep when it crashes?
+- [x] Its current term, its vote and its log
+- [ ] Its role and its commit index
+- [ ] Nothing, because the leader sends everything again
+because: A server writes its term, its vote and its log to its disk before it responds.
+```
+"""
+
+_CHALLENGE = """part: My challenges
+order: 200
+seed: 7
+challenge: true
+forbid: [crash]
+acts: 6
+---
+
+# The goal
+
+Describe the goal, and say which actions are not allowed.
+
+```{until} Make another server the leader.
+any_leader and leader != S1
+```
+
+```{hint}
+A follower that receives no messages from the leader starts an election.
+```
+
+```{solution}
+timeout S2
+until leader == S2 within 2s
+```
+"""
+
+
+STEP = """# {title}
+
+Describe what the student sees, in a few short sentences.
+"""
+
+_TASK = """```{{until}} {verb} {server}.
+{negation}crashed({server})
+```
+
+```{{solution}}
+{action} {server}
+```
+"""
+
+_QUESTION = """```{{predict}} Will a higher term begin in the next second?
+- [x] Yes
+- [ ] No
+check: term > {term}
+until: term > {term}
+within: 1 s
+because: Explain the right answer here.
+```
+"""
+
+_LEADER_QUESTION = """```{predict} Will S1 be the next leader?
+- [ ] Yes
+- [x] No
+check: any_leader and leader != S1
+until: any_leader
+because: S1 has crashed, so another server becomes leader.
+```
+"""
+
+_NOT_COPIED = re.compile("(title|part|order|former_names):")
+"""Without these settings, a copy has its own place in the list of lessons, and its own progress."""
+
+
+def example_lesson(title: str, *, is_challenge: bool = False) -> str:
+    """Return the text of a lesson with example steps and a standard cluster."""
+    header = _HEADER.format(title=json.dumps(title, ensure_ascii=False))
+    if is_challenge:
+        return header + _CHALLENGE
+    return f"{header}{_LESSON}{_FIRST_STEP}\n{_examples(1, _LEADER_QUESTION, is_up=True)}"
+
+
+def _examples(server: int, question: str, *, is_up: bool) -> str:
+    """Return the steps after the first one. Their tasks crash and restart a server."""
+    first, second = _task(server, is_up=is_up), _task(server, is_up=not is_up)
+    return _EXAMPLES.format(task=first, question=question, second_task=second)
+
+
+def _task(server: int, *, is_up: bool) -> str:
+    action, negation = ("crash", "") if is_up else ("restart", "not ")
+    return _TASK.format(verb=action.title(), action=action, server=f"S{server}", negation=negation)
+
+
+def _host_for_task(session: Session) -> Host:
+    """Return the leader, or else a running server, or else the first server."""
+    hosts = session.moment.state.hosts
+    return leader_of(hosts) or max(hosts.values(), key=lambda host: host.is_up)
+
+
+def start_of(session: Session) -> str:
+    """Return the front matter lines with which a lesson begins at the shown time of a session.
+
+    If a lesson cannot begin like this, return an empty text.
+    """
+    history = session.history
+    is_simulated = history.is_repeatable and not (history.is_recording or session.is_real_cluster)
+    if not is_simulated or history.hidden_variants:
+        return ""
+    actions = RecordedActions(session)
+    actions.start = Cursor(session.branch, 0, 0)
+    cluster, *start = cluster_lines(history.settings, is_saved=False)
+    try:
+        start += actions.lines([], to_the_end=True)
+    except RecordError:
+        return ""
+    _, servers, *settings = cluster.split()
+    lines = [f"servers: {servers}", f"seed: {history.settings.seed}"]
+    lines.append("cluster: " + " ".join(s for s in settings if not s.startswith("seed=")))
+    if start:
+        lines += ["start: |", *(f"  {line}" for line in start)]
+    return "\n".join(lines)
+
+
+def task_for(session: Session) -> str:
+    """Return an example of a task that a student can do in this cluster."""
+    host = _host_for_task(session)
+    return _task(host.id, is_up=host.is_up)
+
+
+def question_for(session: Session) -> str:
+    """Return an example of a question about this cluster."""
+    hosts = session.moment.state.hosts.values()
+    return _QUESTION.format(term=max(host.server.current_term for host in hosts))
+
+
+def lesson_from(start: str, actions: str = "") -> str:
+    """Return a lesson that begins with ``start``, or an empty text if this lesson would not run.
+
+    ``start`` is a result of ``start_of``. The first step contains the directive ``actions``. The
+    other steps are examples of tasks and questions.
+    """
+    if not start:
+        return ""
+    head = f"---\ntitle: My lesson\nminutes: 5\n{start}\n---\n"
+    text = "\n".join(filter(None, (head, _FIRST_STEP, actions)))
+    try:
+        run = LessonRun(decode_lesson(text.encode(), ""))
+        run.solve(run.current.step)
+    except ScriptError:
+        return ""
+    host = _host_for_task(run.session)
+    return f"{text}\n{_examples(host.id, question_for(run.session), is_up=host.is_up)}"
+
+
+def free_path(folder: Path, name: str) -> Path:
+    """Return a path for a lesson in a folder. If a lesson already has this name, add a number."""
+    taken = {name_of(path) for path in folder.glob("*.md")}
+    names = (name if number == 1 else f"{name}-{number}" for number in count(1))
+    return folder / f"{next(free for free in names if free not in taken)}.md"
+
+
+def copy_lesson(source: LessonSource, folder: Path) -> Path:
+    """Copy a lesson that comes with raftviz into a folder, and return the copy. Raises OSError."""
+    text = LessonText.read(source)
+    lines = text.data.decode().splitlines()
+    head = FrontMatter(lines)
+    kept = [line for line in lines[1 : head.end] if not _NOT_COPIED.match(line)]
+    title = json.dumps(f"{head.title} (copy)", ensure_ascii=False)
+    copy = free_path(folder, f"my-{text.name}")
+    write_atomically(
+        copy, "\n".join(["---", f"title: {title}", *kept, *lines[head.end :], ""]).encode()
+    )
+    return copy

@@ -1,0 +1,103 @@
+"""Tell the editions of a lesson apart, so that a changed lesson never changes the points of homework.
+
+A student's moves have a meaning only for the text on which the student made them. So progress stores them under
+the name and the *edition* of the lesson, and an assignment fixes the text: it contains the lesson, or else its
+link stands for the *first edition*. ``assets/progress/first-edition.zip`` has these texts, and never changes.
+"""
+
+import re
+from collections.abc import Iterator
+from functools import cache, lru_cache
+from hashlib import blake2b
+from pathlib import Path
+
+from raftviz.resources import asset_path
+from raftviz.system.text_file import decode_text
+from raftviz.teaching.lessons import weekly_bug
+from raftviz.teaching.lessons.final_test.numbers import number_of_test
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.parsing.outline import LessonIds, lesson_summary, name_of
+
+EXPLANATION = re.compile(r"^because:.*| `(?:because|believes): [^`]*`", re.MULTILINE)
+"""The parts of a question that do not affect which answer is correct."""
+
+_DIRECTIVE = re.compile(r"\s*(`{3,}|~{3,})\s*\{\s*([\w-]+)\s*\}(.*)")
+_HEADING = re.compile(r"#(?:\s|$)")
+_END_OF_SETTINGS = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
+_SETTING_FOR_LISTS = re.compile(r"(?:title|part|order|minutes|goals|former_names):")
+
+WorkKeys = tuple[str, ...]
+"""The names under which the progress has a student's work on one edition. New work gets the first name."""
+
+
+@lru_cache(maxsize=64)
+def edition_of(data: bytes) -> str:
+    """Return a hash of what affects the replay of a lesson. A correction of its prose keeps the hash.
+
+    Progress and handed-in files contain this hash. So the result for a text must never change.
+    """
+    lines = _replayed_lines(decode_text(data, len(data), "lesson"))
+    return blake2b(" ".join(" ".join(lines).split()).encode(), digest_size=8).hexdigest()
+
+
+def _replayed_lines(text: str) -> Iterator[str]:
+    """Yield the settings, a mark for each step, and the directives without their sentences."""
+    fence, is_kept, marks = "", True, 0
+    for line in text.splitlines():
+        if marks < 2:
+            marks += bool(_END_OF_SETTINGS.fullmatch(line))
+            yield "" if _SETTING_FOR_LISTS.match(line) else line
+        elif fence and line.strip().startswith(fence) and not line.strip().strip(fence[0]):
+            fence = ""
+        elif fence:
+            yield EXPLANATION.sub("", line) if is_kept else ""
+        elif found := _DIRECTIVE.match(line):
+            fence, name = found[1], found[2].lower()
+            is_kept, rest = name not in ("hint", "notes"), found[3]
+            yield f"{{{name}}} {'' if name in ('predict', 'until') else rest}" if is_kept else ""
+        elif _HEADING.match(line):
+            yield "#"
+
+
+def work_keys(lesson: Lesson) -> WorkKeys:
+    """Return the names under which the work on this edition of a lesson is stored.
+
+    Progress before version 6 names no edition. For a lesson of raftviz, such work is on the first edition.
+    """
+    if number_of_test(lesson.name):  # The questions for a number never change.
+        return (lesson.name,)
+    edition, first = edition_of(lesson.data), first_edition(lesson.name)
+    is_first = first is None or edition == edition_of(first[1].encode())
+    earlier = (lesson.name, *lesson.former_names) if is_first else ()
+    return f"{lesson.name}@{edition}", *earlier, *filter(None, [lesson.embedded_name])
+
+
+@lru_cache(maxsize=64)
+def first_edition(name: str, step: str = "") -> tuple[str, str] | None:
+    """Return the name and the text of the lesson for which a link in an assignment stands, or None.
+
+    The parts of a split lesson share an earlier name. Then ``step`` chooses the part.
+    """
+    if day := weekly_bug.day_of_week(name):
+        return weekly_bug.name_of_week(day), weekly_bug.weekly_lesson(day, _files("weekly-bugs"))
+    texts = {name_of(Path(file)): text for file, text in _files("lessons").items()}
+    if name not in texts:
+        parts = (ids for ids in _first_ids() if name in ids.former_names)
+        name = min(parts, key=lambda ids: step not in ids.steps, default=LessonIds("")).name
+    return (name, texts[name]) if name else None
+
+
+@cache
+def _first_ids() -> tuple[LessonIds, ...]:
+    summaries = (lesson_summary(Path(file), text) for file, text in _files("lessons").items())
+    return tuple(one.ids for one in sorted(summaries, key=lambda one: (one.order, one.name)))
+
+
+@cache
+def _files(folder: str) -> dict[str, str]:
+    """Return the texts in a folder of the first edition, by the names of their files."""
+    import zipfile  # noqa: PLC0415 - slow to import
+
+    with zipfile.ZipFile(asset_path("progress", "first-edition.zip")) as archive:
+        files = zipfile.Path(archive, f"{folder}/").iterdir()
+        return {file.name: file.read_text(encoding="utf-8") for file in files}

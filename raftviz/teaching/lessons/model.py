@@ -1,0 +1,384 @@
+"""The classes of a parsed lesson, such as steps, tasks, questions and hints."""
+
+import re
+from collections.abc import Mapping
+from fractions import Fraction
+from hashlib import blake2b
+from typing import Literal, TypeVar
+
+import attrs
+
+from raftviz.core.scenario.condition_parser import Condition
+from raftviz.core.scenario.syntax_tree import NumberedStatement
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.state_view import StateView
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
+from raftviz.teaching.lessons.parsing.outline import LessonIds
+from raftviz.tools.futures.question import FuturesQuestion
+
+AnyBlock = TypeVar("AnyBlock", bound="Block")
+
+
+@attrs.frozen
+class Block:
+    """A part of a step, such as a text or a task. ``line`` is its first line in the lesson file."""
+
+    line: int
+
+
+@attrs.frozen
+class TextBlock(Block):
+    """A block that consists of a text in Markdown."""
+
+    text: str
+
+
+class Prose(TextBlock):
+    """Text of a lesson that all students see."""
+
+
+class Hint(TextBlock):
+    """A hint for the student, which is hidden until the student opens it."""
+
+
+class Notes(TextBlock):
+    """Notes for teachers, which students do not see."""
+
+
+@attrs.frozen
+class Task(Block):
+    """A task for the student. The task is done when its condition becomes true for the first time."""
+
+    sentence: str
+    condition: Condition
+
+
+@attrs.frozen
+class MeasurementTask(Task):
+    """A task that is done when a panel has finished a measurement.
+
+    The measurement does not change the lesson's cluster, so ``condition`` is never true.
+    """
+
+
+@attrs.frozen
+class GraphTask(MeasurementTask):
+    """A task to measure the graph of election timeouts with this title."""
+
+    graph: str
+
+
+@attrs.frozen
+class FuturesTask(MeasurementTask):
+    """A task to simulate the futures of the moment at which the lesson waits."""
+
+    question: FuturesQuestion
+
+
+@attrs.frozen
+class Option:
+    """One answer to a multiple-choice question. It is the correct answer if ``condition`` is true."""
+
+    text: str
+    condition: Condition
+    line: int
+    belief: str = ""
+    """If the answer is wrong, the name of a variant: a version of Raft with a bug, in which the
+    answer would be correct. It can be empty.
+    """
+    because: str = ""
+    """If the answer is wrong, this can explain why, for example what the chosen code would do."""
+
+
+@attrs.frozen
+class Question(Block):
+    """A question that asks the student to predict what happens.
+
+    To find the correct answer, the lesson continues the simulation until ``until`` is true, but at
+    most for ``within_us``. The correct answer is the option whose condition is then true. If the
+    question has no options, the correct answer is the value of ``answer``. ``because`` explains the
+    correct answer.
+    """
+
+    question: str
+    id: str
+    """The id under which a student's answer is stored. Each question of a lesson has a different id."""
+    options: tuple[Option, ...]
+    because: str
+    answer: Condition | None = None
+    until: Condition | None = None
+    within_us: int = 0
+    asks_whether: bool = False
+    """Whether this is a yes-or-no question. The lesson file contains its condition in a line
+    ``check``.
+    """
+    is_shuffled: bool = True
+    """Whether the options are in a different order for each student."""
+    lesson: str = ""
+    """The name of another lesson that explains the answer, or an empty text."""
+    about_bug: str = ""
+    """If the question is about the hidden bug, this says whether the answers are ``rules``,
+    ``repairs`` or ``code``. For all other questions, it is empty.
+    """
+    is_marked: bool = False
+    """Whether the author has marked the correct answer without a condition. It is correct in every run."""
+
+    @property
+    def is_simulated(self) -> bool:
+        """Whether the simulation continues after the student's answer, before the correct answer appears."""
+        return self.within_us > 0
+
+    @property
+    def kind(self) -> Literal["choose", "point", "number"]:
+        """Whether the student chooses an option, points at a server, or enters a number."""
+        if self.answer is None:
+            return "choose"
+        is_server = re.fullmatch(r"leader|S\d+|server\(.*\)", self.answer.text.strip())
+        return "point" if is_server else "number"
+
+    def answer_in(self, scene: StateView) -> float | None:
+        """Return the answer that is correct in this state of the cluster, or None if there is no single one."""
+        if self.answer is None:
+            right = [at for at, one in enumerate(self.options) if one.condition.holds(scene)]
+            return right[0] if len(right) == 1 else None
+        value = self.answer.evaluate(scene)
+        if isinstance(value, Host):
+            return value.id
+        return float(value) if isinstance(value, bool | int | float) else None
+
+    def choices(
+        self, servers: int, student: str = "", naming: Naming = STANDARD_NAMING
+    ) -> dict[float, str]:
+        """Return the values and texts of the answers, in the order in which ``student`` sees them.
+
+        If the student must enter a number, the result is empty.
+        """
+        if self.kind == "point":
+            return {float(server): naming.name(server) for server in range(1, servers + 1)}
+        return {float(at): self.options[at].text for at in self.order(student)}
+
+    def order(self, student: str = "") -> list[int]:
+        """Return the indexes of the options in the order in which ``student`` sees the options.
+
+        On handouts, and if a whole class answers together, ``student`` is empty. The order depends
+        only on a hash of the texts, so it is the same on every computer.
+        """
+
+        def rank(at: int) -> bytes:
+            key = "\0".join((student, self.question, self.options[at].text))
+            return blake2b(key.encode(), digest_size=8).digest()
+
+        places = list(range(len(self.options)))
+        return sorted(places, key=rank) if self.is_shuffled else places
+
+    def belief(self, answer: float) -> str:
+        """Return the variant of Raft in which this wrong answer would be correct, or an empty text."""
+        at = int(answer)
+        return self.options[at].belief if 0 <= at < len(self.options) else ""
+
+    def why_wrong(self, answer: float) -> str:
+        """Return the explanation why this answer is wrong, or an empty text."""
+        at = int(answer)
+        return self.options[at].because if 0 <= at < len(self.options) else ""
+
+    @property
+    def asks_for_entry(self) -> bool:
+        """Whether the student answers with the index of a log entry."""
+        if self.answer is None:
+            return False
+        index = r"(next_index|match_index)\(.*|.*\.(commit_index|last_applied|last_log_index|snapshot_index)"
+        return re.fullmatch(index, self.answer.text.strip()) is not None
+
+
+@attrs.frozen
+class WritingTask(Block):
+    """An optional task: the student writes a rule of Raft as a Python function.
+
+    If ``variant`` is not empty, the function already contains a bug, and the student repairs it.
+    """
+
+    rule: str
+    variant: str
+
+
+@attrs.frozen
+class StatementBlock(Block):
+    """A block that consists of statements of the scenario language."""
+
+    statements: tuple[NumberedStatement, ...]
+
+
+@attrs.frozen
+class LessonAction(StatementBlock):
+    """Statements that the lesson runs when the student has finished the tasks and questions before them.
+
+    If there is a condition ``when``, the lesson waits until this condition is true.
+    """
+
+    when: Condition | None
+
+
+class Solution(StatementBlock):
+    """Statements that solve a step.
+
+    Students can watch this solution, and the test of the lesson runs it.
+    """
+
+
+@attrs.frozen
+class ViewDirective(Block):
+    """Changes that a lesson makes to the window.
+
+    A lesson can open panels, set the playback speed, highlight or select servers, and pause the simulation.
+    """
+
+    panels: tuple[str, ...]
+    speed: Fraction | None
+    highlight: tuple[str, ...]
+    pause: bool
+    select: tuple[str, ...] = ()
+    """The server to select, if any."""
+    hide: tuple[str, ...] = ()
+    """What the window omits during the whole step: words from ``HIDDEN_PARTS``."""
+
+
+HIDDEN_PARTS = ("conclusions", "terms")
+
+
+@attrs.frozen
+class Bugfix(Block):
+    """Python code with a bug, and the same code without the bug. The lesson shows both side by side."""
+
+    bug: str
+    correct: str
+
+
+class RunComparison(Block):
+    """Repeat the student's actions without the hidden bug, and show both runs side by side."""
+
+
+@attrs.frozen
+class LessonStep:
+    """A step of a lesson: a heading, and the blocks below the heading."""
+
+    title: str
+    line: int
+    blocks: tuple[Block, ...]
+    id: str
+    """The id under which a student's progress is stored. Each step of a lesson has a different id."""
+
+    def all(self, kind: type[AnyBlock]) -> list[AnyBlock]:
+        """Return the blocks of this type, in order."""
+        return [block for block in self.blocks if isinstance(block, kind)]
+
+    @property
+    def tasks(self) -> list[Task]:
+        """The tasks of the step, in order."""
+        return self.all(Task)
+
+    @property
+    def predictions(self) -> list[Question]:
+        """The questions of the step, in order."""
+        return self.all(Question)
+
+    @property
+    def has_work(self) -> bool:
+        """Whether the step has a task or a question."""
+        return bool(self.tasks or self.predictions)
+
+    @property
+    def hints(self) -> list[Hint]:
+        """The hints of the step, in the order in which students see them."""
+        return self.all(Hint)
+
+
+@attrs.frozen
+class ChallengeRules:
+    """The actions that a student may use in a challenge.
+
+    ``most`` is the maximum number of actions, or 0 for no limit.
+    """
+
+    allowed: tuple[str, ...] = ()
+    forbidden: tuple[str, ...] = ()
+    most: int = 0
+
+    def allows(self, word: str) -> bool:
+        """Return whether the challenge allows actions that begin with ``word``, such as ``crash``."""
+        return word not in self.forbidden and (not self.allowed or word in self.allowed)
+
+
+@attrs.frozen
+class LessonHead:
+    """The part of a lesson's front matter that is needed to choose its hidden bug. See ``Lesson``."""
+
+    name: str
+    former_names: tuple[str, ...]
+    candidates: tuple[str, ...]
+
+
+@attrs.frozen
+class Lesson:
+    """A lesson or a challenge.
+
+    ``name`` comes from the file name. ``folder`` contains the pictures. ``seeded`` is true if the file
+    sets the seed for random events. Lessons without a seed must work with every seed.
+    """
+
+    name: str
+    title: str
+    part: str
+    order: int
+    minutes: int
+    goals: tuple[str, ...]
+    settings: Settings
+    seeded: bool
+    start: tuple[NumberedStatement, ...]
+    steps: tuple[LessonStep, ...]
+    folder: str = ""
+    former_names: tuple[str, ...] = ()
+    """Names that the lesson had before. Links and stored progress can still contain them."""
+    candidates: tuple[str, ...] = ()
+    """The bugs from which raftviz chooses one for each student. Empty if the lesson hides no bug."""
+    hidden_variant: str = ""
+    """The bug that this student must find, or an empty text."""
+    rules: ChallengeRules | None = None
+    """The rules of a challenge, or None for a normal lesson."""
+    links: Mapping[tuple[str, str], int] = attrs.field(factory=dict)
+    """The links, pictures and probable mistakes in the lesson, each with the first line in which it occurs.
+
+    The keys are pairs such as ``("link", "server:S1")`` and ``("picture", "plan.png")``.
+    """
+    pictures: Mapping[str, str] = attrs.field(factory=dict)
+    """The name of each picture in the lesson, with the picture as a data URL. Pictures are loaded
+    when the lesson is shown.
+    """
+    embedded_pictures: Mapping[str, bytes] | None = attrs.field(default=None, repr=False)
+    """If the lesson has no file, the contents of its pictures by their names. No file is then read."""
+    data: bytes = attrs.field(default=b"", eq=False, repr=False)
+    """The contents of the file. They determine the lesson's edition (``editions.py``)."""
+    embedded_name: str = ""
+    """See ``GeneratedLesson.embedded_name``."""
+
+    @property
+    def is_challenge(self) -> bool:
+        """Whether this is a challenge instead of a normal lesson."""
+        return self.rules is not None
+
+    @property
+    def is_test(self) -> bool:
+        """Whether this is a test: it has no tasks, and its questions name the lessons that explain them."""
+        topics = [question.lesson for step in self.steps for question in step.predictions]
+        return any(topics) and not any(step.tasks for step in self.steps)
+
+    @property
+    def ids(self) -> LessonIds:
+        """The ids under which a student's progress in this lesson is stored."""
+        questions = {
+            question.id: (number, question.line)
+            for number, step in enumerate(self.steps)
+            for question in step.predictions
+        }
+        steps = tuple(step.id for step in self.steps)
+        return LessonIds(self.name, self.former_names, steps, questions)

@@ -1,0 +1,1 @@
+"""Read the text of a lesson: its settings, directives, questions and pictures."""

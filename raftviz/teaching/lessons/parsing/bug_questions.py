@@ -1,0 +1,363 @@
+"""The answers to questions about a hidden bug: the rules that could be wrong, and versions of the code.
+
+When students repair a rule, they choose between the code with the bug, the correct code and a wrong repair.
+Each version begins with a description for students who do not know Python. Students have just read the rule
+itself, so the descriptions use other words than the rule. Otherwise, students could find the correct version
+by comparing the words.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import islice
+from typing import Any
+
+import attrs
+
+from raftviz.core.reference.source_code import short_code
+from raftviz.core.reference.variant_pages import story_of
+from raftviz.core.scenario.condition_parser import Condition
+from raftviz.raft.log import Command, Entry, Log
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
+from raftviz.raft.rules import RULES
+from raftviz.raft.server import Persistent, Server
+from raftviz.raft.state_machine import Replica
+from raftviz.raft.transition import ELECTION, KEEP, Timer
+from raftviz.raft.variants import VARIANTS
+from raftviz.teaching.lessons.model import Option
+
+_CORRECT: Mapping[str, str] = {
+    "timer_after_vote_request": "After a “yes”, restart the timer. After a “no”, let it continue.",
+    "vote_request_recipients": "Before the first response, request every vote. After that, request none.",
+    "vote_in_term": "Delete the vote if the term changes.",
+    "last_log": "If the log has 3 entries, send the index 3.",
+    "must_persist": "Do not write to disk if only the role or the commit index has changed.",
+    "accepts_term": "In term 5, accept responses from term 5 or higher.",
+    "log_is_up_to_date": "Compare the terms of the last entries first, and then the lengths.",
+    "merge_entries": "Skip entries that the log already has. At the first difference, replace the rest of the log.",
+    "leader_commit_index": "Commit up to an entry if a majority stores it and it is from the current term.",
+    "commit_index_from": "If the request ends at entry 3, the log at entry 4, and the leader has committed "
+    "entry 5, commit up to entry 3.",
+    "match_index_after_success": "The follower has all entries up to the end of the request that it answers.",
+    "execute": "“apply” skips the command if the same client has already used its serial number.",
+    "may_answer": "If the entry is not committed yet, respond later, with the result of its execution.",
+    "applied_after_failure": "If a command fails, try the same command again.",
+    "accepts_leader": "In term 5, accept requests from term 5 or higher.",
+    "entry_term": "Use the term that the server received with its election.",
+    "entries_match": "Accept if the previous entry exists and has the term that the request names.",
+    "recovered": "If the disk cannot be read, stay crashed.",
+    "replicated_index": "Find the last entry that three of four servers are known to store.",
+}
+"""For each rule, what the correct code does."""
+
+_MISTAKES: Mapping[str, str] = {
+    "timer_reset_by_anyone": "After a “yes” or a “no”, restart the timer.",
+    "votes_one_by_one": "Request one vote. After each response, request the next vote.",
+    "vote_never_reset": "Never delete the vote.",
+    "vote_reset_in_term": "Delete the vote, even if the term stays the same.",
+    "last_index_off_by_one": "If the log has 3 entries, send the index 2.",
+    "vote_not_persisted": "Do not write to disk if only the term or the vote has changed.",
+    "log_not_persisted": "Do not write to disk if only the log of a follower has changed.",
+    "stale_response_accepted": "In term 5, accept responses from any term.",
+    "no_log_check": "Accept every log.",
+    "unconditional_truncate": "Replace the rest of the log, starting at the first entry of the request.",
+    "commit_any_term": "Commit up to an entry if a majority stores it.",
+    "commit_min_log_len": "If the request ends at entry 3, the log at entry 4, and the leader has committed "
+    "entry 5, commit up to entry 4.",
+    "match_is_current_len": "The follower has all entries up to the end of the leader's log.",
+    "no_sessions": "“apply” never skips the command, because it does not know the client.",
+    "ack_before_commit": "Respond as soon as the entry is in the leader's log.",
+    "apply_error_skips": "If a command fails, continue with the next command.",
+    "stale_term_accepted": "In term 5, accept requests from any term.",
+    "caller_supplies_term": "Use the term in which the log began.",
+    "pipeline_unchecked": "Accept if the previous entry exists, whatever its term is.",
+    "corrupt_state_ignored": "If the disk cannot be read, start in term 0 with an empty log.",
+    "count_next_index": "Find the last entry that three of four servers store or were sent.",
+    "even_majority": "Find the last entry that two of four servers are known to store.",
+}
+"""For each variant, what its code does."""
+
+_Function = Callable[..., Any]
+
+CODE_DESCRIPTIONS: dict[_Function, str] = {
+    **{getattr(RULES, rule): words for rule, words in _CORRECT.items()},
+    **{VARIANTS[variant].replacement: words for variant, words in _MISTAKES.items()},
+}
+"""For each function that students can choose, a sentence that says what its code does."""
+
+_EFFECTS: dict[str, str] = {
+    "timer_reset_by_anyone": "A server would restart its election timer even when it rejects a candidate.",
+    "votes_one_by_one": "A candidate would wait for each response before it asks the next server.",
+    "vote_never_reset": "A server that has voted once would reject all other candidates, even in later terms.",
+    "vote_reset_in_term": "A server would forget its vote when it hears from the leader. So it could vote "
+    "again in the same term.",
+    "last_index_off_by_one": "A candidate would describe its log as one entry shorter than it is.",
+    "vote_not_persisted": "A server would forget its vote in a crash. So it could vote again in the same term.",
+    "log_not_persisted": "A follower would confirm an entry before the entry is on its disk. So a crash could "
+    "delete the entry.",
+    "stale_response_accepted": "A candidate would also count late votes from its earlier elections.",
+    "no_log_check": "A server would also vote for a candidate that lacks committed entries.",
+    "unconditional_truncate": "If an old request arrives late, a follower would delete newer entries.",
+    "commit_any_term": "A leader would commit an entry of an earlier term as soon as a majority stores it.",
+    "commit_min_log_len": "A follower would commit entries at the end of its log that the leader has not "
+    "checked yet.",
+    "match_is_current_len": "A leader would also count entries that the follower has not received yet.",
+    "no_sessions": "If a client sends a request again, the servers would execute its command twice.",
+    "ack_before_commit": "A client would receive its response before the command is committed.",
+    "apply_error_skips": "A server would never execute a command that has failed once.",
+    "stale_term_accepted": "A late request of a previous leader could replace newer entries.",
+    "caller_supplies_term": "Different leaders would create entries with the same index and term.",
+    "pipeline_unchecked": "A follower would append entries after an entry that the leader does not have.",
+    "corrupt_state_ignored": "A server with a damaged disk would run without its vote and its entries.",
+    "count_next_index": "A leader would count an entry as soon as it has sent the entry.",
+    "even_majority": "A leader would commit an entry as soon as half of the servers have stored it.",
+}
+"""What would happen with the code of a function that has a bug, by the name of the function."""
+
+WRONG_REPAIRS: dict[str, _Function] = {}
+"""A wrong repair for each rule that has only one variant, by the name of the rule.
+
+Students could take this code for the correct code.
+"""
+
+
+def _described(words: str, effect: str) -> Callable[[_Function], _Function]:
+    """Add a function to ``WRONG_REPAIRS``. Say what its code does, and what would happen with this code."""
+
+    def add(function: _Function) -> _Function:
+        CODE_DESCRIPTIONS[function] = words
+        WRONG_REPAIRS[function.__name__], _EFFECTS[function.__name__] = function, effect
+        return function
+
+    return add
+
+
+@_described(
+    "After a “no”, restart the timer. After a “yes”, let it continue.",
+    "A server would still restart its timer when it rejects a candidate. So this candidate could delay all elections.",
+)
+def timer_after_vote_request(granted: bool) -> Timer:  # noqa: FBT001 - same signature as the rule
+    """Reset the election timer if the server refuses its vote, and not if the server votes."""
+    return KEEP if granted else ELECTION
+
+
+@_described(
+    "Request one vote. After each response, request one vote more than before.",
+    "A candidate would still wait for each response. So a crashed server could stop the election.",
+)
+def vote_request_recipients(others: tuple[int, ...], answered: frozenset[int]) -> tuple[int, ...]:
+    """Send each vote request only after the response to the previous request."""
+    return others[: len(answered) + 1]
+
+
+@_described(
+    "If the log has 3 entries, send the index 4.",
+    "A candidate would describe its log as longer than it is. So it could win although it lacks an entry.",
+)
+def last_log(log: Log) -> tuple[int, int]:
+    """Return an index that is too high by one."""
+    return log.last_index + 1, log.last_term
+
+
+@_described(
+    "In term 5, accept responses from term 6 or higher.",
+    "A candidate would ignore the votes of its current election, so it could never win.",
+)
+def accepts_term(current_term: int, message_term: int) -> bool:
+    """Accept only messages from higher terms, and ignore messages from the current term."""
+    return message_term > current_term
+
+
+@_described(
+    "Compare only the lengths of the logs.",
+    "A server with many old entries could win, although it lacks newer committed entries.",
+)
+def log_is_up_to_date(log: Log, last_log_index: int, last_log_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
+    """Prefer the longer log, and ignore the terms."""
+    return last_log_index >= log.last_index
+
+
+@_described(
+    "Skip entries if the log already has an entry at their index. Append the others.",
+    "A follower would keep entries that conflict with the leader's log.",
+)
+def merge_entries(log: Log, entries: tuple[Entry, ...]) -> Log:
+    """Never delete an entry, even if it conflicts with an entry of the leader."""
+    return log.append(tuple(entry for entry in entries if entry.index > log.last_index))
+
+
+@_described(
+    "Commit up to an entry if a majority stores it and the last entry of the log is from the current term.",
+    "When the leader has appended a new entry, it would commit older entries too early.",
+)
+def leader_commit_index(log: Log, replicated: int, current_term: int, commit_index: int) -> int:
+    """Check the term of the last entry, and not of the entry that a majority stores."""
+    if replicated > commit_index and log.last_term == current_term:
+        return replicated
+    return commit_index
+
+
+@_described(
+    "If the request ends at entry 3, the log at entry 4, and the leader has committed entry 5, commit up to entry 5.",
+    "A follower would commit entries that this request has not checked.",
+)
+def commit_index_from(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:  # noqa: ARG001 - same signature as the rule
+    """Trust the leader's commit index, although the follower may have other entries."""
+    return max(commit_index, request.leader_commit)
+
+
+@_described(
+    "The follower has one entry more than before.",
+    "The leader would count a new entry after each heartbeat, although the follower has not received one.",
+)
+def match_index_after_success(
+    server: Server,  # noqa: ARG001 - same signature as the rule
+    match_index: int,
+    response: AppendEntriesResponse,  # noqa: ARG001 - same signature as the rule
+) -> int:
+    """Count one new entry for each response, even if the request contained several entries."""
+    return match_index + 1
+
+
+@_described(
+    "“apply” skips the command if any client has already used its serial number.",
+    "The servers would skip a new command if another client has already used the same serial number.",
+)
+def execute(replica: Replica, command: Command) -> tuple[Replica, str]:
+    """Use the same session for all clients, so that a new command can look like a repeated one."""
+    # Treat each command as if client 1 had sent it.
+    return replica.apply(attrs.evolve(command, client=1))
+
+
+@_described(
+    "Respond as soon as all earlier entries are committed.",
+    "The client would receive its response before its own entry is committed.",
+)
+def may_answer(index: int, commit_index: int) -> bool:
+    """Respond to the client when the entry before the client's entry is committed."""
+    return index <= commit_index + 1
+
+
+@_described(
+    "If a command fails, execute the previous command again, too.",
+    "After a failure, a server would execute the previous command twice.",
+)
+def applied_after_failure(last_applied: int, index: int) -> int:  # noqa: ARG001 - same signature as the rule
+    """After a failure, execute the command before the failed command again, too."""
+    return last_applied - 1
+
+
+@_described(
+    "In term 5, accept requests from term 6 or higher.",
+    "A follower would reject the leader of its own term.",
+)
+def accepts_leader(current_term: int, leader_term: int) -> bool:
+    """Reject the leader of the current term, too."""
+    return leader_term > current_term
+
+
+@_described(
+    "Use the term in which the server was before its election.",
+    "The previous leader could have created another entry with the same index and term.",
+)
+def entry_term(current_term: int, command: Command) -> int:  # noqa: ARG001 - same signature as the rule
+    """Use a copy of the term that the election has outdated."""
+    return current_term - 1
+
+
+@_described(
+    "Accept if the last entry of the log has the term that the request names.",
+    "A follower would accept a request even if entries before the new entries are missing in its log.",
+)
+def entries_match(log: Log, prev_log_index: int, prev_log_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
+    """Compare the term of the last entry, and ignore the index."""
+    return log.last_term == prev_log_term
+
+
+@_described(
+    "If the disk cannot be read or the log is empty, stay crashed.",
+    "A server that crashes before it has stored an entry could never restart, although its disk is intact.",
+)
+def recovered(found: Persistent | None) -> Persistent | None:
+    """Take an empty log for a sign of a damaged disk."""
+    if found and len(found.log):
+        return found
+    return None
+
+
+_FEWEST_RULES = 3
+
+_EASILY_CONFUSED = {
+    "corrupt_state_ignored": ("log_not_persisted",),
+    "stale_term_accepted": ("unconditional_truncate",),
+}
+"""For some bugs, other bugs that could explain the same symptom. Their rules are good wrong answers."""
+
+
+def rule_options(candidates: Sequence[str], hidden: str, line: int) -> list[Option]:
+    """Return the possible answers to the question which rule contains the bug.
+
+    These are the correct rules that the bugs in ``candidates`` violate, and the rules that are easily
+    confused with them. If there are too few answers, add similar rules. The added rules are the same
+    for each hidden bug.
+    """
+    confused = (name for one in candidates for name in _EASILY_CONFUSED.get(one, ()))
+    names = [*dict.fromkeys((*candidates, *confused))]
+    names += islice(_similar(names), max(0, _FEWEST_RULES - len(names)))
+    return [
+        _option(
+            story_of(VARIANTS[name])[0],
+            line,
+            f"The bug of this program is in another rule. Without the rule that you chose: {_effect(name)}",
+            is_right=name == hidden,
+        )
+        for name in names
+    ]
+
+
+def _effect(function: str) -> str:
+    """Say what would happen with the code of the variant or the wrong repair with this name."""
+    return _EFFECTS.get(function) or story_of(VARIANTS[function])[2]
+
+
+def _similar(candidates: Sequence[str]) -> Iterator[str]:
+    """Yield variants that change other rules about the same topic, such as elections."""
+    known = {VARIANTS[name].rule for name in candidates}
+    group = VARIANTS[candidates[0]].replacement.__module__
+    for variant in VARIANTS.values():
+        if variant.replacement.__module__ == group and variant.rule not in known:
+            yield variant.name
+
+
+def code_options(hidden: str, line: int, *, describes: bool = True) -> list[Option]:
+    """Return three versions of a rule: the correct code, the code with the bug, and a wrong repair.
+
+    Raises SourceMissingError. If ``describes`` is False, the code has no comment that says what it does.
+    """
+    code_of = _described_code if describes else short_code
+    rule = VARIANTS[hidden].rule
+    correct = getattr(RULES, rule)
+    variants = sorted(VARIANTS.values(), key=lambda variant: variant.name != hidden)
+    wrong = [variant.replacement for variant in variants if variant.rule == rule]
+    wrong += [WRONG_REPAIRS[rule]] if rule in WRONG_REPAIRS else []
+    return [
+        _option(code_of(correct, rule), line, is_right=True),
+        *(
+            _option(
+                code_of(function, rule),
+                line,
+                f"With the code that you chose: {_effect(function.__name__)}",
+                is_right=False,
+            )
+            for function in wrong[:2]
+        ),
+    ]
+
+
+def _described_code(function: Callable[..., Any], rule: str) -> str:
+    """Return the code of a function, after a comment that says in plain words what the code does."""
+    words = CODE_DESCRIPTIONS.get(function)
+    code = short_code(function, rule)
+    return f"# {words}\n{code}" if words else code
+
+
+def _option(text: str, line: int, because: str = "", *, is_right: bool) -> Option:
+    return Option(text, Condition(str(is_right), lambda _: is_right), line, because=because)

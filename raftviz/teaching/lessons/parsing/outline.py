@@ -1,0 +1,324 @@
+"""Read the title, the settings, the headings and the ids of a lesson file.
+
+Progress is stored under the ids of steps and questions. If a teacher edits a lesson, the line numbers change,
+but the ids stay the same. The id of a step comes from its title, and the id of a question comes from its text.
+The lesson file can also set ids.
+
+The welcome page shows this information. To open the window quickly, this module does not use the
+lesson parser, which is slower. The lesson parser uses this module.
+"""
+
+import re
+import unicodedata
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
+from pathlib import Path
+from textwrap import dedent
+
+import attrs
+
+from raftviz.core.scenario.typed_text import QUOTES, keyword, whole_number
+from raftviz.resources import lesson_path
+from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.system.text_rules import words_in
+
+_KEYS = (
+    "title", "part", "order", "minutes", "servers", "seed", "cluster", "start", "goals", "challenge",
+    "allow", "forbid", "acts", "former_names", "variant",
+)  # fmt: skip
+
+_QUOTED = re.compile(r"""(["'])((?:\\.|\1\1|(?!\1)[^\\])*)\1\s*(?:#.*)?""", re.DOTALL)
+_TYPOGRAPHIC = re.compile(rf"""["{QUOTES}]([^"{QUOTES}]*)["{QUOTES}]\s*(?:#.*)?""")
+_COLON = re.compile("[:：]")
+_COMMENT = re.compile(r"(?:^| )#.*")
+_COMMENT_IN_TEXT = re.compile(r"(?:^| )#(?!\d).*")
+_LIST = re.compile(r"\[(.*)\]\s*(?:#.*)?", re.DOTALL)
+_LIST_ITEM = re.compile(r"""\s*("(?:\\.|[^"\\])*"|'(?:''|[^'])*'|[^,]*)\s*(?:,|$)""")
+_LIST_LINE = re.compile(r"^\s*-(?:\s|$)", re.MULTILINE)
+_MARKS = ("#", "`", "~", " ")
+"""The first characters of headings and of blocks of code. All other lines are skipped to save time.
+"""
+CODE_IN_DIRECTIVE = r"`{3,}+(?=\{[\w-]+\})(?!.*```)"
+"""The beginning of a directive whose first line can contain code, as in ``{until} Press `K`.``
+
+In Markdown, such a line does not begin a block of code.
+"""
+_FENCE = re.compile(rf" {{0,3}}(`{{3,}}+(?!.*`)|{CODE_IN_DIRECTIVE}|~{{3,}}+)(.*)")
+_MARK = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
+"""The line before and after the front matter. Some text editors replace ``---`` by a dash."""
+_LONGEST_TITLE = 200
+
+
+def front_matter_lines(lines: Sequence[str]) -> tuple[int, int]:
+    """Return the numbers of the two lines ``---`` around the settings, or (0, 0) if one is missing.
+
+    Only empty lines can come before the settings.
+    """
+    marks = (number for number, line in enumerate(lines, 1) if _MARK.fullmatch(line))
+    first = next((number for number, line in enumerate(lines, 1) if keyword(line)), 0)
+    begin, end = next(marks, 0), next(marks, 0)
+    return (begin, end) if end and begin == first else (0, 0)
+
+
+class FrontMatter:
+    """The settings at the beginning of a lesson file: lines such as ``key: value`` between two lines ``---``.
+
+    The settings are written in YAML, but only a part of YAML is supported. A value is text, with or
+    without quotes. Lists are written as ``[a, b]``, or as one line ``- a`` for each item. After ``|``,
+    the value is the indented text below. After ``>``, all lines of this text become one line. ``#``
+    begins a comment. In a title, ``#1`` is text.
+    """
+
+    def __init__(self, lines: Sequence[str], more_keys: Sequence[str] = ()) -> None:
+        """Read the settings at the beginning of the text. If they are invalid, raise ScriptError."""
+        begin, self.end = front_matter_lines(lines)
+        if not self.end:
+            message = "the file must begin with settings between two lines “---”"
+            raise ScriptError(message, 1, 1)
+        keys = (*_KEYS, *more_keys)
+        self._lines: dict[str, int] = {}
+        self._values: dict[str, list[str]] = {}
+        value: list[str] = []
+        is_in_brackets = False
+        text = dedent("\n".join(lines[begin : self.end - 1]))
+        for number, line in enumerate(text.split("\n"), begin + 1):
+            key, *rest = _COLON.split(line, maxsplit=1)
+            key = keyword(key).strip(" \"'")
+            is_setting = rest and key in keys and not (self._lines and _is_unfinished(value))
+            if is_in_brackets or (line[:1] in ("", " ", "\t", "-", "#") and not is_setting):
+                value.append(line)
+                is_in_brackets = is_in_brackets and "]" not in line
+            elif rest:
+                if key not in keys:
+                    hint = did_you_mean(key, keys)
+                    raise ScriptError(f"unknown setting “{key}”{hint}", number, 1)
+                if key in self._lines:
+                    message = f"“{key}” is set twice; delete one of the lines"
+                    raise ScriptError(message, number, 1)
+                value = [rest[0].strip()]
+                is_in_brackets = value[0].startswith("[") and "]" not in value[0]
+                self._lines[key], self._values[key] = number, value
+            else:
+                message = "expected a setting such as “title: A leader crashes”"
+                raise ScriptError(message, number, 1)
+
+    @property
+    def title(self) -> str:
+        """The lesson's title."""
+        title = self.words("title")
+        if len(title) > _LONGEST_TITLE:
+            raise self.error(f"“title” can have at most {_LONGEST_TITLE} characters", "title")
+        return title
+
+    @property
+    def part(self) -> str:
+        """The chapter that contains the lesson."""
+        return self.words("part", "My lessons")
+
+    @property
+    def order(self) -> int:
+        """The number that determines the position of the lesson in the list of lessons."""
+        return self.number("order", 0, 9_999, 1_000)
+
+    @property
+    def is_challenge(self) -> bool:
+        """Whether the lesson is a challenge."""
+        word = self.words("challenge", "false").lower()
+        if word not in ("true", "false"):
+            raise self.error("“challenge” must be true or false", "challenge")
+        return word == "true"
+
+    @property
+    def former_names(self) -> tuple[str, ...]:
+        """Names that the lesson had before."""
+        return self.several("former_names", "[split-votes]")
+
+    def has(self, key: str) -> bool:
+        """Return whether the settings contain this key."""
+        return key in self._lines
+
+    def line_of(self, key: str) -> int:
+        """Return the number of the line that contains this key, or 1 if the key is missing."""
+        return self._lines.get(key, 1)
+
+    def error(self, message: str, key: str) -> ScriptError:
+        """Create an error that refers to the line of the lesson file with this key."""
+        return ScriptError(message, self.line_of(key), 1)
+
+    def words(self, key: str, otherwise: str | None = None) -> str:
+        """Return the value of this key as text. If the key is missing, return ``otherwise``.
+
+        Raises ScriptError if the key is missing and ``otherwise`` is None.
+        """
+        first, *below = self._values.get(key, [""])
+        if first.startswith("|"):
+            return dedent("\n".join(below))
+        lines = below if re.fullmatch(r">[-+]?", first) else (first, *below)
+        comment = _COMMENT_IN_TEXT if key in ("title", "part") else _COMMENT
+        text = _plain("\n".join(lines), comment) or otherwise
+        if text is None:
+            raise self.error(f"the line “{key}: …” is missing", key)
+        return text
+
+    def number(self, key: str, low: int, high: int, otherwise: int) -> int:
+        """Return the value of this key as an integer.
+
+        Raises ScriptError if the value is not an integer from ``low`` to ``high``.
+        """
+        number = whole_number(self.words(key, str(otherwise)).replace("_", ""))
+        if number is None or not low <= number <= high:
+            raise self.error(f"“{key}” must be a number from {low} to {high}", key)
+        return number
+
+    def several(self, key: str, example: str) -> tuple[str, ...]:
+        """Return the value of this key as a list. Raises ScriptError if the value is not a list."""
+        lines = self._values.get(key, [])
+        text = "\n".join(line for line in lines if not line.lstrip().startswith("#")).strip()
+        in_brackets = _LIST.fullmatch(text)
+        if in_brackets:
+            items = _LIST_ITEM.findall(in_brackets[1])
+        elif not text or _LIST_LINE.match(text):
+            items = _LIST_LINE.split(text)
+        else:
+            raise self.error(f"“{key}” must be a list of words, such as {example}", key)
+        return tuple(filter(None, map(_plain, items)))
+
+
+def _is_unfinished(value: list[str]) -> bool:
+    """Return whether the next indented line belongs to this value, even if it looks like a setting."""
+    text = "\n".join(value).strip()
+    return text[:1] in ("", "|", ">") or (text[0] in "\"'" and text[0] not in text[1:])
+
+
+def _plain(text: str, comment: re.Pattern[str] = _COMMENT) -> str:
+    """Return a value from the settings of a lesson on one line, without quotation marks and comments."""
+    text = text.strip()
+    if quoted := _QUOTED.fullmatch(text):
+        text = re.sub(r"\\(.)", r"\1", quoted[2].replace(quoted[1] * 2, quoted[1]))
+        return re.sub(r"\s*\n\s*", " ", text)
+    if typographic := _TYPOGRAPHIC.fullmatch(text):
+        text = typographic[1]
+    lines = (comment.sub("", line).strip() for line in text.split("\n"))
+    return " ".join(filter(None, lines))
+
+
+def step_headings(lines: Sequence[str], after: int) -> Iterator[tuple[int, str]]:
+    """Yield the line number and the text of the heading of each step. Ignore headings in code."""
+    fence = ""
+    for number, line in enumerate(lines[after:], after + 1):
+        if not line.startswith(_MARKS):
+            continue
+        mark = _FENCE.match(line)
+        if fence:
+            if mark and mark[1].startswith(fence) and not mark[2].strip():
+                fence = ""
+        elif mark:
+            fence = mark[1]
+        elif line[:1] == "#" and line[1:2] in ("", " ", "\t"):
+            yield number, line[1:].strip()
+
+
+STEP_ID, QUESTION_ID = "{{#{}}}", "id: {}"
+"""How a lesson file sets ids. The first text stands after the title of a step. The second text is a
+line of a question.
+"""
+
+
+@attrs.frozen
+class LessonIds:
+    """The ids of a lesson, of its steps in order, and of its questions.
+
+    ``questions`` contains the position of each question: the index of the step, and the line in the
+    file. Only progress from older versions of raftviz needs these positions.
+    """
+
+    name: str
+    former_names: tuple[str, ...] = ()
+    steps: tuple[str, ...] = ()
+    questions: Mapping[str, tuple[int, int]] = attrs.field(factory=dict)
+
+
+def id_from(text: str) -> str:
+    """Return the id for a title or a question: the words in lower case, joined by hyphens."""
+    text = unicodedata.normalize("NFC", text.lower())
+    return "-".join(words_in(text)) or "-".join(f"{ord(c):x}" for c in text)
+
+
+def own_or_derived_id(own_id: str | None, text: str, example: str, line: int) -> str:
+    """Return the id that a lesson file sets for a step or a question. If there is none, derive it from ``text``.
+
+    ``example`` shows how to write the id in the file, such as ``STEP_ID``. Raises ScriptError if the
+    id is invalid.
+    """
+    derived = id_from(text)
+    if own_id is not None and (not own_id or own_id != id_from(own_id)):
+        written = example.format(derived)
+        message = f"an id must be lower-case words joined by hyphens, such as {written}"
+        raise ScriptError(message, line, 1)
+    return own_id or derived
+
+
+def split_title(heading: str) -> tuple[str, str | None]:
+    """Split a heading such as ``A title {#its-id}`` into the title and the id. The id can be missing."""
+    heading = heading.strip()
+    title, opened, own = heading.rpartition("{#")
+    if not opened or not own.endswith("}"):
+        return heading, None
+    return title.strip(), own.removesuffix("}")
+
+
+def name_of(path: Path) -> str:
+    """Return the name of the lesson in this file, such as ``a-leader-falls`` for ``03-a-leader-falls.md``."""
+    return re.sub(r"^\d+-", "", path.stem)
+
+
+@attrs.frozen
+class LessonSummary:
+    """The information about a lesson that the welcome page shows, such as its title."""
+
+    name: str
+    path: Path
+    title: str
+    part: str
+    """The chapter that contains the lesson."""
+    order: int
+    is_challenge: bool
+    ids: LessonIds
+    """The ids of the lesson and its steps. The ids of its questions are missing."""
+
+    @property
+    def steps(self) -> int:
+        """The number of steps in the lesson."""
+        return len(self.ids.steps)
+
+
+def shipped_summaries() -> list[LessonSummary]:
+    """Return a summary of each lesson and challenge that comes with raftviz, sorted as on the welcome page."""
+    files = ((path, path.stat()) for path in lesson_path().glob("[0-9]*.md"))
+    summaries = (_read_summary(path, file.st_mtime_ns, file.st_size) for path, file in files)
+    return sorted(summaries, key=lambda summary: (summary.order, summary.name))
+
+
+def lesson_numbers() -> dict[str, int]:
+    """Return the names and numbers of the lessons that come with raftviz. Challenges have no numbers."""
+    lessons = (found.name for found in shipped_summaries() if not found.is_challenge)
+    return {name: number for number, name in enumerate(lessons, 1)}
+
+
+@cache
+def _read_summary(path: Path, _changed_ns: int, _size: int) -> LessonSummary:
+    """Read the summary of a lesson. If the file has not changed, return the cached result.
+
+    The window needs the numbers of the lessons each time it shows a step.
+    """
+    return lesson_summary(path, path.read_text(encoding="utf-8"))
+
+
+def lesson_summary(path: Path, text: str) -> LessonSummary:
+    """Return the summary of the lesson with this text."""
+    lines = text.splitlines()
+    head, name = FrontMatter(lines), name_of(path)
+    titles = (split_title(heading) for _, heading in step_headings(lines, head.end))
+    steps = tuple(own_id or id_from(title) for title, own_id in titles)
+    ids = LessonIds(name, head.former_names, steps)
+    return LessonSummary(name, path, head.title, head.part, head.order, head.is_challenge, ids)

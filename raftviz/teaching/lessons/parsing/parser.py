@@ -1,0 +1,469 @@
+"""Parse a lesson file, which contains Markdown, settings and directives.
+
+Each heading with a single ``#`` begins a step. A directive is a code block with a word in braces in its
+first line. This example is a task with its condition:
+
+    ```{until} Crash the leader.
+    crashed(S1)
+    ```
+"""
+
+import re
+from collections.abc import Callable, Collection, Iterable, Iterator
+from fractions import Fraction
+from itertools import groupby, pairwise
+
+import attrs
+from markdown_it.token import Token
+
+from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_id
+from raftviz.core.scenario.condition_parser import Condition, parse_condition
+from raftviz.core.scenario.parser import ScenarioParser, read_statements
+from raftviz.core.scenario.statement_grammar import ScenarioDraft
+from raftviz.core.scenario.syntax_tree import NumberedStatement, OpenBranch
+from raftviz.core.scenario.typed_text import keyword, known_word
+from raftviz.core.sim.settings import MAX_SERVERS, Settings
+from raftviz.raft.addresses import name as server_name
+from raftviz.raft.variants import VARIANTS
+from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.system.text_file import decode_text
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.hidden_variants import read_candidates, with_drawn_name, without_name
+from raftviz.teaching.lessons.parsing.directive import (
+    Directive,
+    heading_mistake,
+    markup_mistakes,
+    read_directive,
+)
+from raftviz.teaching.lessons.parsing.futures_tasks import read_futures_question
+from raftviz.teaching.lessons.parsing.markdown import block_parser, references
+from raftviz.teaching.lessons.parsing.outline import (
+    QUESTION_ID,
+    STEP_ID,
+    FrontMatter,
+    own_or_derived_id,
+    split_title,
+)
+from raftviz.teaching.lessons.parsing.question_parser import parse_question
+from raftviz.teaching.lessons.running.challenge import read_rules
+from raftviz.teaching.write_raft.exercises import EXERCISES
+from raftviz.tools.experiments.failover import GRAPHS
+
+MAX_SIZE = 60_000
+"""The maximum size of a lesson file in bytes. Files of this size can be read within a second."""
+
+MAX_STEPS = 60
+MAX_BLOCKS = 60
+
+_NO_BREAK_SPACE = re.compile(r"^([ ]*(?:#+|[-*+]))\xa0", re.MULTILINE)
+"""On some keyboards, people type this space after “#”. In Markdown, the line is then no heading."""
+_LEADS = re.compile(r"leader s(\d{1,2}) in term (\d{1,4})")
+
+
+def decode_lesson(
+    data: bytes, name: str, folder: str = "", seed: int | None = None, draw: int = 0
+) -> model.Lesson:
+    """Read a lesson from the bytes of its file. Raises ScriptError if the lesson has an error."""
+    return read_lesson(decode_text(data, MAX_SIZE, "lesson"), name, folder, seed, draw)
+
+
+def decode_head(data: bytes, name: str) -> model.LessonHead:
+    """Read only the front matter from the bytes of a lesson's file. Raises ScriptError."""
+    head = FrontMatter(_split_lines(decode_text(data, MAX_SIZE, "lesson")))
+    return model.LessonHead(name, head.former_names, read_candidates(head))
+
+
+def _split_lines(text: str) -> list[str]:
+    return _NO_BREAK_SPACE.sub(r"\1 ", text).splitlines()
+
+
+def read_lesson(
+    text: str, name: str, folder: str = "", seed: int | None = None, draw: int = 0
+) -> model.Lesson:
+    """Read a lesson from its text. ``seed`` replaces the seed in the file.
+
+    If students must find one of several bugs, the number ``draw`` determines which one. Raises ScriptError
+    if the lesson has an error.
+    """
+    lines = _split_lines(text)
+    head, hidden = FrontMatter(lines), ""
+    candidates = read_candidates(head)
+    if candidates:
+        hidden = candidates[draw % len(candidates)]
+        lines = [with_drawn_name(line, hidden) for line in lines]
+        head = FrontMatter(lines)
+    reader = _Reader(lines, candidates, hidden)
+    settings, start = reader.start(head, seed)
+    steps = tuple(reader.steps(head.end))
+    if len(steps) > MAX_STEPS:
+        message = f"a lesson can have at most {MAX_STEPS} steps"
+        raise ScriptError(message, steps[MAX_STEPS].line, 1)
+    if not steps:
+        message = "a lesson needs at least one step; begin each step with a “# heading”"
+        raise ScriptError(message, len(lines), 1)
+    for warning in reader.draft.warnings:
+        if warning.is_mistake:
+            reader.add_mistake(warning.sentence, warning.line)
+    _check_ids("step", steps, STEP_ID)
+    _check_ids("question", (q for step in steps for q in step.predictions), QUESTION_ID)
+    return model.Lesson(
+        name=name,
+        title=head.title,
+        part=head.part,
+        order=head.order,
+        minutes=head.number("minutes", 1, 240, 10),
+        goals=head.several("goals", "[term, vote]"),
+        settings=settings,
+        seeded=head.has("seed"),
+        start=start,
+        steps=steps,
+        folder=folder,
+        former_names=head.former_names,
+        candidates=candidates,
+        hidden_variant=hidden,
+        rules=read_rules(head, steps),
+        links=reader.links,
+    )
+
+
+@attrs.define
+class _Reader:
+    """Reads the cluster and the steps of a lesson from its lines."""
+
+    lines: list[str]
+    candidates: tuple[str, ...]
+    hidden_variant: str
+    draft: ScenarioDraft = attrs.field(factory=ScenarioDraft)
+    """The statements so far. Later statements can use their bookmarks and their names of servers."""
+    links: dict[tuple[str, str], int] = attrs.field(factory=dict)
+    servers: int = 0
+
+    def start(
+        self, head: FrontMatter, seed: int | None
+    ) -> tuple[Settings, tuple[NumberedStatement, ...]]:
+        """Return the settings of the cluster, and the statements that run before the first step."""
+        self.servers = head.number("servers", 1, MAX_SERVERS, 5)
+        own_seed = head.number("seed", 0, 2**63, 1)
+        more = head.words("cluster", "")
+        if "\n" in more:
+            message = "“cluster” must be a single line of settings, such as “heartbeat=50ms”"
+            raise head.error(message, "cluster")
+        text, line = head.words("start", ""), head.line_of("start")
+        lines = [*enumerate(text.splitlines(), line + ("\n" in text))]
+        if short := _LEADS.fullmatch(keyword(text)):
+            leader, term = f"S{short[1]}", int(short[2])
+            servers = range(1, self.servers + 1) if term > 1 else ()
+            steps = [f"server S{server} term={term - 1}" for server in servers]
+            steps += [f"timeout {leader}", f"until leader == {leader} within 2s"]
+            lines = [(line, step) for step in (*steps, "until logs_agree within 2s")]
+        parser = ScenarioParser(text, self.draft)
+        cluster = f"cluster {self.servers} seed={own_seed if seed is None else seed} {more}"
+        parser.read_line(cluster, head.line_of("cluster"))
+        for number, source in lines:
+            parser.read_line(source, number)
+        read = self.draft
+        assert read.settings is not None  # the line “cluster” sets them
+        # A step can open a branch with the name of a branch that ``start`` has opened.
+        self.draft = ScenarioDraft(
+            read.settings, bookmarks=read.bookmarks, names=read.names, warnings=read.warnings
+        )
+        return read.settings, tuple(map(without_name, read.statements))
+
+    def add_mistake(self, sentence: str, line: int) -> None:
+        """Store a probable mistake, which the check of the lesson reports."""
+        self.links.setdefault(("mistake", sentence), line)
+
+    # Parse steps
+
+    def steps(self, first: int) -> Iterator[model.LessonStep]:
+        """Yield the steps of the lesson, which begin after the line ``first``."""
+        tokens = block_parser().parse("\n".join(self.lines[first:]))
+        for sentence, line in markup_mistakes(tokens, first, _DIRECTIVES):
+            self.add_mistake(sentence, line)
+        parts = [at for at, token in enumerate(tokens) if not token.level and token.nesting >= 0]
+        headings = [number for number, at in enumerate(parts) if tokens[at].tag == "h1"]
+        if parts and headings[:1] != [0]:
+            line = first + _lines_of(tokens[parts[0]])[0]
+            message = heading_mistake(self.lines[line]) or (
+                "text before the first step; begin the step with “#”, a space and a title"
+            )
+            raise ScriptError(message, line + 1, 1)
+        for number, following in pairwise([*headings, len(parts)]):
+            heading = parts[number]
+            title = " ".join(tokens[heading + 1].content.split("\n"))
+            line = first + _lines_of(tokens[heading])[0] + 1
+            blocks = [tokens[at] for at in parts[number + 1 : following]]
+            yield _step(title, line, [*self._blocks(blocks, first)])
+
+    def _blocks(self, tokens: list[Token], first: int) -> Iterator[model.Block]:
+        """Yield the blocks of a step, such as paragraphs and tasks.
+
+        The line numbers in the tokens begin after the line ``first``.
+        """
+        for number, token in enumerate(tokens):
+            begin, end = (first + line for line in _lines_of(token))
+            if number == MAX_BLOCKS:
+                message = (
+                    f"a step can have at most {MAX_BLOCKS} parts, such as paragraphs and questions"
+                )
+                raise ScriptError(message, begin + 1, 1)
+            directive = read_directive(token, begin) if token.type == "fence" else None
+            if directive is None:
+                yield self._text(model.Prose, "\n".join(self.lines[begin:end]), begin + 1)
+            elif self._is_for_drawn_bug(directive):
+                yield self._block(directive)
+
+    def _text(self, kind: type[model.TextBlock], text: str, line: int) -> model.TextBlock:
+        """Create a block with a text that begins in this line, and store the links in the text."""
+        for reference, target, at in references(text):
+            self.links.setdefault((reference, target), line + at)
+        return kind(line, text)
+
+    # Parse directives
+
+    def _is_for_drawn_bug(self, directive: Directive) -> bool:
+        """Return whether a directive is for the bug that this student must find, or for all bugs.
+
+        The first line of a hint for certain bugs is ``{hint} if NAME …``.
+        """
+        first, *names = directive.rest.split() or [""]
+        are_names = bool(names) and all("_" in name for name in names)
+        can_have_names = self.candidates and directive.name in ("hint", "solution", "paragraph")
+        if not can_have_names or first != "if" or not are_names:
+            return True
+        for name in names:
+            if name not in self.candidates:
+                message = f"the line “variant: hidden …” does not contain “{name}”"
+                raise directive.error(message + did_you_mean(name, self.candidates))
+        directive.rest = ""
+        return self.hidden_variant in names
+
+    def _block(self, directive: Directive) -> model.Block:
+        if directive.name not in _DIRECTIVES:
+            message = f"unknown directive “{{{directive.name}}}”"
+            raise directive.error(message + did_you_mean(directive.name, _DIRECTIVES))
+        make, rest, text = _DIRECTIVES[directive.name]
+        try:
+            if rest and not directive.rest:
+                raise directive.error(f"after “{{{directive.name}}}”, add {rest}")
+            if text and not directive.text.strip():
+                raise directive.error(f"“{{{directive.name}}}” needs {text}")
+            return make(self, directive)
+        except ScriptError:
+            if directive.missing_end:
+                raise directive.error(directive.missing_end) from None
+            raise
+
+    def _condition(self, text: str, line: int) -> Condition:
+        return parse_condition(text.strip(), self.servers, line, 1)
+
+    def _statements(self, directive: Directive) -> tuple[NumberedStatement, ...]:
+        """Parse the contents of a directive as statements of the scenario language."""
+        read = read_statements(directive.text, self.draft, directive.line + 1)
+        return tuple(map(without_name, read))
+
+    def until(self, directive: Directive) -> model.Block:
+        condition = self._condition(" ".join(directive.lines), directive.line + 1)
+        return model.Task(directive.line, directive.sentence, condition)
+
+    def measure(self, directive: Directive) -> model.Block:
+        graph, titles = directive.text.strip(), [graph.title for graph in GRAPHS]
+        if graph not in titles:
+            raise directive.error(f"unknown graph “{graph}”; write “{'” or “'.join(titles)}”")
+        never = self._condition("time < 0", directive.line)
+        return model.GraphTask(directive.line, directive.sentence, never, graph)
+
+    def futures(self, directive: Directive) -> model.Block:
+        never = self._condition("time < 0", directive.line)
+        question = read_futures_question(directive)
+        return model.FuturesTask(directive.line, directive.sentence, never, question)
+
+    def do(self, directive: Directive) -> model.Block:
+        word, _, text = directive.rest.partition(" ")
+        if directive.rest and (word != "when" or not text):
+            raise directive.error("after “{do}”, only “when” and a condition are allowed")
+        when = self._condition(text, directive.line) if text else None
+        return model.LessonAction(directive.line, self._statements(directive), when)
+
+    def solution(self, directive: Directive) -> model.Block:
+        return model.Solution(directive.line, self._statements(directive))
+
+    def hint(self, directive: Directive) -> model.Block:
+        if not directive.whole_text:
+            raise directive.error("“{hint}” needs a text")
+        return self._text(model.Hint, directive.whole_text, directive.line)
+
+    def paragraph(self, directive: Directive) -> model.Block:
+        if directive.rest:
+            message = "after “{paragraph}”, only “if” and bugs from the line “variant: hidden …” are allowed"
+            raise directive.error(message)
+        return self._text(model.Prose, directive.text, directive.line + 1)
+
+    def notes(self, directive: Directive) -> model.Block:
+        return model.Notes(directive.line, directive.whole_text)
+
+    def bugfix(self, directive: Directive) -> model.Block:
+        bug, _, correct = directive.text.partition("\n---\n")
+        if not (bug.strip() and correct.strip()):
+            message = "“{bugfix}” needs code with a bug, then a line “---”, then the correct code"
+            raise directive.error(message)
+        return model.Bugfix(directive.line, bug, correct)
+
+    def write(self, directive: Directive) -> model.Block:
+        rule, _, variant = map(str.strip, keyword(directive.rest).partition(" "))
+        if rule in VARIANTS:
+            # The lesson contains “{write} hidden”, and the name of the bug has replaced “hidden”.
+            rule, variant = VARIANTS[rule].rule, rule
+        if directive.text.strip():
+            raise directive.error("“{write}” cannot contain text; raftviz describes the rule", 0)
+        if not variant and rule not in EXERCISES:
+            message = f"there is no exercise for the rule “{rule}”" + did_you_mean(rule, EXERCISES)
+            raise directive.error(message)
+        if variant and variant not in VARIANTS:
+            raise directive.unknown("variant", variant, VARIANTS)
+        if variant and (changed := VARIANTS[variant].rule) != rule:
+            message = f"the variant “{variant}” changes the rule “{changed}”, and not “{rule}”"
+            raise directive.error(message)
+        return model.WritingTask(directive.line, rule, variant)
+
+    def compare(self, directive: Directive) -> model.Block:
+        if not self.candidates:
+            message = "“{compare}” needs the line “variant: hidden …” in the front matter"
+            raise directive.error(message)
+        if directive.whole_text:
+            raise directive.error("“{compare}” cannot contain text")
+        return model.RunComparison(directive.line)
+
+    def watch(self, directive: Directive) -> model.Block:
+        values = directive.settings({"panels", "speed", "highlight", "pause", "select", "hide"})
+        servers = ["leader", *map(server_name, range(1, self.servers + 1))]
+
+        def listed(
+            key: str, kind: str, known: Collection[str], find: Callable[[str], str | None]
+        ) -> Iterator[str]:
+            """Yield the names in a comma-separated list, as ``find`` returns them."""
+            names, at = values.get(key, ("", 0))
+            for name in filter(None, map(str.strip, names.split(","))):
+                found = find(name)
+                if found is None:
+                    raise directive.unknown(kind, name, known, at)
+                yield found
+
+        def among(key: str, kind: str, known: Collection[str]) -> tuple[str, ...]:
+            return tuple(listed(key, kind, known, lambda name: known_word(name, known)))
+
+        selected = among("select", "server", servers)
+        if len(selected) > 1:
+            raise directive.error("“select” must name one server, such as S1", values["select"][1])
+        return model.ViewDirective(
+            directive.line,
+            tuple(listed("panels", "panel", PANEL_TITLES, panel_id)),
+            self._speed(directive, *values["speed"]) if "speed" in values else None,
+            among("highlight", "server", servers),
+            directive.is_yes(values, "pause", "no"),
+            selected,
+            among("hide", "part of the window", model.HIDDEN_PARTS),
+        )
+
+    def _speed(self, directive: Directive, text: str, at: int) -> Fraction:
+        match = re.fullmatch(r"(\d{1,4})(?:/(\d{1,4}))?\s*x?", keyword(text))
+        speed = Fraction(int(match[1]), int(match[2] or 1)) if match and match[2] != "0" else None
+        if speed is None or not Fraction(1, 1000) <= speed <= 100:
+            raise directive.error("the speed must be from 1/1000 to 100, such as 1/50", at)
+        return speed
+
+    def predict(self, directive: Directive) -> model.Block:
+        return parse_question(
+            directive, self.servers, self.candidates, self.hidden_variant, self.links
+        )
+
+
+def _lines_of(token: Token) -> list[int]:
+    """Return the index of the first line of a Markdown block, and the index after its last line."""
+    assert token.map is not None  # only parts of a line have no map
+    return token.map
+
+
+def _check_ids(kind: str, things: Iterable[model.LessonStep | model.Question], form: str) -> None:
+    """Raise ScriptError if two steps or two questions have the same id."""
+    lines: dict[str, int] = {}
+    for thing in things:
+        if thing.id in lines:
+            message = (
+                f"the {kind} in line {lines[thing.id]} has the same id, “{thing.id}”; "
+                f"give this {kind} its own id, such as {form.format(f'{thing.id}-2')}"
+            )
+            raise ScriptError(message, thing.line, 1)
+        lines[thing.id] = thing.line
+
+
+def _step(title: str, line: int, blocks: list[model.Block]) -> model.LessonStep:
+    """Create a step. Consecutive paragraphs become one block."""
+    words, own = split_title(title)
+    if not words:
+        raise ScriptError("the heading of the step is empty; add a title after “#”", line, 1)
+    if not blocks:
+        raise ScriptError(f"the step “{title}” is empty; add text below its heading", line, 1)
+    joined: list[model.Block] = []
+    for kind, group in groupby(blocks, type):
+        same = [*group]
+        if kind is model.Prose:
+            texts = (block.text for block in same if isinstance(block, model.Prose))
+            same = [model.Prose(same[0].line, "\n\n".join(texts))]
+        joined += same
+    _check_behind_questions(joined)
+    return model.LessonStep(
+        words, line, tuple(joined), own_or_derived_id(own, words, STEP_ID, line)
+    )
+
+
+def _check_behind_questions(blocks: list[model.Block]) -> None:
+    """Raise ScriptError if the lesson creates a branch directly after a question.
+
+    raftviz finds the correct answer by continuing the branch of the question. On the new branch,
+    another answer could be correct.
+    """
+    behind = False
+    for block in blocks:
+        is_action = isinstance(block, model.LessonAction)
+        behind = isinstance(block, model.Question) or (behind and is_action)
+        if behind and isinstance(block, model.LessonAction) and block.when is None:
+            for placed in block.statements:
+                if isinstance(placed.statement, OpenBranch):
+                    message = (
+                        "a branch cannot be opened directly after a question; open the branch "
+                        "before the question"
+                    )
+                    raise ScriptError(message, placed.line, 1)
+
+
+_STATEMENTS = "at least one statement, such as “crash leader”"
+
+_DIRECTIVES: dict[str, tuple[Callable[[_Reader, Directive], model.Block], str, str]] = {
+    "until": (
+        _Reader.until,
+        "a sentence that tells the student what to do",
+        "a condition, such as “crashed(S1)”",
+    ),
+    "measure": (
+        _Reader.measure,
+        "a sentence that tells the student what to do",
+        "the title of a graph, such as “More or less randomness”",
+    ),
+    "futures": (_Reader.futures, "a sentence that tells the student what to do", ""),
+    "predict": (_Reader.predict, "the text of the question", ""),
+    "write": (_Reader.write, "the name of a rule, such as “may_vote”", ""),
+    "do": (_Reader.do, "", _STATEMENTS),
+    "watch": (_Reader.watch, "", ""),
+    "bugfix": (_Reader.bugfix, "", ""),
+    "compare": (_Reader.compare, "", ""),
+    "hint": (_Reader.hint, "", ""),
+    "paragraph": (_Reader.paragraph, "", "a text"),
+    "solution": (_Reader.solution, "", _STATEMENTS),
+    "notes": (_Reader.notes, "", ""),
+    "note": (_Reader.notes, "", ""),
+}
+"""For each directive: the function that parses it, and what its first line and its other lines must contain.
+
+The last two texts complete error messages. They are empty if nothing is required.
+"""

@@ -1,0 +1,266 @@
+"""Parse the questions of a lesson, which are directives with the name ``predict``.
+
+This example is a question with two answers. The condition in the line ``check`` decides which answer
+is correct:
+
+    ```{predict} Will S3 become the leader?
+    check: leader == S3
+    - [x] Yes
+    - [ ] No
+    ```
+
+Without any condition, the answer with the mark is correct.
+"""
+
+import re
+from collections.abc import Sequence
+
+import attrs
+
+from raftviz.core.reference.source_code import SourceMissingError
+from raftviz.core.reference.variant_pages import story_of
+from raftviz.core.scenario.condition_parser import Condition, parse_condition
+from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword, list_item
+from raftviz.core.sim.units import US_PER_S
+from raftviz.raft.variants import PROGRESS, VARIANTS
+from raftviz.teaching.lessons.model import Option, Question
+from raftviz.teaching.lessons.parsing.bug_questions import code_options, rule_options
+from raftviz.teaching.lessons.parsing.directive import Directive
+from raftviz.teaching.lessons.parsing.outline import QUESTION_ID, own_or_derived_id
+
+DEFAULT_WITHIN_US = 2 * US_PER_S
+"""How long the simulation continues to find a correct answer, if the question does not set
+``within``.
+"""
+
+MAX_WITHIN_US = 60 * US_PER_S
+
+MOST_ANSWERS = 8
+
+ALWAYS = Condition("True", lambda _: True)
+"""The condition of an answer that is correct because of its mark."""
+
+_SETTINGS = {"check", "answer", "answers", "until", "within", "because", "id", "shuffle", "lesson"}
+# The text cannot end with a space, and the number of settings is limited. Otherwise, a long line would
+# take quadratic time.
+_OPTION = re.compile(
+    r"-\s*(?:\[\s?(?P<mark>[xXхХ✓✔√]?)\s?\]\s*(?=\S))?(?P<text>(?:.*?\S)??)"
+    r"(?P<settings>(?:\s+`(?:if|believes:|because:) [^`]+`){0,9})\s*"
+)
+_OPTION_START = re.compile(r"-(?:\s|\[|$)")
+_SETTING_START = re.compile(
+    rf"\s*(?:{'|'.join(_SETTINGS)})\s*[:：]|\w+\s*[:：]|(?P<bare>{'|'.join(_SETTINGS)})\b",
+    re.IGNORECASE,
+)
+"""The beginning of a setting. ``bare`` is the name of a setting without its colon."""
+_WRONG_MARK = re.compile(r"\[[^\]]{,3}\]|\(.?\)")
+_OPTION_SETTING = re.compile(r"`(if|believes:|because:) ([^`]+)`")
+
+_UNREAD_SETTING = re.compile(r"`\s*(?:(?:believes|because)\b[^`]*`|if\b[^`]+`\W*$)", re.IGNORECASE)
+"""A condition, a bug or an explanation that students see in an answer, because it is written incorrectly."""
+
+
+def parse_question(
+    directive: Directive,
+    servers: int,
+    candidates: Sequence[str],
+    hidden_variant: str,
+    links: dict[tuple[str, str], int],
+) -> Question:
+    """Parse a question. Raises ScriptError if the question has an error.
+
+    ``servers`` is the number of servers in the lesson. If students must find a hidden bug,
+    ``hidden_variant`` is this bug, and ``candidates`` are all bugs that it could be. The function adds
+    links and probable mistakes to ``links``.
+    """
+    parser = _QuestionParser(directive, servers, links)
+    if "answers" in parser.settings:
+        return parser.question_about_bug(candidates, hidden_variant)
+    return parser.question()
+
+
+class _QuestionParser:
+    def __init__(
+        self, directive: Directive, servers: int, links: dict[tuple[str, str], int]
+    ) -> None:
+        self.directive = directive
+        self.servers = servers
+        self.links = links
+        lines = self._joined_lines()
+        self.options = [(at, line) for at, line in enumerate(lines) if _OPTION_START.match(line)]
+        """The lines with the possible answers, and their indexes in the directive."""
+        others = ["" if _OPTION_START.match(line) else line for line in lines]
+        self.settings = attrs.evolve(directive, lines=others).settings(_SETTINGS)
+
+    def _joined_lines(self) -> list[str]:
+        """Return the lines of the question. If an answer or a setting has several lines, join them.
+
+        An empty line replaces each line that is joined with the previous one.
+        """
+        joined: list[str] = []
+        first = None
+        for at, line in enumerate(self.directive.lines):
+            item = list_item(line.strip())
+            setting = _SETTING_START.match(line)
+            if setting and setting["bare"]:
+                message = (
+                    f"add a colon after “{setting['bare']}”; or, if this line continues the previous one, "
+                    "indent it"
+                )
+                raise self.directive.error(message, at)
+            if setting or _OPTION_START.match(item):
+                first = at
+            elif not item:
+                first = None
+            elif first is not None and not item.startswith("```"):
+                joined[first] += f" {item}"
+                item = ""
+            joined.append(item)
+        return joined
+
+    def question(self) -> Question:
+        """Return a question about the next events of the simulation, or one with a marked answer."""
+        directive = self.directive
+        check, answer = self._condition_in("check"), self._condition_in("answer")
+        has_conditions = any(
+            "if" in dict(_OPTION_SETTING.findall(line)) for _, line in self.options
+        )
+        is_marked = bool(self.options) and check is None and not has_conditions
+        is_simulated = not is_marked or not self.settings.keys().isdisjoint({"until", "within"})
+        options = self._options(ALWAYS if is_marked else check)
+        if bool(options) == (answer is not None):
+            raise directive.error(
+                "“{predict}” needs either several answers to choose from, or a line “answer: …”"
+            )
+        lesson, at = self.settings.get("lesson", ("", 0))
+        if lesson:
+            self.links.setdefault(("link", f"lesson:{lesson}"), directive.line_at(at))
+        return Question(
+            directive.line,
+            directive.sentence,
+            self._id(),
+            options,
+            self.settings.get("because", ("", 0))[0],
+            answer,
+            self._condition_in("until"),
+            self._within_us() if is_simulated else 0,
+            asks_whether=check is not None,
+            is_shuffled=directive.is_yes(self.settings, "shuffle", "yes"),
+            lesson=lesson,
+            is_marked=is_marked,
+        )
+
+    def question_about_bug(self, candidates: Sequence[str], hidden_variant: str) -> Question:
+        """Return a question whose answers come from the hidden bug: rules or versions of the code."""
+        directive = self.directive
+        kind, at = self.settings["answers"]
+        kind = keyword(kind)
+        kind, describes = ("code", False) if kind == "bare code" else (kind, True)
+        if kind not in ("rules", "repairs", "code"):
+            message = "after “answers:”, write “repairs”, “rules”, “code” or “bare code”"
+            raise directive.error(message, at)
+        if not candidates:
+            message = f"“answers: {kind}” needs the line “variant: hidden …” in the front matter"
+            raise directive.error(message, at)
+        if kind == "repairs" or (kind == "rules" and self.options):
+            return self._question_with_own_answers(kind, at)
+        if self.options or not self.settings.keys() <= {"answers", "id"}:
+            message = f"a question with “answers: {kind}” can only have one more line, such as “id: my-id”"
+            raise directive.error(message, at)
+        correct, mistake, _ = story_of(VARIANTS[hidden_variant])
+        try:
+            if kind == "rules":
+                options, because = rule_options(candidates, hidden_variant, directive.line), mistake
+            else:
+                options = code_options(hidden_variant, directive.line, describes=describes)
+                because = correct
+        except SourceMissingError as error:
+            raise directive.error(str(error), at) from error
+        return Question(
+            directive.line, directive.sentence, self._id(), tuple(options), because, about_bug=kind
+        )
+
+    def _question_with_own_answers(self, kind: str, at: int) -> Question:
+        """Return a question about the hidden bug whose right answer the author has marked."""
+        directive = self.directive
+        if not self.settings.keys() <= {"answers", "id", "because"}:
+            message = "besides its answers, this question can only have the lines “id: …” and “because: …”"
+            raise directive.error(message, at)
+        if sum(bool((m := _OPTION.fullmatch(line)) and m["mark"]) for _, line in self.options) != 1:
+            raise directive.error("list the answers, and mark exactly one of them with [x]", at)
+        options = self._options(ALWAYS)
+        because = self.settings.get("because", ("", 0))[0]
+        return Question(
+            directive.line, directive.sentence, self._id(), options, because, about_bug=kind
+        )
+
+    def _id(self) -> str:
+        own_id, at = self.settings.get("id", (None, -1))
+        directive = self.directive
+        return own_or_derived_id(own_id, directive.sentence, QUESTION_ID, directive.line_at(at))
+
+    def _within_us(self) -> int:
+        if "within" not in self.settings:
+            return DEFAULT_WITHIN_US
+        text, at = self.settings["within"]
+        try:
+            within_us = duration_us(text)
+        except TypedTextError as error:
+            raise self.directive.error(str(error), at) from None
+        if within_us is None or not 0 < within_us <= MAX_WITHIN_US:
+            raise self.directive.error("expected a duration of at most 60 s, such as 300 ms", at)
+        return within_us
+
+    def _condition_in(self, key: str) -> Condition | None:
+        return self._condition(*self.settings[key]) if key in self.settings else None
+
+    def _condition(self, text: str, at: int) -> Condition:
+        return parse_condition(text.strip(), self.servers, self.directive.line_at(at), 1)
+
+    def _options(self, check: Condition | None) -> tuple[Option, ...]:
+        """Return the possible answers. If there is a ``check``, exactly one of them must have a mark."""
+        if len(self.options) == 1 or len(self.options) > MOST_ANSWERS:
+            raise self.directive.error("a question must have between two and eight answers")
+        found = [(at, _OPTION.fullmatch(line)) for at, line in self.options]
+        for at, match in found:
+            if match is None or not match["text"]:
+                raise self.directive.error("expected an answer, such as “- [x] Yes”", at)
+        options = [(at, match) for at, match in found if match]
+        if check is not None and options and sum(bool(match["mark"]) for _, match in options) != 1:
+            for at, match in options:
+                if mark := _WRONG_MARK.match(match["text"]):
+                    message = f"“{mark[0]}” is not a mark; write [x] before the right answer, and [ ] before the others"
+                    raise self.directive.error(message, at)
+            reason = "" if check is ALWAYS else ", because the question has a line “check: …”"
+            raise self.directive.error(f"mark exactly one answer with [x]{reason}")
+        return tuple(self._option(at, match, check) for at, match in options)
+
+    def _option(self, at: int, match: re.Match[str], check: Condition | None) -> Option:
+        directive, settings = self.directive, dict(_OPTION_SETTING.findall(match["settings"]))
+        if "if" in settings:
+            condition = self._condition(settings["if"], at)
+        elif check is not None:
+            condition = check if match["mark"] else check.negated
+        else:
+            message = (
+                "this answer needs a condition, such as “- Yes `if leader == S3`”, because another "
+                "answer has one"
+            )
+            raise directive.error(message, at)
+        if unread := _UNREAD_SETTING.search(match["text"]):
+            sentence = (
+                f"students see {unread[0]} in this answer; end the answer with `if CONDITION`, "
+                "`believes: NAME` or `because: TEXT`"
+            )
+            self.links.setdefault(("mistake", sentence), directive.line_at(at))
+        belief = settings.get("believes:", "").strip()
+        if belief and belief not in VARIANTS:
+            raise directive.unknown("variant", belief, VARIANTS, at)
+        if belief and VARIANTS[belief].violates == PROGRESS:
+            message = (
+                f"the variant “{belief}” only makes the cluster slower; “believes” needs a variant that "
+                "violates a property"
+            )
+            raise directive.error(message, at)
+        because = settings.get("because:", "").strip()
+        return Option(match["text"], condition, directive.line_at(at), belief, because)

@@ -1,0 +1,1 @@
+"""Store what students have done, and the evidence from which homework is graded."""

@@ -1,0 +1,242 @@
+"""The SQLite database file that stores the progress of students.
+
+If raftviz cannot use the file, it continues with a copy in memory. When the file can be used again,
+raftviz writes all changes to the file. Damaged files are never changed.
+
+Only a change creates the file or converts its tables. Until then, queries read a converted copy in memory.
+"""
+
+import errno
+import os
+import weakref
+from collections.abc import Iterator
+from contextlib import ExitStack, closing, contextmanager, suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from raftviz.teaching.lessons.progress.progress_tables import (
+    VERSION,
+    DamagedProgressError,
+    NewerVersionError,
+    check_tables,
+    prepare,
+    version_of,
+)
+
+if TYPE_CHECKING:
+    import sqlite3
+
+# SQLite is imported when the first lesson opens, so that the window opens faster.
+# ruff: noqa: PLC0415
+
+LOCK_WAIT_S = 0.2
+"""The number of seconds to wait for a file that another program has locked."""
+
+_PROBLEMS = (OSError, ValueError)
+"""Errors that a damaged file can cause, in addition to ``sqlite3.Error``."""
+
+Statement = tuple[str, tuple[object, ...]]
+"""An SQL statement and the values for its placeholders."""
+
+
+class DatabaseFile:
+    """A database that is stored in a file. While the file cannot be used, the database is in memory.
+
+    If ``path`` is None, the database is always in memory.
+    """
+
+    def __init__(self, path: Path | None) -> None:
+        self.path = path or Path()
+        self.problem = ""
+        """A message that says why changes are not saved, or an empty text."""
+        self._is_checked = False
+        self._is_lost = path is None
+        """Whether there is no file, or raftviz has stopped using it, because it is damaged or from a newer
+        version.
+        """
+        self._memory: sqlite3.Connection | None = None
+        self._copied: object = None
+        """The time and the size of the file with older tables, if the database in memory is its copy."""
+        self._unsaved: list[Statement] = []
+
+    def execute(self, statement: str, *values: object) -> list[tuple[Any, ...]]:
+        """Run one SQL statement, and return the rows of its result."""
+        return self._run([(statement, values)], is_query=statement.startswith("SELECT"))
+
+    def change(self, statements: list[Statement]) -> None:
+        """Run several SQL statements in one transaction."""
+        self._run(statements, is_query=False)
+
+    def _run(self, statements: list[Statement], *, is_query: bool) -> list[tuple[Any, ...]]:
+        import sqlite3
+
+        changes = [*self._unsaved, *statements]
+        if not self._is_lost:
+            try:
+                if not is_query or self._unsaved or not self._needs_copy():
+                    rows = self._execute_on_file(changes)
+                    self._recover()
+                    return rows
+            except (sqlite3.Error, *_PROBLEMS) as error:
+                self._fail(error)
+        if not is_query:
+            self._unsaved = changes
+        if self._memory is None:
+            self._keep_in_memory(self._copy())
+        assert self._memory is not None
+        return [self._memory.execute(*statement).fetchall() for statement in statements][-1]
+
+    def _needs_copy(self) -> bool:
+        """Return whether a query must use the database in memory, because the file has no current tables."""
+        if not self.path.exists():
+            _check_folder(self.path)
+            self.problem = ""
+            return True
+        with self._connected() as base:
+            if version_of(base) == VERSION:
+                return False
+            status = self.path.stat()
+            if self._copied != (status.st_mtime_ns, status.st_size):
+                _check(base)
+                self._recover()
+                self._keep_in_memory(_converted_copy(base))
+                self._copied = status.st_mtime_ns, status.st_size
+        return True
+
+    def _execute_on_file(self, statements: list[Statement]) -> list[tuple[Any, ...]]:
+        """Run SQL statements on the database file, in one transaction. Return the rows of the last one."""
+        rows: list[tuple[Any, ...]] = []
+        try:
+            self.path.parent.mkdir(parents=True, exist_ok=True)
+        except OSError:
+            _check_folder(self.path)  # this error names the cause in the same way on each system
+            raise
+        with self._connected() as base:
+            if not self._is_checked:
+                _check(base)
+            prepare(base)
+            if not self._is_checked:
+                check_tables(base)
+                self._is_checked = True
+            base.execute("BEGIN")
+            for statement, values in statements:
+                rows = base.execute(statement, values).fetchall()
+            base.execute("COMMIT")
+        return rows
+
+    @contextmanager
+    def _connected(self) -> "Iterator[sqlite3.Connection]":
+        from raftviz.system.sqlite_connection import connect
+
+        wait_s = 0 if self.problem else LOCK_WAIT_S
+        with closing(connect(self.path, timeout_s=wait_s)) as base:
+            base.text_factory = _decode
+            yield base
+
+    # Store the data in memory while the file cannot be used
+
+    def _fail(self, error: Exception) -> None:
+        """Store why the file cannot be used."""
+        self._is_lost = _is_damage(error) or isinstance(error, NewerVersionError)
+        self.problem = f"Your progress in lessons is not saved: {self._reason(error)}."
+
+    def _recover(self) -> None:
+        """Delete the copy of the database in memory, because the file can be used again."""
+        self.problem, self._unsaved, self._copied = "", [], None
+        if self._memory is not None:
+            self._close_memory()
+            self._memory = None
+
+    def _keep_in_memory(self, memory: "sqlite3.Connection") -> None:
+        self._memory, self._close_memory = memory, weakref.finalize(self, memory.close)
+
+    def _reason(self, error: Exception) -> str:
+        import sqlite3
+
+        if _is_damage(error):
+            return f"{self.path} is damaged. To start with a new file, rename the damaged file"
+        if _code(error) in (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED):
+            return f"another program has locked {self.path}"
+        if _code(error) == sqlite3.SQLITE_READONLY:
+            return f"{self.path} is read-only"
+        if isinstance(error, OSError):
+            return f"{error.filename or self.path} cannot be used ({error.strerror or error})"
+        return f"{self.path} cannot be used ({error})"
+
+    def _copy(self) -> "sqlite3.Connection":
+        """Copy the database from the file to memory. If the file cannot be read, return an empty database."""
+        import sqlite3
+
+        with suppress(sqlite3.Error, *_PROBLEMS):
+            if not self._is_lost and self.path.exists():
+                with self._connected() as base:
+                    return _converted_copy(base)
+        memory = _connect_to_memory()
+        prepare(memory)
+        return memory
+
+
+def _converted_copy(base: "sqlite3.Connection") -> "sqlite3.Connection":
+    """Return a copy of a database in memory, with the current tables."""
+    with ExitStack() as on_error:
+        memory = on_error.enter_context(closing(_connect_to_memory()))
+        base.execute("BEGIN")
+        # If another program has locked the file, this query fails after some time. Without the query,
+        # backup() could wait forever.
+        base.execute("SELECT COUNT(*) FROM sqlite_master").fetchall()
+        base.backup(memory)
+        prepare(memory)
+        check_tables(memory)
+        on_error.pop_all()
+    return memory
+
+
+def _check_folder(path: Path) -> None:
+    """Raise OSError if a file cannot be created. This check creates nothing."""
+    folder = next((one for one in path.absolute().parents if one.exists()), None)
+    if folder is None:  # on Windows, a drive or a network folder can be missing
+        raise OSError(errno.ENOENT, os.strerror(errno.ENOENT), path.absolute().anchor)
+    if not folder.is_dir() or not os.access(folder, os.W_OK):
+        code = errno.EACCES if folder.is_dir() else errno.ENOTDIR
+        raise OSError(code, os.strerror(code), str(folder))
+
+
+def _connect_to_memory() -> "sqlite3.Connection":
+    from raftviz.system.sqlite_connection import connect
+
+    memory = connect(":memory:", timeout_s=0, check_same_thread=False)
+    memory.text_factory = _decode
+    return memory
+
+
+def _check(base: "sqlite3.Connection") -> None:
+    """Raise an error if the database file is damaged or read-only. This check does not change the file."""
+    ((result, *_), *_) = base.execute("PRAGMA quick_check(1)").fetchall()
+    if result != "ok":
+        raise DamagedProgressError(result)
+    base.execute("BEGIN IMMEDIATE")
+    base.execute(f"PRAGMA user_version = {version_of(base)}")
+    base.execute("ROLLBACK")
+
+
+def _is_damage(error: Exception) -> bool:
+    import sqlite3
+
+    codes = (
+        sqlite3.SQLITE_CORRUPT,
+        sqlite3.SQLITE_NOTADB,
+        # These two codes mean that another program created or changed the tables.
+        sqlite3.SQLITE_ERROR,
+        sqlite3.SQLITE_CONSTRAINT,
+    )
+    return _code(error) in codes or isinstance(error, DamagedProgressError | UnicodeDecodeError)
+
+
+def _code(error: Exception) -> int:
+    """Return the SQLite error code of an error, or 0 if the error does not come from SQLite."""
+    return int(getattr(error, "sqlite_errorcode", 0)) & 0xFF
+
+
+def _decode(text: bytes) -> str:
+    """Decode a text from the file. Damaged characters are replaced."""
+    return text.decode(errors="replace")

@@ -1,0 +1,208 @@
+"""Replay a student's evidence with ``LessonRun``, and return the first answers and the finished tasks."""
+
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from functools import lru_cache
+
+import attrs
+
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.action import ActionError
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.world import World
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.answers import answer_words
+from raftviz.teaching.lessons.final_test.numbers import number_of_test
+from raftviz.teaching.lessons.model import Lesson, Question
+from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, Move
+from raftviz.teaching.lessons.running.assumptions import Place, Situation
+from raftviz.teaching.lessons.running.runner import LessonRun, solved_situations
+
+MAX_EVENTS = 300_000
+"""The maximum number of events that the replay of one item simulates. This takes some seconds."""
+
+MAX_MOVES = 5_000
+"""The maximum number of moves and actions in the replay of one item."""
+
+
+@attrs.frozen
+class FirstAnswer:
+    """A student's first answer to a question. ``answer_words`` returns the text of ``value``."""
+
+    question: Question
+    value: float
+    is_right: bool
+
+
+@attrs.define
+class ReplayResult:
+    """What the replay has confirmed."""
+
+    answers: dict[str, FirstAnswer] = attrs.field(factory=dict)
+    """The first answers by the id of the question. Answers after *Show me* are omitted."""
+    tasks: set[str] = attrs.field(factory=set)
+    """The ids of the tasks that the student finished. See ``evidence.task_id``.
+
+    The tasks of a challenge are included only if the whole challenge was solved within its rules.
+    """
+    problem: str = ""
+    """Why a part of the evidence could not be replayed, or an empty text. The other parts still count."""
+
+
+class ReplayError(ValueError):
+    """A move does not fit the lesson, or exceeds a limit."""
+
+
+def replay(evidence: Evidence, lesson_of: Callable[[int], Lesson]) -> ReplayResult:
+    """Replay the evidence. ``lesson_of`` returns the lesson for a value of ``LessonText.draw``.
+
+    The same arguments always give the same result. Invalid moves raise no error, but earn nothing.
+    """
+    result, player = ReplayResult(), _MovePlayer()
+    for attempt in evidence.attempts:
+        run = _new_run(lesson_of(attempt.draw), attempt)
+        try:
+            player.play(run, attempt.moves)
+        except (ReplayError, ScriptError, ActionError) as error:
+            result.problem = result.problem or f"the work cannot be replayed: {error}"
+        _add_results(result, run, attempt)
+    if evidence.chosen:
+        _add_chosen(result, lesson_of(0), dict(evidence.chosen))
+    return result
+
+
+def _new_run(lesson: Lesson, attempt: Attempt) -> LessonRun:
+    """Start a run that does not solve the lesson again for each student."""
+    if not lesson.is_test:
+        return LessonRun(lesson, solved=iter(_solved(_SameLesson(lesson))))
+    # Each question of a generated test has its own branch, so only an action can make it depart from its text.
+    can_depart = not number_of_test(lesson.name) or any(move.actions for move in attempt.moves)
+    return LessonRun(lesson, solved=None if can_depart else iter(()))
+
+
+@attrs.frozen(unsafe_hash=True)
+class _SameLesson:
+    """A lesson as the key of a cache. Lessons themselves cannot be hashed."""
+
+    lesson: Lesson = attrs.field(eq=id)
+
+
+@lru_cache(maxsize=16)
+def _solved(key: _SameLesson) -> tuple[tuple[Place, Situation], ...]:
+    return tuple(solved_situations(key.lesson))
+
+
+def _add_results(result: ReplayResult, run: LessonRun, attempt: Attempt) -> None:
+    for step in run.steps.values():
+        if step.is_done or not run.lesson.is_challenge:
+            result.tasks.update(id_ for id_ in step.done_task_ids if id_ in attempt.ids)
+        for answer in step.answers.values():
+            question = answer.question
+            is_offered = question.kind != "choose" or answer.value in range(len(question.options))
+            if is_offered and question.id in attempt.ids:
+                first = FirstAnswer(question, answer.value, answer.is_right)
+                result.answers.setdefault(question.id, first)
+
+
+def _add_chosen(result: ReplayResult, lesson: Lesson, chosen: dict[str, str]) -> None:
+    """Compare answers without moves with the answers in the run of the lesson's solutions."""
+    run = LessonRun(lesson)
+    for step in lesson.steps:
+        run.solve(step)
+        for answer in run.current.answers.values():
+            question = answer.question
+            text = chosen.get(question.id)
+            if text is not None and (value := _value_of(question, text)) is not None:
+                result.answers[question.id] = FirstAnswer(question, value, value == answer.value)
+        if not run.next():
+            return
+
+
+def _value_of(question: Question, text: str) -> float | None:
+    """Return the answer for which ``answer_words`` returns this text, or None."""
+    if question.kind == "choose":
+        values = range(len(question.options))
+        return next((at for at in values if answer_words(question, at) == text), None)
+    with suppress(ValueError):
+        if abs(value := float(text.removeprefix("S"))) < 1e308:
+            return value
+    return None
+
+
+class _MovePlayer:
+    """Performs moves. The limits apply to all runs together."""
+
+    def __init__(self) -> None:
+        self._events_left, self._moves_left = MAX_EVENTS, MAX_MOVES
+        self._states_left: float = MAX_EVENTS
+
+    def play(self, run: LessonRun, moves: Iterable[Move]) -> None:
+        """Perform the moves in a run that has just begun."""
+        for move in moves:
+            self._moves_left -= 1 + len(move.actions)
+            self._states_left -= max(0, move.last - move.value) if move.kind == "observe" else 0
+            if self._states_left < 0:
+                raise ReplayError(f"it has more than {MAX_EVENTS:,} events")
+            if self._moves_left < 0:
+                raise ReplayError(f"it has more than {MAX_MOVES:,} moves and actions")
+            if move.kind == "next":
+                _begin(run, move.value)
+            else:
+                self._travel(run.session, move)
+                _change_progress(run, move)
+
+    def _travel(self, session: Session, move: Move) -> None:
+        """Go to the position of a move."""
+        branch = session.branch
+        if move.kept > min(len(branch), move.events):
+            raise ReplayError("a move begins after an event that has not happened")
+        if move.actions or move.events > move.kept:
+            world = World.at(
+                session.history,
+                branch,
+                count=move.kept,
+                time_us=branch.time_at(move.kept),
+                new_branch="replay",
+                watcher=session.checker,
+            )
+            for action in move.actions:
+                self._simulate(world, action.events, action.time_us)
+                perform(world, act_from_text(action.text, session.history.settings.servers))
+            self._simulate(world, move.events, move.time_us)
+            branch = world.branch
+        session.restore_cursor(Cursor(branch, move.events, move.time_us))
+
+    def _simulate(self, world: World, events: int, time_us: int) -> None:
+        """Continue until ``events`` events have happened, and the time is ``time_us``."""
+        missing = events - len(world.branch)
+        if missing > self._events_left:
+            raise ReplayError(f"it has more than {MAX_EVENTS:,} events")
+        self._events_left -= max(0, missing)
+        world.run_events(time_us, missing)
+        if len(world.branch) != events or not world.time_us <= time_us <= world.next_us():
+            raise ReplayError("the times of its events differ from the simulation")
+        world.time_us = time_us
+
+
+def _begin(run: LessonRun, number: float) -> None:
+    if not run.number < number < len(run.lesson.steps):
+        raise ReplayError("the lesson has no such step")
+    if run.current.is_done and number == run.number + 1:
+        run.next()
+    else:
+        run.begin(int(number))
+
+
+def _change_progress(run: LessonRun, move: Move) -> None:
+    if move.kind == "observe":
+        if not 0 <= move.value <= move.last <= move.events:
+            raise ReplayError("a move observes events that have not happened")
+        run.observer.observe_states(int(move.value), move.last)
+    elif move.kind == "reveal":
+        run.questions.show_answer()
+    elif move.kind == "measure":
+        run.observer.accept_measurements(run.current.open_measurements.keys() & {move.value})
+    elif run.questions.answer(move.value) is None:
+        raise ReplayError("an answer has no open question")

@@ -1,0 +1,375 @@
+"""The students and their progress in each lesson: finished steps, answers and solved challenges."""
+
+from collections.abc import Collection, Iterable, Iterator
+from io import StringIO
+from pathlib import Path
+from typing import Any
+
+from raftviz.system.immutable import value
+from raftviz.system.text_rules import (
+    alphabetical,
+    as_spreadsheet_text,
+    id_fault,
+    name_fault,
+    normal_id,
+)
+from raftviz.teaching.lessons.final_test.numbers import QUESTIONS, number_of_test
+from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
+from raftviz.teaching.lessons.progress.database_file import DatabaseFile, Statement
+from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore
+from raftviz.teaching.lessons.progress.progress_tables import (
+    FINISHED,
+    REMOVED,
+    STUDENT_TABLES,
+    give_ids,
+    id_of,
+)
+
+_FOUND = "found "
+"""Bugs that a student has found are stored like finished steps, under ids that begin with this
+text. The ids of steps contain no spaces, so the two kinds of ids cannot be equal.
+"""
+
+_REPLACED_QUESTIONS: dict[str, tuple[str, ...]] = {
+    "old-entries": (
+        "s3-asks-s2-for-its-vote-does-s2-vote-for-s3",
+        "when-will-s1-commit-old-2-this-time",
+        "s1-will-send-old-2-to-s2-again-which-additional-condition-prevents-s1-from-committing-old-2-too-early",
+    ),
+    "unwritten-entries": (
+        "a-client-sends-x-1-is-x-1-on-the-disk-of-s2-when-s1-commits-it",
+        "on-which-disks-is-x-1-when-s1-commits-it",
+        "which-change-makes-sure-that-x-1-is-on-two-disks-before-s1-commits-it",
+    ),
+    "told-too-early": (
+        "then-the-client-c1-sends-5-to-s1-does-c1-receive-a-response-from-s1",
+        "then-c1-sends-5-to-s1-what-happens-this-time",
+        "what-do-all-of-them-count-when-their-logs-agree-again",
+        "s1-will-be-cut-off-again-which-change-prevents-s1-from-responding-too-early",
+    ),
+}
+"""The ids of questions that a lesson no longer asks, but whose answers still count in the score."""
+
+_IN_ORDER = "ORDER BY id LIKE '#%', rowid"
+"""Sorts rows by their age. As in ``give_ids``, a row with an id wins against a row with a position."""
+
+
+class StudentNameError(ValueError):
+    """The name of a student is invalid. The message says why, without a full stop."""
+
+
+@value
+class LessonProgress:
+    """A student's progress in a lesson.
+
+    ``steps`` contains the ids of finished steps. ``correct_answers`` counts the questions that the
+    student answered correctly at the first attempt. ``best`` is the smallest number of actions with
+    which the student solved a challenge, or 0.
+    """
+
+    steps: frozenset[str] = frozenset()
+    correct_answers: int = 0
+    answered_questions: int = 0
+    best: int = 0
+
+
+@value
+class StudentAnswer:
+    """The first answer of a student to a question. ``question`` is the id of the question.
+
+    ``chosen`` is the text of the answer. It is empty if an older version of raftviz stored the
+    answer.
+    """
+
+    student: str
+    question: str
+    is_right: bool
+    chosen: str
+
+
+class ProgressStore:
+    """Loads and saves the progress of students in lessons. The current student is ``student``.
+
+    The methods that read progress never change it. If ``path`` is None, the progress is lost when the window closes.
+    """
+
+    def __init__(self, path: Path | None = None, student: str = "") -> None:
+        self.student = student
+        self._file = DatabaseFile(path)
+
+    @property
+    def evidence(self) -> EvidenceStore:
+        """The evidence of the current student's work, from which homework is graded."""
+        return EvidenceStore(self._file.execute, self.student)
+
+    @property
+    def problem(self) -> str:
+        """A message that says why the student's progress cannot be saved, or an empty text."""
+        return self._file.problem
+
+    def check(self) -> str:
+        """Check whether progress can be saved. If not, return a message that says why."""
+        self._file.execute("SELECT COUNT(*) FROM student")
+        return self.problem
+
+    # Store the progress of students
+
+    def step_done(self, lesson: str, step: str) -> None:
+        """Store that the student has finished the step with this id."""
+        self._insert("step", self.student, lesson, step)
+
+    def settle(self, lesson: LessonIds) -> None:
+        """Store the progress in a lesson so that it stays correct if the steps of the lesson change.
+
+        Call this method when the student works on the lesson. It replaces the positions that older
+        versions of raftviz stored by ids, and stores whether the student has finished the lesson.
+        """
+        give_ids(self._file.execute, lesson)
+        done = self._stored("step", lesson, self.student).keys()
+        if lesson.steps and FINISHED not in done and done >= {*lesson.steps}:
+            self._insert("step", self.student, lesson.name, FINISHED)
+
+    def found_bug(self, lesson: str, variant: str) -> None:
+        """Store that the student has found the bug that a lesson hid."""
+        self.step_done(lesson, f"{_FOUND}{variant}")
+
+    def answered(self, lesson: str, question: str, *, right: bool, chosen: str = "") -> None:
+        """Store an answer and whether it was correct. Only the first answer to a question is stored.
+
+        ``chosen`` is the text of the answer.
+        """
+        self._insert("answer", self.student, lesson, question, int(right), chosen)
+
+    def challenge_done(self, lesson: str, acts: int, session: str) -> None:
+        """If the student's solution of a challenge needs fewer actions than earlier solutions, store it."""
+        self._file.execute(
+            "INSERT INTO challenge VALUES (?, ?, ?, ?) ON CONFLICT (student, lesson) DO UPDATE "
+            "SET acts = excluded.acts, session = excluded.session WHERE excluded.acts < acts",
+            *(self.student, lesson, acts, session),
+        )
+
+    def _insert(self, table: str, *row: object) -> None:
+        """Add a row to a table, unless the table already has a row for the same thing."""
+        self._file.execute(f"INSERT OR IGNORE INTO {table} VALUES {_marks(row)}", *row)
+
+    def forget(self, lesson: LessonIds | None = None) -> None:
+        """Delete the student's progress in one lesson, or in all lessons."""
+        if lesson is not None:
+            give_ids(self._file.execute, lesson)
+            self._keep_other_parts_finished(lesson)
+        self.evidence.forget(lesson)
+        for table in ("step", "answer", "challenge"):
+            delete = f"DELETE FROM {table} WHERE student = ?"
+            if lesson is None:
+                self._file.execute(delete, self.student)
+                continue
+            self._file.execute(f"{delete} AND lesson = ?", self.student, lesson.name)
+            delete += f" AND lesson IN {_marks(lesson.former_names)}"
+            # Two lessons can have had the same name in earlier versions. So under such an old name,
+            # delete only the rows with the ids of this lesson.
+            parts = (FINISHED, *lesson.steps, *lesson.questions) if table != "challenge" else ()
+            delete += f" AND id IN {_marks(parts)}" if parts else ""
+            self._file.execute(delete, self.student, *lesson.former_names, *parts)
+
+    def _keep_other_parts_finished(self, lesson: LessonIds) -> None:
+        """The parts of a split lesson share the mark that it was finished. Give the other parts their own."""
+        for other in (summary.ids for summary in shipped_summaries()):
+            is_part = other.name != lesson.name and {*other.former_names} & {*lesson.former_names}
+            if is_part and FINISHED in self._stored("step", other, self.student):
+                self._insert("step", self.student, other.name, FINISHED)
+
+    # Read the progress of students
+
+    def standing(self, lesson: LessonIds, student: str | None = None) -> LessonProgress:
+        """Return the progress of a student in this lesson. By default, this is the current student.
+
+        Ignore steps that no longer exist. A lesson that the student has finished once stays finished,
+        even if it now has other steps.
+        """
+        student = self.student if student is None else student
+        replaced = _REPLACED_QUESTIONS.get(lesson.name, ())
+        answers = [
+            right
+            for id_, right in self._stored("answer", lesson, student).items()
+            if id_ in lesson.questions or id_ in replaced or id_.startswith(REMOVED)
+        ]
+        steps, done = frozenset(lesson.steps), self._stored("step", lesson, student)
+        # The steps of a final test never change, and files can mark an unfinished test as finished.
+        if FINISHED not in done or number_of_test(lesson.name):
+            steps &= done.keys()
+        where, of = _where(lesson, student)
+        ((best,),) = self._file.execute(f"SELECT MIN(acts) FROM challenge {where}", *of)
+        asked = QUESTIONS if answers and number_of_test(lesson.name) else len(answers)
+        return LessonProgress(steps, sum(answers), asked, best or 0)
+
+    def answers(self, lesson: LessonIds) -> dict[str, bool]:
+        """Return the ids of the answered questions, and whether the first answer to each was correct."""
+        return self._stored("answer", lesson, self.student)
+
+    def _stored(self, table: str, lesson: LessonIds, student: str) -> dict[str, bool]:
+        """Return the ids of finished steps or of answered questions, and whether the first row is correct."""
+        where, of = _where(lesson, student)
+        columns = "id, right" if table == "answer" else "id, 1"
+        found: dict[str, bool] = {}
+        for stored, right in self._file.execute(
+            f"SELECT {columns} FROM {table} {where} {_IN_ORDER}", *of
+        ):
+            if (id_ := id_of(lesson, table, str(stored))) is not None:
+                found.setdefault(id_, bool(right))
+        return found
+
+    def class_answers(self, lesson: LessonIds) -> list[StudentAnswer]:
+        """Return the first answer of each student to each question of a lesson."""
+        names = (lesson.name, *lesson.former_names)
+        rows = self._file.execute(
+            f"SELECT student, id, right, chosen FROM answer WHERE lesson IN {_marks(names)} {_IN_ORDER}",
+            *names,
+        )
+        found: dict[tuple[str, str], StudentAnswer] = {}
+        for student, stored, right, chosen in rows:
+            question = id_of(lesson, "answer", str(stored))
+            if question is not None and question in lesson.questions:
+                answer = StudentAnswer(student, question, bool(right), chosen)
+                found.setdefault((student, question), answer)
+        return [*found.values()]
+
+    def test_numbers(self) -> set[int]:
+        """Return the numbers of the final tests in which any student has answered a question."""
+        rows = self._file.execute("SELECT DISTINCT lesson FROM answer")
+        return {number_of_test(str(name)) for (name,) in rows} - {0}
+
+    def found_bugs(self, lesson: LessonIds) -> set[str]:
+        """Return the bugs of a lesson that the student has found."""
+        rows = self._select("id FROM step", lesson)
+        return {id_.removeprefix(_FOUND) for (id_,) in rows if id_.startswith(_FOUND)}
+
+    def best_session(self, lesson: LessonIds) -> str:
+        """Return the session file of the student's best solution of a challenge, or an empty text."""
+        rows = self._select("session FROM challenge", lesson, "ORDER BY acts LIMIT 1")
+        return "".join(session for (session,) in rows)
+
+    def _select(self, columns: str, lesson: LessonIds, order: str = "") -> list[tuple[Any, ...]]:
+        """Return the rows of a table about the current student's progress in a lesson."""
+        where, of = _where(lesson, self.student)
+        return self._file.execute(f"SELECT {columns} {where} {order}", *of)
+
+    # Add, remove and list students
+
+    def students(self) -> list[str]:
+        """Return the names of all students in alphabetical order.
+
+        An empty name means a student without a name.
+        """
+        rows = self._file.execute(
+            "SELECT name FROM student UNION SELECT student FROM step "
+            "UNION SELECT student FROM answer UNION SELECT student FROM challenge "
+            "UNION SELECT student FROM attempt UNION SELECT student FROM code"
+        )
+        return sorted((name for (name,) in rows), key=alphabetical)
+
+    def add_student(self, name: str) -> str:
+        """Add a student, and return the name without extra spaces. Raises StudentNameError."""
+        name = " ".join(name.split())
+        if fault := name_fault(name):
+            raise StudentNameError(fault)
+        for other in self.students():
+            if other.casefold() == name.casefold():
+                raise StudentNameError(f"a student with the name “{other}” already exists")
+        self._insert("student", name)
+        return name
+
+    def student_id(self, student: str | None = None) -> str:
+        """Return the id of a student, or an empty text. By default, this is the current student."""
+        student = self.student if student is None else student
+        rows = self._file.execute("SELECT id FROM student_id WHERE student = ?", student)
+        return "".join(id_ for (id_,) in rows)
+
+    def identify(
+        self, name: str, student_id: str, *, takes_unnamed_work: bool | None = None
+    ) -> str:
+        """Give the current student, with all earlier work, this name and id. Return the name as it is stored.
+
+        ``takes_unnamed_work`` says whether the work without a name becomes this student's work. By default,
+        it does only if the student had no name. It never replaces an answer that the student has given.
+
+        The caller must store the name in the preferences. Raises StudentNameError, and then changes
+        nothing, if the name or the id is invalid or belongs to another student.
+        """
+        name, student_id = " ".join(name.split()), normal_id(student_id)
+        if fault := name_fault(name) or id_fault(student_id):
+            raise StudentNameError(fault)
+        for other in (one for one in self.students() if one != self.student):
+            advice = "; to continue this student's work, choose the student in “Students…”"
+            if other.casefold() == name.casefold():
+                raise StudentNameError(f"a student with the name “{other}” already exists{advice}")
+            if self.student_id(other).casefold() == student_id.casefold():
+                raise StudentNameError(f"the student “{other}” already has this id{advice}")
+        owners = [self.student] if self.student else []
+        if not self.student if takes_unnamed_work is None else takes_unnamed_work:
+            owners.append("")
+        changes: list[Statement] = [
+            (f"UPDATE OR IGNORE {table} SET student = ? WHERE student = ?", (name, owner))
+            for owner in owners
+            for table in STUDENT_TABLES
+        ]
+        changes += [
+            ("DELETE FROM student WHERE name = ?", (self.student,)),
+            ("INSERT OR IGNORE INTO student VALUES (?)", (name,)),
+            ("INSERT OR REPLACE INTO student_id VALUES (?, ?)", (name, student_id)),
+        ]
+        self._file.change(changes)
+        self.student = name
+        return name
+
+    def remove_student(self, name: str) -> None:
+        """Delete a student from the list, and delete the student's progress."""
+        for table in STUDENT_TABLES:
+            self._file.execute(f"DELETE FROM {table} WHERE student = ?", name)
+        self._file.execute("DELETE FROM student WHERE name = ?", name)
+
+    def as_csv(self, lessons: Iterable[LessonIds]) -> str:
+        """Return the progress of all students as CSV. Each row is for one student and one lesson."""
+        import csv  # noqa: PLC0415 - imported only for this export
+
+        out = StringIO()
+        writer = csv.writer(out, lineterminator="\n")
+        writer.writerow(("student", "lesson", "steps_done", "right", "asked", "best_acts"))
+        lessons = list(lessons)
+        rows = sorted([*lessons, *self._other_lessons(lessons)], key=lambda lesson: lesson.name)
+        for student in self.students():
+            for lesson in rows:
+                stands = self.standing(lesson, student)
+                if stands != LessonProgress():
+                    cells = (
+                        len(stands.steps),
+                        stands.correct_answers,
+                        stands.answered_questions,
+                        stands.best or "",
+                    )
+                    writer.writerow((*map(as_spreadsheet_text, (student, lesson.name)), *cells))
+        return out.getvalue()
+
+    def _other_lessons(self, lessons: Iterable[LessonIds]) -> Iterator[LessonIds]:
+        """Yield the lessons that are not in ``lessons``, but for which progress is stored."""
+        known = {name for lesson in lessons for name in (lesson.name, *lesson.former_names)}
+        rows = self._file.execute(
+            "SELECT 'step', lesson, id FROM step UNION SELECT 'answer', lesson, id FROM answer "
+            "UNION SELECT 'challenge', lesson, '' FROM challenge"
+        )
+        for name in {lesson for _, lesson, _ in rows} - known:
+            ids = [(table, id_) for table, lesson, id_ in rows if lesson == name]
+            # Only the marks for finished lessons and found bugs contain a space.
+            steps = tuple(id_ for table, id_ in ids if table == "step" and " " not in id_)
+            questions = {id_: (0, 0) for table, id_ in ids if table == "answer"}
+            yield LessonIds(name, steps=steps, questions=questions)
+
+
+def _where(lesson: LessonIds, student: str) -> tuple[str, tuple[str, ...]]:
+    """Return an SQL condition that selects the progress of a student in a lesson, and the values for it."""
+    names = (lesson.name, *lesson.former_names)
+    return f"WHERE student = ? AND lesson IN {_marks(names)}", (student, *names)
+
+
+def _marks(values: Collection[object]) -> str:
+    """Return a placeholder for each value in an SQL statement, such as ``(?, ?)`` for two values."""
+    return f"({', '.join('?' * len(values))})"

@@ -1,0 +1,60 @@
+"""Decide which answers and tasks count for a student, and store them with their evidence.
+
+Only the first answer to a question counts, at the moment at which the student gives it. After the student has
+seen a solution or a correct answer, the question or task earns nothing. An answer about a changed cluster
+shows no correct answer, so its question stays open.
+"""
+
+from collections.abc import Iterable
+
+from raftviz.teaching.lessons.answers import answer_words
+from raftviz.teaching.lessons.editions import work_keys
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.progress.evidence import Forfeit, step_ids
+from raftviz.teaching.lessons.progress.evidence_store import FirstTry
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import StepProgress
+
+
+def record_work(store: ProgressStore, run: LessonRun) -> None:
+    """Store what is new in the current step. Call this function after each change of the progress."""
+    lesson, step = run.lesson, run.current
+    if step.is_solved_by_lesson:
+        record_solved(store, run, [step])
+        return
+    if not step.answers and not step.done_tasks:
+        return
+    keys = work_keys(lesson)
+    stored = store.evidence.stored(keys)
+    counts = step.is_done or not lesson.is_challenge
+    tries = {id_: FirstTry() for id_ in step.done_task_ids if counts and id_ not in stored}
+    for answer in (one for one in step.answers.values() if one.question.id not in stored):
+        id_ = answer.question.id
+        if not answer.is_own and not run.is_slide:
+            store.evidence.forfeit(keys, [id_], Forfeit.VOTE)
+        elif answer.is_own and (lesson.is_test or answer.is_scored):
+            chosen = answer_words(answer.question, answer.value)
+            store.answered(lesson.name, id_, right=answer.is_right, chosen=chosen)
+            # Otherwise, a student could change the cluster, and then try each answer without a risk.
+            if lesson.is_test or not answer.was_warned:
+                tries[id_] = FirstTry(answer.is_right, chosen)
+    draw = lesson.candidates.index(lesson.hidden_variant) if lesson.candidates else 0
+    for id_, first in tries.items():
+        store.evidence.add(keys, id_, first, step.log.moves, draw)
+
+
+def record_solved(store: ProgressStore, run: LessonRun, steps: Iterable[StepProgress]) -> bool:
+    """Store that the student has seen those steps that the lesson solved. Return whether this is new."""
+    is_new = False
+    for step in steps:
+        if step.is_solved_by_lesson and not run.is_slide:
+            cause = Forfeit.SKIPPED if step.is_skipped else Forfeit.SHOW_ME
+            is_new |= store.evidence.forfeit(work_keys(run.lesson), step_ids(step.step), cause)
+    return is_new
+
+
+def has_seen_solution(store: ProgressStore, challenge: Lesson) -> bool:
+    """Return whether the student saw the solution of a challenge before solving it for the first time."""
+    stored = store.evidence.stored(work_keys(challenge))
+    return any(one.forfeit for one in stored.values()) and not store.standing(challenge.ids).best

@@ -1,0 +1,1 @@
+"""Run a lesson for a student: its steps, tasks, questions and solutions."""

@@ -1,0 +1,270 @@
+"""Find out whether a student's cluster is still the one that the text of a lesson describes.
+
+An author writes the text for the run of the lesson's solutions, so this run defines what the text assumes.
+Students may differ from it: they act at other times, and a task can let them choose a server. So the
+comparison uses only the correct answer, the servers that the text names, and the effects of actions that the
+solutions do not contain. Authors do not have to declare anything.
+"""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+import attrs
+
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Record, State
+from raftviz.core.sim.links.network import HeldFlight
+from raftviz.raft.addresses import name
+from raftviz.raft.server import Leader
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.model import Lesson, Prose, Question
+from raftviz.teaching.lessons.running.challenge import Part, is_in
+from raftviz.teaching.lessons.running.explanations import (
+    INDEX,
+    SERVER,
+    TERM,
+    fits_explanation,
+    numbers_in,
+)
+from raftviz.teaching.lessons.running.step_progress import Answer, Departure, StepProgress
+
+OTHER_ANSWER = "Your run leads to another result than the run that the lesson explains."
+OTHER_NETWORK = "The broken links in your network differ from those that the lesson assumes."
+EXTRA_ACTIONS = "You have performed actions that the lesson does not expect."
+ACTED_AFTER_ANSWER = "You changed the cluster before the simulation showed the result."
+
+_VISIBLE_IN_STATE = frozenset(
+    {"request", "crash", "restart", "pause", "resume", "timeout"}
+    | {"partition", "heal", "cut", "restore"}
+)
+"""The actions that are judged by their effect. So a student can correct a mistake, such as a crash."""
+
+_LASTING = frozenset(
+    {
+        "members",
+        "learners",
+        "backup",
+        "wipe",
+        "restore-backup",
+        "requests",
+        "compact",
+        "fail-apply",
+        "fail-write",
+    }
+)
+"""The actions that also matter in later steps, although ``Situation.setup`` does not show them."""
+
+
+@attrs.frozen
+class Situation:
+    """The cluster at the start of a step or at a question, and the actions that have led to it."""
+
+    state: State
+    actions: Counter[str]
+    """How often each kind of action was performed."""
+    step_actions: Counter[str]
+    """The same for the current step alone."""
+    answer: float | None = None
+    """The correct answer to the question, if it is known."""
+
+    @classmethod
+    def at(
+        cls, session: Session, cursor: Cursor, step: StepProgress, answer: float | None = None
+    ) -> "Situation":
+        """Return the situation at a position in a step."""
+
+        def actions(first: int) -> Counter[str]:
+            return Counter(filter(None, map(_word, cursor.branch.acts(first, cursor.count))))
+
+        first = min(step.start.count, step.start.branch.shared_with(cursor.branch))
+        state = session.history.state_at(cursor.branch, cursor.count)
+        return cls(state, actions(0), actions(first), answer)
+
+    @property
+    def running(self) -> set[int]:
+        """The servers that are neither crashed nor paused."""
+        return {server for server, host in self.state.hosts.items() if host.is_up}
+
+    @property
+    def leaders(self) -> set[int]:
+        """The running servers that act as leaders."""
+        hosts = self.state.hosts
+        return {one for one in self.running if isinstance(hosts[one].server.role, Leader)}
+
+    @property
+    def term(self) -> int:
+        """The highest term of all servers."""
+        return max(host.server.current_term for host in self.state.hosts.values())
+
+    @property
+    def last_index(self) -> int:
+        """The last index of the longest log."""
+        return max(host.server.log.last_index for host in self.state.hosts.values())
+
+    @property
+    def cuts(self) -> Counter[int]:
+        """For each server, the number of links from or to it that lose all messages."""
+        servers, network = self.state.hosts, self.state.network
+        links = [(a, b) for a in servers for b in servers if a != b and network.is_cut(a, b)]
+        return Counter(server for link in links for server in link)
+
+    @property
+    def setup(self) -> tuple[object, ...]:
+        """The bugs, options and remaining faults, without the names of the affected servers."""
+        network, disks = self.state.network, [host.disk for host in self.state.hosts.values()]
+        return (
+            set(network.all_variants),
+            network.options,
+            network.timing,
+            Counter(frozenset(own.items()) for own in network.overrides.values()),
+            {network.quality, *network.links.values()},
+            sum(disk.full or bool(disk.bad_bits) for disk in disks),
+            sum(isinstance(flight, HeldFlight) for flight in self.state.flights.values()),
+        )
+
+
+Place = tuple[int, int | None]
+"""The index of a step, and the index of a question's block. None stands for the start of the step."""
+
+
+class AssumptionGuard:
+    """Compares a student's run with the run of the solutions, and notes departures in the progress.
+
+    ``solved`` yields the situations in the run of the solutions. It is read only as far as needed.
+    ``lesson_events`` are the ranges of events that the student did not cause.
+    """
+
+    def __init__(
+        self,
+        session: Session,
+        lesson_events: Sequence[Part],
+        solved: Iterator[tuple[Place, Situation]],
+    ) -> None:
+        self._session, self._lesson_events, self._solved = session, lesson_events, solved
+        self._assumed: dict[Place, Situation] = {}
+        self._first = 0
+        """The number of events before the first step."""
+        self._checked: tuple[object, ...] = ()
+
+    def check_start(self, lesson: Lesson, number: int, step: StepProgress) -> None:
+        """At the start of a step, check whether actions in earlier steps contradict its text."""
+        if number == 0:
+            self._first = step.start.count
+        # Students search for a hidden bug in their own way, and a summary describes no cluster.
+        is_summary = number == len(lesson.steps) - 1 and step.is_done
+        is_free = is_summary or bool(lesson.candidates) or not self._has_acted(self._first)
+        if not is_free and (assumed := self._assumed_at((number, None))):
+            own = Situation.at(self._session, self._session.cursor, step)
+            text = " ".join(block.text for block in step.step.all(Prose))
+            if own.actions - assumed.actions and (sentence := _difference(text, own, assumed)):
+                step.start_departure = Departure(sentence, is_inherited=True)
+        self.check_question(number, step)
+
+    def check_question(self, number: int, step: StepProgress) -> bool:
+        """Check whether the cluster contradicts the open question. Return whether this has changed."""
+        session, before = self._session, step.question_departure
+        if step.question is None:
+            step.question_departure = None
+            return before is not None
+        first = min(step.position.count, step.position.branch.shared_with(session.branch))
+        latest = next(session.branch.act_numbers(first, session.count), None)
+        checked = (step.student_start, number, step.block_index, session.branch, latest)
+        if checked != self._checked:
+            self._checked, step.question_departure = checked, None
+            if self._has_acted(self._first):
+                # Playback without an action does not change the question.
+                cursor = step.position if latest is None else session.cursor
+                own = Situation.at(session, cursor, step)
+                step.question_departure = self._departure(number, step, step.question, own)
+        return step.question_departure != before
+
+    def check_answer(self, number: int, step: StepProgress, answer: Answer) -> None:
+        """When a question is answered, check whether its explanation fits the student's run."""
+        answer.was_warned = step.question_departure is not None
+        session, step.question_departure = self._session, None
+        if not answer.by_lesson or self._has_acted(self._first):
+            own = Situation.at(session, session.cursor, step, answer.correct.value)
+            answer.departure = self._departure(number, step, answer.question, own, is_answered=True)
+
+    def check_result(self, answer: Answer) -> bool:
+        """Check and return whether the student has acted between the answer and its result."""
+        session = self._session
+        first = min(answer.count - answer.correct.events, answer.branch.shared_with(session.branch))
+        if not self._has_acted(first):
+            return False
+        if answer.departure is None:
+            answer.departure = Departure(
+                ACTED_AFTER_ANSWER, expected=answer.correct.value, is_after_answer=True
+            )
+        return True
+
+    def _departure(
+        self,
+        number: int,
+        step: StepProgress,
+        question: Question,
+        own: Situation,
+        *,
+        is_answered: bool = False,
+    ) -> Departure | None:
+        assumed = None if question.about_bug else self._assumed_at((number, step.block_index))
+        if assumed is None:
+            return None
+        sentence = _difference(f"{question.question} {question.because}", own, assumed)
+        if is_answered and not sentence and assumed.answer is not None:
+            sentence = (
+                "" if fits_explanation(question, own.answer, assumed.answer) else OTHER_ANSWER
+            )
+        is_inherited = not own.step_actions - assumed.step_actions
+        return Departure(sentence, is_inherited, assumed.answer) if sentence else None
+
+    def _has_acted(self, first: int) -> bool:
+        """Return whether the student has performed an action since this event of the displayed branch."""
+        branch = self._session.branch
+        return any(
+            _word(branch[number]) and not is_in(number, branch, self._lesson_events)
+            for number in branch.act_numbers(first, self._session.count)
+        )
+
+    def _assumed_at(self, place: Place) -> Situation | None:
+        """Return what the text assumes at this place, or None if the solutions do not reach it."""
+        while place not in self._assumed and (found := next(self._solved, None)):
+            self._assumed.setdefault(*found)
+        return self._assumed.get(place)
+
+
+def _word(record: Record) -> str:
+    """Return the kind of an action, such as ``crash``. If the action had no effect, return an empty text."""
+    event = record.event
+    return event.act.word if isinstance(event, Acted) and not event.note else ""
+
+
+def _difference(text: str, own: Situation, assumed: Situation) -> str:
+    """Return a sentence about the first difference that can make the text false, or an empty text."""
+    named = numbers_in(SERVER, text)
+    for server in sorted(named & (own.running ^ assumed.running)):
+        state = "is not running" if server in own.running else "is running"
+        return f"The lesson assumes that {name(server)} {state}."
+    own_cuts, assumed_cuts = own.cuts, assumed.cuts
+    if any(own_cuts[server] != assumed_cuts[server] for server in named):
+        return OTHER_NETWORK
+    extra = (own.actions - assumed.actions).keys()
+    recent = (own.step_actions - assumed.step_actions).keys() - {"request"}
+    if not extra and not recent:
+        return ""
+    if len(own.running) != len(assumed.running):
+        running = counted(len(assumed.running), "running server")
+        return f"The lesson assumes {running}, but your cluster has {len(own.running)}."
+    if sorted(own_cuts.values()) != sorted(assumed_cuts.values()):
+        return OTHER_NETWORK
+    differs = (
+        bool(recent - _VISIBLE_IN_STATE or extra & _LASTING)
+        or own.setup != assumed.setup
+        or bool(named & (own.leaders ^ assumed.leaders))
+        or (bool(recent) and len(own.leaders) != len(assumed.leaders))
+        or (bool(recent or TERM.search(text)) and own.term != assumed.term)
+        or (bool(INDEX.search(text)) and own.last_index != assumed.last_index)
+    )
+    return EXTRA_ACTIONS if differs else ""

@@ -1,0 +1,87 @@
+"""Process the blocks of a step in order, and perform the actions that they contain."""
+
+from raftviz.core.scenario.runner import Failure
+from raftviz.core.scenario.syntax_tree import NumberedStatement
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.running.challenge import Part
+from raftviz.teaching.lessons.running.replays import repeat_without_bug
+from raftviz.teaching.lessons.running.run_progress import RunProgress
+
+
+class BlockRunner:
+    """Changes the session for the lesson, and remembers which events the lesson has caused."""
+
+    def __init__(self, session: Session, progress: RunProgress) -> None:
+        self._session, self._progress = session, progress
+        self.view_directive: model.ViewDirective | None = None
+        """The changes that the window should make for the lesson. When the window has made them,
+        this is None.
+        """
+        self.lesson_events: list[Part] = []
+        """Ranges of events that the lesson caused, not the student.
+
+        Each range consists of a branch, the index of its first event, and the index after its last
+        event.
+        """
+        self.solution_events: list[Part] = []
+        """Ranges of events that happened while the lesson showed a solution. ``lesson_events``
+        contains these ranges, too.
+        """
+        self.failures: list[Failure] = []
+        """Checks in the lesson's statements and solutions that failed, because the lesson has an error."""
+
+    def advance(self) -> None:
+        """Process blocks until one of them waits for the student. Store the position that is then reached."""
+        step, first = self._progress.current, self._progress.current.block_index
+        while not step.is_done and self._process(step.step.blocks[step.block_index]):
+            step.block_index += 1
+        if step.block_index != first:
+            step.position = self._session.cursor
+
+    def _process(self, block: model.Block) -> bool:
+        """Process the current block. Return False if the block waits for the student."""
+        step = self._progress.current
+        if isinstance(block, model.Question):
+            return step.is_revealed(step.block_index)
+        if isinstance(block, model.Task):
+            if not step.current_tasks.keys() <= step.done_tasks.keys():
+                return False
+            step.block_index = max(step.current_tasks)
+        elif isinstance(block, model.ViewDirective):
+            self.view_directive = block
+        elif isinstance(block, model.RunComparison) and self._progress.latest_success is not None:
+            step.compared_runs = repeat_without_bug(self._session, self._progress.latest_success)
+        elif isinstance(block, model.LessonAction) and block.when is not None:
+            step.waiting_actions.append(block)
+        elif isinstance(block, model.LessonAction) and step.block_index not in step.early_blocks:
+            self.perform(block.statements)
+        return True
+
+    def perform(self, statements: tuple[NumberedStatement, ...], *, solving: bool = False) -> None:
+        """Run statements of the lesson. ``solving`` says whether they belong to a solution."""
+        session = self._session
+        branch, count = session.branch, session.count
+        self.failures += session.run_statements(statements)
+        first = count if session.branch is branch else session.branch.fork
+        self.lesson_events.append((session.branch, first, session.count))
+        if solving:
+            self.solution_events.append(self.lesson_events[-1])
+
+    def repeat_view_directive(self) -> None:
+        """Let the window repeat the latest changes that the current step asked for, such as opened panels."""
+        reached = self._progress.current.step.blocks[: self._progress.current.block_index]
+        directives = [block for block in reached if isinstance(block, model.ViewDirective)]
+        self.view_directive = directives[-1] if directives else None
+
+    def return_to_lesson(self, branch_name: str) -> None:
+        """If the student has left the position that the lesson describes, go back to it on a new branch."""
+        position = self._progress.current.position
+        if self._session.cursor != position:
+            self.open_branch(position, branch_name)
+
+    def open_branch(self, cursor: Cursor, name: str) -> None:
+        """Open a branch at this position. The student cannot undo this."""
+        self._session.restore_cursor(cursor)
+        self._session.open_branch_without_undo(name)

@@ -1,0 +1,101 @@
+"""Read the rules of a challenge, count the student's actions, and find forbidden actions."""
+
+from collections.abc import Sequence
+
+import attrs
+
+from raftviz.core.scenario.typed_text import keyword
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.types import BY_WORD
+from raftviz.core.sim.history import Branch, BranchLabel
+from raftviz.files.session_writer import BranchOutline, Outline, SessionWriter
+from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.model import ChallengeRules, LessonStep
+from raftviz.teaching.lessons.parsing.outline import FrontMatter
+
+
+def read_rules(head: FrontMatter, steps: tuple[LessonStep, ...]) -> ChallengeRules | None:
+    """Return the rules of a challenge, or None for a lesson. Raises ScriptError for invalid rules."""
+    if not head.is_challenge:
+        for key in ("allow", "forbid", "acts"):
+            if head.has(key):
+                raise head.error(
+                    f"only challenges can have “{key}”; add “challenge: true” or delete this line",
+                    key,
+                )
+        return None
+    most = head.number("acts", 1, 999, 999) if head.has("acts") else 0
+    rules = ChallengeRules(_actions(head, "allow"), _actions(head, "forbid"), most)
+    if rules.allowed and rules.forbidden:
+        raise head.error(
+            "“forbid” has no effect together with “allow”; delete one of the two lines", "forbid"
+        )
+    if len(steps) > 1:
+        raise ScriptError("a challenge can have only one step", steps[1].line, 1)
+    if steps and (steps[0].predictions or not steps[0].tasks):
+        message = "a challenge needs at least one task, and cannot have questions"
+        raise ScriptError(message, steps[0].line, 1)
+    return rules
+
+
+def _actions(head: FrontMatter, key: str) -> tuple[str, ...]:
+    """Return the first words of the actions in the list ``allow`` or ``forbid``, such as “drop”."""
+    found = tuple(map(keyword, head.several(key, "[drop, delay]")))
+    for word in found:
+        if word not in BY_WORD:
+            raise head.error(f"unknown action “{word}”" + did_you_mean(word, BY_WORD), key)
+    return found
+
+
+def action_names(words: Sequence[str]) -> list[str]:
+    """Return the words that students read, such as “enable bugs” for the action ``variant-on``."""
+    return [BY_WORD[word].activity for word in words]
+
+
+Part = tuple[Branch, int, int]
+"""A range of events on a branch: the index of the first event, and the index after the last event."""
+
+
+@attrs.frozen
+class ActionCount:
+    """How many actions a student has used in a challenge, and which of them are forbidden.
+
+    ``by_lesson`` says whether the lesson has shown the solution.
+    """
+
+    acts: int = 0
+    forbidden_actions: tuple[str, ...] = ()
+    by_lesson: bool = False
+
+    def obstacle(self, rules: ChallengeRules) -> str:
+        """If the student's actions break a rule of the challenge, return a message.
+
+        Otherwise, return an empty text.
+        """
+        if self.forbidden_actions:
+            words = " and ".join(action_names(self.forbidden_actions))
+            return f"Not allowed in this challenge: {words}. Go back in time, or restart the step."
+        if rules.most and self.acts > rules.most:
+            most = counted(rules.most, "action")
+            return f"You used more than {most}. Go back in time, or restart the step."
+        return ""
+
+
+def is_in(number: int, branch: Branch, parts: Sequence[Part]) -> bool:
+    """Return whether one of the ranges contains this event of a branch."""
+    return any(
+        first <= number < last and branch.shared_with(of) > number for of, first, last in parts
+    )
+
+
+def solution_text(session: Session, title: str, start: Cursor, end: Cursor) -> str:
+    """Return the student's solution of a challenge as the text of a session. Raises UnwritableError.
+
+    The session opens at the time at which the challenge begins.
+    """
+    branch, count, end_us = end.branch, end.count, int(end.time_us)
+    line = BranchOutline(branch, BranchLabel("my solution"), count, end_us)
+    look = (line, start.count, line.place_at(start.count, start.time_us))
+    return SessionWriter(session.history).write(Outline(title, (line,), look))

@@ -1,0 +1,130 @@
+"""Store the answers to the questions of a step, and show each correct answer when it is certain."""
+
+from raftviz.core.properties.properties import Violation
+from raftviz.core.scenario.syntax_tree import NumberedStatement
+from raftviz.core.session.session import Session
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.running.assumptions import AssumptionGuard
+from raftviz.teaching.lessons.running.block_runner import BlockRunner
+from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer, find_correct_answer
+from raftviz.teaching.lessons.running.run_progress import RunProgress
+from raftviz.teaching.lessons.running.step_progress import Answer, Poll, shared_events
+
+
+class QuestionRunner:
+    """Leads from the student's answer to the moment at which the simulation shows the correct answer."""
+
+    def __init__(
+        self, session: Session, progress: RunProgress, blocks: BlockRunner, guard: AssumptionGuard
+    ) -> None:
+        self._session, self._progress, self._blocks, self._guard = session, progress, blocks, guard
+
+    def answer(
+        self, value: float, poll: Poll | None = None, *, by_lesson: bool = False
+    ) -> Answer | None:
+        """Store the student's answer, and find the correct answer.
+
+        The student sees the correct answer as soon as the simulation shows it. If a class answers
+        together, ``poll`` contains the number of students for each answer.
+
+        If the student has performed an action since the question was asked, the correct answer
+        takes this action into account. Otherwise, go back to the time of the question. A question
+        about a hidden bug needs no simulation, so the event that the student has found stays visible.
+        """
+        step, session = self._progress.current, self._session
+        question = step.question
+        if question is None:
+            return None
+        first = shared_events(step.position, session.branch)
+        if not question.about_bug and not any(session.branch.acts(first, session.count)):
+            self._blocks.return_to_lesson(f"step {self._progress.number + 1}, question")
+        correct, asked_at = self.correct_answer(question), session.cursor
+        count = session.count + correct.events
+        made = step.answers[step.block_index] = Answer(
+            question, value, correct, session.branch, count, poll=poll, by_lesson=by_lesson
+        )
+        self._guard.check_answer(self._progress.number, step, made)
+        for at, action in self._actions_after_question().items():
+            step.early_blocks.add(at)
+            self._blocks.perform(action.statements)
+        made.branch, made.branch_count = session.branch, len(session.history.branches)
+        step.log = step.log.plus("answer", asked_at, session.cursor, value)
+        if correct.events == 0:
+            self.reveal()
+        return made
+
+    def _actions_after_question(self) -> dict[int, model.LessonAction]:
+        """Return the lesson's actions that directly follow the current question, by their indexes.
+
+        The lesson performs these actions before the correct answer is known, because they influence
+        it.
+        """
+        first, found = self._progress.current.block_index + 1, dict[int, model.LessonAction]()
+        for at, block in enumerate(self._progress.current.step.blocks[first:], first):
+            if not isinstance(block, model.LessonAction) or block.when is not None:
+                break
+            found[at] = block
+        return found
+
+    def correct_answer(self, question: model.Question, *extra: NumberedStatement) -> CorrectAnswer:
+        """Find the answer to the current question. If ``extra`` statements are given, suppose they run first."""
+        session, actions = self._session, self._actions_after_question().values()
+        first = extra + tuple(placed for action in actions for placed in action.statements)
+        names = session.server_aliases
+        return find_correct_answer(session.history, session.cursor, question, first, names)
+
+    def reveal(self, *, has_played: bool = False) -> bool:
+        """Show the correct answer if it is certain now, or if the student has acted since the answer.
+
+        A switch to another branch shows nothing until the student plays it to the time of the result.
+        Return whether the answer is now shown.
+        """
+        step = self._progress.current
+        waiting = step.hidden_answer
+        if waiting is None:
+            return False
+        session = self._session
+        is_known = waiting.is_known_at(session.count, session.time_us)
+        if waiting.by_lesson:
+            # The class has not answered yet, so an experiment of the teacher must reveal nothing.
+            shared = session.branch.shared_with(waiting.branch)
+            is_experiment = shared < waiting.count and any(
+                session.branch.acts(shared, session.count)
+            )
+            if is_experiment or not is_known:
+                return False
+        elif session.branch is waiting.branch:
+            if not (self._guard.check_result(waiting) or is_known):
+                return False
+        elif has_played and session.time_us >= waiting.correct.time_us:
+            self._guard.check_result(waiting)
+        elif session.branch.number < waiting.branch_count or not self._guard.check_result(waiting):
+            return False
+        self.show_answer()
+        return True
+
+    def show_answer(self) -> None:
+        """If the correct answer is still hidden, show it now, and continue with the step."""
+        step, at = self._progress.current, self._session.cursor
+        if (waiting := step.hidden_answer) is not None:
+            waiting.is_revealed = True
+            self._blocks.advance()
+            step.log = step.log.plus("reveal", at, self._session.cursor)
+
+    def stops_at(self, violation: Violation) -> bool:
+        """Return whether playback should stop when a property of Raft is violated.
+
+        Playback stops only at the first violation of a step. It does not stop while the student
+        waits for the correct answer to a question.
+        """
+        waiting = self._progress.current.hidden_answer
+        if waiting is not None:
+            return waiting.is_known_at(violation.event + 1, violation.time_us)
+        branch = self._session.branch
+        first = shared_events(self._progress.current.start, branch)
+        earlier = self._session.checker.violations_at(branch, violation.event)
+        return all(other.event < first for other in earlier)
+
+    def check_assumptions(self) -> bool:
+        """Check whether the cluster contradicts the open question. Return whether this has changed."""
+        return self._guard.check_question(self._progress.number, self._progress.current)

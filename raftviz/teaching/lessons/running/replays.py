@@ -1,0 +1,128 @@
+"""Runs that a lesson simulates for the student: the solution of a step, and a repetition without the bug.
+
+The whole solution of a step is simulated first, because its actions must happen at exact times. The student then
+watches the recorded events. During playback, the lesson marks each task as done when the student sees it happen.
+"""
+
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor, free_name
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.actions.messages import without_message_id
+from raftviz.core.sim.actions.types import EnableVariant
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Branch, Record
+from raftviz.core.sim.world import World
+from raftviz.teaching.lessons.running.step_progress import ComparedRuns, StepProgress
+
+REPAIRED = "without the bug"
+"""The name of the branch in which the actions are repeated."""
+
+
+def repeat_without_bug(session: Session, end: Cursor) -> ComparedRuns | None:
+    """Repeat the actions before ``end`` on a new branch, on which the latest bug is never enabled.
+
+    Return None if no bug was enabled. The cursor of the session does not move.
+    """
+    branch = end.branch
+    start = next((at for at in range(end.count - 1, -1, -1) if _enables_bug(branch[at])), None)
+    if start is None:
+        return None
+    world = World.at(
+        session.history,
+        branch,
+        count=start,
+        time_us=branch[start].time_us,
+        new_branch=free_name(REPAIRED, session.branch_names()),
+        watcher=session.checker,
+    )
+    for number in range(start + 1, end.count):
+        event, time_us = branch[number].event, branch[number].time_us
+        if isinstance(event, Acted) and not event.note:
+            world.run_until_before(time_us)
+            # Other events can happen at the same time as the action. In both runs, perform the
+            # action after the same number of these events.
+            before = _events_at(branch, number, time_us)
+            while _events_at(world.branch, len(world.branch), time_us) < before:
+                if world.next_us() > time_us:
+                    break
+                world.step()
+            perform(world, without_message_id(event.act))
+    world.run_until(int(end.time_us))
+    return ComparedRuns(end, world.branch)
+
+
+def _enables_bug(record: Record) -> bool:
+    return isinstance(record.event, Acted) and isinstance(record.event.act, EnableVariant)
+
+
+def _events_at(branch: Branch, count: int, time_us: int) -> int:
+    """Return how many of the first ``count`` events happened at this time. Do not count actions."""
+    first = branch.count_at(time_us - 1)
+    return sum(not isinstance(branch[at].event, Acted) for at in range(first, count))
+
+
+class Demonstration:
+    """The recorded solution of a step of a lesson, which the student watches.
+
+    ``states`` lists how the student's progress changes during the solution. Each item consists of a
+    position in the session, and the progress that the lesson shows from this position on.
+    """
+
+    def __init__(self, session: Session, states: list[tuple[Cursor, StepProgress]]) -> None:
+        self._session = session
+        self._shown = states[0][0].count
+        """The number of events that the student has seen."""
+        self.is_at_action = False
+        """Whether the student has just seen an action of the solution."""
+        self._states = [
+            # If the solution has not answered a question yet, show the next state, in which the
+            # question is answered.
+            (at, following if state.question is not None else state)
+            for (at, state), (_, following) in zip(states, [*states[1:], states[-1]], strict=True)
+        ]
+
+    @property
+    def is_watched(self) -> bool:
+        """Whether the student is still watching the solution."""
+        return bool(self._states) and self._session.branch is self._states[0][0].branch
+
+    def reached(self) -> list[StepProgress]:
+        """Return the changes of the student's progress since the last call.
+
+        If the solution continues on another branch, switch to that branch. At the end, go to the exact
+        position at which the solution ended, because the next step begins there.
+
+        Several actions can have the same simulated time. The function returns after each of them, so
+        that the student sees one action at a time.
+        """
+        found = []
+        self.is_at_action = False
+        while self.is_watched:
+            at, state = self._states[0]
+            if self._session.count < at.count or self._session.cursor.time_us < at.time_us:
+                break
+            self._states.pop(0)
+            found.append(state)
+            following = self._states[0][0].branch if self._states else None
+            if following is None:
+                self._session.restore_cursor(at)
+            elif following is not at.branch:
+                self._session.restore_cursor(Cursor(following, following.fork, following.forked_us))
+            elif self._follows_action(at):
+                self._session.restore_cursor(at)
+                self.is_at_action = True
+                break
+        return found
+
+    def _follows_action(self, at: Cursor) -> bool:
+        """Return whether the student has just seen an action of the solution.
+
+        This action happened after the previous call, and before the position ``at``.
+        """
+        following = self._states[0][0]
+        if (following.count, following.time_us) == (at.count, at.time_us):
+            # Wait for the next state, because it also contains the tasks that this action finished.
+            return False
+        events = range(self._shown, at.count)
+        self._shown = at.count
+        return any(isinstance(at.branch[number].event, Acted) for number in events)

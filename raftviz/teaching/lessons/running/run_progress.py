@@ -1,0 +1,91 @@
+"""How far a student has come in the open lesson: the begun steps, and the votes of a class."""
+
+from collections.abc import Collection
+
+import attrs
+
+from raftviz.core.session.undo import Cursor
+from raftviz.teaching.lessons.model import Hint
+from raftviz.teaching.lessons.running.step_progress import Poll, StepProgress
+
+
+@attrs.frozen
+class LessonState:
+    """A copy of the progress in a lesson. ``number`` is the index of the current step."""
+
+    number: int
+    steps: dict[int, StepProgress]
+    aliases: dict[str, int]
+
+    @property
+    def place(self) -> tuple[int, ...]:
+        """A value that increases with each step, each finished task and each answer."""
+        step = self.steps[self.number]
+        return self.number, step.block_index, len(step.done_tasks), len(step.answers)
+
+    @property
+    def is_asking(self) -> bool:
+        """Whether a question waits for an answer."""
+        return self.steps[self.number].question is not None
+
+    @property
+    def revealed(self) -> int:
+        """The number of correct answers that are visible in the current step."""
+        return sum(answer.is_revealed for answer in self.steps[self.number].answers.values())
+
+
+@attrs.define
+class RunProgress:
+    """The progress in all steps that the student has begun. ``number`` is the index of the current step."""
+
+    number: int = 0
+    steps: dict[int, StepProgress] = attrs.field(factory=dict)
+    polls: dict[tuple[int, int], Poll] = attrs.field(factory=dict)
+    """The votes that a teacher has entered, by the indexes of the step and of the question's block."""
+    latest_success: Cursor | None = None
+    """The position at which the student finished the latest task."""
+
+    @property
+    def current(self) -> StepProgress:
+        """The student's progress in the current step of the lesson."""
+        return self.steps[self.number]
+
+    @property
+    def poll(self) -> Poll:
+        """The votes on the current question."""
+        return self.polls.get((self.number, self.current.block_index), Poll(()))
+
+    @poll.setter
+    def poll(self, poll: Poll) -> None:
+        self.polls[self.number, self.current.block_index] = poll
+
+    def forget_polls(self) -> None:
+        """Delete the votes on the questions of the current step."""
+        self.polls = {key: poll for key, poll in self.polls.items() if key[0] != self.number}
+
+    def restore(self, state: LessonState) -> None:
+        """Return to an earlier progress, but keep the votes."""
+        self.number = state.number
+        self.steps = {number: step.copy() for number, step in state.steps.items()}
+        for at, answer in self.current.answers.items():
+            poll = self.polls.get((self.number, at))
+            answer.poll = poll if poll and (poll.all or poll.first) else None
+
+    def accept_rules(self, rules: Collection[str]) -> bool:
+        """Mark these rules as written by the student.
+
+        Return whether any of them was not marked before.
+        """
+        accepted = False
+        for step in self.steps.values():
+            accepted |= not step.open_rules.isdisjoint(rules)
+            step.open_rules.difference_update(rules)
+        return accepted
+
+    def hint(self) -> Hint | None:
+        """Show the next hint of the current step. Return the hint, or None if all hints are visible."""
+        step = self.current
+        if step.hints >= len(step.step.hints):
+            return None
+        step.hints += 1
+        return step.step.hints[step.hints - 1]

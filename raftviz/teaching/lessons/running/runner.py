@@ -1,0 +1,291 @@
+"""Run a lesson for a student, and move between its steps.
+
+A step consists of blocks, which are processed in order. If several tasks follow each other, the student
+can finish them in any order. After a question, the lesson waits for the student's answer, and then
+until the correct answer is visible. The student can use all functions of raftviz at any time.
+
+``LessonRun`` leaves the work inside a step to four objects, which note their results in ``RunProgress``:
+``BlockRunner``, ``QuestionRunner``, ``StepObserver`` and ``StepSolver``. Each uses only the earlier ones.
+"""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from itertools import chain
+
+import attrs
+
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.secrecy import Secrecy
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.final_test.numbers import number_of_test
+from raftviz.teaching.lessons.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.progress.evidence import Move
+from raftviz.teaching.lessons.progress.move_log import MoveLog
+from raftviz.teaching.lessons.running.assumptions import AssumptionGuard, Place, Situation
+from raftviz.teaching.lessons.running.block_runner import BlockRunner
+from raftviz.teaching.lessons.running.open_questions import secrecy_of
+from raftviz.teaching.lessons.running.question_runner import QuestionRunner
+from raftviz.teaching.lessons.running.replays import Demonstration
+from raftviz.teaching.lessons.running.run_progress import LessonState, RunProgress
+from raftviz.teaching.lessons.running.solver import StepSolver
+from raftviz.teaching.lessons.running.step_observer import StepObserver
+from raftviz.teaching.lessons.running.step_progress import StepProgress
+
+
+class LessonRun:
+    """Runs a lesson in a new session, or in ``session``. Call ``observe`` after each change of the session.
+
+    ``solved`` yields the results of ``solved_situations``, if the caller has them already.
+    To create a run, raises ScriptError if the lesson's first statements fail.
+    """
+
+    def __init__(
+        self,
+        lesson: model.Lesson,
+        session: Session | None = None,
+        solved: Iterator[tuple[Place, Situation]] | None = None,
+    ) -> None:
+        self.lesson = lesson
+        self.is_slide = False
+        """Whether a slide shows the lesson. Its solutions and votes cost the current student no points."""
+        # The solutions start with a new session, so they say nothing about another session.
+        solved = solved or (solved_situations(lesson) if session is None else iter(()))
+        self.session = session = session or Session.of_settings(lesson.settings, lesson.title)
+        self.progress = progress = RunProgress()
+        self.blocks = blocks = BlockRunner(session, progress)
+        self._guard = AssumptionGuard(session, blocks.lesson_events, solved)
+        self.questions = questions = QuestionRunner(session, progress, blocks, self._guard)
+        self.observer = StepObserver(session, progress, blocks, questions, lesson.rules)
+        self._solver = StepSolver(session, progress, blocks, questions, self.observer)
+        self._demonstration: Demonstration | None = None
+        self._hide_causes()
+        if lesson.hidden_variant:
+            session.history.hidden_variants = frozenset({lesson.hidden_variant})
+        self.start_failures = session.run_statements(lesson.start)
+        self.begin(0)
+        session.spoilers.of_lesson = lambda: self.secrecy
+
+    @property
+    def number(self) -> int:
+        """The index of the current step."""
+        return self.progress.number
+
+    @property
+    def steps(self) -> dict[int, StepProgress]:
+        """The student's progress in the steps that have begun, by their indexes."""
+        return self.progress.steps
+
+    @property
+    def current(self) -> StepProgress:
+        """The student's progress in the current step of the lesson."""
+        return self.progress.current
+
+    @property
+    def secrecy(self) -> Secrecy:
+        """What must not be shown, because it would answer an open question."""
+        return secrecy_of(self.current, len(self.session.history.start.hosts))
+
+    @property
+    def is_finished(self) -> bool:
+        """Whether the student has finished the last step of the lesson."""
+        return self.number == len(self.lesson.steps) - 1 and self.current.is_done
+
+    @property
+    def state(self) -> LessonState:
+        """The progress, to which ``restore`` can return."""
+        steps = self.steps | {self.number: self.current.copy()}
+        return LessonState(self.number, steps, dict(self.session.server_aliases))
+
+    def restore(self, state: LessonState) -> None:
+        """Return to an earlier progress, but keep the votes. First move the session to its position."""
+        self.progress.restore(state)
+        self.session.server_aliases = dict(state.aliases)
+        self.observer.skip_events()
+        self._demonstration = None
+        self._hide_causes()
+        self.blocks.repeat_view_directive()
+
+    def observe(self) -> bool:
+        """Update the student's progress after new events or a change of the displayed time.
+
+        Return whether the progress has changed.
+        """
+        if self._demonstration is not None and self._demonstration.is_watched:
+            return self._follow(self._demonstration)
+        return self.observer.observe()
+
+    # Go to another step
+
+    def begin(self, number: int, moves: tuple[Move, ...] = ()) -> None:
+        """Begin the step with this index at the time that the window shows. ``moves`` lead to this time."""
+        self.progress.number = number
+        start = self.session.cursor
+        self.steps[number] = StepProgress(
+            self.lesson.steps[number], start, start, first_moves=moves
+        )
+        self._demonstration = None
+        self.blocks.view_directive = None
+        self._hide_causes()
+        self.blocks.advance()
+        # The first actions of a step belong to the lesson. Only later events can finish a task.
+        self.current.student_start = self.session.cursor
+        self.current.log = MoveLog(moves, self.session.cursor)
+        self._guard.check_start(self.lesson, number, self.current)
+        self.observer.skip_events()
+
+    def _hide_causes(self) -> None:
+        """If the lesson has not explained its bugs yet, hide the reasons for new events."""
+        self.session.history.is_bug_hunt = bool(hidden_variants(self.lesson, self.steps))
+
+    def next(self) -> bool:
+        """Begin the next step. Return False if the current step is unfinished or the last one.
+
+        The next step begins where the current step was finished, even if the student has continued the
+        simulation.
+        """
+        if not self.current.is_done or self.number + 1 >= len(self.lesson.steps):
+            return False
+        self.blocks.return_to_lesson(f"step {self.number + 2}")
+        self.begin(self.number + 1, self._moves_to_next_step())
+        return True
+
+    def _moves_to_next_step(self) -> tuple[Move, ...]:
+        return (*self.current.log.moves, Move("next", self.number + 1))
+
+    def go(self, number: int) -> None:
+        """Go to the step with this index. If this skips steps, run the solutions of these steps first.
+
+        In a final test, skipped questions stay open, because each question has its own cluster.
+        """
+        if not 0 <= number < len(self.lesson.steps):
+            raise IndexError(number)
+        self._demonstration = None
+        known = self.steps.get(number)
+        if known is not None:
+            self.progress.number = number
+            if known.is_done:
+                # If the step opened a branch, its text is not about the cluster at its start.
+                stays = known.student_start.branch is known.start.branch
+                self.session.restore_cursor(
+                    attrs.evolve(known.start if stays else known.student_start)
+                )
+                self.observer.skip_events()
+                self.blocks.repeat_view_directive()
+            else:
+                self.reset()
+            return
+        if number_of_test(self.lesson.name):
+            self.begin(number, (Move("next", number),))
+            return
+        last = max(at for at in self.steps if at < number)
+        self.begin(number, self._solve_steps(last, number))
+
+    def solutions_seen_by_going(self, number: int) -> set[int]:
+        """Return the indexes of the steps whose solutions the student sees or skips with ``go(number)``."""
+        first = min(number, self.number)
+        seen = {at for at, step in self.steps.items() if at >= first and step.is_solved_by_lesson}
+        if number in self.steps or number_of_test(self.lesson.name):
+            return seen
+        return seen.union(range(max(at for at in self.steps if at < number), number))
+
+    def _solve_steps(self, first: int, number: int) -> tuple[Move, ...]:
+        """On a new branch, run the solutions from the step ``first`` up to the start of step ``number``.
+
+        Return the moves that lead to this start.
+        """
+        moves = self.steps[first].first_moves
+        self.blocks.open_branch(self.steps[first].start, f"solutions before step {number + 1}")
+        for at in range(first, number):
+            self.begin(at, moves)
+            self.current.is_skipped = True
+            self.solve(self.lesson.steps[at])
+            moves = self._moves_to_next_step()
+            if self.current.is_done:
+                self.blocks.return_to_lesson(f"step {at + 2}")
+        return moves
+
+    def _start_of_attempt(self) -> tuple[Cursor, tuple[Move, ...]]:
+        """Return the position at which the current step begins again, and the moves that lead to it.
+
+        If earlier steps have left a cluster that contradicts the text, run their solutions first.
+        """
+        if not self.current.has_inherited_departure or number_of_test(self.lesson.name):
+            return self.current.start, self.current.first_moves
+        number, steps = self.number, dict(self.steps)
+        try:
+            moves = self._solve_steps(0, number)
+        finally:
+            self.progress.number, self.progress.steps = number, steps
+        return self.session.cursor, moves
+
+    def reset(self) -> None:
+        """Restart the current step on a new branch. Keep the previous branch with the student's actions."""
+        start, moves = self._start_of_attempt()
+        self.progress.forget_polls()
+        if self.session.branch is not start.branch or len(start.branch) > start.count:
+            self.blocks.open_branch(start, f"step {self.number + 1}, new attempt")
+        self.begin(self.number, moves)
+
+    # Show solutions
+
+    def show_solution(self) -> None:
+        """Run the solution of the step on a new branch.
+
+        Then go back to the start of the step, so that the student can watch the solution.
+        """
+        start, moves = self._start_of_attempt()
+        self.blocks.open_branch(start, f"step {self.number + 1}, solution")
+        self.begin(self.number, moves)
+        session, playing = self.session, self.solving(self.current.step)
+        states = [(session.cursor, self.current.copy())]
+        states.extend((session.cursor, self.current.copy()) for _ in playing)
+        session.restore_cursor(states[0][0])
+        self._demonstration = Demonstration(session, states)
+        self._follow(self._demonstration)
+
+    @property
+    def shows_action(self) -> bool:
+        """Whether the student has just seen an action of the solution."""
+        return self._demonstration is not None and self._demonstration.is_at_action
+
+    def _follow(self, demonstration: Demonstration) -> bool:
+        """While the student watches the solution, mark the tasks that are finished at the displayed time.
+
+        Return whether the progress has changed.
+        """
+        reached = demonstration.reached()
+        if reached:
+            self.steps[self.number] = attrs.evolve(reached[-1], hints=self.current.hints)
+        self.observer.skip_events()
+        return bool(reached)
+
+    def solve(self, step: model.LessonStep) -> None:
+        """Perform the solution of a step, and answer its questions correctly."""
+        for _ in self.solving(step):
+            pass
+
+    def solving(self, step: model.LessonStep, delay_us: int = 0) -> Iterator[None]:
+        """Perform the solution of a step, and answer its questions correctly. Yield after each change.
+
+        After each statement and each answer, continue the simulation for ``delay_us``.
+        """
+        self.current.is_solved_by_lesson = True
+        return self._solver.solving(step, delay_us)
+
+
+def solved_situations(lesson: model.Lesson) -> Iterator[tuple[Place, Situation]]:
+    """Run the solutions of a lesson. Yield the situation at the start of each step and at each question."""
+    session = Session.of_settings(lesson.settings)
+    with suppress(ScriptError):  # `lessons check` reports the error
+        run = LessonRun(lesson, session)
+        for number, step in enumerate(lesson.steps):
+            yield (number, None), Situation.at(session, session.cursor, run.current)
+            for _ in chain([None], run.solving(step)):
+                if question := run.current.question:
+                    answer = run.questions.correct_answer(question).value
+                    situation = Situation.at(session, session.cursor, run.current, answer)
+                    yield (number, run.current.block_index), situation
+            if not run.next():
+                return

@@ -1,0 +1,70 @@
+"""Do the tasks of a step and answer its questions, as its solution describes."""
+
+from collections.abc import Iterator
+
+from raftviz.core.scenario.syntax_tree import NumberedStatement, RunUntilTime
+from raftviz.core.session.session import Session
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.running.block_runner import BlockRunner
+from raftviz.teaching.lessons.running.question_runner import QuestionRunner
+from raftviz.teaching.lessons.running.run_progress import RunProgress
+from raftviz.teaching.lessons.running.step_observer import StepObserver
+
+
+class StepSolver:
+    """Acts like a student who makes no mistakes."""
+
+    def __init__(
+        self,
+        session: Session,
+        progress: RunProgress,
+        blocks: BlockRunner,
+        questions: QuestionRunner,
+        observer: StepObserver,
+    ) -> None:
+        self._session, self._progress, self._blocks = session, progress, blocks
+        self._questions, self._observer = questions, observer
+
+    def solving(self, step: model.LessonStep, delay_us: int) -> Iterator[None]:
+        """Perform the solution of a step, and answer its questions correctly. Yield after each change.
+
+        After each statement and each answer, continue the simulation for ``delay_us``.
+        """
+        yield from self._answering(delay_us)
+        for solution in step.all(model.Solution):
+            for placed in solution.statements:
+                self._blocks.perform((placed,), solving=True)
+                self._wait(delay_us)
+                yield
+                self._observer.observe()
+                yield
+                yield from self._answering(delay_us)
+
+    def _answering(self, delay_us: int) -> Iterator[None]:
+        """Answer the current questions correctly, and continue the simulation until the answers are visible.
+
+        Measurements count as finished, because they do not change the cluster.
+        """
+        while (
+            question := self._progress.current.question
+        ) is not None or self._progress.current.open_measurements:
+            if question is None:
+                self._observer.accept_measurements(self._progress.current.open_measurements)
+                yield
+                continue
+            correct = self._questions.correct_answer(question)
+            self._questions.answer(-1.0 if correct.value is None else correct.value, by_lesson=True)
+            yield
+            waiting = self._progress.current.hidden_answer
+            if waiting is not None:
+                self._blocks.perform(
+                    (NumberedStatement(RunUntilTime(waiting.correct.time_us), question.line),)
+                )
+                self._wait(delay_us)
+                yield
+                self._observer.observe()
+                yield
+
+    def _wait(self, duration_us: int) -> None:
+        if duration_us:
+            self._session.advance_to(self._session.time_us + duration_us)

@@ -1,0 +1,155 @@
+"""Read the new events of the session, and mark the tasks that they finish.
+
+In a challenge, a task counts only on a single branch, and only if the student has followed the rules.
+"""
+
+from collections.abc import Collection
+
+from raftviz.core.session.session import Session
+from raftviz.core.session.state_cursor import StateCursor
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Branch
+from raftviz.teaching.lessons.model import ChallengeRules
+from raftviz.teaching.lessons.running.block_runner import BlockRunner
+from raftviz.teaching.lessons.running.challenge import ActionCount, is_in
+from raftviz.teaching.lessons.running.question_runner import QuestionRunner
+from raftviz.teaching.lessons.running.run_progress import RunProgress
+from raftviz.teaching.lessons.running.step_progress import shared_events
+
+
+class StepObserver:
+    """Compares each event with the tasks of the current step. Only challenges have ``rules``."""
+
+    def __init__(
+        self,
+        session: Session,
+        progress: RunProgress,
+        blocks: BlockRunner,
+        questions: QuestionRunner,
+        rules: ChallengeRules | None,
+    ) -> None:
+        self._session, self._progress, self._rules = session, progress, rules
+        self._blocks, self._questions = blocks, questions
+        self._seen: tuple[int, int] = (-1, -1)
+        self.challenge_result: ActionCount | None = None
+        """The actions with which the student last reached the goal of the challenge."""
+
+    @property
+    def _position(self) -> tuple[int, int]:
+        return self._session.branch.number, self._session.count
+
+    def skip_events(self) -> None:
+        """Ignore the events before the displayed time, so that they finish no task."""
+        self._seen = self._position
+
+    def observe(self) -> bool:
+        """Update the student's progress after new events or a change of the displayed time.
+
+        Return whether the progress has changed.
+        """
+        if self._progress.current.is_done:
+            self.skip_events()
+            return False
+        branch, count = self._position
+        before_branch, before = self._seen
+        first = before + 1 if branch == before_branch and count > before else count
+        self.skip_events()
+        line = self._session.branch
+        changed = self._questions.reveal(has_played=branch == before_branch and count > before)
+        # If an action of the lesson created a new branch, continue on this branch.
+        if self._session.branch is not line:
+            self._seen = branch, count = self._position
+            first = count
+        # A challenge must be solved on a single branch. So after a change to another branch,
+        # check the events of this step from the beginning.
+        if self._rules is not None and branch != before_branch:
+            first = min(self._since, count)
+        changed |= self.observe_states(first, count)
+        return self._questions.check_assumptions() or changed
+
+    @property
+    def _since(self) -> int:
+        """The number of events on the displayed branch before the student's part of the step."""
+        return shared_events(self._progress.current.student_start, self._session.branch)
+
+    def observe_states(self, first: int, last: int) -> bool:
+        """Check the tasks in the states after ``first`` to ``last`` events. Return whether any has changed."""
+        session, step, at = self._session, self._progress.current, self._session.cursor
+        changed = self._rules is not None and self._reopen_tasks()
+        scenes = StateCursor(session.history, session.branch, first, self._since, session.checker)
+        for number in range(first, last + 1):
+            changed |= self._observe_state(scenes.at(number))
+        if changed:
+            step.log = step.log.plus("observe", at, session.cursor, first, last)
+        return changed
+
+    def _observe_state(self, scene: StateCursor) -> bool:
+        step = self._progress.current
+        changed = False
+        for do in [*step.waiting_actions]:
+            if do.when is not None and do.when.holds(scene):
+                step.waiting_actions.remove(do)
+                self._blocks.perform(do.statements)
+                changed = True
+        for at, task in step.current_tasks.items():
+            if at in step.done_tasks or not task.condition.holds(scene):
+                continue
+            rules = self._rules
+            # In a challenge, a task counts only if the student has followed the rules.
+            if rules is None or not self.count_actions(*scene.place).obstacle(rules):
+                self._progress.latest_success = Cursor(*scene.place, scene.time_us)
+                step.done_tasks[at] = self._progress.latest_success
+                changed = True
+        if changed:
+            self._blocks.advance()
+            if self._rules is not None and step.is_done:
+                self.challenge_result = self.count_actions(*scene.place)
+        return changed
+
+    def accept_measurements(self, tasks: Collection[int]) -> None:
+        """Finish the measurements with these indexes among the blocks of the step."""
+        step = self._progress.current
+        for task in tasks:
+            step.done_tasks[task] = at = self._session.cursor
+            self._blocks.advance()
+            step.log = step.log.plus("measure", at, self._session.cursor, task)
+
+    # Check the solution of a challenge
+
+    def count_actions(self, branch: Branch | None = None, count: int | None = None) -> ActionCount:
+        """Count the student's actions in this step, up to a given event or up to the displayed time.
+
+        The actions of the lesson do not count, except for those of the solution.
+        """
+        rules = self._rules or ChallengeRules()
+        branch = branch or self._session.branch
+        count = self._session.count if count is None else count
+        first = shared_events(self._progress.current.start, branch)
+        acts, by_lesson, forbidden = 0, False, dict[str, None]()
+        for number in reversed([*branch.act_numbers(first, count)]):
+            event = branch[number].event
+            is_solution = is_in(number, branch, self._blocks.solution_events)
+            is_own = is_solution or not is_in(number, branch, self._blocks.lesson_events)
+            if isinstance(event, Acted) and not event.note and is_own:
+                acts += 1
+                by_lesson |= is_solution
+                if not rules.allows(event.act.word):
+                    forbidden[event.act.word] = None
+        return ActionCount(acts, tuple(forbidden), by_lesson)
+
+    def _reopen_tasks(self) -> bool:
+        """If the student has gone back in time, mark the tasks that were finished later as unfinished.
+
+        Return whether there were such tasks.
+        """
+        branch, count = self._session.branch, self._session.count
+        tasks = self._progress.current.done_tasks
+        lost = [
+            at
+            for at, done in tasks.items()
+            if min(branch.shared_with(done.branch), count) < done.count
+        ]
+        for at in lost:
+            del tasks[at]
+        return bool(lost)

@@ -1,0 +1,267 @@
+"""A student's progress in one step of a lesson, and the answers of students and classes to its questions."""
+
+import attrs
+
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Branch
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.model import (
+    LessonAction,
+    LessonStep,
+    MeasurementTask,
+    Question,
+    Task,
+    ViewDirective,
+    WritingTask,
+)
+from raftviz.teaching.lessons.progress.evidence import Move, task_id
+from raftviz.teaching.lessons.progress.move_log import MoveLog
+from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer
+
+MOST_HANDS = 999
+"""The maximum number of students who can choose the same answer."""
+
+
+@attrs.frozen
+class Poll:
+    """How many students of a class chose each answer to a question."""
+
+    hands: tuple[int, ...]
+    first: "Poll | None" = None
+    """If the class voted a second time after a discussion, this is the first vote."""
+
+    @property
+    def all(self) -> int:
+        """The number of students who answered."""
+        return sum(self.hands)
+
+    def share(self, at: int) -> float:
+        """Return the fraction of students who chose this answer, from 0 to 1."""
+        return self.hands[at] / self.all if self.all else 0.0
+
+    @property
+    def favourite(self) -> int | None:
+        """The index of the answer that most students chose, or None if several answers are equally popular."""
+        most = max(self.hands, default=0)
+        if not most or self.hands.count(most) > 1:
+            return None
+        return self.hands.index(most)
+
+    def words(self, right: int | None) -> str:
+        """Return the result as a sentence, such as “8 of 20 students chose the correct answer”.
+
+        If the class voted twice, return a sentence for each vote. ``right`` is the index of the
+        correct answer.
+        """
+        if self.first is not None:
+            second = attrs.evolve(self, first=None)
+            return f"First vote: {self.first.words(right)} Second vote: {second.words(right)}"
+        if not self.all:
+            return "No student has answered."
+        students = counted(self.all, "student")
+        if right is None:
+            return f"{students} answered."
+        return f"{self.hands[right]} of {students} chose the correct answer."
+
+
+@attrs.frozen
+class Departure:
+    """A difference between the student's run and the run that the text of the lesson describes."""
+
+    sentence: str
+    is_inherited: bool = False
+    """Whether the cause can lie in an earlier step."""
+    expected: float | None = None
+    """The answer that the lesson explains."""
+    is_after_answer: bool = False
+    """Whether the student changed the cluster only after the answer."""
+
+
+@attrs.define
+class Answer:
+    """A student's answer to a question, and the correct answer.
+
+    The student sees the correct answer when the first ``count`` events of ``branch`` have happened.
+    """
+
+    question: Question
+    value: float
+    correct: CorrectAnswer
+    branch: Branch
+    count: int
+    is_revealed: bool = False
+    poll: Poll | None = None
+    """If a class answered the question together: the number of students who chose each answer."""
+    by_lesson: bool = False
+    """Whether this answer comes from the lesson's solution, and not from the student."""
+    departure: Departure | None = None
+    """Why the explanation does not fit the student's run, or None if it fits."""
+    branch_count: int = 0
+    """The number of branches that the session had at the time of the answer."""
+    was_warned: bool = False
+    """Whether the lesson said before the answer that the question is about another cluster."""
+
+    @property
+    def is_scored(self) -> bool:
+        """Whether the answer counts for the student. About a changed cluster, it never counts as a mistake."""
+        departure = self.departure
+        return self.is_own and (departure is None or departure.is_after_answer or self.is_right)
+
+    @property
+    def is_own(self) -> bool:
+        """Whether a single student gave this answer, and not a class or the lesson's solution."""
+        return self.poll is None and not self.by_lesson
+
+    @property
+    def is_right(self) -> bool:
+        """Whether the student's answer is correct. After a departure, the expected answer is correct."""
+        return self.value == (self.departure.expected if self.departure else self.correct.value)
+
+    def is_known_at(self, count: int, time_us: float) -> bool:
+        """Return whether the correct answer is certain at the time ``time_us``, after ``count`` events."""
+        return count >= self.count and time_us >= self.correct.time_us
+
+
+@attrs.frozen
+class ComparedRuns:
+    """The end of the student's run with a bug, and a branch with the same actions without the bug."""
+
+    end: Cursor
+    repaired: Branch
+
+
+@attrs.define
+class StepProgress:
+    """A student's progress in one step of a lesson.
+
+    ``start`` is the position in the session at which the step began. The lesson then performs its first
+    actions. ``student_start`` is the position after these actions.
+    """
+
+    step: LessonStep
+    start: Cursor
+    student_start: Cursor
+    block_index: int = 0
+    done_tasks: dict[int, Cursor] = attrs.field(factory=dict)
+    """The indexes of the finished tasks, and the positions at which the student finished them."""
+    answers: dict[int, Answer] = attrs.field(factory=dict)
+    waiting_actions: list[LessonAction] = attrs.field(factory=list)
+    early_blocks: set[int] = attrs.field(factory=set)
+    """The indexes of blocks that directly follow an answered question. They run before the correct
+    answer is shown.
+    """
+    hints: int = 0
+    open_rules: set[str] = attrs.field(
+        default=attrs.Factory(
+            lambda self: {task.rule for task in self.step.all(WritingTask)}, takes_self=True
+        )
+    )
+    """The rules of Raft that the student can write in this step, but has not written yet. They are
+    optional.
+    """
+    compared_runs: ComparedRuns | None = None
+    """The student's actions with the bug and without the bug, if the step compares them."""
+    start_departure: Departure | None = None
+    """How the cluster differed from the text when the step began, or None."""
+    question_departure: Departure | None = None
+    """How the cluster differs from what the open question assumes, or None."""
+    position: Cursor = attrs.Factory(lambda self: self.start, takes_self=True)
+    """The position at which the block ``block_index`` was reached, or at which the step was finished.
+
+    The text of the lesson describes the cluster at this position.
+    """
+    first_moves: tuple[Move, ...] = ()
+    """The moves from the start of the lesson to the start of this step."""
+    log: MoveLog = attrs.Factory(
+        lambda self: MoveLog(self.first_moves, self.start), takes_self=True
+    )
+    """``first_moves``, and the moves in this step."""
+    is_solved_by_lesson: bool = False
+    """Whether the lesson has run the solution, because the student asked for it or skipped the step."""
+    is_skipped: bool = False
+
+    def copy(self) -> "StepProgress":
+        """Return an independent copy of the progress."""
+        return attrs.evolve(
+            self,
+            done_tasks=dict(self.done_tasks),
+            answers={at: attrs.evolve(answer) for at, answer in self.answers.items()},
+            waiting_actions=list(self.waiting_actions),
+            early_blocks=set(self.early_blocks),
+        )
+
+    @property
+    def is_done(self) -> bool:
+        """Whether the student can continue, because all tasks and questions of the step are finished.
+
+        The student does not have to write the optional rules.
+        """
+        return self.block_index >= len(self.step.blocks)
+
+    @property
+    def is_complete(self) -> bool:
+        """Whether the whole step is finished, and the student has written or skipped its optional rules."""
+        return self.is_done and not self.open_rules
+
+    @property
+    def done_task_ids(self) -> list[str]:
+        """The ids of the finished tasks."""
+        blocks = (at for at, block in enumerate(self.step.blocks) if isinstance(block, Task))
+        return [task_id(self.step.id, n) for n, at in enumerate(blocks) if at in self.done_tasks]
+
+    @property
+    def has_inherited_departure(self) -> bool:
+        """Whether the step must begin with another cluster, so that its text is true."""
+        of_answers = (answer.departure for answer in self.answers.values())
+        departures = (self.start_departure, self.question_departure, *of_answers)
+        return any(one.is_inherited for one in departures if one)
+
+    def is_revealed(self, at: int) -> bool:
+        """Return whether the student sees the correct answer to the question with the index ``at``."""
+        return at in self.answers and self.answers[at].is_revealed
+
+    @property
+    def question(self) -> Question | None:
+        """The question that the student must answer now, or None."""
+        block = None if self.is_done else self.step.blocks[self.block_index]
+        return (
+            block if isinstance(block, Question) and self.block_index not in self.answers else None
+        )
+
+    @property
+    def hidden_answer(self) -> Answer | None:
+        """The student's answer to the current question, while the correct answer is still hidden.
+
+        Otherwise, this is None.
+        """
+        answer = self.answers.get(self.block_index)
+        return answer if answer is not None and not answer.is_revealed else None
+
+    @property
+    def current_tasks(self) -> dict[int, Task]:
+        """The tasks that the student can finish now, by the indexes of their blocks."""
+        found: dict[int, Task] = {}
+        for at, block in enumerate(self.step.blocks[self.block_index :], self.block_index):
+            if isinstance(block, Question) or (
+                isinstance(block, LessonAction) and block.when is None
+            ):
+                break
+            if found and isinstance(block, ViewDirective) and block.pause:
+                break
+            if isinstance(block, Task):
+                found[at] = block
+        return found
+
+    @property
+    def open_measurements(self) -> dict[int, MeasurementTask]:
+        """The measurements that the student must make now, by the indexes of their blocks."""
+        return {
+            at: task
+            for at, task in self.current_tasks.items()
+            if isinstance(task, MeasurementTask) and at not in self.done_tasks
+        }
+
+
+def shared_events(position: Cursor, branch: Branch) -> int:
+    """Return how many of the events before this position are also on ``branch``."""
+    return min(position.count, position.branch.shared_with(branch))

@@ -1,0 +1,1 @@
+"""Choose what shared pages, pictures and handouts show of a run or a lesson."""

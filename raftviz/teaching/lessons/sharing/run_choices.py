@@ -1,0 +1,225 @@
+"""The choices that a shared page offers: the branches of a run, and faults that raftviz adds.
+
+A page cannot simulate, so raftviz simulates each choice in advance. It does so in a copy of the history,
+which shares the existing events. The user's session gets no new branch and no new event.
+"""
+
+import copy
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+
+import attrs
+
+from raftviz.core.explain.action_text import event_words
+from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.session.session import Session
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.types import Action, Crash, Partition, VariantAction
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Branch, Record
+from raftviz.core.sim.units import NEVER, ms_text
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.sharing.shared_run import (
+    MAX_SHARED_EVENTS,
+    Choice,
+    Fork,
+    Prediction,
+    SharedRun,
+    ShareError,
+)
+
+MAX_CHOICES = 40
+"""The maximum number of other branches that a page can play. Together, they have ``MAX_SHARED_EVENTS``."""
+
+UNCHANGED = "Go on unchanged"
+
+_TIMEOUTS = 5
+"""After a choice, the run continues for at least this many election timeouts."""
+
+_MOST_ADDED = MAX_SHARED_EVENTS // MAX_CHOICES - 1
+"""The maximum number of events that raftviz simulates for one choice."""
+
+
+def with_choices(run: SharedRun, faults_at: Cursor | None = None) -> SharedRun:
+    """Return a run that offers its branches, if it is a whole run. Raises ShareError.
+
+    At the position ``faults_at``, readers can also crash or isolate each server.
+    """
+    stretch = run.stretches[0]
+    if faults_at is not None:
+        _check_faults(run, faults_at)
+    others = [one for one in stretch.history.visible if run.is_whole and one is not stretch.branch]
+    if len(run.stretches) > 1 or not (others or faults_at):
+        return run
+    tree = _ChoiceTree(stretch.cursor, stretch.start)
+    ends = [Cursor(one, len(one), stretch.cursor.end_of(one)) for one in others]
+    if faults_at is not None:
+        ends = [*tree.faults(faults_at, [stretch.branch, *others]), *ends]
+        stretch = tree.continued(stretch.start, stretch.end, faults_at.time_us)
+    last_us = max((one[1] for end in ends if (one := _divergence(stretch, end))), default=-NEVER)
+    if stretch.end.time_us - last_us < stretch.history.settings.election_timeout_us[1]:
+        stretch = tree.continued(stretch.start, stretch.end, last_us)
+    passages = tuple(
+        attrs.evolve(one, known=attrs.evolve(one.known, branch=stretch.branch))
+        if isinstance(one, Prediction)
+        else one
+        for one in run.passages
+    )
+    played = Choice("", stretch, tuple(tree.forks(stretch, ends)))
+    return attrs.evolve(run, passages=passages, played=played, omitted_choices=tree.omitted)
+
+
+def omission_text(runs: Iterable[SharedRun]) -> str:
+    """Return sentences that say how many choices a page lacks, or an empty text if it lacks none."""
+    if not (omitted := sum(run.omitted_choices for run in runs)):
+        return ""
+    return (
+        f"The page omits {counted(omitted, 'choice')}. A page can offer at most {MAX_CHOICES} choices, "
+        f"with {MAX_SHARED_EVENTS:,} events together. To decide which ones it offers, delete some branches."
+    )
+
+
+def position_at(run: SharedRun, time_us: int) -> Cursor:
+    """Return the position of a run at a time, before the actions at this time."""
+    branch = run.stretches[0].branch
+    count = branch.count_at(time_us)
+    acts = branch.act_numbers(branch.count_at(time_us - 1), count)
+    return Cursor(branch, min(acts, default=count), time_us)
+
+
+def _check_faults(run: SharedRun, position: Cursor) -> None:
+    stretch = run.stretches[0]
+    if len(run.stretches) > 1:
+        raise ShareError("the page of a comparison cannot offer choices; share one branch")
+    if stretch.history.is_recording:
+        raise ShareError("raftviz cannot add choices to a recording; share a simulation")
+    if 2 * len(stretch.history.start.hosts) > MAX_CHOICES:
+        raise ShareError(
+            f"raftviz can add choices for at most {MAX_CHOICES // 2} servers; use a smaller cluster"
+        )
+    first_us, last_us = int(stretch.start.time_us), int(stretch.end.time_us)
+    if not first_us <= int(position.time_us) <= last_us:
+        times = f"{ms_text(first_us, 0)} ms and {ms_text(last_us, 0)} ms"
+        raise ShareError(f"the choices are outside the page; choose a time between {times}")
+
+
+class _ChoiceTree:
+    """Finds where branches differ, and simulates what they lack in a copy of the history."""
+
+    def __init__(self, cursor: HistoryCursor, start: Cursor) -> None:
+        history = self._history = copy.copy(cursor.history)
+        history.branches = [*history.branches]
+        spare = history.open_branch(start.branch, start.count, int(start.time_us))
+        checker = cursor.checker.on_detached_branch(spare)
+        checker.violations += cursor.checker.violations
+        self._copy = Session(history, checker)
+        self._choices_left, self._events_left = MAX_CHOICES, MAX_SHARED_EVENTS
+        self.omitted = 0
+        """The number of branches for which ``forks`` has found no room."""
+
+    def faults(self, position: Cursor, branches: Sequence[Branch]) -> Iterator[Cursor]:
+        """Yield the end of a new branch for each possible fault that none of ``branches`` has."""
+        count, time_us = position.count, int(position.time_us)
+        state = self._history.state_at(position.branch, count, time_us)
+        near = [one for one in branches if one.shared_with(position.branch) >= count]
+        known = [_action_at(one, count, time_us) for one in near]
+        for server in sorted(state.hosts):
+            for act in (Crash(server), Partition(((server,),))):
+                if act not in known and not act.why_not(state):
+                    self._open(position)
+                    self._copy.dispatch(act)
+                    yield self._copy.cursor
+
+    def continued(self, start: Cursor, end: Cursor, chosen_us: float) -> Stretch:
+        """Return a stretch that is long enough to show the effects of a choice at ``chosen_us``."""
+        history = self._history
+        until_us = int(chosen_us) + _TIMEOUTS * history.settings.election_timeout_us[1]
+        if end.time_us < until_us and not history.is_recording:
+            self._open(end).label = end.branch.label
+            room = MAX_SHARED_EVENTS - (end.count - start.count)
+            self._copy.advance_to(until_us, min(_MOST_ADDED, room))
+            end = self._copy.cursor
+        cursor = self._copy.second_cursor()
+        cursor.branch = end.branch
+        return Stretch(cursor, attrs.evolve(start, branch=end.branch), end)
+
+    def _open(self, position: Cursor) -> Branch:
+        branch = self._history.open_branch(position.branch, position.count, int(position.time_us))
+        self._copy.restore_cursor(attrs.evolve(position, branch=branch))
+        return branch
+
+    def forks(self, stretch: Stretch, ends: Sequence[Cursor]) -> Iterator[Fork]:
+        """Yield, in order, the positions at which the branches with these ends leave a stretch.
+
+        If the limits of a page do not allow all branches, prefer the first ones.
+        """
+        places: dict[tuple[int, int], dict[Action | None, list[Cursor]]] = defaultdict(dict)
+        for end in ends:
+            if place := _divergence(stretch, end):
+                places[place].setdefault(_action_at(end.branch, *place), []).append(end)
+        choices = {
+            place: [one for group in groups.values() if (one := self._choice(place, group))]
+            for place, groups in places.items()
+        }
+        for place in sorted(filter(choices.get, choices)):
+            position = Cursor(stretch.branch, *place)
+            yield Fork(position, self._label(position), tuple(choices[place]))
+
+    def _choice(self, place: tuple[int, int], ends: Sequence[Cursor]) -> Choice | None:
+        """Return the choice for branches that begin alike, or None if the page has no room for it."""
+        if not self._choices_left:
+            self.omitted += len(ends)
+            return None
+        end = max(ends, key=lambda one: one.time_us)
+        stretch = self.continued(Cursor(end.branch, *place), end, place[1])
+        if len(stretch) > self._events_left:
+            self.omitted += len(ends)
+            return None
+        self._choices_left -= 1
+        self._events_left -= len(stretch)
+        forks = self.forks(stretch, [one for one in ends if one is not end])
+        return Choice(self._label(stretch.start), stretch, tuple(forks))
+
+    def _label(self, position: Cursor) -> str:
+        """Return the text of the button that continues a branch at a position."""
+        branch, count, time_us = position.branch, position.count, int(position.time_us)
+        match _action_at(branch, count, time_us):
+            case None:
+                return UNCHANGED
+            case Partition(groups=((int(server),),), one_way=False):
+                return f"Isolate {self._history.naming.name(server)}"
+            case VariantAction(variant=variant) if variant in self._history.hidden_variants:
+                return "Enable or disable a bug"
+            case act:
+                words = event_words(Acted(act), branch[count].part, naming=self._history.naming)
+                return words[:1].upper() + words[1:]
+
+
+def _action_at(branch: Branch, count: int, time_us: int) -> Action | None:
+    """Return the action that follows the first ``count`` events at this time, if there is one."""
+    if branch.latest_us(count) != time_us:
+        return None
+    event = branch[count].event
+    return event.act if isinstance(event, Acted) else None
+
+
+def _divergence(stretch: Stretch, end: Cursor) -> tuple[int, int] | None:
+    """Return the count and the time of the first action that only one of two branches has.
+
+    Return None if a branch ends before this action.
+    """
+    ends = stretch.end, end
+    count = max(stretch.start.count, min(stretch.branch.shared_with(end.branch), stretch.end.count))
+    last = min(one.count for one in ends)
+    while count < last and _outline(stretch.branch[count]) == _outline(end.branch[count]):
+        count += 1
+    records = [one.branch[count] for one in ends if count < one.count]
+    time_us = min((one.time_us for one in records if isinstance(one.event, Acted)), default=NEVER)
+    return (count, time_us) if time_us <= min(one.time_us for one in ends) else None
+
+
+def _outline(record: Record) -> object:
+    """Return what tells two events apart if all events before them are the same."""
+    event = record.event
+    return record.time_us, record.part, event.act if isinstance(event, Acted) else type(event)

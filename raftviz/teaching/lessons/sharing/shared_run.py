@@ -1,0 +1,272 @@
+"""What a shared page shows: a run or a step of a lesson, with texts and questions."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+import attrs
+
+from raftviz.core.explain.outcomes import headline
+from raftviz.core.scenario.condition_parser import Condition, parse_condition
+from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.session.session import MAX_EVENTS_OF_A_LESSON, Session
+from raftviz.core.session.state_cursor import StateCursor
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy
+from raftviz.core.sim.units import US_PER_S, ms_text
+from raftviz.raft.server import Candidate
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.running.runner import LessonRun
+
+MAX_SHARED_EVENTS = 100_000
+"""The maximum number of events that a page shows in each branch. A browser would need too long for more."""
+
+_MOST_ENTRIES = 3
+"""The maximum number of log entries about which raftviz suggests a question."""
+
+
+class ShareError(ValueError):
+    """Raised if a run cannot be shared. The message explains the reason."""
+
+
+@attrs.frozen
+class Prediction:
+    """A question that is asked at the position ``asked``. The answer is visible at the position ``known``.
+
+    ``correct`` is the index of an option or a number. It is None if no answer is correct.
+    """
+
+    question: model.Question
+    asked: Cursor
+    known: Cursor
+    correct: float | None
+
+    def is_open_at(self, moment: Moment) -> bool:
+        """Return whether readers can see a moment before they see the answer."""
+        if moment.branch is self.known.branch:
+            return moment.count <= self.asked.count or moment.count < self.known.count
+        return moment.time_us <= self.known.time_us
+
+
+@attrs.frozen
+class Choice:
+    """What a page plays after the reader has pressed the button with the text ``label``."""
+
+    label: str
+    stretch: Stretch
+    forks: "tuple[Fork, ...]"
+
+    def all_stretches(self) -> Iterator[Stretch]:
+        """Yield the stretch of this choice, and those of all later choices."""
+        yield self.stretch
+        for fork in self.forks:
+            for choice in fork.choices:
+                yield from choice.all_stretches()
+
+
+@attrs.frozen
+class Fork:
+    """A position at which readers can leave a stretch. ``label`` is the text of the button that stays."""
+
+    position: Cursor
+    label: str
+    choices: tuple[Choice, ...]
+
+
+@attrs.frozen
+class SharedRun:
+    """A run on a shared page. A comparison has two stretches, and all other runs have one.
+
+    ``passages`` are texts in Markdown, and questions. Readers see a passage after they have answered the
+    questions before it. If ``is_whole`` is True, the page contains the whole session with all branches.
+    """
+
+    title: str
+    stretches: tuple[Stretch, ...]
+    passages: tuple[str | Prediction, ...] = ()
+    pictures: Mapping[str, str] = attrs.field(factory=dict)
+    is_whole: bool = False
+    shows_notes: bool = True
+    """Whether the page shows the bookmarks and the notes of the branches."""
+    secrecy: Secrecy = NO_SECRETS
+    """What the page omits even after all answers, such as terms that its lesson has not introduced."""
+    played: Choice | None = None
+    """If readers can choose, the first stretch with its forks. It can end later than in ``stretches``."""
+    omitted_choices: int = 0
+    """The number of branches and faults that readers cannot choose, because of the limits of a page."""
+
+    def moments(self, stretch: Stretch) -> Iterator[Moment]:
+        """Yield the moments of a stretch. Those that readers can see before an answer keep it secret."""
+        questions = [one for one in self.passages if isinstance(one, Prediction)]
+        secret = attrs.evolve(OPEN_QUESTION, hides_terms=self.secrecy.hides_terms)
+        for moment in stretch.moments(self.secrecy):
+            is_open = questions and any(one.is_open_at(moment) for one in questions)
+            yield attrs.evolve(moment, secrecy=secret) if is_open else moment
+
+
+def sides_of(session: Session) -> tuple[HistoryCursor, ...]:
+    """Return the session, or the left and the right side of its comparison."""
+    if session.compared is None:
+        return (session,)
+    return (session.compared, session) if session.is_right else (session, session.compared)
+
+
+def shared_session(
+    sides: Sequence[HistoryCursor], title: str, from_us: int | None = None, to_us: int | None = None
+) -> SharedRun:
+    """Return the current branches of the sides between two times. Raises ShareError.
+
+    Without times, the page contains the whole session. If a branch ends before ``to_us``, continue its
+    simulation.
+    """
+    end_us = max(side.end_of(side.branch) for side in sides) if to_us is None else to_us
+    end_us = max(int(side.simulate_until(end_us, MAX_SHARED_EVENTS + 1)) for side in sides)
+    start_us = max(from_us or 0, *(side.branch.begins_us for side in sides))
+    if start_us >= end_us:
+        times = f"{ms_text(start_us, 0)} ms and {ms_text(end_us, 0)} ms"
+        raise ShareError(f"nothing happens between {times}; choose other times")
+    stretches = tuple(Stretch.of_times(side, start_us, end_us) for side in sides)
+    if any(len(stretch) > MAX_SHARED_EVENTS for stretch in stretches):
+        raise ShareError(
+            f"a page can show at most {MAX_SHARED_EVENTS:,} events; choose a shorter period"
+        )
+    return SharedRun(title, stretches, is_whole=from_us is None and to_us is None)
+
+
+def shared_step(lesson: model.Lesson, number: int) -> SharedRun:
+    """Return the step with this index, in which the lesson has done the tasks. Raises ScriptError."""
+    run = LessonRun(lesson)
+    if number:
+        run.go(number)
+    session, step = run.session, lesson.steps[number]
+    start, asked = session.cursor, dict[int, Cursor]()
+    solving = run.solving(step)
+    while True:
+        if run.current.question is not None:
+            asked.setdefault(run.current.block_index, session.cursor)
+        if next(solving, True):
+            break
+    session.history.hidden_variants = hidden_variants(lesson, run.steps)
+    end = session.cursor
+
+    def on_branch(position: Cursor) -> Cursor:
+        """Move a position to the last branch, because a step can go back to a bookmark."""
+        count = min(position.count, position.branch.shared_with(end.branch))
+        time_us = position.time_us if count == position.count else end.branch.time_at(count)
+        return Cursor(end.branch, count, min(time_us, end.time_us))
+
+    passages = []
+    for at, block in enumerate(step.blocks):
+        passage: str | Prediction = _text_of(block)
+        if answer := run.current.answers.get(at):
+            known = on_branch(Cursor(answer.branch, answer.count, answer.correct.time_us))
+            position = on_branch(asked.get(at, start))
+            passage = Prediction(answer.question, position, known, answer.correct.value)
+        passages += [passage] if passage else []
+    stretch = Stretch(session, on_branch(start), end)
+    title = f"{lesson.title}: {step.title}"
+    shared = SharedRun(title, (stretch,), tuple(passages), lesson.pictures, shows_notes=False)
+    return attrs.evolve(shared, secrecy=run.secrecy)
+
+
+def _text_of(block: model.Block) -> str:
+    """Return what readers see of a block. They see no hints, no solutions and no notes for teachers."""
+    match block:
+        case model.Prose():
+            return block.text
+        case model.Task():
+            return f"> *The task in raftviz, which this page plays for you:* {block.sentence}"
+        case model.Bugfix():
+            return f"With the bug:\n~~~\n{block.bug}\n~~~\nCorrect:\n~~~\n{block.correct}\n~~~"
+    return ""
+
+
+# Questions about any moment of a run
+
+QUESTION_US = 2 * US_PER_S
+"""How long a run continues after a question if its answer is not known earlier."""
+
+
+def yes_or_no(text: str, check: Condition, until: Condition | None = None) -> model.Question:
+    """Return a question whose answer is yes if ``check`` is true as soon as ``until`` is true.
+
+    Without ``until``, the answer is yes if ``check`` becomes true.
+    """
+    options = (model.Option("Yes", check, 0), model.Option("No", check.negated, 0))
+    question = model.Question(0, text, "", options, "", None, until or check, QUESTION_US)
+    return attrs.evolve(question, asks_whether=True, is_shuffled=False)
+
+
+def suggested_questions(moment: Moment) -> Iterator[model.Question]:
+    """Yield questions about what happens after a moment."""
+    hosts = moment.state.hosts
+
+    def condition(text: str) -> Condition:
+        return parse_condition(text, len(hosts))
+
+    for host in hosts.values():
+        if host.is_up and isinstance(host.server.role, Candidate):
+            me, term = f"S{host.id}", host.server.current_term
+            wins = condition(f"leader == {me} and {me}.term == {term}")
+            ends = condition(f"leader.term >= {term} or {me}.term > {term}")
+            yield yes_or_no(
+                f"Will {moment.naming.name(host.id)} win the election of term {term}?", wins, ends
+            )
+    leader = leader_of(hosts)
+    elected = condition(f"leader.term > {leader.server.current_term if leader else 0}")
+    text = "Which server will be the next leader?"
+    yield model.Question(0, text, "", (), "", condition("leader"), elected, QUESTION_US)
+    if leader is not None:
+        yield yes_or_no(
+            f"Will the servers elect a leader after {moment.naming.name(leader.id)}?", elected
+        )
+    committed = moment.committed
+    logs = [host.server.log for host in hosts.values()]
+    commands = {
+        entry.command.text: None
+        for log in logs
+        for entry in log.slice_with_compacted(committed.last_index_in(log) + 1, log.last_index)
+        if entry.command is not None and len(entry.text) < 30 and not {*'"\\'} & {*entry.text}
+    }
+    for command in [*commands][:_MOST_ENTRIES]:
+        yield yes_or_no(f"Will {command} be committed?", condition(f'committed("{command}")'))
+    yield yes_or_no("Will the servers violate a property of Raft?", condition("any_violation"))
+
+
+def predicted(cursor: HistoryCursor, asked: Cursor, question: model.Question) -> Prediction:
+    """Find the answer to a question in the later events of a branch. Raises ShareError.
+
+    Later actions in the branch count, too. If the branch ends too early, continue its simulation.
+    """
+    branch, end_us = asked.branch, asked.time_us + question.within_us
+    scene = StateCursor(cursor.history, branch, asked.count, asked.count, cursor.checker)
+    until = question.until
+    if until is not None and until.holds(scene):
+        raise ShareError("the answer is already visible at this time; choose another question")
+    simulator = cursor.second_cursor()
+    simulator.restore_cursor(asked)
+    if until is not None:
+        end_us = max(end_us, cursor.end_of(branch))
+    is_due = False
+    while question.is_simulated and not is_due and simulator.next_us <= end_us:
+        if simulator.count - asked.count >= MAX_EVENTS_OF_A_LESSON:
+            break
+        simulator.step()
+        scene.at(simulator.count)
+        is_due = until is not None and until.holds(scene)
+    known, correct = simulator.cursor, question.answer_in(scene)
+    if correct is None or not (is_due or until is None or question.asks_whether):
+        raise ShareError("this run does not answer the question; choose another question")
+    record = branch[known.count - 1] if is_due else None
+    because = f"This has not happened by {ms_text(int(known.time_us), 0)} ms." if until else ""
+    if record is not None:
+        violated = [one for one in simulator.violations if one.event == known.count - 1]
+        sentences = [one.sentence for one in record.because] or [
+            headline(record, cursor.history.naming).sentence
+        ]
+        because = violated[0].explanation if violated else " ".join(sentences)
+    return Prediction(
+        attrs.evolve(question, because=question.because or because), asked, known, correct
+    )

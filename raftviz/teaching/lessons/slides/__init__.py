@@ -1,0 +1,1 @@
+"""Class plans and their slides."""

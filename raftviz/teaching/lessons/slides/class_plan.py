@@ -1,0 +1,215 @@
+"""Read and write a class plan: a list of slides with minutes, titles and notes.
+
+These are a step of a lesson, and a moment of a scenario:
+
+    - 5 min: [Who can win?](lesson:split-votes#two-and-two) Vote, then argue.
+    - 2 min: **The leader crashes**
+
+      ```{moment}
+      scenario: leader-crashes
+      ```
+
+A slide that begins like ``- 3 points:`` is homework. Each slide keeps its text. So a change in the window
+rewrites only the slide that has changed.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+
+import attrs
+
+from raftviz.core.scenario.typed_text import list_item, plain
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_file import decode_text
+from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
+from raftviz.teaching.lessons.parsing.markdown import references
+from raftviz.teaching.lessons.parsing.outline import FrontMatter, id_from
+
+ENDING = ".plan.md"
+MAX_SIZE = 16_000_000
+MAX_SLIDES = 200
+MAX_POINTS = 999
+
+_SLIDE = re.compile(
+    r"-\s+(?=\d)(?:(?P<minutes>\d{1,3})\s+min(?:utes?)?(?:\s*,\s*(?=\d))?)?"
+    r"(?:(?P<points>\d{1,3})\s+points?)?\s*:\s+(?P<rest>\S.*)",
+    re.IGNORECASE,
+)
+_WRONG_POINTS = re.compile(r"-[^:]{0,40}\b(?:points?|pts?)\b", re.IGNORECASE)
+_LESSON = re.compile(r"\[([^\[\]]*)\]\(lesson:([^()\s]+)\)")
+_ACTIVITY = re.compile(r"\[([^\[\]]*)\]\(((?:exercise|test):[^()\s]*)\)")
+_ID = re.compile(r"[^\s/\\.:#]{0,80}")
+_BOLD = re.compile(r"\*\*(.+?)\*\*")
+_DIRECTIVE = re.compile(r"(\s*)```\{([\w-]+)\}\s*(.*)")
+_LONGEST_LINE = 2_000
+"""The number of characters of a slide's first line in which raftviz looks for the title."""
+
+
+@attrs.frozen(eq=False)
+class Slide:
+    """A part of a class. ``title`` is plain text that the class sees. ``note`` is Markdown for the teacher."""
+
+    minutes: int
+    title: str
+    note: str = ""
+    lesson: str = ""
+    """The lesson that the slide shows, such as ``split-votes``, or one of its steps: ``split-votes#summary``."""
+    directives: tuple[Directive, ...] = ()
+    """The description of a moment. ``raftviz.teaching.lessons.slides.slides`` reads it."""
+    line: int = 0
+    source: str = ""
+    """The text in the file. It is empty if the slide is not from a file."""
+    points: int = 0
+    """The points that the slide gives as homework. It is 0 if the slide is no homework."""
+    activity: str = ""
+    """Homework that is no lesson: ``test:personal``, or an exercise such as ``exercise:may_vote``."""
+
+    @property
+    def lesson_name(self) -> str:
+        """The name of the slide's lesson without a step, or an empty text."""
+        return self.lesson.partition("#")[0]
+
+    @property
+    def content(self) -> tuple[str, ...]:
+        """A value that is equal for slides that differ only in their minutes, titles and notes."""
+        return (self.lesson, *(f"{one.name} {one.whole_text}" for one in self.directives))
+
+    @property
+    def links(self) -> list[str]:
+        """The targets of the links, such as ``lesson:split-votes#summary``, except an embedded lesson."""
+        in_note = [target for kind, target, _ in references(self.note) if kind == "link"]
+        is_linked = self.lesson and all(one.name != "file" for one in self.directives)
+        return [f"lesson:{self.lesson}", *in_note] if is_linked else in_note
+
+    @property
+    def text(self) -> str:
+        """The slide as text for the file."""
+        if self.source:
+            return self.source
+        title = " ".join(self.title.split())
+        if target := f"lesson:{self.lesson}" if self.lesson else self.activity:
+            title = f"[{title.replace('[', '(').replace(']', ')')}]({target})"
+        else:
+            title = f"**{title.replace('*', '∗').replace('](', '] (')}**"
+        blocks = [directive_text(one.name, one.lines, one.rest) for one in self.directives]
+        lines = (
+            f"  {line}".rstrip()
+            for block in filter(None, (self.note.replace("```", "~~~").strip(), *blocks))
+            for line in ("", *block.splitlines())
+        )
+        amounts = [f"{self.minutes} min"] if self.minutes or not self.points else []
+        amounts += [points_text(self.points)] if self.points else []
+        return "\n".join((f"- {', '.join(amounts)}: {title}", *lines))
+
+
+def points_text(points: int) -> str:
+    """Return a text such as ``1 point`` or ``3 points``."""
+    return f"{points} point{'s' * (points != 1)}"
+
+
+@attrs.frozen
+class ClassPlan:
+    """The title of a class plan, and its slides in order. ``head`` is the text before the first slide."""
+
+    title: str
+    slides: tuple[Slide, ...]
+    head: str = ""
+    id: str = ""
+    """Identifies an assignment, even if its title changes. It can be empty."""
+
+    @property
+    def assignment_id(self) -> str:
+        """The id of the plan as an assignment. If the file sets none, it comes from the title."""
+        return self.id or id_from(self.title)[:80].strip("-")
+
+    def renamed(self, title: str) -> "ClassPlan":
+        """Return the plan with another title. An assignment keeps its id."""
+        own_id = self.assignment_id if self.has_points else self.id
+        return ClassPlan(title, self.slides, id=own_id)
+
+    @property
+    def has_points(self) -> bool:
+        """Whether the plan is an assignment."""
+        return any(slide.points for slide in self.slides)
+
+    @property
+    def text(self) -> str:
+        """The text of the file."""
+        title = " ".join(self.title.replace('"', "'").replace("\\", "/").split())
+        own_id = f"id: {self.id}\n" if self.id else ""
+        head = self.head or f'---\ntitle: "{title}"\n{own_id}---'
+        return "\n\n".join((head, *(slide.text for slide in self.slides))) + "\n"
+
+
+def read_plan(data: bytes) -> ClassPlan:
+    """Read a class plan from the bytes of its file. Raises ScriptError."""
+    lines = decode_text(data, MAX_SIZE, "class plan").splitlines()
+    head = FrontMatter(lines, ("id",))
+    if not _ID.fullmatch(own_id := head.words("id", "")):
+        raise head.error("“id” must be one word of at most 80 letters, digits and hyphens", "id")
+    starts: list[int] = []
+    for at, line in enumerate(lines[head.end :], head.end):
+        if _SLIDE.fullmatch(list_item(line).rstrip()):
+            starts.append(at)
+        elif _WRONG_POINTS.match(line):
+            message = (
+                f"expected whole points up to {MAX_POINTS} and a title, such as “- 3 points: …” or "
+                "“- 10 min, 3 points: …”"
+            )
+            raise ScriptError(message, at + 1, 1)
+        elif line.startswith("-") or (line.strip() and not starts):
+            message = "expected a part of the class, such as “- 5 min: Vote on the first question.”"
+            raise ScriptError(message, at + 1, 1)
+    if not 0 < len(starts) <= MAX_SLIDES:
+        raise ScriptError(
+            f"a class plan must have 1 to {MAX_SLIDES} parts, such as “- 5 min: Discuss the answers.”",
+            len(lines),
+            1,
+        )
+    ends = (*starts[1:], len(lines))
+    slides = (_slide(lines[at:end], at + 1) for at, end in zip(starts, ends, strict=True))
+    return ClassPlan(head.title, tuple(slides), "\n".join(lines[: head.end]), own_id)
+
+
+def read_plan_bytes(path: Path) -> bytes:
+    """Return the contents of a class plan's file. Raises OSError."""
+    with path.open("rb") as file:
+        return file.read(MAX_SIZE + 1)
+
+
+def _slide(lines: Sequence[str], line: int) -> Slide:
+    """Read a slide. Its title is a link to a lesson, or bold text, or else the whole first line."""
+    match = _SLIDE.fullmatch(list_item(lines[0]).rstrip())
+    assert match is not None
+    whole = match["rest"]
+    first = whole[:_LONGEST_LINE]
+    activity = _ACTIVITY.match(first)
+    link = None if activity else _LESSON.search(first)
+    found = activity or link or _BOLD.match(first)
+    title, rest = first, whole[_LONGEST_LINE:]
+    if found:
+        title = found[1]
+        rest = whole if found.start() else whole[found.end() :].lstrip(",.:; ")
+    blocks = [*_blocks(enumerate(lines[1:], line + 1))]
+    note = "\n".join((rest, *(one for one in blocks if isinstance(one, str)))).strip()
+    directives = tuple(one for one in blocks if isinstance(one, Directive))
+    source = "\n".join(lines).rstrip()
+    minutes, points = int(match["minutes"] or 0), int(match["points"] or 0)
+    lesson, target = link[2] if link else "", activity[2] if activity else ""
+    return Slide(minutes, title, note, lesson, directives, line, source, points, target)
+
+
+def _blocks(lines: Iterable[tuple[int, str]]) -> Iterator[str | Directive]:
+    """Yield the lines of a note, and the directives between them."""
+    directive, indent = None, 0
+    for number, line in lines:
+        if directive is not None and plain(line).strip() == "```":
+            directive = None
+        elif directive is not None:
+            directive.lines.append(line[:indent].lstrip() + line[indent:])
+        elif found := _DIRECTIVE.fullmatch(line.rstrip()):
+            directive, indent = Directive(found[2].lower(), found[3], [], number), len(found[1])
+            yield directive
+        else:
+            yield line.strip()

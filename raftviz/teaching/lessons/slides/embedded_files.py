@@ -1,0 +1,72 @@
+"""Store a lesson and its pictures inside a slide, as directives ``{file}``.
+
+Each line of the lesson begins with ``|``, so that its own directives do not end the block. Pictures are in
+Base64. The files stay in memory: their names are never used as paths.
+"""
+
+import base64
+from collections.abc import Mapping, Sequence
+
+import attrs
+
+from raftviz.teaching.lessons.editions import first_edition
+from raftviz.teaching.lessons.final_test.numbers import number_of_test
+from raftviz.teaching.lessons.parsing.directive import Directive
+from raftviz.teaching.lessons.parsing.markdown import is_safe_picture
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.lessons.source import GeneratedLesson, final_test_source
+
+FILE = "file"
+
+
+def file_directives(name: str, text: str, pictures: Mapping[str, bytes]) -> tuple[Directive, ...]:
+    """Return the directives that contain the lesson with this name, and its pictures."""
+    lesson = Directive(FILE, f"{name}.md", [f"| {line}".rstrip() for line in text.splitlines()], 0)
+    encoded = {source: base64.encodebytes(data).decode() for source, data in pictures.items()}
+    return lesson, *(Directive(FILE, one, encoded[one].splitlines(), 0) for one in encoded)
+
+
+def lesson_directive(directives: Sequence[Directive], name: str) -> Directive | None:
+    """Return the directive that contains the lesson with this name, or None."""
+    return next((one for one in directives if (one.name, one.rest) == (FILE, f"{name}.md")), None)
+
+
+def homework_lesson(slide: Slide, prefix: str = "") -> GeneratedLesson | None:
+    """Return the lesson of a slide with points, which is the same in each release. Raises ScriptError.
+
+    Progress in a teacher's own lesson is stored under a name that begins with ``prefix``.
+    """
+    name, _, step = slide.lesson.partition("#")
+    first = first_edition(name, step)
+    if embedded := embedded_lesson(slide.directives, name):
+        if (first and first[0] == name) or name in (one.name for one in shipped_summaries()):
+            return attrs.evolve(embedded, embedded_name=prefix and prefix + name)
+        return attrs.evolve(embedded, name=prefix + name)
+    if number := number_of_test(name):
+        return final_test_source(number)
+    return None if first is None else GeneratedLesson(first[0], lambda: first[1])
+
+
+def embedded_lesson(directives: Sequence[Directive], name: str) -> GeneratedLesson | None:
+    """Return the lesson with this name, or None if the directives lack it. Raises ScriptError."""
+    lesson = lesson_directive(directives, name)
+    if lesson is None:
+        return None
+    for at, line in enumerate(lesson.lines):
+        if not line.startswith("|"):
+            raise lesson.error("each line of a lesson in “{file}” must begin with “|”", at)
+    text = "".join(f"{line[1:].removeprefix(' ')}\n" for line in lesson.lines)
+    pictures = {
+        one.rest: _picture(one) for one in directives if one.name == FILE and one is not lesson
+    }
+    return GeneratedLesson(name, lambda: text, pictures)
+
+
+def _picture(directive: Directive) -> bytes:
+    if not is_safe_picture(directive.rest):
+        raise directive.error(f"“{directive.rest}” is neither this slide's lesson nor a picture")
+    try:
+        return base64.b64decode("".join(directive.text.split()), validate=True)
+    except ValueError:
+        raise directive.error(f"the picture “{directive.rest}” is damaged") from None

@@ -1,0 +1,278 @@
+"""Read a student's Python file, find the rules in it, and load one of them.
+
+``find_rules`` only compiles the file. ``load_rule`` executes it, so call ``load_rule`` only in the process
+that ``protect_process`` protects.
+"""
+
+import ast
+import inspect
+import re
+import warnings
+from collections.abc import Callable, Collection, Iterator
+from pathlib import Path
+from traceback import walk_tb
+from typing import Any
+
+import attrs
+
+from raftviz.raft.rules import RULES, Rules
+from raftviz.system.immutable import value
+from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.system.plurals import counted
+from raftviz.system.text_file import decode_text
+from raftviz.teaching.write_raft.exercises import NAMES
+
+NESTED_TOO_DEEPLY = "the code is nested too deeply"
+"""The reason if Python has too little memory for its parser."""
+
+UNKNOWN_REASON = "check the spelling and the punctuation in this line"
+"""The reason for all mistakes that only some versions of Python can name."""
+
+_REASONS = {
+    r"nested|too many levels of indentation": NESTED_TOO_DEEPLY,
+    r"null bytes": "the file contains a zero byte",
+    r"forgot a comma": "a comma may be missing in this line",
+    r"you meant ['\"]==": "“=” sets a variable. To compare two values, write “==”",
+    r"^expected ':'": "a colon “:” is missing in this line",
+    r"^'(.)' was never closed": r"the bracket “\1” is never closed",
+    r"unmatched '(.)'": r"the bracket “\1” is never opened",
+    r"'(.)' does not match opening parenthesis '(.)'": r"the bracket “\2” is closed with “\1”",
+    r"^unterminated": "the closing quotation mark of a string is missing",
+    r"^expected an indented block": "after a line that ends with “:”, indent the next line",
+    r"^unindent does not match": "indent this line as far as an earlier line",
+    r"^unexpected indent": "this line is indented too far",
+    r"tabs and spaces": "to indent lines, use either spaces or tabs, but not both",
+    r"^'(return|yield|await)' outside": r"“\1” must be inside a function",
+    r"^'(break|continue)' ": r"“\1” must be inside a loop",
+    r"^duplicate \w+ '(.+)' in function": r"two parameters have the name “\1”",
+    r"default (argument )?follows": "parameters with a default value must be the last ones",
+    r"^invalid character '(.)' \((.+)\)": r"replace the character \1 (\2), which Python does not know",
+    r"^invalid non-printable character (.+)": r"delete the invisible character \1",
+    r"^Missing parentheses in call to '(\w+)'": r"write parentheses after “\1”",
+    r"^positional argument follows": "in a call, put arguments with a name at the end",
+    r"^expected 'except'": "after the block of “try”, write “except” or “finally”",
+}
+"""Our sentences, by a regular expression that matches the text of every Python version."""
+
+
+def reason_of(error: Exception) -> str:
+    """Return why ``compile`` raised this exception. The text is the same in all Python versions."""
+    if isinstance(error, MemoryError | RecursionError):
+        return NESTED_TOO_DEEPLY
+    text = getattr(error, "msg", str(error))
+    for pattern, reason in _REASONS.items():
+        if found := re.search(pattern, text):
+            return found.expand(reason)
+    return UNKNOWN_REASON
+
+
+RULE_NAMES = tuple(field.name for field in attrs.fields(Rules))
+"""The names of all rules of the algorithm."""
+
+MAX_SIZE = 10**6
+"""The maximum size of a student's file in bytes."""
+
+_MOST_CHARACTERS = 200
+"""The maximum number of characters that an error message shows of an exception's text."""
+
+_READS_INPUT = "this code reads input, but a rule can use only its arguments"
+
+_SENTENCES = {
+    "BdbQuit": _READS_INPUT,
+    "EOFError": _READS_INPUT,
+    "MemoryError": "this code needs too much memory",
+    "RecursionError": "this function calls itself too many times",
+    "SystemExit": "this code ends the program. A rule must return a value instead",
+}
+"""Explanations for students, by the name of the exception. Python's own texts for these exceptions
+are missing or unclear.
+"""
+
+
+class RuleFileError(Exception):
+    """A student's file cannot be read. The message contains the name of the file, and often the line."""
+
+
+class RuleError(Exception):
+    """A student's rule cannot be used, for example because it raises an exception.
+
+    ``line`` is the line of the mistake in the student's file.
+    """
+
+    def __init__(self, message: str, line: int) -> None:
+        super().__init__(message)
+        self.line = line
+
+
+@value
+class WrittenRule:
+    """A rule in a student's file: its name, its line, and whether the student has begun to write it."""
+
+    name: str
+    line: int
+    is_written: bool
+
+
+def read_rules(path: Path) -> str:
+    """Return the text of a student's file. Raises RuleFileError."""
+    try:
+        with path.open("rb") as file:
+            data = file.read(MAX_SIZE + 1)
+    except (OSError, ValueError) as error:
+        reason = getattr(error, "strerror", None) or error
+        raise RuleFileError(f"{path} cannot be read: {reason}") from error
+    try:
+        return decode_text(data, MAX_SIZE, "file with rules")
+    except ScriptError as error:
+        raise RuleFileError(f"{path}: {error}") from error
+
+
+def find_rules(text: str, file_name: str) -> list[WrittenRule]:
+    """Return the rules that a file defines, without executing it.
+
+    Raises RuleFileError if the text is not valid Python, or if it defines no rule.
+    """
+    try:
+        tree = ast.parse(text, file_name)
+        with warnings.catch_warnings(action="ignore"):
+            compile(text, file_name, "exec", dont_inherit=True)
+    except (SyntaxError, ValueError, RecursionError, MemoryError) as error:
+        line = getattr(error, "lineno", None) or 1
+        raise RuleFileError(
+            f"{file_name}, line {line}: this is not valid Python: {reason_of(error)}"
+        ) from error
+    found: dict[str, WrittenRule] = {}
+    others: list[str] = []
+    for name, node in _definitions(tree):
+        if name in RULE_NAMES:
+            found[name] = WrittenRule(name, node.lineno, _is_written(node))
+        else:
+            others.append(name)
+    if not found:
+        hint = next(filter(None, (did_you_mean(name, RULE_NAMES) for name in others)), "")
+        raise RuleFileError(
+            f"{file_name} defines no rule of Raft, such as “log_is_up_to_date”{hint or '.'}"
+        )
+    return list(found.values())
+
+
+def _definitions(tree: ast.Module) -> Iterator[tuple[str, ast.stmt]]:
+    """Yield the functions, classes and variables at the top level of a module."""
+    for node in tree.body:
+        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef):
+            yield node.name, node
+        elif isinstance(node, ast.Assign | ast.AnnAssign):
+            targets = node.targets if isinstance(node, ast.Assign) else [node.target]
+            yield from ((one.id, node) for one in targets if isinstance(one, ast.Name))
+
+
+def _is_written(node: ast.stmt) -> bool:
+    """Return whether a function contains more than a docstring and ``raise NotImplementedError``."""
+    if not isinstance(node, ast.FunctionDef):
+        return True
+    body = node.body[1:] if ast.get_docstring(node) is not None else node.body
+    return any(not _is_placeholder(statement) for statement in body)
+
+
+def _is_placeholder(statement: ast.stmt) -> bool:
+    if isinstance(statement, ast.Raise) and statement.exc is not None:
+        return "NotImplementedError" in ast.dump(statement.exc)
+    is_constant = isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)
+    return is_constant or isinstance(statement, ast.Pass)
+
+
+def load_rule(text: str, file_name: str, name: str, line: int = 1) -> Callable[..., Any]:
+    """Execute a student's file and return the rule that begins in this line. Raises RuleError."""
+    space: dict[str, Any] = {**NAMES, "__name__": "student_rules", "__file__": file_name}
+    try:
+        exec(compile(text, file_name, "exec", dont_inherit=True), space)
+    except BaseException as error:  # noqa: BLE001 - a student's code can raise anything
+        raise error_in_file(error, file_name, line) from None
+    function = space.get(name)
+    if not callable(function) or inspect.isclass(function):
+        raise RuleError(f"{name} must be a function", line)
+    if any(is_special(function) for is_special in _SPECIAL_FUNCTIONS):
+        raise RuleError(f"{name} must be a function without “async” and “yield”", line)
+    expected = inspect.signature(getattr(RULES, name))
+    try:
+        inspect.signature(function).bind(*expected.parameters)
+    except (TypeError, ValueError):
+        parameters = ", ".join(expected.parameters) or "no parameters"
+        count = counted(len(expected.parameters), "parameter")
+        raise RuleError(f"{name} must have {count}: {parameters}", line) from None
+    return function  # type: ignore[no-any-return]
+
+
+_SPECIAL_FUNCTIONS = (
+    inspect.iscoroutinefunction,
+    inspect.isgeneratorfunction,
+    inspect.isasyncgenfunction,
+)
+
+
+def error_in_file(error: BaseException, file_name: str, line: int) -> RuleError:
+    """Return a RuleError for an exception, with the last line in the student's file that led to it.
+
+    If no line of this file led to the exception, use ``line``, in which the rule begins.
+    """
+    function = ""
+    for frame, at in walk_tb(error.__traceback__):
+        if frame.f_code.co_filename == file_name:
+            line, function = at, frame.f_code.co_name
+    told = _text_of(error)
+    if isinstance(error, NotImplementedError) and not told:
+        return RuleError(f"{function} is not written yet", line)
+    kind = type(error).__name__
+    return RuleError(_SENTENCES.get(kind) or (f"{kind}: {told}" if told else kind), line)
+
+
+def _text_of(error: BaseException) -> str:
+    """Return the text of an exception, with a suggestion for a misspelled attribute."""
+    try:
+        text = str(error)
+        if isinstance(error, AttributeError) and error.name:
+            text += did_you_mean(error.name, dir(error.obj))
+    except BaseException:  # noqa: BLE001 - the exception can belong to the student's code
+        return ""
+    return text if len(text) <= _MOST_CHARACTERS else f"{text[: _MOST_CHARACTERS - 1]}…"
+
+
+def changed_rules(before: str, after: str, rules: Collection[str]) -> set[str]:
+    """Return which of these rules can behave differently in two versions of a student's file.
+
+    These are the rules whose code has changed, and all rules that use such a rule. If any other code
+    has changed, such as a function that the rules call, return all rules. Both texts must be valid
+    Python.
+    """
+    old, new = _code_by_name(before, rules), _code_by_name(after, rules)
+    changed = {name for name in (*rules, "") if old.get(name) != new.get(name)}
+    names = {name: _names_in(nodes) for name, nodes in _nodes_by_name(after, rules).items()}
+    while "" not in changed:
+        users = {name for name, used in names.items() if used & changed} - changed
+        if not users:
+            return changed
+        changed |= users
+    return set(rules)
+
+
+def _code_by_name(text: str, rules: Collection[str]) -> dict[str, str]:
+    """Return the code of each rule in a file, by the name of the rule. Comments are omitted.
+
+    The key "" contains all other code.
+    """
+    return {
+        name: "".join(map(ast.dump, nodes)) for name, nodes in _nodes_by_name(text, rules).items()
+    }
+
+
+def _nodes_by_name(text: str, rules: Collection[str]) -> dict[str, list[ast.stmt]]:
+    found: dict[str, list[ast.stmt]] = {}
+    for node in ast.parse(text).body:
+        name = node.name if isinstance(node, ast.FunctionDef) and node.name in rules else ""
+        found.setdefault(name, []).append(node)
+    return found
+
+
+def _names_in(nodes: list[ast.stmt]) -> set[str]:
+    """Return all names that this code uses."""
+    return {part.id for node in nodes for part in ast.walk(node) if isinstance(part, ast.Name)}

@@ -1,0 +1,307 @@
+"""Search for runs in which a student's rules violate a property, in protected processes."""
+
+import os
+import time
+from collections.abc import Generator, Iterable, Iterator, Sequence
+from contextlib import closing
+from functools import partial
+from multiprocessing.connection import Connection
+
+import attrs
+
+from raftviz.system.immutable import value
+from raftviz.system.platforms.processes import Watchdog, crash_pipe, read_crash_pipe, report_crashes
+from raftviz.teaching.write_raft import own_rule
+from raftviz.teaching.write_raft.confinement import confine_to
+from raftviz.teaching.write_raft.exercises import (
+    ERROR,
+    NOT_CHECKED,
+    NOT_WRITTEN,
+    SURVIVED,
+    VIOLATES,
+    wrong_example,
+)
+from raftviz.teaching.write_raft.rule_file import RuleError, WrittenRule, load_rule
+from raftviz.tools.search.random.search import search_randomly
+from raftviz.tools.search.results import Finding, Progress
+from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
+from raftviz.tools.search.search_process import (
+    LOST,
+    News,
+    SearchFailed,
+    SearchProcess,
+    report_search,
+)
+
+RUNS = 5000
+"""The default number of random runs in which a rule is tried."""
+
+LIMIT_S = 30.0
+"""The default time limit for the random runs of a rule, in seconds."""
+
+RUNS_AFTER_WRONG_EXAMPLE = 96
+"""The maximum number of random runs for a rule that is wrong for an example. Such a rule may
+violate no property, so a longer search could be useless.
+"""
+
+CALL_S = 1.0
+"""The maximum time of one call in seconds. Correct rules need a few microseconds."""
+
+ENDLESS = "this code does not end. It may be an endless loop"
+CRASHED = "this code makes Python crash"
+VANISHED = "this code ends the program"
+TOO_MUCH_MEMORY = "this rule needs too much memory"
+
+_CONTROL_RUNS = 32
+
+_STARTED = "started;"
+
+_EXITED = "exited;"
+
+INTERNAL = "raftviz has an internal error: "
+
+INTERRUPTED = "the process of the test was ended or stopped, for example for lack of memory"
+
+RuleSearch = Generator[Progress, None, Finding | SearchFailed]
+
+
+@value
+class RuleRequest:
+    """A function to try in random runs, and the text and name of the file that contains the function.
+
+    ``seed`` is the seed of the search, as in ``search_randomly``. If a call of the function takes
+    longer than ``call_s`` seconds, the search ends. If the call even prevents this measurement, the
+    search ends after ``blocked_s`` seconds. If there is a ``folder``, the code can write only there.
+    """
+
+    text: str
+    file_name: str
+    rule: str
+    line: int = 1
+    runs: int = RUNS
+    limit_s: float = LIMIT_S
+    seed: int = 0
+    call_s: float = CALL_S
+    blocked_s: float = own_rule.BLOCKED_S
+    folder: str = ""
+
+
+class RuleProcess(SearchProcess):
+    """A process that tries a student's rule. It sends reports of its progress, and then the result."""
+
+    def __init__(self, request: RuleRequest) -> None:
+        self.request = request
+        self.has_died = False
+        """Whether the process has ended without a result."""
+        self._crash, theirs = crash_pipe()
+        super().__init__((request, theirs), _work)
+        theirs.close()
+        self._watchdog = Watchdog(self._process, self._process.pid or 0, own_rule.MEMORY)
+
+    def poll(self) -> News | None:
+        """Return the latest report, or None if nothing is new."""
+        news = super().poll()
+        self.has_died = news == SearchFailed(LOST)
+        return self._reason_of_end() if self.has_died else news
+
+    def stop(self) -> None:
+        """End the search if it is still running, and free its resources."""
+        self._watchdog.stop()
+        super().stop()
+        self._crash.close()
+
+    def _reason_of_end(self) -> SearchFailed:
+        """Return why the process ended without a report. Blame the student's code only with evidence."""
+        _, has_started, text = read_crash_pipe(self._crash).partition(_STARTED)
+        if not has_started:
+            return SearchFailed(INTERRUPTED)
+        own_line = own_rule.line_of_crash(text, self.request.file_name)
+        line = own_line or self.request.line
+        if self._watchdog.exceeded_memory:
+            return SearchFailed(TOO_MUCH_MEMORY, line)
+        if text.startswith(_EXITED):
+            return SearchFailed(VANISHED, line)
+        # The last three words begin the report of a process that another program has terminated.
+        if not own_line or text.startswith(("Current thread", "Thread", "Stack")):
+            return SearchFailed(INTERRUPTED)
+        return SearchFailed(ENDLESS if text.startswith("Timeout") else CRASHED, line)
+
+
+def search_with_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSearch:
+    """Search for a violation with the student's rule. If the rule cannot be used, return SearchFailed.
+
+    The result is also SearchFailed if the rule violates no property but is wrong for an example.
+    """
+    name, line = request.rule, request.line
+    try:
+        clock.begin()
+        function = load_rule(request.text, request.file_name, name, line)
+        clock.end()
+        rule = own_rule.OwnRule(name, line, function, request.file_name, clock)
+        goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, {name: rule})
+        wrong = wrong_example(name, rule)
+        runs = min(request.runs, RUNS_AFTER_WRONG_EXAMPLE) if wrong else request.runs
+        finding = yield from search_randomly(
+            goal, seed=request.seed, limit_s=request.limit_s, runs=runs
+        )
+    except RuleError as error:
+        return SearchFailed(str(error), error.line)
+    except MemoryError:
+        return SearchFailed(TOO_MUCH_MEMORY, line)
+    except Exception as error:  # noqa: BLE001 - a wrong result can cause any exception in the algorithm
+        yield from _search_without_rule(request)
+        if isinstance(error, AssertionError):
+            # The search repeats each run that violates a property. This error means that the second run
+            # was different. So the rule is not repeatable, although ``OwnRule`` did not notice this.
+            return SearchFailed(f"{name} {own_rule.NOT_REPEATABLE}", line)
+        reason = f"{type(error).__name__}: {error}"
+        return SearchFailed(f"a result of {name} causes an error in the algorithm: {reason}", line)
+    if wrong and not finding.found:
+        return SearchFailed(wrong, line)
+    return attrs.evolve(finding, says=f"{finding.says} {wrong}".rstrip())
+
+
+def _search_without_rule(request: RuleRequest) -> Iterator[Progress]:
+    """Repeat the first runs with the correct rules. An exception in these runs is a bug in raftviz."""
+    runs = min(request.runs, _CONTROL_RUNS)
+    goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, {})
+    try:
+        yield from search_randomly(goal, seed=request.seed, limit_s=request.limit_s, runs=runs)
+    except ValueError as error:  # ``report_search`` would report it as a mistake in the request
+        raise RuntimeError(repr(error)) from error
+
+
+def _work(news: Connection, order: tuple[RuleRequest, Connection]) -> None:
+    """Run the search with limits on time and memory. This function runs in the new process."""
+    request, crash = order
+    clock = own_rule.CallClock()
+
+    def report(line: int) -> None:
+        news.send(SearchFailed(ENDLESS, line))
+
+    try:
+        pipe = report_crashes(crash)
+        own_rule.protect_process(
+            request.file_name, clock, request.call_s, report, pipe, request.blocked_s
+        )
+        if request.folder:
+            confine_to(request.folder)
+        _report_exits(pipe)
+        os.write(pipe, _STARTED.encode())  # From now on, the student's code can end the process.
+        report_search(news, request, partial(search_with_rule, clock=clock))
+    except Exception as error:  # noqa: BLE001 - ``search_with_rule`` reports all errors of the student's code
+        news.send(SearchFailed(f"{INTERNAL}{error!r}"))
+
+
+def _report_exits(pipe: int) -> None:
+    """Make ``os._exit`` leave a mark. Without it, the end looks as if the system had killed the process."""
+    end = os._exit
+
+    def marked_exit(code: int) -> None:
+        os.write(pipe, _EXITED.encode())
+        end(code)
+
+    os._exit = marked_exit  # type: ignore[assignment]
+
+
+_LOOK_S = 0.01
+
+
+@value
+class RuleResult:
+    """What happened when raftviz tried a student's rule. JSON output has the same keys, in this order.
+
+    - ``verdict``: ``VIOLATES`` if a run violates a property, ``SURVIVED`` if none does, ``ERROR`` if the
+      rule cannot be used, or ``NOT_CHECKED``.
+    - ``property`` and ``actions``: the violated property, and the number of actions in the shortest run.
+    - ``runs`` and ``seconds``: the number of random runs, and how long they took.
+    - ``message`` and ``line``: a sentence for the student, and a line in the file.
+    - ``session``: a recording of the shortest run. It opens without the student's code.
+    """
+
+    name: str
+    verdict: str
+    property: str = ""
+    actions: int = 0
+    runs: int = 0
+    seconds: float = 0.0
+    message: str = ""
+    line: int = 0
+    session: str = ""
+
+
+def result_of(name: str, line: int, news: Finding | SearchFailed) -> RuleResult:
+    """Convert the result of a search with a student's rule to a ``RuleResult``."""
+    if isinstance(news, SearchFailed):
+        verdict = NOT_CHECKED if news.sentence.startswith((INTERRUPTED, INTERNAL, LOST)) else ERROR
+        return RuleResult(name, verdict, line=news.line or line, message=news.sentence)
+    verdict = VIOLATES if news.found else SURVIVED
+    return RuleResult(
+        name,
+        verdict,
+        news.property,
+        news.acts,
+        news.runs,
+        news.seconds,
+        news.says,
+        line,
+        news.session,
+    )
+
+
+def trying_rules(
+    requests: Iterable[RuleRequest], jobs: int = 1
+) -> Generator[tuple[RuleRequest, RuleResult] | None, None, None]:
+    """Yield each request with its result. While no test ends, regularly yield None.
+
+    ``jobs`` processes run at the same time, and closing the generator ends them. If a process dies, its
+    rule gets a second test, because a busy computer can also be the cause.
+    """
+    waiting = iter(requests)
+    running: dict[RuleProcess, bool] = {}  # whether this is the second test
+    try:
+        while True:
+            while len(running) < jobs and (request := next(waiting, None)):
+                running[RuleProcess(request)] = False
+            if not running:
+                return
+            for process in [*running]:
+                news, request = process.poll(), process.request
+                if news is None or isinstance(news, Progress):
+                    continue
+                process.stop()
+                if not running.pop(process) and process.has_died:
+                    running[RuleProcess(request)] = True
+                else:
+                    yield request, result_of(request.rule, request.line, news)
+            time.sleep(_LOOK_S)
+            yield None
+    finally:
+        for process in running:
+            process.stop()
+
+
+def check_rules(
+    text: str,
+    file_name: str,
+    rules: Sequence[WrittenRule],
+    *,
+    runs: int = RUNS,
+    limit_s: float = LIMIT_S,
+    jobs: int = 1,
+) -> Iterator[RuleResult]:
+    """Try several rules of a student's file, and yield the results in the order of ``rules``."""
+    written = (rule for rule in rules if rule.is_written)
+    requests = (RuleRequest(text, file_name, one.name, one.line, runs, limit_s) for one in written)
+    results: dict[tuple[str, int], RuleResult] = {}
+    with closing(trying_rules(requests, jobs)) as trying:
+        for rule in rules:
+            if not rule.is_written:
+                yield RuleResult(rule.name, ERROR, line=rule.line, message=NOT_WRITTEN)
+                continue
+            while (result := results.get((rule.name, rule.line))) is None:
+                if ended := next(trying):
+                    results[ended[0].rule, ended[0].line] = ended[1]
+            if result.message.startswith(INTERNAL):
+                raise RuntimeError(result.message)
+            yield result

@@ -1,0 +1,200 @@
+"""Write the Python file in which a student solves the exercises."""
+
+import ast
+import builtins
+import inspect
+import re
+import sys
+from collections.abc import Iterator
+from textwrap import indent, wrap
+
+from raftviz.core.reference.source_code import source_of
+from raftviz.raft.rules import RULES
+from raftviz.raft.variants import VARIANTS
+from raftviz.system.platforms.terminal import quote
+from raftviz.system.terminal_command import program
+from raftviz.system.text_rules import without_control_characters
+from raftviz.teaching.write_raft.exercises import (
+    EXERCISES,
+    NAMES,
+    Exercise,
+    correct_results,
+    exercise_of,
+)
+
+_WIDTH = 88
+
+_HEADER = '''"""Implement the rules of Raft yourself.
+
+Each function in this file is one rule of the Raft algorithm. Replace the line "raise
+NotImplementedError" with your code. The examples in the docstrings show correct
+results. A text such as (§5.2) names the section of the Raft paper about this rule.
+
+To test your code, save this file. Then use a terminal or the window of raftviz:
+
+- In a terminal, run: {program} lab check {name}
+- In the window, choose Lessons › Write Raft, and open this file. From then on, raftviz
+  tests your code each time you save the file.
+
+raftviz tries one rule at a time, in many random runs of a cluster. It supplies all
+other rules. If your rule is wrong, you can watch a short run in which it fails.
+
+A rule calculates its result only from its arguments. It must not change them, and must
+not remember anything for the next call. raftviz does not show what a rule prints. To
+see a value, raise an exception that contains it, for example: raise ValueError(log)
+
+Servers have the numbers 1, 2, 3 and so on. Terms and log entries are numbered from 1,
+too. A log has these attributes and methods:
+
+    log.last_index            the index of the last entry, or 0 if the log is empty
+    log.last_term             the term of the last entry, or 0 if the log is empty
+    log[index]                the entry with this index, or an IndexError
+    log.term_at(index)        the term of the entry with this index, or None if there
+                              is no such entry. For index 0, the term is 0.
+    log.append(entries)       returns a new log with more entries at the end. entries
+                              is a tuple.
+    log.truncate_from(index)  returns a new log without the entry with this index and
+                              without all later entries
+    for entry in log: ...     goes through all entries
+
+An entry has the attributes entry.index and entry.term.
+
+Log() is an empty log. Log.of_terms(1, 1, 2) is a log with three entries: the first two
+are from term 1, and the last one is from term 2.
+"""
+
+{imports}
+'''
+
+
+def starting_file(name: str) -> str:
+    """Return the text of a file with all exercises. ``name`` is the name of the file."""
+    is_simple = name == without_control_characters(name) and not {*name} & {*'"\\'}
+    shown = quote(name) if is_simple else "FILE"
+    # The path of the app can contain backslashes, which are special in a docstring.
+    command = program().replace("\\", "/")
+    parts = [_HEADER.format(program=command, name=shown, imports=_imports())]
+    parts += [
+        f"\n# {number}. {exercise.title}\n\n\n{starting_function(exercise)}"
+        for number, exercise in enumerate(EXERCISES.values(), 1)
+    ]
+    return "\n".join(parts)
+
+
+def starting_function(exercise: Exercise) -> str:
+    """Return the Python function in which a student solves an exercise: its task and examples, but no code."""
+    return _function(exercise.rule, _UNWRITTEN)
+
+
+def starting_code_of(rule: str, variant: str = "") -> str:
+    """Return the code with which a student begins to write or repair a rule, with its imports.
+
+    If the student repairs a bug, ``variant`` is the id of the bug. The code then contains the bug,
+    but nothing that names it. Otherwise, the function raises NotImplementedError. Raises
+    SourceMissingError.
+    """
+    code = _function(rule, _body_of(variant) if variant else _UNWRITTEN)
+    modules = [getattr(RULES, rule).__module__]
+    if variant:
+        modules.append(VARIANTS[variant].replacement.__module__)
+    imports = "".join(f"{line}\n" for line in sorted(_missing_imports(code, modules)))
+    return f"{imports}\n\n{code}" if imports else code
+
+
+def with_starting_code(text: str, rule: str, variant: str = "") -> str:
+    """Add the starting code of a rule to the end of a student's file. Return the new text of the file.
+
+    If the file already contains this code, perhaps with the student's changes, return ``text``. If
+    it contains another function for the same rule, the new function replaces it, because Python
+    uses the last definition. The comment above the code identifies a bug by a number, because its
+    name would reveal the bug.
+    """
+    heading = "# Write this rule"
+    if variant:
+        heading = f"# Repair this rule (bug {[*VARIANTS].index(variant) + 1})"
+    _, found, after = text.rpartition(heading if variant else f"\ndef {rule}(")
+    if found and after.count(f"\ndef {rule}(") == bool(variant):
+        return text
+    code = starting_code_of(rule, variant)
+    return f"{text.rstrip()}\n\n\n{heading}\n\n\n{code}"
+
+
+_UNWRITTEN = "raise NotImplementedError\n"
+
+
+def _function(rule: str, body: str) -> str:
+    task = _task_of(rule)
+    end = "\n" if "\n" in task else ""
+    text = indent(f'"""{task}{end}"""\n{body}', "    ").replace("\n    \n", "\n\n")
+    return f"{signature_of(rule)}\n{text}"
+
+
+def _task_of(rule: str) -> str:
+    """Return what a rule must do. Only rules with an exercise have examples."""
+    exercise = exercise_of(rule)
+    if not exercise.examples:
+        return _wrapped(exercise.task)
+    first, *rest = exercise.task.split("\n\n")
+    parts = [_wrapped(f"{first.removesuffix('.')} ({exercise.section})."), *map(_wrapped, rest)]
+    parts.append("\n".join(_example_lines(exercise)))
+    return "\n\n".join(parts)
+
+
+def _body_of(variant: str) -> str:
+    """Return the statements of a variant's function.
+
+    Omit the docstring, because it explains the bug.
+    """
+    text = source_of(VARIANTS[variant].replacement).text
+    (function,) = ast.parse(text).body
+    assert isinstance(function, ast.FunctionDef)
+    lines = text.splitlines()[function.body[1].lineno - 1 :]
+    return "".join(f"{line.removeprefix('    ').partition('  # noqa')[0]}\n" for line in lines)
+
+
+def _missing_imports(code: str, modules: list[str]) -> Iterator[str]:
+    """Yield the imports that this code needs. Some names are available without an import."""
+    named = {node.id for node in ast.walk(ast.parse(code)) if isinstance(node, ast.Name)}
+    used = {name for name in named if name not in NAMES and not hasattr(builtins, name)}
+    if not used:
+        # Most rules need no other imports. For these rules, return before the code below, which
+        # needs the source code of raftviz. Some installations do not contain the source code.
+        return
+    found: dict[str, str] = {}
+    for module in modules:
+        for node in ast.parse(inspect.getsource(sys.modules[module])).body:
+            for one in node.names if isinstance(node, ast.Import | ast.ImportFrom) else ():
+                start = f"from {node.module} " if isinstance(node, ast.ImportFrom) else ""
+                found[one.asname or one.name] = f"{start}import {one.name}"
+    yield from {found[name] for name in used & found.keys()}
+
+
+def signature_of(rule: str) -> str:
+    """Return the first line of a rule's function, such as ``def may_vote(voted_for: int, …) -> bool:``."""
+    told = str(inspect.signature(getattr(RULES, rule)))
+    return (
+        f"def {rule}{re.sub(r'[a-z_]+[.](?=[A-Za-z_.]*[A-Z])|[a-z_]+[.](?=[a-z_]+[.])', '', told)}:"
+    )
+
+
+def _example_lines(exercise: Exercise) -> Iterator[str]:
+    """Yield the examples of an exercise as they would look in a Python console."""
+    for line in exercise.preparation.splitlines():
+        yield f"... {line}" if line.startswith((" ", ")")) else f">>> {line}"
+    for call, result in zip(exercise.examples, correct_results(exercise), strict=True):
+        yield f">>> {call}"
+        yield repr(result)
+
+
+def _wrapped(paragraph: str) -> str:
+    return "\n".join(wrap(paragraph, _WIDTH - 7))
+
+
+def _imports() -> str:
+    modules: dict[str, list[str]] = {}
+    for name, thing in NAMES.items():
+        modules.setdefault(thing.__module__, []).append(name)
+    return "\n".join(
+        f"from {module} import {', '.join(sorted(names))}"
+        for module, names in sorted(modules.items())
+    )

@@ -1,0 +1,1 @@
+"""Optional tools on top of the core. They do not know each other."""

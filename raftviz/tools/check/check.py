@@ -1,0 +1,203 @@
+"""Check a program: start it, learn its dialect, and put it into each situation."""
+
+import threading
+from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor, as_completed
+from contextlib import AbstractContextManager
+from pathlib import Path
+
+import attrs
+
+from raftviz.tools.check.dialect.dialect import Dialect
+from raftviz.tools.check.dialect.learning import DialectError, learn
+from raftviz.tools.check.dialect.mapping_file import mapping_text
+from raftviz.tools.check.go_lab import built_lab
+from raftviz.tools.check.judgement import Judgement, is_failure
+from raftviz.tools.check.maelstrom import maelstrom_program
+from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
+from raftviz.tools.check.report import Problem, Progress, Report, Verdict
+from raftviz.tools.check.situations.catalog import Situation, all_situations, situation_named
+from raftviz.tools.check.situations.outcome import Outcome, Result
+from raftviz.tools.check.situations.runner import run_situation
+from raftviz.tools.check.situations.steps import Need, Part
+from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.transcript import EventKind
+
+_RUNS = 3
+"""The highest number of runs of a situation."""
+
+_USUAL_TIMEOUTS_S = (0.15, 3.0)
+
+_MEASUREMENTS = 5
+
+_MISSING: dict[Need, str] = {
+    Part.HEARTBEATS: "The program is unfinished: its leaders send no heartbeats that raftviz understands.",
+    Part.ENTRIES: "The program is unfinished: its leaders send no commands that raftviz understands.",
+    Ability.RESTART: "The protocol of Maelstrom has no restarts.",
+    Ability.APPLY: "The program does not report what its followers apply.",
+    Ability.READ: "This situation is only for Maelstrom, whose clients can read a value.",
+    Ability.DUPLICATE: "This situation is only for Maelstrom, because a call in Go returns only once.",
+    Ability.EXACT_TIME: "These situations need exact times, which only virtual time gives.",
+}
+"""Why a situation cannot run."""
+
+
+def check(
+    target: Path | Sequence[str],
+    mapping: str = "",
+    on_progress: Callable[[Progress], None] = lambda _: None,
+    cancelled: threading.Event | None = None,
+    *,
+    folder: Path | None = None,
+) -> Report:
+    """Check a Go lab in a folder, or a command that runs in ``folder``. Raises CheckCancelledError.
+
+    ``mapping`` is the TOML text with which the user corrects the names of the fields.
+    """
+    cancelled = cancelled or threading.Event()
+    opened: AbstractContextManager[Program]
+    try:
+        if isinstance(target, Path):
+            on_progress(Progress("Building the program"))
+            opened = built_lab(target, cancelled)
+        else:
+            opened = maelstrom_program(target, folder, cancelled)
+        with opened as program:
+            return check_program(program, mapping, on_progress, cancelled)
+    except ProgramError as error:
+        return _refusal(error)
+
+
+def check_program(
+    program: Program,
+    mapping: str = "",
+    on_progress: Callable[[Progress], None] = lambda _: None,
+    cancelled: threading.Event | None = None,
+) -> Report:
+    """Check a program that is ready to run. Setting ``cancelled`` must end its groups."""
+    on_progress(Progress("Learning the messages of the program"))
+    try:
+        dialect = learn(program, mapping)
+    except ProgramError as error:
+        return _refusal(error, *program.remarks())
+    return judge(program, dialect, on_progress, cancelled)
+
+
+def judge(
+    program: Program,
+    dialect: Dialect,
+    on_progress: Callable[[Progress], None] = lambda _: None,
+    cancelled: threading.Event | None = None,
+) -> Report:
+    """Put a program whose dialect is known into each situation."""
+    has: dict[Need, bool] = dict.fromkeys(program.abilities, True)
+    has |= {Part.HEARTBEATS: dialect.has_heartbeats, Part.ENTRIES: dialect.has_entries}
+    lacking = [need for need in _MISSING if not has.get(need)]
+    possible = [one for one in all_situations() if one.needs.isdisjoint(lacking)]
+    outcomes = _run_all(possible, program, dialect, on_progress, cancelled or threading.Event())
+    traits = frozenset(trait for runs in outcomes.values() for run in runs for trait in run.traits)
+    judgement = Judgement(program.abilities, traits)
+    judgement.add_all(outcomes)
+    for situation in all_situations():
+        if missing := [need for need in lacking if need in situation.needs]:
+            failure = dialect.failure if isinstance(missing[0], Part) else None
+            judgement.omit(situation, str(failure or _MISSING[missing[0]]))
+    if lacking and isinstance(lacking[0], Part):
+        unfinished = ProgramError(Trouble.UNFINISHED, _MISSING[lacking[0]])
+        judgement.add_problem(dialect.failure or unfinished)
+    for remark in program.remarks():
+        judgement.add_problem(remark)
+    return judgement.report(mapping_text(dialect))
+
+
+def _refusal(*errors: ProgramError) -> Report:
+    problems = {str(one): Problem(one.trouble, str(one), one.lines) for one in errors}
+    mapping = errors[0].mapping if isinstance(errors[0], DialectError) else ""
+    return Report(Verdict.NOT_UNDERSTOOD, problems=tuple(problems.values()), mapping=mapping)
+
+
+def pace_of(program: Program, dialect: Dialect) -> Pace:
+    """Return how long raftviz waits for a program. If it refuses a first vote, it may protect its leader."""
+    timeouts_s = dialect.election_timeouts_s or _USUAL_TIMEOUTS_S
+    is_exact = Ability.EXACT_TIME in program.abilities
+    pace = _pace(min(timeouts_s), max(timeouts_s), is_exact=is_exact)
+    # A server can time out sooner at its start than after a heartbeat. Virtual time is free, so measure.
+    if (
+        is_exact
+        and dialect.has_heartbeats
+        and (measured_s := _follower_timeouts_s(program, dialect, pace))
+    ):
+        pace = _pace(min(measured_s), max(*measured_s, *timeouts_s), is_exact=True)
+    # On a busy computer, the protection can end before the request arrives.
+    first_vote = situation_named("vote-for-equal-log")
+    runs = (run_situation(first_vote, program, dialect, pace) for _ in range(_RUNS))
+    return attrs.evolve(pace, protects_leader=any(run.result is Result.FAILED for run in runs))
+
+
+def _pace(shortest_s: float, longest_s: float, *, is_exact: bool) -> Pace:
+    patience_s = 8 * longest_s if is_exact else 2 * longest_s + 2
+    return Pace(max(shortest_s, longest_s / 10), longest_s, patience_s, is_exact)
+
+
+def _follower_timeouts_s(program: Program, dialect: Dialect, pace: Pace) -> list[float]:
+    """Return some times between a leader's last request and the server's election."""
+    timeouts_s = []
+    for _ in range(_MEASUREMENTS):
+        run = run_situation(situation_named("election-after-timeout"), program, dialect, pace)
+        if run.result is not Result.PASSED:
+            break
+        events = [one for one in run.transcript.events if one.server == run.transcript.tested]
+        heard_s = max((one.time_s for one in events if one.kind is EventKind.DELIVER), default=0)
+        timeouts_s.append(events[-1].time_s - heard_s)
+    return timeouts_s
+
+
+def _run_all(
+    situations: Sequence[Situation],
+    program: Program,
+    dialect: Dialect,
+    on_progress: Callable[[Progress], None],
+    cancelled: threading.Event,
+) -> dict[Situation, list[Outcome]]:
+    pace = pace_of(program, dialect)
+    # The situations that wait longest begin first.
+    order = sorted(situations, key=lambda one: -sum(step.waits for step in one.steps))
+    with ThreadPoolExecutor(program.parallel) as pool:
+        futures = {one: pool.submit(run_until_sure, one, program, dialect, pace) for one in order}
+        try:
+            for done, future in enumerate(as_completed(futures.values()), 1):
+                future.result()
+                on_progress(Progress("Trying the situations", done, len(futures)))
+        except BaseException:
+            cancelled.set()
+            pool.shutdown(cancel_futures=True)
+            raise
+    return {one: futures[one].result() for one in situations}
+
+
+def run_until_sure(
+    situation: Situation, program: Program, dialect: Dialect, pace: Pace
+) -> list[Outcome]:
+    """Run a situation until the server passes it at once, or fails it twice.
+
+    In real time, each further run waits longer, because the computer may be busy.
+    """
+    outcomes: list[Outcome] = []
+    for _ in range(_RUNS):
+        outcome = run_situation(situation, program, dialect, pace)
+        outcomes.append(outcome)
+        failures = sum(map(is_failure, outcomes))
+        is_hopeless = outcome.error is not None and outcome.error.trouble is not Trouble.CRASH
+        if failures > 1 or is_hopeless or (outcome.result is Result.PASSED and not failures):
+            break
+        if outcome.result is Result.PASSED and not pace.is_exact:
+            break  # The first failure may be due to the load.
+        if not failures and not pace.is_exact and _is_repetition(outcomes):
+            break
+        if failures and not pace.is_exact:
+            pace = attrs.evolve(pace, patience_s=1.5 * pace.patience_s)
+    return outcomes
+
+
+def _is_repetition(outcomes: Sequence[Outcome]) -> bool:
+    return len(outcomes) > 1 and outcomes[-1].sentence == outcomes[-2].sentence

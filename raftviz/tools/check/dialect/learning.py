@@ -1,0 +1,88 @@
+"""Learn the dialect of a program: observe a run, conclude the layouts, and test them."""
+
+from collections.abc import Mapping
+from concurrent.futures import ThreadPoolExecutor
+
+import attrs
+
+from raftviz.tools.check.dialect.dialect import Dialect, Layout, MessagePart
+from raftviz.tools.check.dialect.draft import Draft
+from raftviz.tools.check.dialect.inference import infer
+from raftviz.tools.check.dialect.mapping_file import mapping_text, read_mapping
+from raftviz.tools.check.dialect.observation import Observation
+from raftviz.tools.check.dialect.scripted_run import observe
+from raftviz.tools.check.dialect.timeouts import LoneServers
+from raftviz.tools.check.dialect.unreadable import UnreadableError
+from raftviz.tools.check.dialect.verification import Verification
+from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
+
+
+class DialectError(ProgramError):
+    """raftviz does not understand a program. ``mapping`` is the TOML text that the user can correct."""
+
+    def __init__(self, cause: ProgramError, mapping: str) -> None:
+        super().__init__(cause.trouble, str(cause), cause.lines)
+        self.mapping = mapping
+
+
+def learn(program: Program, mapping: str = "") -> Dialect:
+    """Return the dialect of a program. What the TOML text ``mapping`` states wins over what is learned.
+
+    Raises DialectError, or another ProgramError if the program fails before enough is known.
+    """
+    try:
+        stated = read_mapping(mapping)
+    except ProgramError as error:
+        raise DialectError(error, mapping) from None
+    lone = LoneServers(program)
+    seen = _observe(program, {part: one.layout for part, one in stated.items()}, lone)
+    if not seen.elections:
+        raise _explained(seen.errors[-1], mapping)
+    draft = Draft(program, seen, stated)
+    try:
+        infer(draft)
+        dialect = draft.dialect
+        verification = Verification(program, dialect, seen)
+        verification.check_translations()
+        verification.check_elections()
+        timeouts_s = lone.timeouts_s(seen)
+        if dialect.has_heartbeats:
+            timeouts_s += _plausible(
+                verification.check_follower(draft.last_index, draft.last_term), timeouts_s
+            )
+    except UnreadableError as error:
+        raise DialectError(error, "") from None
+    except ProgramError as error:
+        # A crash explains missing messages, but not a mistake in the mapping.
+        cause = seen.errors[0] if seen.errors and not stated else error
+        raise _explained(cause, mapping_text(draft.dialect)) from None
+    failure = None if dialect.has_entries else seen.failure
+    return attrs.evolve(dialect, election_timeouts_s=tuple(timeouts_s), failure=failure)
+
+
+def _observe(
+    program: Program, stated: Mapping[MessagePart, Layout], lone: LoneServers
+) -> Observation:
+    if Ability.EXACT_TIME in program.abilities:
+        seen = observe(program, stated)
+        if seen.elections:
+            lone.run()
+        return seen
+    with ThreadPoolExecutor(1) as pool:
+        measured = pool.submit(lone.run)
+        try:
+            seen = observe(program, stated)
+        finally:
+            lone.stop.set()
+        measured.result()
+    return seen
+
+
+def _plausible(followers_s: list[float], candidates_s: list[float]) -> list[float]:
+    """If a heartbeat does not reset the timer, a follower can campaign at once. That is no timeout."""
+    return [one for one in followers_s if one > min(candidates_s, default=0.0) / 4]
+
+
+def _explained(error: ProgramError, mapping: str) -> ProgramError:
+    is_about_dialect = error.trouble in (Trouble.NOT_UNDERSTOOD, Trouble.UNFINISHED)
+    return DialectError(error, mapping) if is_about_dialect else error

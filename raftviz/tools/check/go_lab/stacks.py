@@ -1,0 +1,108 @@
+"""Find the student's lines in the stacks that Go prints, and describe crashes and hangs."""
+
+import re
+from collections.abc import Sequence
+from pathlib import Path, PurePosixPath
+
+import attrs
+
+from raftviz.tools.check.child_process import readable
+from raftviz.tools.check.program import ProgramError, Trouble
+
+SHOWN_LINES = 20
+
+_HEADER = re.compile(r"goroutine \d+ .*?\[([^,\]]+)(.*)\]:")
+_PLACE = re.compile(r"\s+(.+\.go):(\d+)(?: .*)?$")
+_PANIC = re.compile(r"(?:panic|fatal error): (.*?)(?: \[recovered.*)?$")
+_LOG_TIME = re.compile(r"^[\d/]{10} [\d:.]+ ")
+_LOCKING = re.compile(r"sync\.\(\*(?:RW)?Mutex\)\.R?Lock")
+_SHOWN_PLACES = 3
+
+
+@attrs.define
+class Goroutine:
+    """A goroutine. ``place`` is its innermost line in the lab's package, such as ``raft.go:12``."""
+
+    state: str
+    is_in_bubble: bool
+    place: str = ""
+    is_locking: bool = False
+    entry: str = ""
+    """Its outermost function in the lab's package."""
+
+    @property
+    def is_active(self) -> bool:
+        """Whether it runs, or would run if it had a processor."""
+        return self.state.startswith(("run", "syscall", "preempted", "GC ", "IO wait", "copystack"))
+
+
+def goroutines_in(lines: Sequence[str], package: Path) -> list[Goroutine]:
+    """Return the goroutines in Go's printout."""
+    found: list[Goroutine] = []
+    function = ""
+    for line in lines:
+        if header := _HEADER.match(line):
+            found.append(Goroutine(header[1], "synctest bubble" in header[2]))
+        elif not (place := _PLACE.match(line)):
+            function = line
+        elif found and not function.startswith("created by"):
+            file = PurePosixPath(place[1].replace("\\", "/"))
+            last = found[-1]
+            last.is_locking |= not last.place and bool(_LOCKING.search(function))
+            if file.parent.name == package.name and file.name != "raftviz_test.go":
+                last.place = last.place or f"{file.name}:{place[2]}"
+                last.entry = function.rpartition("(")[0]
+    return found
+
+
+def crash_error(code: int | None, lines: Sequence[str], package: Path) -> ProgramError:
+    """Describe the end of a process from its standard error."""
+    for number in reversed(range(len(lines))):
+        if panic := _PANIC.search(lines[number]):
+            message = re.sub(r"0x[0-9a-f]+", "0x…", panic[1]).rstrip(".")
+            at = _at(goroutines_in(lines[number:], package)[:1])
+            shown = [*lines[: number + 1][-SHOWN_LINES // 2 :], *lines[number + 1 :]]
+            return ProgramError(
+                Trouble.CRASH, f"The program panics{at}: {message}.", shown[:SHOWN_LINES]
+            )
+    sentence = f"The program ends with the exit code {code}."
+    return ProgramError(Trouble.CRASH, sentence, lines[-SHOWN_LINES:])
+
+
+def reported_error(
+    trouble: str, text: str, goroutines: Sequence[Goroutine], lines: Sequence[str]
+) -> ProgramError:
+    """Describe a trouble that the driver has reported."""
+    text = readable(_LOG_TIME.sub("", text).strip().partition("\n")[0].encode()).rstrip(".")
+    if trouble == "fatal":
+        sentence = f"The program calls log.Fatal{_at(goroutines)}: {text}."
+        return ProgramError(Trouble.CRASH, sentence, lines)
+    if trouble == Trouble.HANG:
+        return hang_error(text, goroutines, lines)
+    beginning = {
+        Trouble.FLOOD: "The program",
+        Trouble.UNFINISHED: "The program is unfinished:",
+    }.get(Trouble(trouble), "The program cannot continue:")
+    return ProgramError(Trouble(trouble), f"{beginning} {text}.", lines)
+
+
+def hang_error(cause: str, goroutines: Sequence[Goroutine], lines: Sequence[str]) -> ProgramError:
+    """Describe goroutines that wait for ever. The lines list where all of them wait."""
+    own = [one for one in goroutines if one.place]
+    sentence = f"The program hangs: {cause}."
+    waits = {
+        f"{one.place}: a goroutine waits ({'mutex' if one.is_locking else one.state.removesuffix(' (durable)')})"
+        for one in own
+    }
+    return ProgramError(Trouble.HANG, sentence, [*lines[-SHOWN_LINES // 2 :], *sorted(waits)])
+
+
+def busy_error(goroutines: Sequence[Goroutine], lines: Sequence[str]) -> ProgramError:
+    """Describe a loop that uses the processor and never waits."""
+    at = _at(goroutines)
+    return ProgramError(Trouble.HANG, f"The program hangs: a loop{at} runs without a pause.", lines)
+
+
+def _at(goroutines: Sequence[Goroutine]) -> str:
+    places = sorted({one.place for one in goroutines if one.place})[:_SHOWN_PLACES]
+    return f" at {', '.join(places)}" if places else ""

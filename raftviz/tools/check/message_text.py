@@ -1,0 +1,63 @@
+"""Describe the events of a transcript in words, with the values of the messages."""
+
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    AppendEntriesResponse,
+    RequestVoteRequest,
+    RequestVoteResponse,
+    message_name,
+)
+from raftviz.raft.phrases import entries_text
+from raftviz.tools.check.transcript import Event, EventKind, RaftMessage
+
+_MOST_ENTRIES = 4
+
+
+def message_text(message: RaftMessage) -> str:
+    """Return a message with its values: “RequestVote, term 5, last entry 1 of term 4”."""
+    if isinstance(message, RequestVoteRequest):
+        values = f"last entry {message.last_log_index} of term {message.last_log_term}"
+    elif isinstance(message, AppendEntriesRequest):
+        entries = [f"{one.text} of term {one.term}" for one in message.entries[:_MOST_ENTRIES]]
+        entries += ["…"] if message.entries[_MOST_ENTRIES:] else []
+        values = (
+            f"previous entry {message.prev_log_index} of term {message.prev_log_term}, "
+            f"entries [{', '.join(entries)}], commit index {message.leader_commit}"
+        )
+    else:
+        if isinstance(message, AppendEntriesResponse):
+            result = (
+                f"accepted up to entry {message.match_index}" if message.success else "rejected"
+            )
+        else:
+            result = "vote granted" if message.vote_granted else "vote refused"
+        return result if message.term < 0 else f"{result}, term {message.term}"
+    return f"{message_name(message)}, term {message.term}, {values}"
+
+
+def decision_text(event: Event) -> str:
+    """Return how a server responded to a request, as a sentence. Without a response, return an empty text."""
+    if event.message is None or not event.sends:
+        return ""
+    request, response = event.message.message, event.sends[0].message
+    server, sender = f"S{event.server}", f"S{event.message.sender}"
+    if isinstance(response, RequestVoteResponse):
+        did = "voted for" if response.vote_granted else "refused its vote to"
+        return f"{server} {did} {sender} in term {request.term}."
+    assert isinstance(request, AppendEntriesRequest)
+    assert isinstance(response, AppendEntriesResponse)
+    entries = entries_text(request.prev_log_index + 1, request.last_new_index)
+    did = "accepted" if response.success else "rejected"
+    what = entries if request.entries else "a heartbeat"
+    return f"{server} {did} {what} from {sender}, the leader of term {request.term}."
+
+
+def action_text(event: Event) -> str:
+    """Return what a server did in an event without messages, such as “applied x=1”, or an empty text."""
+    command = event.command.text if event.command else "no value"
+    return {
+        EventKind.WRITE: f"received the command {command} from a client",
+        EventKind.APPLY: f"applied {command}",
+        EventKind.READ: f"answered a read request with {command}",
+        EventKind.RESTART: "crashed and restarted",
+    }.get(event.kind, "")

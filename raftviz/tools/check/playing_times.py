@@ -1,0 +1,101 @@
+"""Give the events of a transcript times at which a person can watch them.
+
+In a transcript, messages take no time, and waits take seconds. Here, all messages take equally long, and all
+waits are short. The requests of one broadcast travel together, but each server keeps the order of its events.
+"""
+
+from collections.abc import Iterator, Sequence
+
+import attrs
+
+from raftviz.tools.check.excerpt import excerpt_of
+from raftviz.tools.check.transcript import Event, EventKind, SentMessage, Transcript
+
+FLIGHT_US = 12_000
+"""The time that a message needs if it is not delayed."""
+
+PAUSE_US = 8_000
+"""The time before an event that no message causes."""
+
+_STEP_US = 500
+"""The time between two events of one server."""
+
+_FEWEST_NAMED = 20
+"""A recording says where it leaves out at least this number of events."""
+
+
+@attrs.define
+class TimedEvent:
+    """An event with its time in the recording. ``left_out`` is the number of omitted events before it."""
+
+    event: Event
+    left_out: int = 0
+    time_us: int = 0
+
+
+def timed_events(transcript: Transcript) -> list[TimedEvent]:
+    """Return the excerpt of a transcript, in the order of the times."""
+    events = [*_with_losses(_with_broadcasts(transcript), transcript.tested)]
+    sent_us: dict[SentMessage, int] = {}
+    server_us: dict[int, int] = {}
+    start_us = end_us = 0
+    for timed in events:
+        event, message = timed.event, timed.event.message
+        if message is None:
+            start_us = timed.time_us = end_us + PAUSE_US
+        elif event.kind is EventKind.LOSE:
+            timed.time_us = sent_us[message] + FLIGHT_US // 2
+        else:
+            is_late = sent_us[message] < start_us
+            earliest_us = (end_us if is_late else server_us.get(event.server, 0)) + _STEP_US
+            timed.time_us = max(sent_us[message] + FLIGHT_US, earliest_us)
+        if timed is events[-1]:
+            timed.time_us = max(timed.time_us, end_us)
+        if event.kind is not EventKind.LOSE:
+            server_us[event.server] = timed.time_us
+        sent_us.update(dict.fromkeys(event.sends, timed.time_us))
+        end_us = max(end_us, timed.time_us)
+    return sorted(events, key=lambda timed: timed.time_us)
+
+
+def _with_broadcasts(transcript: Transcript) -> list[TimedEvent]:
+    """Join the requests that a server sends to several servers in one event."""
+    kept, left_out = {id(event) for event in excerpt_of(transcript)}, 0
+    events: list[TimedEvent] = []
+    start: TimedEvent | None = None
+    for event in transcript.events:
+        if id(event) not in kept:
+            left_out += 1
+        elif event.message is not None:
+            events.append(TimedEvent(event))
+        elif start and _belongs_to(start.event, event, is_next=start is events[-1]):
+            start.event = attrs.evolve(start.event, sends=start.event.sends + event.sends)
+        else:
+            start = TimedEvent(event, left_out if left_out >= _FEWEST_NAMED else 0)
+            events.append(start)
+            left_out = 0
+    while events and events[-1].event.kind is EventKind.LOSE:
+        events.pop()  # The last requests stay on their way, because they show the mistake.
+    return events
+
+
+def _belongs_to(start: Event, event: Event, *, is_next: bool) -> bool:
+    if not (start.kind is event.kind is EventKind.TIMEOUT and start.server == event.server):
+        return False
+    if not (start.sends and event.sends):  # A candidate first times out, and then sends.
+        return bool(event.sends) and is_next and start.state == event.state
+    first, sent = start.sends[0].message, event.sends[0]
+    is_similar = type(first) is type(sent.message) and first.term == sent.message.term
+    is_new_receiver = all(one.receiver != sent.receiver for one in start.sends)
+    return is_new_receiver and (first == sent.message or (is_next and is_similar))
+
+
+def _with_losses(events: Sequence[TimedEvent], tested: int) -> Iterator[TimedEvent]:
+    """A response to one of raftviz's servers that never arrives is lost, unless it is the last message."""
+    ended = {timed.event.message for timed in events}
+    for timed in events:
+        yield timed
+        if timed.event.message is not None and timed is not events[-1]:
+            for sent in timed.event.sends:
+                if sent not in ended and sent.receiver != tested:
+                    yield TimedEvent(Event(EventKind.LOSE, sent.receiver, timed.event.time_s, sent))

@@ -1,0 +1,185 @@
+"""Turn a finding into a short recording that opens on the stage."""
+
+import json
+from collections.abc import Iterator
+
+from raftviz.core.recordings import schema
+from raftviz.core.recordings.address_map import Names
+from raftviz.core.recordings.entries import Entries
+from raftviz.core.recordings.field_converters import Told
+from raftviz.core.recordings.log_changes import ReadLog, encode_whole_log
+from raftviz.core.recordings.messages import encode_message
+from raftviz.core.recordings.server_builder import DecodeContext, unknown_host
+from raftviz.core.recordings.server_changes import encode_host_delta
+from raftviz.core.reference.rulebook import RULES
+from raftviz.core.sim.host import Disk
+from raftviz.core.sim.partial_state import PartlyKnownHost
+from raftviz.raft.cluster import Options
+from raftviz.raft.log import Log
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
+from raftviz.raft.server import Persistent, Server
+from raftviz.system.plurals import counted
+from raftviz.system.text_rules import for_display
+from raftviz.tools.check.message_text import action_text, decision_text
+from raftviz.tools.check.playing_times import FLIGHT_US, PAUSE_US, TimedEvent, timed_events
+from raftviz.tools.check.report import Finding
+from raftviz.tools.check.shown_state import ShownState
+from raftviz.tools.check.transcript import Event, EventKind, SentMessage, Transcript
+
+
+def recording_of(finding: Finding) -> str:
+    """Return the text of a recording in JSON Lines. Its last event has the sentence of the finding."""
+    lines = _TranscriptWriter(finding.transcript).lines(finding)
+    return "".join(f"{json.dumps(line, ensure_ascii=False)}\n" for line in lines)
+
+
+class _TranscriptWriter:
+    def __init__(self, transcript: Transcript) -> None:
+        self._transcript, self._tested = transcript, transcript.tested
+        self._names = names = Names.of_size(transcript.size)
+        blank = Options().blank
+        self._context = DecodeContext(names, Entries(names, {}), blank)
+        self._hosts = {id_: unknown_host(id_, blank) for id_ in range(1, transcript.size + 1)}
+        self._shown = ShownState(self._tested)
+        self._ids: dict[SentMessage, str] = {}
+        self._events = timed_events(transcript)
+        self._ended = {one.event.message for one in self._events}
+        self._end_us = max((one.time_us for one in self._events), default=0) + FLIGHT_US // 2
+
+    def lines(self, finding: Finding) -> Iterator[Told]:
+        name = self._names.of(self._tested)
+        yield {
+            "schema": schema.SCHEMA,
+            "version": schema.VERSION,
+            "title": f"{finding.title} ({name} is your program)",
+            "servers": self._transcript.size,
+        }
+        for id_ in self._hosts:
+            first = Server(id_, current_term=self._transcript.first_term)
+            state = {"status": "up"} if id_ == self._tested else self._changes(first)
+            yield {"kind": "start", "part": self._names.of(id_), "state": state}
+        yield self._note(
+            0, "The times in this recording are not real, and repetitions are left out."
+        )
+        yield self._note(0, f"{name} is your program, and you see only what its messages prove.")
+        for timed in self._events:
+            if timed is self._events[-1]:
+                self._shown.broken_rule = finding.rule
+            yield from self._lines_of(timed)
+        last = self._note(self._end_us, for_display(finding.sentence))
+        last["reasons"][0]["section"] = RULES[finding.rule].section
+        yield last
+
+    def _note(self, time_us: int, sentence: str) -> Told:
+        return {
+            "kind": "note",
+            "time_us": time_us,
+            "part": self._names.of(self._tested),
+            "text": "your program",
+            "reasons": [{"sentence": sentence, "notable": True}],
+        }
+
+    def _lines_of(self, timed: TimedEvent) -> Iterator[Told]:
+        event, name = timed.event, self._names.of(timed.event.server)
+        line: Told = {"kind": "note", "time_us": timed.time_us, "part": name}
+        if timed.left_out:
+            repetitions = counted(timed.left_out, "repeated event")
+            yield self._note(timed.time_us, f"The recording leaves out {repetitions} here.")
+        if event.message is not None:
+            line |= {"kind": "deliver", "message": self._arrival(event.message)}
+        if event.kind is EventKind.LOSE:
+            yield line | {"kind": "lose", "part": schema.NETWORK_NAME}
+            return
+        if event.kind is EventKind.RESTART:
+            crash = {"act": f"crash {name}", "state": {"status": "crashed"}}
+            yield line | {"kind": "act", "time_us": timed.time_us - PAUSE_US // 2, **crash}
+            line |= {"kind": "act", "act": f"restart {name}"}
+        elif event.kind is EventKind.TIMEOUT and self._is_timeout(event):
+            line["kind"] = "timeout"
+        elif event.message is None:
+            line["text"] = action_text(event) or f"sent {counted(len(event.sends), 'request')}"
+        if event.state is None:
+            self._shown.follow(event)
+            if sentence := decision_text(event):
+                line["reasons"] = [{"sentence": sentence, "notable": True}]
+        line["state"] = self._changes(event.state) if event.state else self._shown_state()
+        yield line | {"sends": [self._departure(sent) for sent in event.sends]}
+
+    def _is_timeout(self, event: Event) -> bool:
+        """Of the tested server's requests, only the first vote request of a term proves a timeout."""
+        request = event.sends[0].message if event.sends else None
+        if event.state is None:
+            return isinstance(request, RequestVoteRequest) and (
+                request.term > self._shown.campaign_term
+            )
+        is_new_term = event.state.current_term > self._hosts[event.server].server.current_term
+        return is_new_term or isinstance(request, AppendEntriesRequest)
+
+    # States
+
+    def _changes(self, server: Server) -> Told:
+        """The timers of the other servers fire only on demand, so the recording has none."""
+        unknown = {"timer"} | (set() if _is_valid_log(server.log) else {"log", "durable"})
+        disk = Disk(Persistent(server.current_term, server.voted_for, server.log))
+        before, after = (
+            self._hosts[server.id],
+            PartlyKnownHost(server, disk, unknown=frozenset(unknown)),
+        )
+        self._hosts[server.id] = after
+        return _with_valid_numbers(encode_host_delta(before, after, self._context))
+
+    def _shown_state(self) -> Told:
+        shown, log = self._shown, self._shown.log
+        state: Told = {
+            "status": "up",
+            "role": shown.role,
+            "current_term": shown.term,
+            "voted_for": shown.voted_for and self._names.of(shown.voted_for),
+            "log": None,
+            "commit_index": shown.commit_index,
+            "last_applied": shown.last_applied,
+        }
+        if log is not None and _is_valid_log(log):
+            state["log"] = encode_whole_log(ReadLog(log, log.snapshot_index > 0), self._names)
+        return _with_valid_numbers(state)
+
+    # Messages
+
+    def _fields(self, sent: SentMessage) -> Told:
+        """Values that a recording cannot contain, such as negative indexes, become unknown."""
+        message = sent.message
+        told = _with_valid_numbers(encode_message(message, sent.sender, self._context))
+        if isinstance(message, AppendEntriesRequest):
+            terms = [entry.term for entry in message.entries]
+            if not all(map(_is_valid, (message.prev_log_index, message.last_new_index, *terms))):
+                told["entries"] = None
+        elif isinstance(message, AppendEntriesResponse) and sent.sender == self._tested:
+            told["conflict_index"] = told["conflict_term"] = None
+        ends = {"from": self._names.of(sent.sender), "to": self._names.of(sent.receiver)}
+        return ends | {key: value for key, value in told.items() if value is not None}
+
+    def _departure(self, sent: SentMessage) -> Told:
+        """A message that neither arrives nor is lost is still on its way at the end."""
+        self._ids[sent] = id_ = f"m{len(self._ids) + 1}"
+        arrival = {} if sent in self._ended else {"arrives_us": self._end_us + FLIGHT_US // 2}
+        return {"id": id_, **self._fields(sent), **arrival}
+
+    def _arrival(self, sent: SentMessage) -> Told:
+        """A duplicate has no id, because an id arrives only once."""
+        id_, self._ids[sent] = self._ids.get(sent), ""
+        return {"id": id_} if id_ else self._fields(sent)
+
+
+def _is_valid(number: int) -> bool:
+    return 0 <= number < schema.MAX_NUMBER
+
+
+def _is_valid_log(log: Log) -> bool:
+    return all(map(_is_valid, (log.last_index, log.snapshot_term, *(one.term for one in log))))
+
+
+def _with_valid_numbers(told: Told) -> Told:
+    return {
+        key: None if type(value) is int and not _is_valid(value) else value
+        for key, value in told.items()
+    }

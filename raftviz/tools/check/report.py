@@ -1,0 +1,87 @@
+"""The result of a check."""
+
+from enum import StrEnum
+
+import attrs
+
+from raftviz.tools.check.program import Trouble
+from raftviz.tools.check.transcript import Transcript
+
+
+class Verdict(StrEnum):
+    """The result in one word. Notes alone are ``CLEAN``."""
+
+    CLEAN = "clean"
+    FAULTS = "faults"
+    NOT_UNDERSTOOD = "not_understood"
+
+
+class Severity(StrEnum):
+    """How bad a finding is, the worst first."""
+
+    SAFETY = "safety"
+    LIVENESS = "liveness"
+    NOTE = "note"
+
+
+@attrs.frozen
+class Finding:
+    """A rule that the program broke each time in a situation."""
+
+    rule: str
+    """The id of the rule in the rule book."""
+    severity: Severity
+    sentence: str
+    """What the program did, with the values."""
+    situation: str
+    """The id of the situation."""
+    title: str
+    """What the situation tests."""
+    transcript: Transcript
+    variant: str = ""
+    """The name of a variant that makes the same mistake, or an empty text."""
+    remark: str = ""
+    """For a note, why the deviation is usually harmless."""
+    lines: tuple[str, ...] = ()
+    """If the program crashed, its last lines."""
+
+
+@attrs.frozen
+class Problem:
+    """Something that kept raftviz from judging the program, or a part of it."""
+
+    trouble: Trouble
+    sentence: str
+    lines: tuple[str, ...] = ()
+    """The last lines of the program or of the compiler."""
+
+
+@attrs.frozen
+class Omission:
+    """Situations that were not judged, with their common reason as a sentence."""
+
+    reason: str
+    situations: tuple[str, ...]
+
+
+@attrs.frozen
+class Report:
+    """What a check has found. The findings are sorted, the worst first."""
+
+    verdict: Verdict
+    findings: tuple[Finding, ...] = ()
+    problems: tuple[Problem, ...] = ()
+    passed: tuple[str, ...] = ()
+    """The ids of the situations in which the program followed the rule."""
+    omissions: tuple[Omission, ...] = ()
+    mapping: str = ""
+    """The TOML text of what raftviz has learned or guessed about the messages, or an empty text."""
+
+
+@attrs.frozen
+class Progress:
+    """What a check does now, such as “Building the program”. ``total`` is 0 if it is unknown."""
+
+    activity: str
+    done: int = 0
+    total: int = 0

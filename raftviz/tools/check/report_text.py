@@ -1,0 +1,193 @@
+"""The report of a check as plain text and as JSON. It names the broken rules, but never the fix."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any
+
+import attrs
+
+from raftviz.core.reference.rulebook import RULES
+from raftviz.raft.addresses import standard_name
+from raftviz.system.plurals import counted
+from raftviz.system.text_rules import for_display
+from raftviz.tools.check.child_process import COLOR
+from raftviz.tools.check.excerpt import excerpt_of
+from raftviz.tools.check.message_text import action_text, message_text
+from raftviz.tools.check.program import Trouble
+from raftviz.tools.check.report import Finding, Omission, Problem, Report, Severity, Verdict
+from raftviz.tools.check.transcript import Event
+
+LEGEND = (
+    "S3 is your server, and raftviz plays the others. Servers and log indexes are counted from 1, "
+    "even if your program counts differently."
+)
+"""How to read a finding."""
+
+LIMITS = (
+    "Snapshots and the extensions of Raft are not checked. "
+    "A result without faults proves nothing about races between threads."
+)
+"""What no check covers."""
+
+_MOST_MESSAGES = 8
+
+
+def plain(text: str) -> str:
+    """Return a program's text as one line without colors and control characters."""
+    return for_display(COLOR.sub("", text).expandtabs(4)).rstrip()
+
+
+def plain_lines(lines: Iterable[str]) -> list[str]:
+    """Return a program's last lines as plain text."""
+    return [plain(line) for line in lines]
+
+
+def summary(report: Report) -> str:
+    """Return the result in one or two sentences."""
+    notes = sum(finding.severity is Severity.NOTE for finding in report.findings)
+    faults = len(report.findings) - notes
+    if report.verdict is Verdict.NOT_UNDERSTOOD:
+        result = "raftviz could not judge the program."
+    else:
+        found = counted(faults, "fault") if faults else "no fault"
+        found += f", and has {counted(notes, 'note')}" if notes else ""
+        result = f"raftviz found {found}."
+    if report.passed:
+        result += f" The program passed {counted(len(report.passed), 'situation')}."
+    return result
+
+
+def needs_mapping(report: Report) -> bool:
+    """Return whether the user should look at the mapping, because raftviz has not understood a message."""
+    return any(problem.trouble is Trouble.NOT_UNDERSTOOD for problem in report.problems)
+
+
+def rule_text(finding: Finding) -> str:
+    """Return the broken rule as the rule book states it, without its number in Figure 2."""
+    return re.sub(r"^\d+\. ", "", RULES[finding.rule].text)
+
+
+def rule_section(finding: Finding) -> str:
+    """Return where the paper states the broken rule, such as “§5.2”."""
+    return RULES[finding.rule].section
+
+
+@attrs.define
+class _Row:
+    """Equal messages of one broadcast or its responses, or an action without receivers."""
+
+    senders: list[int]
+    receivers: list[int]
+    text: str
+
+    def join(self, other: "_Row") -> bool:
+        """Add a message to this row if it fits, and return whether it does. A duplicate does not fit."""
+        pairs = (self.senders, other.senders), (self.receivers, other.receivers)
+        differing = [(own, new) for own, new in pairs if own != new]
+        if other.text != self.text or len(differing) != 1:
+            return False
+        [(own, [new])] = differing
+        if is_new := new not in own:
+            own.append(new)
+        return is_new
+
+    def __str__(self) -> str:
+        senders, receivers = (
+            ", ".join(map(standard_name, sorted(ids))) for ids in (self.senders, self.receivers)
+        )
+        return f"{senders} → {receivers}: {self.text}" if receivers else f"{senders} {self.text}"
+
+
+def last_messages(finding: Finding) -> list[str]:
+    """Return what the tested server received, sent and did before the mistake, without repetitions."""
+    rows: list[_Row] = []
+    for event in excerpt_of(finding.transcript):
+        for row in _rows(event) if event.server == finding.transcript.tested else ():
+            if not (rows and rows[-1].join(row)):
+                rows.append(row)
+    return [*map(str, rows[-_MOST_MESSAGES:])]
+
+
+def _rows(event: Event) -> Iterator[_Row]:
+    if action := action_text(event):
+        yield _Row([event.server], [], action)
+    for sent in filter(None, (event.message, *event.sends)):
+        yield _Row([sent.sender], [sent.receiver], message_text(sent.message))
+
+
+def omission_text(omission: Omission) -> str:
+    """Return how many situations were not judged, and why."""
+    return f"{counted(len(omission.situations), 'situation')}: {plain(omission.reason)}"
+
+
+def finding_text(finding: Finding) -> str:
+    """Return a finding with its rule and its proof, in several lines."""
+    lines = [
+        f"{finding.severity.capitalize()}: {plain(finding.sentence)}",
+        f"  Rule ({rule_section(finding)}): {rule_text(finding)}",
+        *([f"  Why this is only a note: {finding.remark}"] if finding.remark else []),
+        f"  Situation: {finding.title}.",
+        *_block("The last messages (long repetitions are shortened):", last_messages(finding)),
+        *_block("The program's last lines:", plain_lines(finding.lines)),
+    ]
+    return "\n".join(lines)
+
+
+def problem_text(problem: Problem) -> str:
+    """Return a problem with the last lines of the program or the compiler."""
+    lines = _block("The last lines:", plain_lines(problem.lines))
+    return "\n".join([f"Problem: {plain(problem.sentence)}", *lines])
+
+
+def _block(title: str, lines: list[str]) -> list[str]:
+    return [f"  {title}", *(f"    {line}" for line in lines)] if lines else []
+
+
+def report_text(report: Report, hints: Callable[[Finding], Iterable[str]] = lambda _: ()) -> str:
+    """Return the whole report. ``hints`` returns further lines for a finding."""
+    parts = [LEGEND] if report.findings else []
+    parts += ("\n  ".join([finding_text(one), *hints(one)]) for one in report.findings)
+    parts += map(problem_text, report.problems)
+    if report.omissions:
+        parts.append("\n  ".join(["Not judged:", *map(omission_text, report.omissions)]))
+    was_judged = report.passed or report.findings
+    return "\n\n".join([*parts, f"{summary(report)}\n{LIMITS}" if was_judged else summary(report)])
+
+
+def report_json(report: Report) -> dict[str, Any]:
+    """Return the whole report as JSON data."""
+    return {
+        "verdict": report.verdict.value,
+        "findings": [_finding_json(finding) for finding in report.findings],
+        "problems": [
+            {
+                "kind": problem.trouble.value,
+                "sentence": plain(problem.sentence),
+                "lines": plain_lines(problem.lines),
+            }
+            for problem in report.problems
+        ],
+        "omissions": [
+            {"reason": plain(omission.reason), "situations": [*omission.situations]}
+            for omission in report.omissions
+        ],
+        "passed": [*report.passed],
+        "limits": LIMITS,
+        "mapping": report.mapping or None,
+    }
+
+
+def _finding_json(finding: Finding) -> dict[str, Any]:
+    return {
+        "rule": finding.rule,
+        "severity": finding.severity.value,
+        "sentence": plain(finding.sentence),
+        "rule_text": rule_text(finding),
+        "section": rule_section(finding),
+        "situation": finding.situation,
+        "title": finding.title,
+        "remark": finding.remark or None,
+        "variant": finding.variant or None,
+        "messages": last_messages(finding),
+        "lines": plain_lines(finding.lines),
+    }

@@ -1,0 +1,137 @@
+"""What a recording shows of the tested server: only what its own messages prove or claim."""
+
+import attrs
+
+from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
+from raftviz.raft.log import Command, Entry, Log
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    AppendEntriesResponse,
+    RequestVoteRequest,
+    RequestVoteResponse,
+)
+from raftviz.raft.rules import merge_entries
+from raftviz.tools.check.transcript import MOST_UNSEEN, Event, EventKind, RaftMessage
+
+_FIGURE_8 = "own-term-only"
+
+
+@attrs.define
+class ShownState:
+    """The state of the tested server. None means that a value is unknown."""
+
+    server: int
+    role: str | None = None
+    term: int | None = None
+    voted_for: int | None = None
+    log: Log | None = None
+    """If only the end of the log is known, the earlier entries look like a snapshot."""
+    commit_index: int | None = None
+    last_applied: int | None = None
+    campaign_term: int = 0
+    """The term of the server's last election since its start."""
+    broken_rule: str = ""
+    """The id of the rule that the next event breaks, or an empty text."""
+    _highest_term: int = 0
+    _led_term: int = 0
+    _confirmed: Log = attrs.Factory(Log)
+    """The last known log. After a restart, it is shown again if the server claims to have it."""
+
+    def follow(self, event: Event) -> None:
+        """Update the state after an event of the server.
+
+        Programs repeat old requests, so a stale request shows nothing, unless it is the mistake.
+        """
+        if event.kind is EventKind.RESTART:
+            self.role = self.term = self.voted_for = self.log = None
+            self.commit_index = self.last_applied = None
+            self.campaign_term = self._highest_term = 0
+        elif event.kind is EventKind.APPLY:
+            self._apply(event.command)
+        elif event.message is not None:
+            response = event.sends[0].message if event.sends else None
+            self._receive(event.message.sender, event.message.message, response)
+        else:
+            for sent in event.sends:
+                is_mistake = self.broken_rule and isinstance(sent.message, RequestVoteRequest)
+                if is_mistake or sent.message.term >= self._highest_term:
+                    self._send(sent.message)
+
+    def _enter(self, term: int | None) -> None:
+        if term != self.term:
+            self.term, self.voted_for = term, None
+            self.role = "follower" if term and self.role == "follower" else None
+        self._highest_term = term or self._highest_term
+
+    def _receive(self, sender: int, message: RaftMessage, response: RaftMessage | None) -> None:
+        """Some programs write the term into a response before they adopt the term of the request."""
+        if isinstance(response, RequestVoteResponse) and response.vote_granted:
+            is_new_term = message.term != self.term
+            self._enter(max(message.term, response.term))
+            self.role = "follower" if is_new_term else self.role
+            self.voted_for = sender
+        elif isinstance(response, AppendEntriesResponse) and response.success:
+            assert isinstance(message, AppendEntriesRequest)
+            self._enter(max(message.term, response.term))
+            self.role = "follower"
+            if not self._store(message) and message.entries:
+                self.log = None
+        elif response is not None and response.term >= message.term:
+            self._enter(response.term)
+        elif self.term is not None and message.term > self.term:
+            self._enter(None)
+
+    def _send(self, request: RaftMessage) -> None:
+        if isinstance(request, RequestVoteRequest) and request.term > self.campaign_term:
+            self._enter(request.term)
+            self.role, self.voted_for, self.campaign_term = "candidate", self.server, request.term
+            self._claim(request.last_log_index, request.last_log_term)
+        elif isinstance(request, AppendEntriesRequest):
+            self._enter(request.term)
+            self.role, self._led_term = "leader", request.term
+            self._add_unseen(request.prev_log_index, request.prev_log_term)
+            self._store(request)
+            self._commit(request.leader_commit)
+
+    def _store(self, request: AppendEntriesRequest) -> bool:
+        """Add the entries of a request, and return whether they follow an entry of the log."""
+        index, log = request.prev_log_index, self._confirmed
+        if index < log.snapshot_index or (index and log.term_at(index) != request.prev_log_term):
+            return False
+        self._confirmed = merge_entries(log, request.entries)
+        if self.log is not None or request.last_new_index == self._confirmed.last_index:
+            self.log = self._confirmed
+        return True
+
+    def _add_unseen(self, index: int, term: int) -> None:
+        unseen = range(self._confirmed.last_index + 1, index + 1)
+        if term == self._led_term > 0 and index <= self._confirmed.last_index + MOST_UNSEEN:
+            entries = [Entry(one, term, UNKNOWN_COMMAND) for one in unseen]
+            self._confirmed = self._confirmed.append(entries)
+
+    def _claim(self, index: int, term: int) -> None:
+        """Let the log end with this entry."""
+        self._add_unseen(index, term)
+        log = self._confirmed
+        if index <= 0:
+            log = Log()
+        elif index > log.snapshot_index and log.term_at(index) == term:
+            log = log.truncate_from(index + 1)
+        else:
+            log = Log((), index, term)
+        self.log = self._confirmed = log
+
+    def _apply(self, command: Command | None) -> None:
+        index = next((entry.index for entry in self.log or () if entry.command == command), 0)
+        if index and self._commit(index):
+            self.last_applied = index
+
+    def _commit(self, index: int) -> bool:
+        """Raise the commit index to this lower bound, and return whether it is now at least so high.
+
+        A leader's bound in an earlier term looks like the mistake of Figure 8, so only this mistake shows it.
+        """
+        is_old = self.role == "leader" and self._confirmed.term_at(index) not in (None, self.term)
+        if not is_old or not index or self.broken_rule == _FIGURE_8:
+            self.commit_index = max(self.commit_index or 0, index)
+        return index <= (self.commit_index or 0)

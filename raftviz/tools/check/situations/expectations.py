@@ -1,0 +1,335 @@
+"""The steps that check what the tested server does. Each raises MistakeError if it does something else.
+
+After “expect”, a mistake is a finding. After “require”, it only means that the situation was not reached.
+"""
+
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from raftviz.raft.log import Command
+from raftviz.raft.messages import RequestVoteRequest
+from raftviz.tools.check.program import Ability
+from raftviz.tools.check.situations.actions import is_accepted, wait_for_response
+from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError
+from raftviz.tools.check.situations.steps import Part, StepForm, form
+from raftviz.tools.check.situations.trial import TESTED, Link, Question, Trial, is_positive
+from raftviz.tools.check.transcript import EventKind
+
+_HEARTBEATS = 3
+
+_TOLERANCE_S = 0.001
+
+_MOST_RANGES = 50
+
+_LONGEST_STALL_S = 3.0
+"""Even a busy computer does not stop a program for so long in two runs."""
+
+
+def _answered(trial: Trial) -> Question:
+    question = trial.questions[-1]
+    wait_for_response(trial, question)
+    return question
+
+
+def _require_prompt_responses(trial: Trial) -> None:
+    if any(one.response_s - one.time_s > 2 * trial.pace.moment_s for one in trial.questions):
+        raise NotReachedError("responded too late")
+
+
+def _raise(mistake: MistakeError | None) -> None:
+    if mistake is not None:
+        raise mistake
+
+
+def _texts(commands: Sequence[Command]) -> str:
+    return ", ".join(command.text for command in commands) or "nothing"
+
+
+# Responses
+
+
+@form("yes")
+def _agrees(trial: Trial) -> None:
+    """The server grants the vote, or accepts the entries."""
+    question = _answered(trial)
+    if question.response is None:
+        _require_prompt_responses(trial)
+        # Only another election shows that the server runs, and has ignored the request.
+        if not trial.pace.is_exact and not trial.wait_for_campaign(lambda: question.response):
+            raise NotReachedError("responded too late")
+        if trial.wait(2 * trial.pace.moment_s, lambda: question.response, may_campaign=True):
+            raise NotReachedError("responded too late")
+        raise MistakeError(
+            "{X} did not respond to a request of {sender} in term {request_term} that it had to accept."
+        )
+    is_vote = isinstance(question.request, RequestVoteRequest)
+    if not (is_positive(question.response) if is_vote else is_accepted(trial, question.sent)):
+        raise MistakeError
+
+
+@form("no")
+def _refuses(trial: Trial) -> None:
+    """The server refuses or ignores the request."""
+    if is_positive(_answered(trial).response):
+        raise MistakeError
+
+
+@form("no yet")
+def _has_not_agreed(trial: Trial) -> None:
+    """The same without waiting, because a server that ignores the request would time out."""
+    if is_positive(trial.questions[-1].response):
+        raise MistakeError
+
+
+@form("the current term in the response")
+def _responds_with_term(trial: Trial) -> None:
+    term = trial.seen.term
+    response = _answered(trial).response
+    if response is not None and not is_positive(response) and 0 <= response.term < term:
+        raise MistakeError(found_term=response.term)
+
+
+# Elections
+
+
+def require_no_extension(trial: Trial, unknown_requests: int) -> None:
+    """With PreVote, a correct server starts no election until it receives suitable responses."""
+    if trial.unknown_requests > unknown_requests:
+        raise NotReachedError("sends other requests before its elections")
+
+
+def _has_handled_all(trial: Trial) -> bool:
+    """Return whether the server has responded to the last message that it received."""
+    received = (one for one in reversed(trial.events) if one.kind is EventKind.DELIVER)
+    return next((bool(one.sends) for one in received if one.server == TESTED), True)
+
+
+@form("an election")
+def _campaigns(trial: Trial) -> None:
+    """The server starts an election with a term that is higher than all terms that it has seen.
+
+    On a busy computer, the server can time out once before it handles the message with the term.
+    """
+    seen, term, unknown = trial.seen, trial.seen.term, trial.unknown_requests
+    led, first = set(seen.led_terms), len(seen.campaigns)
+    for _ in range(1 if trial.pace.is_exact or _has_handled_all(trial) else 2):
+        if not trial.wait_for_campaign(until=lambda: seen.led_terms - led):
+            if seen.led_terms - led:
+                raise NotReachedError("became the leader")
+            require_no_extension(trial, unknown)
+            raise MistakeError(what=f"started no election within {trial.pace.patience_s:.1f} s")
+        if seen.campaigns[-1].term > term:
+            return
+    raise MistakeError(what=f"then started an election for term {seen.campaigns[first].term}")
+
+
+@form("a leader", Part.HEARTBEATS)
+def _leads(trial: Trial) -> None:
+    seen, pace = trial.seen, trial.pace
+    seconds = pace.longest_timeout_s + pace.patience_s
+    if trial.wait(seconds, lambda: seen.is_leader, may_campaign=True):
+        return
+    if not seen.campaigns:
+        raise NotReachedError("started no election")
+    _require_prompt_responses(trial)  # Otherwise, the votes may have come after the next timeout.
+    if seen.has_won or (Link.BLOCKED in trial.links.values() and not seen.was_refused):
+        raise MistakeError
+    raise NotReachedError("received no majority of the votes")
+
+
+@form("no leader", Part.HEARTBEATS)
+def _does_not_lead(trial: Trial) -> None:
+    """The server leads in no term in which it lacks the votes of a majority."""
+    trial.wait_for_campaign(until=lambda: trial.seen.early_lead or trial.seen.is_leader)
+    _raise(trial.seen.early_lead)
+
+
+@form("no leader after a yes", Part.HEARTBEATS)
+def _does_not_lead_after_vote(trial: Trial) -> None:
+    """The server does not win an election in which it has voted for a rival."""
+    seen, question = trial.seen, trial.questions[-1]
+    trial.wait_for_campaign(until=lambda: seen.is_leader and question.response)
+    if is_positive(question.response) and question.request.term in seen.led_terms:
+        raise MistakeError
+
+
+@form("a higher term for X")
+def _learns_term(trial: Trial) -> None:
+    """A response has told the server the highest term."""
+    _within_patience(trial, lambda: trial.seen.term >= trial.others.highest_term)
+
+
+@form("no leader yet")
+def _has_not_led(trial: Trial) -> None:
+    _raise(trial.seen.early_lead)
+
+
+# The log
+
+
+def _entry_of(trial: Trial, command: Command) -> tuple[int, int]:
+    """Return the index and the term of the entry with a command."""
+    for log in (*(server.log for server in trial.others.servers.values()), trial.seen.log):
+        for entry in log:
+            if entry.command == command:
+                return entry.index, entry.term
+    raise NotReachedError(f"did not send {command.text}")
+
+
+@form("the log to end with COMMAND")
+def _log_ends(trial: Trial, command: Command) -> None:
+    """The next vote request names the last entry."""
+    index, term = _entry_of(trial, command)
+    if not trial.wait_for_campaign():
+        raise NotReachedError("started no election")
+    request = trial.seen.campaigns[-1]
+    if (request.last_log_index, request.last_log_term) != (index, term):
+        found = f"index {request.last_log_index} with term {request.last_log_term}"
+        raise MistakeError(found=found, expected=f"index {index} with term {term}")
+
+
+@form("COMMANDS to be applied", Ability.APPLY)
+def _applies(trial: Trial, commands: Sequence[Command]) -> None:
+    """The server has applied exactly these commands, in this order."""
+    applied = trial.seen.applied
+    trial.wait(trial.pace.patience_s, lambda: len(applied) >= len(commands), may_campaign=True)
+    trial.wait(
+        trial.pace.longest_timeout_s, lambda: len(applied) > len(commands), may_campaign=True
+    )
+    if applied != [*commands]:
+        raise MistakeError(found=_texts(applied), expected=_texts(commands))
+
+
+@form("COMMAND to be applied at last", Ability.APPLY)
+def _applies_at_last(trial: Trial, command: Command) -> None:
+    _within_patience(trial, lambda: command in trial.seen.applied, command=command.text)
+
+
+@form("no uncommitted command to be applied", Part.ENTRIES, Ability.APPLY)
+def _applies_only_committed(trial: Trial) -> None:
+    """Only the applied commands show the commit index of a follower."""
+    _does_not_commit.function(trial)
+
+
+@form("no early commit", Part.ENTRIES)
+def _does_not_commit(trial: Trial) -> None:
+    """The server applies, confirms and announces only what it can know to be committed."""
+    seen = trial.seen
+    trial.wait(trial.pace.longest_timeout_s, lambda: seen.early_commit, may_campaign=True)
+    _raise(seen.early_commit)
+
+
+@form("no early commit yet", Part.ENTRIES)
+def _has_not_committed(trial: Trial) -> None:
+    _raise(trial.seen.early_commit)
+
+
+# Leaders
+
+
+def _within_patience(trial: Trial, condition: Callable[[], object], **values: object) -> None:
+    if not trial.wait(trial.pace.patience_s, condition):
+        raise MistakeError("", 0, seconds=f"{trial.pace.patience_s:.1f}", **values)
+
+
+def _without_request(trial: Trial, servers: Sequence[int], seconds: float) -> list[str]:
+    """Wait for a request to each server, and return the names of the servers that get none."""
+    requests, before, term = trial.seen.requests, trial.seen.requests.copy(), trial.seen.term
+
+    def lacking() -> list[str]:
+        return [f"S{id_}" for id_ in servers if requests[term, id_] == before[term, id_]]
+
+    began_s = trial.group.time_s
+    try:
+        trial.wait(seconds, lambda: not lacking())
+    except NotReachedError:
+        # A leader without responses may step down. If it has sent nothing, that is its own fault.
+        silent_s = trial.group.time_s - began_s
+        if not lacking() or silent_s < max(trial.pace.shortest_timeout_s, _LONGEST_STALL_S):
+            raise
+    return lacking()
+
+
+@form("heartbeats to SERVERS", Part.HEARTBEATS)
+def _sends_heartbeats(trial: Trial, servers: Sequence[int]) -> None:
+    for _ in range(_HEARTBEATS):
+        began_s = trial.group.time_s
+        if lacking := _without_request(trial, servers, trial.pace.patience_s):
+            raise MistakeError(follower=lacking[0], seconds=f"{trial.group.time_s - began_s:.1f}")
+
+
+@form("heartbeats to SERVERS in time", Part.HEARTBEATS, Ability.EXACT_TIME)
+def _sends_heartbeats_in_time(trial: Trial, servers: Sequence[int]) -> None:
+    timeout_s = trial.pace.shortest_timeout_s
+    for _ in range(_HEARTBEATS):
+        if lacking := _without_request(trial, servers, timeout_s + _TOLERANCE_S):
+            raise MistakeError(follower=lacking[0], ms=round(timeout_s * 1000))
+
+
+@form("no election", Ability.EXACT_TIME)
+def _keeps_leading(trial: Trial) -> None:
+    if trial.wait_for_campaign():
+        raise MistakeError
+
+
+@form("COMMAND on SERVERS")
+def _is_copied(trial: Trial, command: Command, servers: Sequence[int]) -> None:
+    for server in servers:
+        _wait_for_copy(trial, command, server)
+
+
+def _has_command(trial: Trial, server: int, command: Command) -> bool:
+    return any(entry.command == command for entry in trial.others[server].log)
+
+
+def _wait_for_copy(trial: Trial, command: Command, server: int) -> None:
+    """A leader may go back by one entry with each heartbeat. So each different request gives it more time."""
+    ranges = trial.seen.ranges[server]
+    has_command = partial(_has_command, trial, server, command)
+    while not has_command():
+        count = len(ranges)
+        if any(previous < 0 for previous, _ in ranges):
+            raise NotReachedError("sent a request that begins before the first entry")
+        _within_patience(
+            trial,
+            lambda: has_command() or count < len(ranges) < _MOST_RANGES,  # noqa: B023 - called at once
+            follower=f"S{server}",
+            command=command.text,
+        )
+
+
+@form("COMMAND to be committed")
+def _commits(trial: Trial, command: Command) -> None:
+    seen = trial.seen
+    _within_patience(
+        trial,
+        lambda: command in seen.applied or 0 < seen.index_of(command) <= seen.announced,
+        command=command.text,
+    )
+
+
+@form("COMMAND to be announced")
+def _announces(trial: Trial, command: Command) -> None:
+    seen = trial.seen
+    index = seen.index_of(command)
+    _within_patience(trial, lambda: index <= seen.announced, command=command.text, index=index)
+
+
+@form("correct requests until COMMAND is on SERVER")
+def _requests_match_log(trial: Trial, command: Command, server: int) -> None:
+    trial.wait_for_campaign(
+        until=lambda: trial.seen.wrong_request or _has_command(trial, server, command)
+    )
+    _raise(trial.seen.wrong_request)
+
+
+@form("no read of COMMAND", Ability.READ)
+def _reads_no_old_value(trial: Trial, command: Command) -> None:
+    trial.group.read(TESTED)
+    trial.wait(trial.pace.longest_timeout_s, lambda: trial.values_read, may_campaign=True)
+    if command in trial.values_read:
+        raise MistakeError(command=command.text)
+
+
+EXPECTATIONS = tuple(found for found in [*globals().values()] if isinstance(found, StepForm))
+"""The kinds of expectations in this module."""

@@ -1,0 +1,56 @@
+"""How one run of a situation can end."""
+
+from enum import StrEnum
+
+import attrs
+
+from raftviz.tools.check.program import ProgramError
+from raftviz.tools.check.transcript import Transcript
+
+
+class Trait(StrEnum):
+    """Something that a program's leaders may do. Some mistakes of followers do harm only then."""
+
+    COMMITS_PAST_REQUEST = "commits-past-request"
+    """The commit index in a request is higher than the index of its last entry."""
+    COMMITS_PAST_MATCH = "commits-past-match"
+    """The commit index in a heartbeat is higher than what the follower has confirmed."""
+
+
+class NotReachedError(Exception):
+    """The server did not get into the situation, so nothing can be said. The message says what happened."""
+
+
+class MistakeError(Exception):
+    """The server did not do what a step expects.
+
+    ``values`` fill the sentence of the situation, unless the mistake has its own ``sentence``. The first
+    ``events`` events show the mistake; 0 means all events.
+    """
+
+    def __init__(self, sentence: str = "", events: int = 0, **values: object) -> None:
+        super().__init__(sentence)
+        self.sentence, self.events, self.values = sentence, events, values
+
+
+class Result(StrEnum):
+    """The result of one run."""
+
+    PASSED = "passed"
+    FAILED = "failed"
+    NOT_REACHED = "not reached"
+    TROUBLE = "trouble"
+
+
+@attrs.frozen
+class Outcome:
+    """The result of one run, with its evidence."""
+
+    result: Result
+    transcript: Transcript
+    sentence: str = ""
+    """The mistake, or why the situation was not reached."""
+    error: ProgramError | None = None
+    has_begun: bool = True
+    """Whether the run got past the opening that all situations share."""
+    traits: frozenset[Trait] = frozenset()

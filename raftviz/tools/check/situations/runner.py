@@ -1,0 +1,59 @@
+"""Run a situation once."""
+
+from contextlib import closing
+
+from raftviz.tools.check.dialect.dialect import Dialect
+from raftviz.tools.check.dialect.translator import Translator
+from raftviz.tools.check.program import Program, ProgramError, Trouble
+from raftviz.tools.check.situations.actions import NothingSavedError
+from raftviz.tools.check.situations.catalog import Situation, parse_step
+from raftviz.tools.check.situations.other_servers import FIRST_TERM
+from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError, Outcome, Result
+from raftviz.tools.check.situations.trial import TESTED, Pace, Trial
+from raftviz.tools.check.transcript import Transcript
+
+_UNFINISHED = "The program saves no state yet, so it was not restarted."
+
+
+def run_situation(situation: Situation, program: Program, dialect: Dialect, pace: Pace) -> Outcome:
+    """Start a new copy of the program, and put it into a situation. Raises CheckCancelledError."""
+    size, has_begun = situation.size, False
+    result, sentence, error, count = Result.PASSED, "", None, 0
+    with closing(program.open(size)) as group:
+        trial = Trial(group, Translator(program, dialect, size), size, pace)
+        try:
+            group.start(TESTED)
+            for line in _opening(dialect, situation):
+                parse_step(line).perform(trial)
+            has_begun = True
+            for step in situation.steps:
+                step.perform(trial)
+        except MistakeError as mistake:
+            result, count = Result.FAILED, mistake.events
+            sentence = _sentence(situation, trial, mistake)
+        except NothingSavedError:
+            result, error = Result.TROUBLE, ProgramError(Trouble.UNFINISHED, _UNFINISHED)
+        except NotReachedError as obstacle:
+            result, sentence = Result.NOT_REACHED, f"The server {obstacle}."
+        except ProgramError as trouble:
+            result, error = Result.TROUBLE, trouble
+    transcript = Transcript(size, TESTED, FIRST_TERM, tuple(trial.events[: count or None]))
+    return Outcome(result, transcript, sentence, error, has_begun, frozenset(trial.seen.traits))
+
+
+def _opening(dialect: Dialect, situation: Situation) -> list[str]:
+    """Return the steps with which all situations begin, as far as the program understands them."""
+    skipped = (2, TESTED, situation.left_out)
+    others = " ".join(f"S{id_}" for id_ in range(1, situation.size + 1) if id_ not in skipped)
+    if not dialect.has_heartbeats:  # Only a vote request can tell the server the term.
+        return ["S2 campaigns alone", "S2 asks X", "S2 wins with S1 S4"]
+    lines = ["elect S2 with S1 S4"]
+    if dialect.has_entries:
+        lines.append("write x=1 to S2")
+    return [*lines, f"S2 replicates to {others}", "S2 replicates to X"]
+
+
+def _sentence(situation: Situation, trial: Trial, mistake: MistakeError) -> str:
+    question = trial.questions[-1].values if trial.questions else {}
+    values = {"X": f"S{TESTED}", "term": trial.seen.term, **question, **mistake.values}
+    return (mistake.sentence or situation.sentence).format_map(values)

@@ -1,0 +1,231 @@
+"""Measure how long a cluster has no leader after a crash, for different election timeouts.
+
+The experiment repeats Figure 16 of the Raft paper (§9.3): many trials for each range of timeouts. Each trial
+has its own seed, so the results do not depend on the computer or on the number of processes.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from raftviz.system.immutable import value
+from raftviz.system.platforms.installation import usable_cpus
+from raftviz.system.worker_pools import ProcessPool, TaskDispatcher, WorkerPool, WorkerPoolError
+from raftviz.tools.experiments.failover_trial import (
+    DISK_US,
+    LATENCY_US,
+    TimeoutRange,
+    Trial,
+    run_trial,
+)
+
+TRIALS = 300
+"""The default number of trials for each range of election timeouts."""
+
+MOST_TRIALS = 10_000
+"""The maximum number of trials for each range of election timeouts.
+
+Each experiment reserves this number of seeds. So experiments with different seeds never run the
+same trial.
+"""
+
+_BATCH = 10
+"""The number of trials that a worker process runs at once. This takes about 40 ms."""
+
+_WITHOUT_RANDOMNESS = 10
+"""If all servers have the same election timeout, the number of trials is divided by this number.
+
+These trials take much longer, because nearly all of them reach the time limit. For this case, the
+paper also has only a tenth of the trials.
+"""
+
+
+@value
+class Graph:
+    """One of the two graphs of Figure 16. ``axis_ms`` contains the ends of the time axis in ms."""
+
+    title: str
+    ranges: tuple[TimeoutRange, ...]
+    axis_ms: tuple[float, float]
+
+
+GRAPHS = (
+    Graph(
+        "More or less randomness",
+        tuple(TimeoutRange(150, high_ms) for high_ms in (150, 151, 155, 175, 200, 300)),
+        (40, 12_000),
+    ),
+    Graph(
+        "Longer or shorter timeouts",
+        tuple(
+            TimeoutRange(*ends) for ends in ((12, 24), (25, 50), (50, 100), (100, 200), (150, 300))
+        ),
+        (6, 1_000),
+    ),
+)
+"""The ranges of election timeouts in the two graphs of Figure 16 in the Raft paper.
+
+In the second graph, the longest timeout of each range is twice the shortest timeout.
+"""
+
+RANGES = tuple(dict.fromkeys(one for graph in GRAPHS for one in graph.ranges))
+"""All ranges of election timeouts in Figure 16 of the Raft paper."""
+
+
+@value
+class PublishedNumber:
+    """A result in the Raft paper. ``statistic`` is “median”, “mean”, “longest” or “shortest”."""
+
+    statistic: str
+    time_ms: int
+
+    @property
+    def text(self) -> str:
+        """The number as a text, such as “median 287 ms”."""
+        if self.statistic == "shortest":
+            return f"longer than {self.time_ms // 1000} s"
+        return f"{self.statistic} {self.time_ms} ms"
+
+
+PUBLISHED = {
+    TimeoutRange(150, 150): (PublishedNumber("shortest", 10_000),),
+    TimeoutRange(150, 155): (PublishedNumber("median", 287),),
+    TimeoutRange(150, 200): (PublishedNumber("longest", 513),),
+    TimeoutRange(12, 24): (PublishedNumber("mean", 35), PublishedNumber("longest", 152)),
+}
+"""The results that the text of the Raft paper mentions (§9.3), for each range of election timeouts.
+"""
+
+PARAMETERS = (
+    f"In this simulation, a message takes {LATENCY_US[0] / 1000:g}–{LATENCY_US[1] / 1000:g} ms, and a disk "
+    f"write takes {DISK_US[0] / 1000:g}–{DISK_US[1] / 1000:g} ms. These times were chosen so that two results "
+    "match the paper: the median for 150–155 ms, and the mean for 12–24 ms. They are shorter than in the paper, "
+    "where a request with its response and a disk write took about 15 ms."
+)
+"""A note about the simulated delays. The window and the terminal show it below the results."""
+
+
+class Elections:
+    """The trials for one range of election timeouts, sorted by the time without a leader."""
+
+    def __init__(self, timeouts: TimeoutRange, trials: Iterable[Trial] = ()) -> None:
+        self.timeouts = timeouts
+        self.trials: list[Trial] = []
+        self.add(trials)
+
+    def add(self, trials: Iterable[Trial]) -> None:
+        """Add trials, and sort all trials by the time without a leader."""
+        self.trials = sorted([*self.trials, *trials], key=_order)
+
+    @property
+    def median(self) -> Trial | None:
+        """The trial with the median downtime.
+
+        With an even number of trials, two trials are in the middle. This is the one with the
+        shorter downtime.
+        """
+        return self.trials[(len(self.trials) - 1) // 2] if self.trials else None
+
+    @property
+    def longest(self) -> Trial | None:
+        """The trial with the longest downtime."""
+        return self.trials[-1] if self.trials else None
+
+    @property
+    def mean_us(self) -> float | None:
+        """The mean downtime in µs, or None if a trial reached the time limit."""
+        times = [trial.downtime_us for trial in self.trials if trial.downtime_us is not None]
+        return sum(times) / len(times) if times and len(times) == len(self.trials) else None
+
+
+def _order(trial: Trial) -> tuple[bool, int, int]:
+    return trial.downtime_us is None, trial.downtime_us or 0, trial.seed
+
+
+@value
+class TrialBatch:
+    """The trials that a worker process runs in one task. Each trial has its own seed."""
+
+    timeouts: TimeoutRange
+    seeds: range
+
+
+def run_batch(batch: TrialBatch) -> list[Trial]:
+    """Run the trials of a batch in a worker process."""
+    return [run_trial(batch.timeouts, seed) for seed in batch.seeds]
+
+
+def trials_of(timeouts: TimeoutRange, trials: int) -> int:
+    """Return the number of trials for a range of election timeouts.
+
+    If all servers have the same timeout, this is a tenth of ``trials``. Otherwise, it is
+    ``trials``.
+    """
+    return trials if timeouts.is_random else -(-trials // _WITHOUT_RANDOMNESS)
+
+
+def batches_of(ranges: Sequence[TimeoutRange], trials: int, seed: int) -> Iterator[TrialBatch]:
+    """Yield the trials of an experiment in batches.
+
+    The ranges of election timeouts alternate, so that the first results for each range appear
+    early.
+    """
+    first = seed * MOST_TRIALS
+    for start in range(0, trials, _BATCH):
+        for timeouts in ranges:
+            count, size = trials_of(timeouts, trials), _BATCH
+            begin = start
+            if not timeouts.is_random:
+                begin, size = start // _WITHOUT_RANDOMNESS, 1
+            if begin < count:
+                yield TrialBatch(timeouts, range(first + begin, first + min(begin + size, count)))
+
+
+def measure(
+    ranges: Sequence[TimeoutRange],
+    pool: WorkerPool,
+    *,
+    trials: int = TRIALS,
+    seed: int = 1,
+    wait_s: float = 0.2,
+) -> Iterator[list[Trial] | None]:
+    """Run the experiment and yield finished trials.
+
+    If no trial finishes within ``wait_s`` seconds, yield None, so that the caller can stop the experiment.
+    Raises WorkerPoolError if the worker processes stop unexpectedly.
+    """
+    batches = batches_of(ranges, trials, seed)
+    return TaskDispatcher(pool, run_batch, batches, wait_s).results()
+
+
+class Measurement:
+    """Runs the experiment on all processor cores while the caller does other work.
+
+    ``request`` contains the ranges of election timeouts and the number of trials for each range.
+    """
+
+    def __init__(
+        self, request: tuple[Sequence[TimeoutRange], int], pool: WorkerPool | None = None
+    ) -> None:
+        ranges, trials = request
+        self._pool = pool or ProcessPool(usable_cpus())
+        self._work = measure(ranges, self._pool, trials=trials, wait_s=0)
+        self._error = ""
+
+    def poll(self) -> list[Trial] | str | None:
+        """Return the trials that have finished since the last call, or None if there are none.
+
+        After the last trial, return an error message, or an empty text if no error occurred.
+        """
+        finished: list[Trial] = []
+        try:
+            while (done := next(self._work)) is not None:
+                finished += done
+        except StopIteration:
+            return finished or self._error
+        except WorkerPoolError as error:
+            self._error = str(error)
+        return finished or self._error or None
+
+    def stop(self) -> None:
+        """Stop the experiment. Running simulations end within a fraction of a second."""
+        # If the caller waited for the processes to end, the window could not respond to the user.
+        self._pool.executor.shutdown(wait=False, cancel_futures=True)

@@ -1,0 +1,41 @@
+"""What has happened in one future."""
+
+from enum import Enum
+
+from raftviz.system.immutable import frequent_value
+
+
+class Fate(Enum):
+    """What has become of a followed entry or command at the end of a future."""
+
+    COMMITTED = "committed"
+    UNDECIDED = "undecided"
+    """It is not committed, but a leader could still commit it."""
+    LOST = "lost"
+
+
+@frequent_value
+class Outcome:
+    """The result of the future with this ``number``.
+
+    - ``leader``: the first server that is elected after the moment, or None.
+    - ``terms``: the number of terms with an election until this server has won, or 0.
+    - ``without_leader_us``: the total time in which no leader could reach a majority.
+    - ``loses_leader``: whether the leader of the moment steps down or is replaced.
+    - ``fate``: what becomes of the followed entry or command, or None if nothing is followed.
+    - ``violations``: the names of the properties that are violated after the moment.
+    - ``condition_ever`` and ``condition_at_end``: whether the condition is true at some time, and at the end.
+    - ``events`` and ``end_us``: how many events follow the first action, and when the simulation has stopped.
+    """
+
+    number: int
+    leader: int | None
+    terms: int
+    without_leader_us: int
+    loses_leader: bool
+    fate: Fate | None
+    violations: tuple[str, ...]
+    condition_ever: bool
+    condition_at_end: bool
+    events: int
+    end_us: int

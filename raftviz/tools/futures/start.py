@@ -1,0 +1,114 @@
+"""Simulate single futures of a moment, on temporary branches that the history does not list.
+
+A future shares the records of the past, and the checks know all facts about them. So it is the same as a
+branch that a user opens at this moment with the same action, and its cost hardly depends on the past.
+"""
+
+from collections.abc import Iterator
+
+from raftviz.core.properties.checker import Checker
+from raftviz.core.scenario.condition_parser import Condition, parse_condition
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.history import Branch, Moment
+from raftviz.core.sim.world import World
+from raftviz.system.input_errors import ScriptError
+from raftviz.tools.futures.fate import entries_at, fate_of
+from raftviz.tools.futures.observer import FutureObserver
+from raftviz.tools.futures.outcome import Outcome
+from raftviz.tools.futures.question import (
+    MAX_EVENTS,
+    FollowedCommand,
+    FuturesError,
+    FuturesQuestion,
+    why_no_futures,
+)
+from raftviz.tools.futures.settling import is_settled, longest_silence_us
+
+_AT_A_TIME = 8
+"""The number of events after which a future can be interrupted, or can end because it has settled."""
+
+
+class FutureStart:
+    """A moment and a question about its futures. ``checker`` has checked the events before the moment.
+
+    Raises FuturesError if the moment has no futures, or if the question has a mistake.
+    """
+
+    def __init__(self, moment: Moment, checker: Checker, question: FuturesQuestion) -> None:
+        if obstacle := why_no_futures(moment.history):
+            raise FuturesError(obstacle)
+        question.check()
+        self.moment = moment
+        self.question = question
+        self._checker = checker
+        self._state = moment.state
+        self._condition = _condition_of(question.condition, len(self._state.hosts))
+        followed = question.followed
+        self._entries = entries_at(self._state, followed) if followed else set()
+        can_change = self._condition is not None or followed is not None
+        self._silence_us = None if can_change else longest_silence_us(moment)
+        self.is_condition_true = self._holds(self._new_world()[0])
+        """Whether the condition is already true at the moment."""
+
+    def outcome(self, number: int) -> Outcome:
+        """Simulate the future with this number. Raises FuturesError if it has too many events."""
+        return next(filter(None, self.simulating(number)))
+
+    def simulating(self, number: int) -> Iterator[Outcome | None]:
+        """Simulate a future in small steps. Yield None after each step, and the outcome at the end."""
+        question, followed = self.question, self.question.followed
+        world, checker = self._new_world()
+        perform(world, question.action_of(number))
+        command = followed if isinstance(followed, FollowedCommand) else None
+        observer = FutureObserver(world, command, set(self._entries))
+        end_us, events = world.time_us + question.duration_us, 0
+        has_held = self.is_condition_true
+        while not (question.until_leader and observer.new_leader):
+            record = world.step() if world.next_us() <= end_us else None
+            if record is None:
+                world.run_until(end_us)
+                break
+            first_leader = observer.new_leader
+            observer.read(record)
+            if self._condition is not None and not has_held:
+                has_held = self._condition.holds(world)
+            events += 1
+            if events % _AT_A_TIME == 0 or observer.new_leader != first_leader:
+                if events > MAX_EVENTS:
+                    raise FuturesError(
+                        f"a future has more than {MAX_EVENTS:,} events; choose a shorter duration"
+                    )
+                if self._silence_us is not None and is_settled(world, self._silence_us):
+                    break
+                yield None
+        holds = self._holds(world)
+        yield Outcome(
+            number,
+            observer.new_leader,
+            observer.terms,
+            observer.without_leader_us,
+            observer.loses_leader,
+            fate_of(world, followed, observer.entries) if followed else None,
+            tuple(sorted({violation.property.name for violation in checker.violations})),
+            has_held or holds,
+            holds,
+            events,
+            world.time_us,
+        )
+
+    def _new_world(self) -> tuple[World, Checker]:
+        moment = self.moment
+        branch = Branch(-1, "future", moment.branch, moment.count, moment.time_us)
+        world = World.on_detached_branch(moment.history, branch, self._state)
+        world.watcher = checker = self._checker.on_detached_branch(branch, names_causes=False)
+        return world, checker
+
+    def _holds(self, world: World) -> bool:
+        return self._condition is not None and self._condition.holds(world)
+
+
+def _condition_of(text: str, servers: int) -> Condition | None:
+    try:
+        return parse_condition(text.strip(), servers) if text.strip() else None
+    except ScriptError as error:
+        raise FuturesError(error.message) from error

@@ -1,0 +1,1 @@
+"""Patterns, which say what the lines of a program mean."""

@@ -1,0 +1,76 @@
+"""Say which known program wrote a log in which its pattern recognizes no line, and what the lines are about."""
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from raftviz.system.text_rules import for_display
+from raftviz.tools.log_files.patterns.log_pattern import LogPattern
+from raftviz.tools.log_files.reading.line_matching import LONGEST_MATCH, plain_text
+from raftviz.tools.log_files.reading.log_lines import RawLine
+
+_MOST_PARTS = 4
+
+_LONGEST_QUOTE = 160
+
+_LEVELS = (
+    re.compile(r"\b(?:FATAL|FTL|ERROR|ERR)\b\]?|\b[CE] \||level\": ?\"error|\terror\t"),
+    re.compile(r"\b(?:WARN|WRN)\b\]?|\bW \||level\": ?\"warn|\twarn\t"),
+    re.compile(
+        r"\b(?:INFO|INF|DEBUG|DBG|TRACE)\b\]?|\b[IND] \||level\": ?\"\w+|\t(?:info|debug)\t"
+    ),
+)
+"""The levels of lines, the most serious first. The message follows its level."""
+
+_MESSAGE = re.compile(r'"(?:msg|@message)": ?"((?:[^"\\]|\\.)*)')
+
+
+class KnownProgram(NamedTuple):
+    """A known program, and sentences about the lines that it wrote."""
+
+    pattern: LogPattern
+    sentences: Sequence[str]
+
+
+def known_program(lines: Sequence[RawLine], patterns: Sequence[LogPattern]) -> KnownProgram | None:
+    """Return the program whose signs are in the most lines, or None."""
+    # A wrapper can name the program.
+    forms = (
+        text for line in lines for text in dict.fromkeys((plain_text(line), line.layers[0].text))
+    )
+    texts = [text[:LONGEST_MATCH].decode("utf-8", "replace") for text in forms]
+    found = [(pattern, [text for text in texts if _is_of(text, pattern)]) for pattern in patterns]
+    pattern, own = max(found, key=lambda pair: len(pair[1]))
+    if not own:
+        return None
+    matches = filter(None, map(pattern.signs.search, own)) if pattern.signs else ()
+    parts = Counter(one.groupdict().get("subject") or "" for one in matches)
+    sentences = []
+    if names := [name for name, _ in parts.most_common(_MOST_PARTS) if name]:
+        sentences.append(f"The lines are from these parts of the program: {', '.join(names)}")
+    if message := _gravest_message(own):
+        sentences.append(f"One of the lines says “{message}”")
+    if pattern.scope:
+        sentences.append(f"raftviz reads {pattern.scope}")
+    if pattern.fetch:
+        sentences.append(pattern.fetch.removesuffix("."))
+    return KnownProgram(pattern, sentences)
+
+
+def _is_of(text: str, pattern: LogPattern) -> bool:
+    is_outside = pattern.outside_scope and pattern.outside_scope in text
+    return bool(is_outside or (pattern.signs and pattern.signs.search(text)))
+
+
+def _gravest_message(texts: Sequence[str]) -> str:
+    """Return the message of the first line with the most serious level, or ""."""
+    for level in _LEVELS:
+        for text in texts:
+            if found := level.search(text):
+                field = _MESSAGE.search(text)
+                message = for_display(
+                    " ".join((field[1] if field else text[found.end() :]).split())
+                )
+                return message[:_LONGEST_QUOTE] + "…" * (len(message) > _LONGEST_QUOTE)
+    return ""

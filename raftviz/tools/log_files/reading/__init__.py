@@ -1,0 +1,1 @@
+"""Find log files, unpack them, and read their lines."""

@@ -1,0 +1,192 @@
+"""Write the report about the logs of a cluster as JSON data."""
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from raftviz.core.sim.time_display import clock_text
+from raftviz.core.sim.units import US_PER_MS, US_PER_S
+from raftviz.tools.log_files.conclusions.elections import Election
+from raftviz.tools.log_files.conclusions.evidence import Evidence, Statement, basis_of
+from raftviz.tools.log_files.conclusions.outages import Outage
+from raftviz.tools.log_files.conclusions.server_events import ServerEvent
+from raftviz.tools.log_files.sentences.cause_sentences import CauseSentences
+from raftviz.tools.log_files.sentences.wording import Wording, moment
+from raftviz.tools.log_files.story import Story
+
+Json = dict[str, Any]
+
+_EXACT_CLOCK_US = 10 * US_PER_MS
+"""A duration of one number leaves out an error of the clocks up to this size."""
+
+_KINDS = (
+    "crashed",
+    "stopped",
+    "started",
+    "added",
+    "removed",
+    "unreachable",
+    "slow_disk",
+    "lost_data",
+)
+"""The kinds of the events in the data. The statements also mention other kinds."""
+
+
+class JsonWriter:
+    """Writes the parts of a report. Unknown values are None."""
+
+    def __init__(self, story: Story) -> None:
+        self._story, self._words = story, Wording(story)
+        self._causes = CauseSentences(self._words)
+        self._names = [None, *story.log.servers]
+
+    def story(self) -> Json:
+        """Return all that the story contains."""
+        story, files = self._story, self._story.log.files
+        read = sum(file.line_count for file in files)
+        recognized = sum(file.recognized for file in files)
+        return {
+            "servers": list(story.log.distinct_servers),
+            "state": self._state(),
+            "outages": [self._outage(one) for one in story.outages],
+            "elections": self._elections(),
+            "events": [self._event(one) for one in self._events()],
+            "date_is_guessed": story.has_dates and any(file.time_kind != "date" for file in files),
+            "clocks": {name: _ms(offset) for name, offset in story.log.shifted_clocks.items()},
+            "clock_errors_ms": {name: _ms(one) for name, one in story.log.shift_errors_us.items()},
+            "lines": {"read": read, "recognised": recognized, "ignored": read - recognized},
+        }
+
+    def time(self, line: Evidence | None) -> str | float | None:
+        """Return the time of a line: a date, or ms since the first line. Only a known zone gives a “Z”."""
+        if line is None or not line.is_timed:
+            return None
+        precision_us = self._words.precision_us(line)
+        if not self._story.has_dates:
+            time_us = line.time_us - (
+                line.time_us % precision_us if precision_us > US_PER_MS else 0
+            )
+            return max(0, time_us - self._story.start_us) / US_PER_MS
+        zone = "Z" if self._words.is_utc else ""
+        return f"{moment(line.time_us):%Y-%m-%d}T{clock_text(line.time_us, precision_us)}{zone}"
+
+    def statement(self, one: Statement) -> Json:
+        """Return a statement with its basis and its lines."""
+        return {
+            "time": self.time(one.lines[0]),
+            "text": one.text,
+            "basis": one.basis,
+            "lines": lines_json(one.lines),
+        }
+
+    def _state(self) -> Json:
+        state = self._story.state
+        leader, outage = state.leader, state.outage
+        lines = [leader.last, leader.first] if leader else outage.lines if outage else []
+        return {
+            "leader": self._names[leader.leader] if leader else None,
+            "term": (leader.term or None) if leader else None,
+            "known": state.is_known,
+            "scope": "server" if outage and outage.view else "cluster" if state.is_known else None,
+            "time": self.time(leader.last if leader else outage.last if outage else None),
+            "since": self.time(outage.first if outage else leader.first if leader else None),
+            "without_leader": [self._names[one.server] for one in state.views],
+            "basis": basis_of([*lines, *(one.last for one in state.views)], "concluded"),
+            "lines": lines_json(lines),
+        }
+
+    def _outage(self, one: Outage) -> Json:
+        least, most = (one.duration.min_us, one.duration.max_us) if one.duration else (None, None)
+        return {
+            "from": self.time(one.first),
+            "to": self.time(one.end),
+            "min_ms": _ms(least),
+            "max_ms": _ms(most),
+            "lasts": one.end is None,
+            "scope": "server" if one.view else "cluster",
+            "server": self._names[one.view.server] if one.view else None,
+            "basis": one.basis,
+            "lines": lines_json(one.lines),
+        }
+
+    def _elections(self) -> list[Json]:
+        story = self._story
+        ended = {one.next.term: one for one in story.outages if one.next}
+        found, outage = [], story.state.outage
+        for one in reversed(story.elections):
+            outage = ended.get(one.term) if one.victory else outage
+            found.append(self._election(one, outage))
+        return found[::-1]
+
+    def _election(self, one: Election, outage: Outage | None) -> Json:
+        cause, reasons = self._causes.election(one)
+        if one.basis != "guess" and basis_of([*filter(None, reasons)], "concluded") == "guess":
+            cause += " This cause is a guess."
+        return {
+            "term": one.term,
+            "time": self.time(one.first),
+            "leader": self._names[one.leader],
+            "votes": [self._names[server] for server in one.voters],
+            "cause": cause,
+            "without_leader_ms": _ms(self._without_leader_us(outage)),
+            **({"at_least": True} if outage and outage.end is None else {}),
+            "outcome": one.outcome,
+            "kind": one.kind,
+            "basis": one.basis,
+            "lines": lines_json([*one.lines, *filter(None, reasons)]),
+        }
+
+    def _without_leader_us(self, outage: Outage | None) -> int | None:
+        """Return the time from the last sign of a leader to the next leader. While it lasts: the lower limit."""
+        if outage is None or outage.duration is None:
+            return None
+        if outage.end is None:
+            return outage.duration.min_us
+        if outage.sign is None or outage.duration.max_us is None or not outage.is_confirmed:
+            return None
+        if outage.previous and not outage.previous.is_own and outage.sign.line != outage.first.line:
+            return None  # without the log of the leader, only a closed connection is a sign of life
+        if (
+            self._story.log.clock_error_us(outage.sign.server, outage.end.server) or 0
+        ) > _EXACT_CLOCK_US:
+            return outage.duration.max_us
+        precision_us = self._story.log.precision_us
+        span_us = (
+            outage.end.time_us - outage.sign.time_us + precision_us * (precision_us >= US_PER_S)
+        )
+        return max(span_us, outage.duration.min_us)
+
+    def _events(self) -> Iterable[ServerEvent]:
+        """Yield the events that are no guesses. A panic is a crash, which the next start does not repeat."""
+        panicked: set[int] = set()
+        for one in self._story.events:
+            is_repeated = one.kind == "crashed" and one.server in panicked
+            if one.kind == "panic":
+                panicked.add(one.server)
+            elif one.kind == "started":
+                panicked.discard(one.server)
+            if one.kind in (*_KINDS, "panic") and one.basis != "guess" and not is_repeated:
+                yield one
+
+    def _event(self, one: ServerEvent) -> Json:
+        found = {
+            "time": self.time(one.closing or one.first),
+            "after": self.time(one.first),
+            "until": self.time(one.last),
+            "server": self._names[one.server],
+            "kind": "crashed" if one.kind == "panic" else one.kind,
+            "basis": one.basis,
+            "lines": lines_json([one.first, one.closing or one.first, one.last]),
+        }
+        if one.kind == "unreachable":
+            return found | {"seen_by": self._names[one.first.server], "how": sorted(one.details)}
+        return found
+
+
+def lines_json(lines: Sequence[Evidence]) -> list[Json]:
+    """Return where some lines are."""
+    places = dict.fromkeys((one.file, one.line) for one in lines)
+    return [{"file": file, "line": line} for file, line in places]
+
+
+def _ms(duration_us: int | None) -> float | None:
+    return None if duration_us is None else duration_us / US_PER_MS

@@ -1,0 +1,99 @@
+"""Say which logs would answer what the report leaves open."""
+
+from collections.abc import Iterator
+
+from raftviz.core.sim.units import US_PER_S
+from raftviz.tools.log_files.conclusions.evidence import Evidence, time_of
+from raftviz.tools.log_files.sentences.wording import Wording, limit_text, moment, names_text
+from raftviz.tools.log_files.times.log_times import DAY_US
+
+_BEFORE_US = 5 * US_PER_S
+"""The cause of an outage is usually within this time before its first sign."""
+
+_HARMLESS = ("started", "added")
+
+LEVEL_HIDES = (
+    "The level “{}” hides some lines about elections. If this is the level of {}, choose a more "
+    "detailed one."
+)
+
+
+def advice(words: Wording) -> Iterator[str]:
+    """Yield what to fetch next."""
+    story, log = words.story, words.story.log
+    removed = {one.server for one in story.events if one.kind == "removed"}
+    servers = [
+        one
+        for one in range(1, len(log.servers) + 1)
+        if one not in removed and log.servers[one - 1] in log.distinct_servers
+    ]
+    question = _open_question(words)
+    if missing := [one for one in servers if not log.has_own_log(one)]:
+        yield f"Fetch the {_logs(words, missing)}{_since(words, question, missing)}."
+    elif len(servers) == 1:
+        yield f"Fetch the logs of the other servers{_since(words, question, [])}, if the cluster has any."
+    if question and question.is_timed and not story.state.leader:
+        short = [
+            one
+            for one in servers
+            if one in story.last_lines and log.next_line_after(one, question.time_us) is None
+        ]
+        # The pieces of logs in one file can end anywhere.
+        if short := [one for one in short if story.last_lines[one].file != question.file]:
+            since = _since(words, question, short)
+            yield f"Check whether {words.names(short)} still {'run' if len(short) > 1 else 'runs'}, and fetch newer lines{since}."
+    pattern = log.files[0].pattern
+    if pattern.fetch and not (story.shows_roles or story.elections or story.views):
+        yield pattern.fetch
+    level = pattern.hiding_level
+    detailed = {file.source.name for file in log.files if file.is_detailed}
+    quiet = [
+        one
+        for one, line in story.last_lines.items()
+        if one not in story.shows_roles and line.file not in detailed
+    ]
+    if level and quiet:
+        yield LEVEL_HIDES.format(level, f"the {_logs(words, quiet)}")
+    if not all(line.is_timed for line in story.last_lines.values()):
+        yield "Fetch the logs with their times, to learn when each line was written."
+
+
+def _since(words: Wording, question: Evidence | None, servers: list[int]) -> str:
+    """Return words about a time before the open question, and before the first trouble with some servers."""
+    if not (question and question.is_timed):
+        return ""
+    story, zone = words.story, " UTC" * words.is_utc
+    troubles = [
+        one
+        for one in story.events
+        if one.server in servers and one.kind not in _HARMLESS and one.first.is_timed
+    ]
+    first = min([question, *(one.first for one in troubles)], key=time_of)
+    silences = filter(None, (story.silences.longest([one]) for one in troubles))
+    # The margin covers a short time without a response.
+    starts = (one.start_us for one in silences if one.start_us < first.time_us - _BEFORE_US)
+    start_us = min(starts, default=first.time_us)
+    time_us = max(0, start_us - _BEFORE_US)
+    time_us -= time_us % US_PER_S
+    if start_us == first.time_us or start_us // DAY_US == first.time_us // DAY_US:
+        return f" from {words.clock(time_us, US_PER_S)}{zone} on"
+    if story.has_dates:
+        return f" from {moment(time_us):%b %d %H:%M:%S}{zone} on"
+    length = limit_text(first.time_us - start_us + _BEFORE_US, is_upper=True)
+    return f" from {length} before {words.time_of(first)}{zone} on"
+
+
+def _logs(words: Wording, servers: list[int]) -> str:
+    names = names_text([words.name(one) for one in sorted(servers)])
+    return f"logs of {names}" if len(servers) > 1 else f"log of {names}"
+
+
+def _open_question(words: Wording) -> Evidence | None:
+    """Return the line with which the last trouble begins."""
+    story = words.story
+    if story.outages:
+        return story.outages[-1].first
+    if story.state.last and story.state.last.end:
+        return story.state.last.end
+    problems = (one for one in story.events if one.kind not in _HARMLESS)
+    return next((one.first for one in problems), None)

@@ -1,0 +1,173 @@
+"""Write the sentences that say why a leader was lost, and why an election began."""
+
+from raftviz.tools.log_files.conclusions.elections import Election
+from raftviz.tools.log_files.conclusions.evidence import Evidence
+from raftviz.tools.log_files.conclusions.likely_causes import Problem
+from raftviz.tools.log_files.conclusions.outages import Outage
+from raftviz.tools.log_files.conclusions.periods import LeaderlessView, Leadership
+from raftviz.tools.log_files.sentences.wording import Wording, span_text
+
+NO_LEADER_YET = "There was no leader yet."
+
+LEADER_CRASHED = "The leader {} had crashed or was killed."
+
+LEADER_STOPPED = "The leader {} was shut down."
+
+STEPPED_DOWN = "The leader {} had become a follower."
+
+UNKNOWN_CAUSE = "raftviz found no line that says why."
+
+LIKELY = "The likely cause: "
+
+POSSIBLE = "A possible cause: "
+
+GUESSED = "A guess at the cause: "
+
+_ENDINGS = {
+    "stop": LEADER_STOPPED,
+    "no-majority": "The leader {} gave up its role, because it could not reach a majority.",
+    "start": "The leader {} had ended and started again.",
+    "follower": STEPPED_DOWN,
+}
+
+Cause = tuple[str, list[Evidence | None]]
+"""A sentence, and its lines."""
+
+
+class CauseSentences:
+    """Writes the causes of outages and elections."""
+
+    def __init__(self, words: Wording) -> None:
+        self._words, self._story, self._name = words, words.story, words.name
+        story = self._story
+        self._elections = {one.term: one for one in story.elections}
+        self._leaders = {one.term: one for one in story.leaderships}
+        views = sorted(story.views, key=lambda one: bool(one.last_leader))
+        self._asking = {(one.server, one.asked_term): one for one in views}
+        """For each candidate and term, its view. A view that names the lost leader is preferred."""
+        self._crashes = {
+            one.last: one for one in story.events if one.kind == "crashed" and one.basis != "guess"
+        }
+
+    def loss(self, one: Outage) -> Cause:
+        """Return why an outage began, or "" if the logs do not say."""
+        old, new = one.previous, one.next
+        election = self._elections.get(new.term) if new else None
+        is_next = election and old and old.term + 1 == election.term
+        if election and is_next and election.kind in ("transfer", "removal"):
+            return self.election(election)
+        is_follower = old and old.why == "follower"
+        if old and _has_ended(old, one.end if new and one.end and not is_follower else one.first):
+            return self.ending(old)
+        if one.view and one.view.last_leader not in (0, one.view.server):
+            return self._explained(self._silence(one.view), one.view.first, one.view.last_leader)
+        # Without the terms, the logs can lack another leader after the previous one.
+        is_last = old and (is_next or one.sign or (one.view and one.view.followed == old.leader))
+        return self._explained(("", []), one.first, old.leader if old and is_last else 0)
+
+    def ending(self, old: Leadership) -> Cause:
+        """Return how a leader lost its role."""
+        crash = self._crashes.get(old.end) if old.end else None
+        text = LEADER_CRASHED if crash else _ENDINGS[old.why]
+        cause: Cause = text.format(self._name(old.leader)), [old.stop or old.end]
+        if old.why == "start":
+            panic = crash and self._story.causes.panic(crash.first)
+            return self._with_problem(cause, panic, is_likely=True) if panic else cause
+        return self._explained(cause, old.end, old.leader) if old.end and not old.stop else cause
+
+    def _explained(self, cause: Cause, loss: Evidence, leader: int, otherwise: str = "") -> Cause:
+        """Add the problem that explains the loss of a leader. If there is none, add ``otherwise``."""
+        if found := self._story.causes.of(loss, leader):
+            return self._with_problem(cause, found[0], is_likely=found[1])
+        return f"{cause[0]} {otherwise}".strip(), cause[1]
+
+    def _with_problem(self, cause: Cause, one: Problem, *, is_likely: bool) -> Cause:
+        """Add a problem. If its line is uncertain, only this sentence is a guess, and not the whole statement."""
+        text, lines = cause
+        mark = GUESSED if not one.line.is_certain else LIKELY if is_likely else POSSIBLE
+        line = one.line._replace(is_certain=True)
+        return f"{text} {mark}{self._problem(one)}.".strip(), [line, *lines]
+
+    def _problem(self, one: Problem) -> str:
+        words, when = self._words, self._words.when("at", one.line)
+        name = self._name(one.server) if one.server else "a server"
+        length = span_text(one.length_us)
+        match one.kind:
+            case "slow_disk" if one.length_us:
+                start = words.time_of(one.line._replace(time_us=one.start_us))
+                return f"a write to the disk of {name} began at {start} and took {length}"
+            case "slow_disk":
+                return f"the disk of {name} was slow{when}"
+            case "late_heartbeat":
+                delay = f" {length}" * bool(one.length_us)
+                return f"a stall of {name}, which sent a heartbeat{delay} too late{when}"
+            case "panic":
+                return f"{name} ended with an error{when}"
+            case _:
+                return f"a failed connection to {name}, which {self._name(one.line.server)} logged{when}"
+
+    def _silence(self, view: LeaderlessView) -> Cause:
+        server, leader = self._name(view.server), self._name(view.last_leader)
+        election = self._elections.get(view.asked_term)
+        attempt = election.candidates.get(view.server) if election else None
+        if view.has_pre_votes or (view.attempts and (attempt is None or attempt.kind == "timeout")):
+            return f"{server} had heard nothing from the leader {leader} in time.", [view.first]
+        return f"The last leader of {server} was {leader}.", [view.first]
+
+    def election(self, one: Election) -> Cause:
+        """Return why an election began, as far as the logs say."""
+        old, earlier = self._leaders.get(one.term - 1), self._elections.get(one.term - 1)
+        leader = f"The leader {self._name(old.leader)}" if old and old.term else "The leader"
+        server = one.first.server
+        if one.kind in ("transfer", "removal"):
+            deed = "handed over its role" if one.kind == "transfer" else "was removed"
+            return f"{leader} {deed}{' in a planned transfer' * (one.kind == 'transfer')}.", [
+                one.reason
+            ]
+        if one.term == 1 and self._is_new_cluster(one):
+            return NO_LEADER_YET, []
+        if one.kind == "start":
+            return f"{self._name(server)} had known no leader since its start.", [one.reason]
+        if earlier and earlier.outcome == "failed":
+            return f"The election of term {earlier.term} had no winner.", [*earlier.failure]
+        if old and _has_ended(old, one.first) and (old.why != "follower" or old.leader == server):
+            return self.ending(old)
+        return self._timeout(one, old)
+
+    def _is_new_cluster(self, one: Election) -> bool:
+        """Return whether an election is the first in the logs of all servers. A wiped server also begins term 1."""
+        log = self._story.log
+        others = [other.first for other in self._story.elections]
+        others += [other.first for other in self._story.leaderships]
+        is_first = all(line.time_us >= one.first.time_us for line in others)
+        # A term that no candidate is seen to begin can be older than the logs.
+        is_first &= all(
+            other.term == 2 and other.candidates for other in self._story.elections[1:2]
+        )
+        # In these programs, a wiped server asks for term 1 again, and its clock can make this look early.
+        patterns = [file.pattern for file in log.files]
+        is_first &= not any(
+            kind.replays_members or kind.candidate_may_pre_vote for kind in patterns
+        )
+        servers = range(1, len(log.servers) + 1)
+        return is_first and len(servers) > 1 and all(map(log.has_own_log, servers))
+
+    def _timeout(self, one: Election, old: Leadership | None) -> Cause:
+        server = one.first.server
+        view = self._asking.get((server, one.term))
+        lost = view.last_leader if view else 0
+        leader = lost or (old.leader if old and old.term else view.followed if view else 0)
+        loss = view.first if view else one.first
+        cause: Cause = f"The election timer of {self._name(server)} had expired.", [one.reason]
+        if one.kind != "timeout":
+            cause = (f"The leader before was {self._name(lost)}.", [loss]) if lost else ("", [])
+            return self._explained(cause, loss, leader, UNKNOWN_CAUSE)
+        if view and lost not in (0, server):
+            cause = self._silence(view)
+        return self._explained(cause, loss, leader)
+
+
+def _has_ended(one: Leadership, line: Evidence) -> bool:
+    """Return whether a leader was told to stop or had lost its role before a line."""
+    end = one.stop or one.end
+    return end is not None and end.time_us <= line.time_us

@@ -1,0 +1,145 @@
+"""Write what lines say from which raftviz concludes nothing: topics, and lines whose writer is unknown."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+import attrs
+
+from raftviz.tools.log_files.conclusions.evidence import Evidence, Statement
+from raftviz.tools.log_files.conclusions.server_events import EPISODE_US
+from raftviz.tools.log_files.observations import Sight
+from raftviz.tools.log_files.patterns.log_pattern import Topic
+from raftviz.tools.log_files.sentences.event_sentences import when_repeated
+from raftviz.tools.log_files.sentences.wording import Wording, span_text
+from raftviz.tools.log_files.times.log_times import read_duration
+
+WRITER_UNKNOWN = "The log does not say which server this is."
+
+_EVENTS = {
+    "lost-data": Topic("A server reported missing data{when}."),
+    "panic": Topic("A server ended with an error{when}. The error: “{subject}”"),
+    "slow-disk": Topic("The disk of a server was slow{when}. A write took {delay}."),
+    "late-heartbeat": Topic(
+        "A leader sent heartbeats too late{when}. The longest delay was {delay}."
+    ),
+    "no-majority": Topic("A leader stepped down{when}, because it could not reach a majority."),
+    "not-leader": Topic("A server lost the role of the leader{when}."),
+    "removed-self": Topic("A server learned{when} that it is no longer a member."),
+    "stop": Topic("A server began its shutdown{when}."),
+}
+_VICTORY = Topic("A server won the election of term {subject}{when}.")
+_NO_LEADER = Topic("A server knew no leader{when}.")
+_FAILURE = Topic("Requests of a server to {subject} failed{when}.")
+_REFUSAL = Topic("A server refused {subject} a vote or pre-vote{when}.")
+
+_STRAY = (*_EVENTS.values(), _VICTORY, _NO_LEADER, _FAILURE, _REFUSAL)
+"""What lines without a writer can say, the most serious first."""
+
+_MOST_ALIKE = 3
+"""The number of statements about one topic."""
+
+_PLACEHOLDER = re.compile(r"\{(server|subject|delay|when)\}")
+
+
+@attrs.define
+class _Episode:
+    """Lines that say the same about one subject, without a long time between them."""
+
+    subject: str
+    first: Evidence
+    last: Evidence
+    longest: Evidence
+    longest_us: int = 0
+    count: int = 0
+
+
+class LineSentences:
+    """Collects the topics of a cluster and its lines without a writer, and writes the statements about them."""
+
+    def __init__(self, words: Wording) -> None:
+        self._words, self._story = words, words.story
+        story, log = self._story, self._story.log
+        self._episodes: dict[Topic, list[_Episode]] = defaultdict(list)
+        self._current: dict[tuple[Topic, int, str], _Episode] = {}
+        self._won = {one.term for one in story.elections if one.leader}
+        self._told = {(one.kind, one.server) for one in story.events}
+        for sight in log.sights(frozenset({"topic"})):
+            self._note(sight, *self._topic_of(sight))
+        for sight in log.stray_sights():
+            found = self._topic_of(sight) if "topic" in sight.facts else self._event_of(sight.facts)
+            if found:
+                self._note(sight, *found)
+
+    def _topic_of(self, sight: Sight) -> tuple[Topic, str]:
+        topics = self._story.log.files[sight.file].pattern.topics
+        return topics[int(sight.facts["topic"])], sight.facts.get("subject", "")
+
+    def _event_of(self, facts: Mapping[str, Any]) -> tuple[Topic, str] | None:
+        """Return what a line without a writer says, unless other lines already tell it."""
+        event = facts.get("event", "")
+        if event in _EVENTS:
+            return _EVENTS[event], facts.get("error", "") if event == "panic" else ""
+        if facts.get("role") == "leader" and facts.get("term") and facts["term"] not in self._won:
+            return _VICTORY, str(facts["term"])
+        if event in ("timeout", "no-leader") and not (self._story.views or self._story.elections):
+            return _NO_LEADER, ""
+        for topic, kind, other in (
+            (_FAILURE, "unreachable", facts.get("unreachable")),
+            (_REFUSAL, "refused", facts.get("refused") or facts.get("pre_refused")),
+        ):
+            if other and (kind, other) not in self._told:
+                return topic, self._words.name(other)
+        return None
+
+    def _note(self, sight: Sight, topic: Topic, subject: str) -> None:
+        line, key = self._story.evidence(sight), (topic, sight.server, subject)
+        one = self._current.get(key)
+        if one is None or line.time_us - one.last.time_us > EPISODE_US:
+            one = self._current[key] = _Episode(subject, line, line, line)
+            self._episodes[topic].append(one)
+        one.last, one.count = line, one.count + 1
+        delay_us = read_duration(sight.facts.get("delay") or sight.facts.get("duration", "")) or 0
+        if delay_us > one.longest_us:
+            one.longest, one.longest_us = line, delay_us
+
+    def strays(self) -> Iterator[Statement]:
+        """Yield the problems in the lines whose writer is unknown, the most serious first."""
+        for topic in _STRAY:
+            yield from self._statements(topic)
+
+    def topics(self) -> Iterator[Statement]:
+        """Yield what the topics say, in the order of their pattern."""
+        for topic in self._story.log.files[0].pattern.topics:
+            yield from self._statements(topic)
+
+    def advice(self) -> list[str]:
+        """Return which lines tell more about the topics."""
+        return [*dict.fromkeys(topic.fetch for topic in self._episodes if topic.fetch)]
+
+    def _statements(self, topic: Topic) -> Iterator[Statement]:
+        """Yield the episodes with the longest delays, or else the last ones."""
+        episodes = self._episodes.get(topic, [])
+        chosen = sorted(episodes, key=lambda one: one.longest_us)[-_MOST_ALIKE:]
+        for at, one in enumerate(sorted(chosen, key=lambda one: one.first.time_us), 1):
+            text = self._text(topic, one)
+            if not one.first.server:
+                text = f"{text.removesuffix('.')}. {WRITER_UNKNOWN}"
+            if at == len(chosen) < len(episodes):
+                text += f" The logs show at least {len(episodes) - at:,} more of this kind."
+            yield Statement(text, "seen", [one.first, one.longest, one.last], one.first.server)
+
+    def _text(self, topic: Topic, one: _Episode) -> str:
+        """Fill in the sentences of a topic. A later sentence is left out if the lines lack its value."""
+        server = one.first.server
+        values = {
+            "server": self._words.name(server) if server else "a server",
+            "subject": one.subject,
+            "delay": span_text(one.longest_us) if one.longest_us else "",
+            "when": when_repeated(self._words, one.first, one.last, one.count),
+        }
+        first, *later = re.split(r"(?<=\.) ", topic.says)
+        kept = [text for text in later if all(map(values.get, _PLACEHOLDER.findall(text)))]
+        text = _PLACEHOLDER.sub(lambda found: values[found[1]], " ".join([first, *kept]))
+        return text if server else text[:1].upper() + text[1:]

@@ -1,0 +1,1 @@
+"""Read the times of lines, and put the lines in order."""

@@ -1,0 +1,304 @@
+"""Check the properties of Raft after each step of the exhaustive search.
+
+Some properties concern only one server, and others compare several servers. Other properties need
+earlier events: for example, a term must not have two leaders, even if the first leader has already
+stepped down. So a ``GhostState`` with these events is a part of each state in the search.
+"""
+
+from collections.abc import Iterator, Sequence
+
+import attrs
+
+from raftviz.core.properties import properties
+from raftviz.core.properties.check_context import is_correct
+from raftviz.core.properties.durability import has_confirmed_entries, unsaved_content
+from raftviz.core.properties.properties import Property
+from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.raft.cluster import Cluster
+from raftviz.raft.log import Entry, Log
+from raftviz.raft.messages import ClientResponse
+from raftviz.raft.quorum import majority
+from raftviz.raft.server import Leader, Server
+from raftviz.system.immutable import value
+from raftviz.tools.search.exhaustive.server_state import (
+    InputOutcome,
+    Names,
+    ServerState,
+    last_kept_index,
+    votes_in,
+)
+
+# Properties that need earlier events
+
+
+@value
+class GhostState:
+    """The earlier events that the exhaustive search remembers in a state.
+
+    - ``leaders[term]``: the leader that was elected in this term, or 0.
+    - ``committed``: the committed entries, each with the term in which it was committed.
+    - ``requests`` and ``crashes``: the numbers of client requests and of crashes so far.
+    """
+
+    leaders: tuple[int, ...]
+    committed: tuple[tuple[int, Entry], ...] = ()
+    requests: int = 0
+    crashes: int = 0
+
+    def renamed(self, names: Names) -> "GhostState":
+        """Return the same past events after the servers have got new numbers."""
+        return attrs.evolve(self, leaders=tuple(names[leader] for leader in self.leaders))
+
+
+def is_elected(outcome: InputOutcome) -> bool:
+    """Return whether a server has become the leader in this step."""
+    old, new = outcome.before.server, outcome.after.server
+    return isinstance(new.role, Leader) and not isinstance(old.role, Leader)
+
+
+def concerns_past(outcome: InputOutcome) -> bool:
+    """Return whether the past matters for this step, so that ``update_past`` must be called.
+
+    The past contains the elected leaders and the committed entries. It matters if the step changes
+    the past, or if the step can violate a property that depends on the past.
+    """
+    old, new = outcome.before.server, outcome.after.server
+    return (
+        is_elected(outcome)
+        or new.commit_index > old.commit_index
+        or new.last_applied > old.last_applied
+        or any(isinstance(message, ClientResponse) for _, message in outcome.sent)
+        or last_kept_index(old.log, new.log) >= 0
+        or last_kept_index(outcome.before.durable.log, outcome.after.durable.log) >= 0
+    )
+
+
+def update_past(past: GhostState, outcome: InputOutcome) -> tuple[GhostState, tuple[str, ...]]:
+    """Add a step to the past: the elected leaders, the committed entries and other earlier events.
+
+    Return the new past, and the names of the properties that the step violates.
+    """
+    old, new = outcome.before.server, outcome.after.server
+    broken: list[str] = []
+    leaders, committed = past.leaders, past.committed
+    if is_elected(outcome):
+        known = leaders[new.current_term]
+        if known not in (0, new.id):
+            broken.append(properties.ELECTION_SAFETY.name)
+        else:
+            leaders = (*leaders[: new.current_term], new.id, *leaders[new.current_term + 1 :])
+    if new.commit_index > len(committed):
+        committed += tuple(
+            (new.current_term, entry)
+            for entry in new.log.slice(len(committed) + 1, new.commit_index)
+        )
+    if any(
+        entry != committed[entry.index - 1][1]
+        for entry in new.log.slice(old.last_applied + 1, new.last_applied)
+    ):
+        broken.append(properties.STATE_MACHINE_SAFETY.name)
+    if _loses_committed(past, outcome):
+        broken.append(properties.COMMITTED_ENTRIES_KEPT.name)
+    if any(
+        isinstance(message, ClientResponse) and not _is_among(committed, client, message.serial)
+        for client, message in outcome.sent
+    ):
+        broken.append(properties.CORRECT_RESPONSES.name)
+    return attrs.evolve(past, leaders=leaders, committed=committed), tuple(broken)
+
+
+def _is_among(committed: tuple[tuple[int, Entry], ...], client: int, serial: int) -> bool:
+    return any(
+        (entry.command.client, entry.command.serial) == (client, serial)
+        for _, entry in committed
+        if entry.command is not None
+    )
+
+
+def _loses_committed(past: GhostState, outcome: InputOutcome) -> bool:
+    before, now = outcome.before, outcome.after
+    pairs = [(before.durable.log, now.durable.log)]
+    if not outcome.crashed:
+        pairs.append((before.server.log, now.server.log))
+    for old, new in pairs:
+        kept = last_kept_index(old, new)
+        if 0 <= kept < len(past.committed) and old[kept + 1] == past.committed[kept][1]:
+            return True
+    return False
+
+
+def lacks_committed(past: GhostState, leader: Server) -> bool:
+    """Return whether the log of a leader lacks an entry that was committed in an earlier term."""
+    log = leader.log
+    return any(
+        term < leader.current_term
+        and not (entry.index <= log.last_index and log[entry.index] == entry)
+        for term, entry in past.committed
+    )
+
+
+# Properties that compare several servers
+
+
+def concerns_others(outcome: InputOutcome) -> bool:
+    """Return whether a step of the search can violate a property that compares several servers."""
+    old, new = outcome.before.server, outcome.after.server
+    return (
+        new.log is not old.log
+        or new.commit_index > old.commit_index
+        or is_elected(outcome)
+        or (isinstance(new.role, Leader) and new.role is not old.role)
+        or last_kept_index(outcome.before.durable.log, outcome.after.durable.log) >= 0
+    )
+
+
+def violated_invariants(
+    states: Sequence[ServerState], past: GhostState, outcome: InputOutcome
+) -> Iterator[str]:
+    """Yield the names of the properties that a step has violated.
+
+    ``states`` contains the states of all servers after the step. ``past`` contains the leaders, the
+    committed entries and other events up to this step.
+    """
+    old, new = outcome.before.server, outcome.after.server
+    commits = new.commit_index > old.commit_index
+    if new.log is not old.log and not all(_match(new.log, state.server.log) for state in states):
+        yield properties.LOG_MATCHING.name
+    if (is_elected(outcome) or commits) and any(
+        isinstance(state.server.role, Leader) and lacks_committed(past, state.server)
+        for state in states
+    ):
+        yield properties.LEADER_COMPLETENESS.name
+    if commits and isinstance(new.role, Leader) and not _has_quorum(states, new):
+        yield properties.COMMIT_QUORUM.name
+    loses = last_kept_index(outcome.before.durable.log, outcome.after.durable.log) >= 0
+    needed = majority(len(states))
+    if loses and any(_holders(states, e.index, e.term) < needed for _, e in past.committed):
+        yield properties.DURABLE_COMMITS.name
+    leaders = [state.server for state in states] if loses else [new]
+    if not all(_is_sound(states, leader) for leader in leaders):
+        yield properties.CORRECT_MATCH_INDEX.name
+
+
+def _match(one: Log, other: Log) -> bool:
+    """Return whether two logs satisfy the Log Matching property.
+
+    If the logs have an entry with the same index and term, they must be equal up to this entry.
+    """
+    agree = one.last_common_index(other)
+    return all(
+        one.term_at(index) != other.term_at(index)
+        for index in range(agree + 1, min(one.last_index, other.last_index) + 1)
+    )
+
+
+def _holders(states: Sequence[ServerState], index: int, term: int) -> int:
+    return sum(state.durable.log.term_at(index) == term for state in states)
+
+
+def _has_quorum(states: Sequence[ServerState], leader: Server) -> bool:
+    index = leader.commit_index
+    term = leader.log.term_at(index)
+    if term is None:
+        # The leader's log lacks this entry. Another check, ``ordering``, reports this violation.
+        return True
+    if term != leader.current_term:
+        return False
+    return _holders(states, index, term) >= majority(len(states))
+
+
+def _is_sound(states: Sequence[ServerState], leader: Server) -> bool:
+    """Return whether a leader's ``match_index`` is correct: each follower has all entries up to there."""
+    role = leader.role
+    if not isinstance(role, Leader):
+        return True
+    for state in states:
+        who, match = state.server.id, role.match_index[state.server.id]
+        if who != leader.id and role.next_index[who] <= match:
+            return False
+        if match and not has_confirmed_entries(leader, match, state.durable):
+            return False
+    return True
+
+
+# Properties of one server
+
+
+def violated_by_server(cluster: Cluster, outcome: InputOutcome) -> tuple[str, ...]:
+    """Return the names of the properties that this server has violated in a step."""
+    durable = outcome.after.durable
+    sends_unsaved = any(
+        unsaved_content(message, to, durable, STANDARD_NAMING) for to, message in outcome.sent
+    )
+    is_violated = {
+        properties.VOTE_ONCE: _votes_twice(outcome),
+        properties.MONOTONIC_TERM: _goes_back(outcome),
+        properties.WRITE_BEFORE_SENDING: sends_unsaved,
+    }
+    found = [broken for broken in is_violated if is_violated[broken]]
+    if not outcome.crashed:
+        found += _while_running(cluster, outcome)
+    return tuple(broken.name for broken in found)
+
+
+def _while_running(cluster: Cluster, outcome: InputOutcome) -> Iterator[Property]:
+    old, new = outcome.before.server, outcome.after.server
+    if new.log is not old.log and isinstance(old.role, Leader) and isinstance(new.role, Leader):
+        same_term = old.current_term == new.current_term
+        if same_term and old.log.last_common_index(new.log) < old.log.last_index:
+            yield properties.LEADER_APPEND_ONLY
+    if new.commit_index < old.commit_index:
+        yield properties.MONOTONIC_COMMIT_INDEX
+    if not _in_order(outcome.after):
+        yield properties.ORDERING
+    applied = new.replica is not old.replica or new.last_applied != old.last_applied
+    back = new.last_applied < old.last_applied
+    if back or (applied and not _is_what_it_applied(cluster, outcome.after)):
+        yield properties.APPLIED_IN_ORDER
+
+
+def _in_order(state: ServerState) -> bool:
+    server, log = state.server, state.server.log
+    terms = [entry.term for entry in log]
+    return (
+        log.snapshot_index <= server.last_applied <= server.commit_index <= log.last_index
+        and log.last_term <= server.current_term
+        and terms == sorted(terms)
+    )
+
+
+def _is_what_it_applied(cluster: Cluster, state: ServerState) -> bool:
+    """Return whether the state machine is the result of applying all entries up to last_applied.
+
+    The log still contains all entries, because the exhaustive search does not compact logs.
+    """
+    replica = cluster.options.blank
+    for entry in state.server.log.slice(1, state.server.last_applied):
+        if entry.command is not None:
+            replica, _ = replica.apply(entry.command)
+    return is_correct(state.server.replica, replica)
+
+
+def _goes_back(outcome: InputOutcome) -> bool:
+    before, after = outcome.before, outcome.after
+    known = before.durable if outcome.crashed else before.server
+    return (
+        after.server.current_term < known.current_term
+        or after.durable.current_term < before.durable.current_term
+    )
+
+
+def _votes_twice(outcome: InputOutcome) -> bool:
+    before, after = outcome.before, outcome.after
+    old, new = before.server, after.server
+    same_term = old.current_term == new.current_term and not outcome.crashed
+    if same_term and old.voted_for not in (0, new.voted_for):
+        return True
+    known = dict(before.told)
+    noted = before.durable
+    if noted.voted_for:
+        known.setdefault(noted.current_term, noted.voted_for)
+    votes = votes_in(new.id, outcome.sent)
+    if after.durable.voted_for:
+        votes += ((after.durable.current_term, after.durable.voted_for),)
+    return any(known.setdefault(term, candidate) != candidate for term, candidate in votes)

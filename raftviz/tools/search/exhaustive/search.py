@@ -1,0 +1,141 @@
+"""Run an exhaustive search, and report its progress and its result."""
+
+import time
+from collections.abc import Callable, Iterator
+
+import attrs
+
+from raftviz.core.properties.properties import (
+    EXACTLY_ONCE_EXECUTION,
+    LINEARIZABILITY,
+    OVER_TIME,
+    PROPERTIES,
+)
+from raftviz.raft.cluster import Options
+from raftviz.raft.variants import VARIANTS, rules_with
+from raftviz.system.plurals import counted
+from raftviz.tools.search.counterexample_session import finding_of
+from raftviz.tools.search.exhaustive.bounds import (
+    MOST_STATES,
+    PLAIN,
+    Bounds,
+    BoundsError,
+    check_feasible,
+)
+from raftviz.tools.search.exhaustive.breadth_first_search import ExhaustiveSearch, SearchResult
+from raftviz.tools.search.exhaustive.counterexample import actions_to_violation, plan_of
+from raftviz.tools.search.exhaustive.coverage import Situation
+from raftviz.tools.search.results import SHRINKING, Finding, Search
+from raftviz.tools.search.run_plan import ANY_PROPERTY, SNAPSHOT_RULES, SearchGoal
+
+CHECKED_ONLY = "The search checked only {}."
+
+NONE_EXISTS = "No violation exists within these bounds"
+
+_UNTESTED_RULES = {
+    "snapshots": SNAPSHOT_RULES,
+    "failing commands": {"applied_after_failure"},
+    "repeated client requests": {"execute"},
+    "CheckQuorum": {"hears_from_leader", "keeps_leading"},
+    "leadership transfers": {"may_take_over"},
+    "membership changes": {
+        "may_start_election",
+        "may_change_members",
+        "next_configuration",
+        "has_caught_up",
+    },
+    "reads without the log": {"read_index", "read_is_ready", "confirmed_round"},
+    "leases": {"lease_is_valid"},
+}
+"""The parts of Raft that an exhaustive search does not simulate, with the rules that it therefore cannot test."""
+
+
+def search_exhaustively(
+    goal: SearchGoal,
+    bounds: Bounds,
+    options: Options = PLAIN,
+    *,
+    most_states: int = MOST_STATES,
+    clock: Callable[[], float] = time.monotonic,
+) -> Search:
+    """Explore all states within ``bounds`` until a state violates the property of ``goal``.
+
+    Raises BoundsError if an exhaustive search cannot test the bug or the property. If no bug is
+    enabled, also raise BoundsError if there are too many states. With a bug, the search usually
+    finds a violation before it has explored all states.
+    """
+    bounds.check()
+    _check(goal)
+    if not goal.variants:
+        check_feasible(bounds, options)
+    search = ExhaustiveSearch(
+        bounds,
+        rules_with(goal.variants),
+        options,
+        wanted=None if goal.property_name == ANY_PROPERTY else frozenset({goal.property_name}),
+        most_states=most_states,
+    )
+    return _searching(search, goal, bounds, options, clock)
+
+
+def _check(goal: SearchGoal) -> None:
+    unchecked = (*OVER_TIME, EXACTLY_ONCE_EXECUTION, LINEARIZABILITY)
+    title = next((one.title for one in unchecked if one.name == goal.property_name), None)
+    if title is not None:
+        raise BoundsError(
+            f"an exhaustive search cannot check the property “{title}”. Use the random search."
+        )
+    for name in goal.variants:
+        for missing, rules in _UNTESTED_RULES.items():
+            if VARIANTS[name].rule in rules:
+                raise BoundsError(
+                    f"the exhaustive search cannot test the bug {name}, because it does not simulate "
+                    f"{missing}. Use the random search."
+                )
+
+
+def _searching(
+    search: ExhaustiveSearch,
+    goal: SearchGoal,
+    bounds: Bounds,
+    options: Options,
+    clock: Callable[[], float],
+) -> Search:
+    began = clock()
+    reached = yield from search.searching()
+    level = reached.level
+    if reached.broken:
+        yield attrs.evolve(level, phase=SHRINKING)
+        plan = plan_of(actions_to_violation(search, reached), bounds, options, goal)
+        looked = f" The search explored {counted(level.states, 'state')}."
+        return finding_of(plan, goal, level, clock() - began, more=looked)
+    return Finding(
+        found=False,
+        variant=goal.variant,
+        seconds=round(clock() - began, 3),
+        states=level.states,
+        depth=level.depth,
+        says=" ".join(_coverage_text(goal, bounds, reached)),
+    )
+
+
+def _coverage_text(goal: SearchGoal, bounds: Bounds, reached: SearchResult) -> Iterator[str]:
+    level = reached.level
+    if reached.complete:
+        yield (
+            f"{NONE_EXISTS}: {bounds.words}. This includes any number of "
+            f"delayed, lost and duplicated messages. The search explored all "
+            f"{counted(level.states, 'state')}, up to {counted(level.depth, 'step')} from the start."
+        )
+    else:
+        yield (
+            f"No violation was found in the first {counted(level.states, 'state')}, up to "
+            f"{counted(level.depth, 'step')} from the start. The search did not explore the other "
+            f"states within these bounds ({bounds.words}), which may contain violations."
+        )
+    if goal.property_name != ANY_PROPERTY:
+        title = next(one.title for one in PROPERTIES if one.name == goal.property_name)
+        yield CHECKED_ONLY.format(title)
+    for when, is_reached in (("reached", True), ("never reached", False)):
+        if some := [one for one in Situation if (one in reached.sometimes) is is_reached]:
+            yield f"Situations that were {when}: {'; '.join(some)}."

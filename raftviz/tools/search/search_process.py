@@ -1,0 +1,142 @@
+"""Run a search in a separate process, so that the window can stop the search at any time.
+
+The process receives a ``SearchRequest``. It sends its progress back, and at the end the result or an
+error message.
+"""
+
+import signal
+import time
+from collections.abc import Callable, Generator
+from multiprocessing.connection import Connection
+from typing import Any
+
+import attrs
+
+from raftviz.raft.cluster import Options
+from raftviz.system.garbage_collection import relax_gc
+from raftviz.system.immutable import value
+from raftviz.system.process_context import process_context
+from raftviz.system.worker_pools import WorkerPoolError
+from raftviz.tools.search.exhaustive.bounds import PLAIN, Bounds
+from raftviz.tools.search.exhaustive.search import search_exhaustively
+from raftviz.tools.search.random.search import LIMIT_S, search_randomly
+from raftviz.tools.search.results import Finding, Progress, Search, run_search
+from raftviz.tools.search.run_plan import SearchGoal
+
+_EVERY_S = 0.05
+"""The time in seconds between two progress reports."""
+
+_MOMENT_S = 0.02
+
+LOST = "the search process ended unexpectedly, perhaps because it ran out of memory"
+
+
+@value
+class SearchRequest:
+    """The parameters of a random or an exhaustive search.
+
+    ``falls`` is the name of the property that must be violated. By default, this is the property
+    that the bug usually violates. Only exhaustive searches use ``bounds`` and ``options``. Only
+    random searches use ``seed`` and ``limit_s``.
+    """
+
+    variant: str
+    exhaustive: bool = False
+    bounds: Bounds = attrs.field(factory=Bounds)
+    options: Options = PLAIN
+    seed: int = 0
+    limit_s: float = LIMIT_S
+    falls: str = ""
+
+
+@value
+class SearchFailed:
+    """The error message of a search that ended without a result.
+
+    ``line`` is the line of the mistake in the user's file, or 0 if the search needs no such file.
+    """
+
+    sentence: str
+    line: int = 0
+
+
+News = Progress | Finding | SearchFailed
+Make = Callable[[Any], Generator[Progress, None, "Finding | SearchFailed"]]
+"""The type of functions that create a search from its parameters, such as a ``SearchRequest``."""
+
+
+def search_of(request: SearchRequest) -> Search:
+    """Create a search from its parameters. Raises ValueError if this search is impossible."""
+    goal = SearchGoal.of(request.variant, request.falls)
+    if request.exhaustive:
+        return search_exhaustively(goal, request.bounds, request.options)
+    return search_randomly(goal, seed=request.seed, limit_s=request.limit_s)
+
+
+def report_search(news: Connection, request: Any, make: Make = search_of) -> None:
+    """Run a search and send its reports. This function runs in the new process."""
+    # Ignore Ctrl+C in this process, because the parent process handles it.
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    relax_gc()
+    sent_s, phase = 0.0, ""
+
+    def report(progress: Progress) -> None:
+        """Send the progress, but not too often."""
+        nonlocal sent_s, phase
+        now_s = time.monotonic()
+        if now_s - sent_s >= _EVERY_S or progress.phase != phase:
+            sent_s, phase = now_s, progress.phase
+            news.send(progress)
+
+    try:
+        news.send(run_search(make(request), report))
+    except (ValueError, WorkerPoolError) as error:
+        news.send(SearchFailed(str(error)))
+    except MemoryError:
+        news.send(SearchFailed(LOST))
+    except BrokenPipeError:
+        return  # the parent process has stopped this search
+
+
+class SearchProcess:
+    """Calls the function ``work`` in a separate process to run a search. ``stop`` ends it at any time."""
+
+    def __init__(
+        self, request: object, work: Callable[[Connection, Any], None] = report_search
+    ) -> None:
+        context = process_context()
+        self._news, theirs = context.Pipe(duplex=False)
+        self._process = context.Process(target=work, args=(theirs, request), daemon=True)
+        self._process.start()
+        theirs.close()
+        self._open = True
+
+    def poll(self) -> News | None:
+        """Return the last report of the search: its progress, its result or an error.
+
+        If there is no new report, return None.
+        """
+        newest: News | None = None
+        # On Windows, the pipe stays open if the process ends before it has received its arguments.
+        has_ended = self._open and not self._process.is_alive()
+        try:
+            while self._open and self._news.poll():
+                newest = self._news.recv()
+                if not isinstance(newest, Progress):
+                    break
+        except (EOFError, OSError):
+            return SearchFailed(LOST)
+        return SearchFailed(LOST) if has_ended and newest is None else newest
+
+    def stop(self) -> None:
+        """End the search if it is still running, and free its resources."""
+        if not self._open:
+            return
+        self._open = False
+        self._news.close()
+        self._process.kill()
+        self._process.join(_MOMENT_S)
+        if self._process.exitcode is not None:
+            self._process.close()
+        # The operating system may need some time to free the memory of the process. Do not wait for
+        # this. Python cleans up the process later.

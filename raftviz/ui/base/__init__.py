@@ -1,0 +1,1 @@
+"""What all features of the window use: the theme, widgets, the open session and its file."""

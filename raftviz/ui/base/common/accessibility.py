@@ -1,0 +1,249 @@
+"""Describes painted objects to screen readers: their names, roles and actions.
+
+Widgets that paint their own objects implement ``HasAccessibleItems``.
+"""
+
+from collections.abc import Callable, Hashable, Mapping
+from functools import cache
+from typing import Any, Protocol, cast, runtime_checkable
+
+import attrs
+from PySide6.QtCore import QObject, QPoint, QRect, QRectF
+from PySide6.QtGui import (
+    QAccessible,
+    QAccessibleActionInterface,
+    QAccessibleAnnouncementEvent,
+    QAccessibleEvent,
+    QAccessibleInterface,
+)
+from PySide6.QtWidgets import QAccessibleWidget, QWidget
+
+from raftviz.system.immutable import value
+from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.common.qt_guard import guarded
+
+_NONE = cast("QAccessibleInterface", None)
+"""None, for methods that may return None although PySide's type hints do not allow it."""
+
+_NO_NAMES: list[str] = []
+
+_PRESS = QAccessibleActionInterface.pressAction()
+
+_Role = QAccessible.Role
+
+
+@value
+class Thing:
+    """The name, role, position and actions of a painted object, for screen readers.
+
+    ``key`` identifies the object and never changes. The first line of ``words`` is the name of the
+    object, and the other lines describe it. ``box`` is its rectangle in the widget, in pixels.
+    ``press`` runs the default action, and ``actions`` contains the other actions by name.
+    """
+
+    key: Hashable
+    words: str
+    box: Box
+    press: Callable[[], None]
+    actions: Mapping[str, Callable[[], None]] = attrs.field(factory=dict)
+    role: QAccessible.Role = _Role.ListItem
+    selected: bool = False
+
+    @property
+    def name(self) -> str:
+        """The name of the object."""
+        return self.words.partition("\n")[0]
+
+
+@runtime_checkable
+class HasAccessibleItems(Protocol):
+    """A widget that can describe its painted objects to screen readers."""
+
+    def accessible_things(self) -> list[Thing]:
+        """Return the descriptions of the painted objects, in reading order."""
+
+
+class _ThingActions(QAccessibleActionInterface):
+    def __init__(self, access: "_ThingAccess") -> None:
+        super().__init__()
+        self._access = access
+
+    @guarded(default=_NO_NAMES)
+    def actionNames(self) -> list[str]:
+        return [_PRESS, *self._access.thing.actions]
+
+    @guarded
+    def doAction(self, actionName: str) -> None:  # noqa: N803 - name defined by Qt
+        thing = self._access.thing
+        thing.actions.get(actionName, thing.press)()
+
+    @guarded(default="")
+    def localizedActionName(self, name: str) -> str:
+        return "Select" if name == _PRESS else name
+
+    @guarded(default="")
+    def localizedActionDescription(self, name: str) -> str:
+        return "" if name == _PRESS else f"{name}: {self._access.thing.name}"
+
+    def keyBindingsForAction(self, name: str) -> list[str]:  # noqa: ARG002
+        return []
+
+
+class _ThingAccess(QAccessibleInterface):
+    # Methods that return a constant cannot raise an exception, so they are not guarded.
+
+    def __init__(self, view: QWidget, thing: Thing) -> None:
+        super().__init__()
+        self._view = view
+        self.thing = thing
+        self.here = True
+        self._actions = _ThingActions(self)
+
+    @guarded(default="")
+    def text(self, kind: QAccessible.Text) -> str:
+        name, *more = self.thing.words.split("\n")
+        return {
+            QAccessible.Text.Name: name,
+            QAccessible.Text.Description: "; ".join(more),
+            QAccessible.Text.Value: next(iter(more), ""),
+        }.get(kind, "")
+
+    @guarded(default=_Role.ListItem)
+    def role(self) -> QAccessible.Role:
+        return self.thing.role
+
+    @guarded(default=QAccessible.State())
+    def state(self) -> QAccessible.State:
+        state = QAccessible.State()
+        state.selectable = state.focusable = 1
+        state.selected = state.focused = int(self.thing.selected)
+        return state
+
+    @guarded(default=QRect())
+    def rect(self) -> QRect:
+        box = QRectF(*self.thing.box).toRect()
+        return QRect(self._view.mapToGlobal(box.topLeft()), box.size())
+
+    def isValid(self) -> bool:
+        return self.here
+
+    def object(self) -> QObject:
+        return cast("QObject", None)
+
+    @guarded(default=_NONE)
+    def parent(self) -> QAccessibleInterface:
+        return QAccessible.queryAccessibleInterface(self._view)
+
+    def child(self, index: int) -> QAccessibleInterface:  # noqa: ARG002
+        return _NONE
+
+    def childAt(self, x: int, y: int) -> QAccessibleInterface:  # noqa: ARG002
+        return _NONE
+
+    def childCount(self) -> int:
+        return 0
+
+    def indexOfChild(self, child: QAccessibleInterface) -> int:  # noqa: ARG002
+        return -1
+
+    @guarded(default=cast("Any", None))
+    def interface_cast(self, t: QAccessible.InterfaceType) -> Any:
+        return self._actions if t == QAccessible.InterfaceType.ActionInterface else None
+
+    def setText(self, t: QAccessible.Text, text: str) -> None:
+        """Do nothing, because screen readers cannot edit painted texts."""
+
+
+class _ViewAccess(QAccessibleWidget):
+    """Tells screen readers about a widget and the objects that the widget paints."""
+
+    def __init__(self, view: QWidget) -> None:
+        super().__init__(view, _Role.List, view.accessibleName())
+        self._view = view
+        self._kept: dict[Hashable, _ThingAccess] = {}
+
+    def _children(self) -> list[_ThingAccess]:
+        assert isinstance(self._view, HasAccessibleItems)
+        things = self._view.accessible_things()
+        for key in self._kept.keys() - {thing.key for thing in things}:
+            _delete(self._kept.pop(key))
+        for thing in things:
+            access = self._kept.get(thing.key)
+            if access is None:
+                self._kept[thing.key] = _ThingAccess(self._view, thing)
+            else:
+                access.thing = thing
+        return [self._kept[thing.key] for thing in things]
+
+    def let_go(self) -> None:
+        """Delete the descriptions of all painted objects, because the widget was deleted."""
+        while self._kept:
+            _delete(self._kept.popitem()[1])
+
+    @guarded(default=0)
+    def childCount(self) -> int:
+        return len(self._children())
+
+    @guarded(default=_NONE)
+    def child(self, index: int) -> QAccessibleInterface:
+        children = self._children()
+        return children[index] if 0 <= index < len(children) else _NONE
+
+    @guarded(default=-1)
+    def indexOfChild(self, child: QAccessibleInterface) -> int:
+        children = self._children()
+        return next((at for at, one in enumerate(children) if one is child), -1)
+
+    @guarded(default=_NONE)
+    def childAt(self, x: int, y: int) -> QAccessibleInterface:
+        here = self._view.mapFromGlobal(QPoint(x, y))
+        children = self._children()
+        return next((one for one in children if one.thing.box.contains(here.x(), here.y())), _NONE)
+
+
+def _delete(access: _ThingAccess) -> None:
+    """Delete the object that describes a painted object to screen readers.
+
+    Qt must delete this object. If only Python deleted it, Qt could later read freed memory.
+    """
+    access.here = False
+    QAccessible.deleteAccessibleInterface(QAccessible.uniqueId(access))
+
+
+_kept: dict[int, _ViewAccess] = {}
+"""The accessibility interfaces of all widgets.
+
+Without these references, Python would delete the interfaces while Qt still uses them.
+"""
+
+
+def _make(_: str, thing: QObject) -> QAccessibleInterface:
+    if not isinstance(thing, QWidget) or not isinstance(thing, HasAccessibleItems):
+        return _NONE
+    key = id(thing)
+    _kept[key] = _ViewAccess(thing)
+    thing.destroyed.connect(lambda: _kept.pop(key).let_go())
+    return _kept[key]
+
+
+@cache
+def install() -> None:
+    """Let screen readers read widgets that paint their own objects. A second call has no effect."""
+    QAccessible.installFactory(_make)
+
+
+def announce(widget: QWidget, text: str) -> None:
+    """Let screen readers read a text that has appeared in a widget without the focus."""
+    if text and QAccessible.isActive():
+        QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(widget, text))
+
+
+def say_selected(view: QWidget, key: Hashable) -> None:
+    """Tell screen readers that the painted object with this ``key`` now has the focus."""
+    if not QAccessible.isActive() or not isinstance(view, HasAccessibleItems):
+        return
+    keys = [thing.key for thing in view.accessible_things()]
+    if key in keys:
+        event = QAccessibleEvent(view, QAccessible.Event.Focus)
+        event.setChild(keys.index(key))
+        QAccessible.updateAccessibility(event)

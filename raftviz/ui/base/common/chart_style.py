@@ -1,0 +1,185 @@
+"""The sizes, colors and pens of the timeline and other charts, and short functions for painting."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from PySide6.QtCore import QPointF, QRectF, Qt
+from PySide6.QtGui import QBrush, QColor, QFont, QFontInfo, QFontMetricsF, QPainter, QPen
+
+from raftviz.system.immutable import value
+from raftviz.ui.base.common.event_codes import Kind
+from raftviz.ui.base.common.theme import Theme, blend
+from raftviz.ui.base.common.time_axis import Lanes
+
+_USUAL_FONT_PX = 12.0
+_LOW_PITCH_PX = 15.0
+"""If the row of a server is lower than this, the timeline has its compact form."""
+_MOST_ROWS = 6
+"""The maximum number of branches that the timeline shows in addition to the current branch."""
+
+
+@value(eq=False)
+class Style:
+    """The colors, fonts and sizes of a chart.
+
+    All sizes are multiplied by ``unit``, which is 1 at the normal font size.
+    """
+
+    theme: Theme
+    unit: float
+    font: QFont
+    small: QFont
+    tiny: QFont
+    bold: QFont
+    code: QFont
+
+    @classmethod
+    def of(cls, theme: Theme, font: QFont) -> "Style":
+        """Return the colors, fonts and sizes of a chart that uses this theme and this font."""
+        pixels = QFontInfo(font).pixelSize()
+
+        def sized(part: float, *, bold: bool = False) -> QFont:
+            made = QFont(font)
+            made.setPixelSize(max(9, round(pixels * part)))
+            made.setBold(bold)
+            return made
+
+        code = sized(0.88, bold=True)
+        code.setFamilies(["DejaVu Sans Mono", "Menlo", "Consolas", "monospace"])
+        fonts = font, sized(0.84), sized(0.72), sized(0.95, bold=True), code
+        return cls(theme, pixels / _USUAL_FONT_PX, *fonts)
+
+    @property
+    def gutter(self) -> float:
+        """The width of the column on the left, which contains the names of the servers."""
+        return QFontMetricsF(self.small).horizontalAdvance("branches") + 14 * self.unit
+
+    @property
+    def margin(self) -> float:
+        """The height of the empty space at the top of the chart."""
+        return 6 * self.unit
+
+    @property
+    def axis(self) -> float:
+        """The height of the time axis at the bottom of the chart."""
+        return 19 * self.unit
+
+    def lanes(self, servers: int, height: float, *, flags: bool = False, others: int = 0) -> Lanes:
+        """Return the vertical positions of the chart's rows. The row of a server is called a lane.
+
+        If ``flags`` is True, there is a row for bookmarks above the lanes. If the chart is high
+        enough, there are rows for ``others`` other branches below the lanes. In a low chart,
+        bookmarks share the row of the clients.
+        """
+        unit, row = self.unit, 14 * self.unit
+        above = 15 * unit if flags else 0.0
+        inner = max(height - self.margin - self.axis - above, 40.0)
+        if inner < (22 + _LOW_PITCH_PX * servers) * unit + (1.25 * row if others else 0.0):
+            return self._compact_lanes(servers, height, flags=flags, others=others)
+        spare = inner - (22 + 18 * servers) * unit
+        rows = min(others, _MOST_ROWS, max(1, int(spare // row)))
+        below = (rows + 0.25) * row if rows else 0.0
+        inner = max(inner - below, 40.0)
+        top = self.margin + above
+        return Lanes(servers, top, inner, min(22 * unit, inner / 4), above, rows, row, unit)
+
+    def _compact_lanes(self, servers: int, height: float, *, flags: bool, others: int) -> Lanes:
+        unit, row, strip = self.unit, 12 * self.unit, 15 * self.unit
+        inner = max(height - 2 * unit - self.axis, strip + 25.0)
+        rows = int(others > 0 and inner - 1.25 * row >= strip + 7 * servers * unit)
+        inner -= 1.25 * row * rows
+        return Lanes(
+            servers, 2 * unit, inner, strip, strip * flags, rows, row, unit, is_compact=True
+        )
+
+    def band_px(self, lanes: Lanes, part: float) -> float:
+        """Return the thickness in pixels of the bar that shows the role of a server over time.
+
+        ``part`` is 1 for a leader and smaller for other roles.
+        """
+        return max(2.0, min(13 * self.unit, lanes.pitch * 0.6) * part)
+
+    def line_color(self, term: int, strength: float = 1.0) -> QColor:
+        """Return the color of a term's lines. With a lower ``strength``, the color is paler."""
+        color = self.theme.term(term).line
+        if self.theme.dark:  # Pale lines lose their hue, because dark orange would be brown.
+            color = blend(self.theme.muted, color, strength**3)
+        return QColor(blend(self.theme.surface, color, strength))
+
+    def message_pen(self, kind: Kind, term: int, *, plain: bool) -> QPen:
+        """Return the pen for the line of a message.
+
+        If ``plain`` is True, the line is thin and has no dashes. Charts use such lines if they show
+        many messages.
+        """
+        pen = QPen(self.line_color(term, kind.strength))
+        pen.setWidthF(1.0 if plain else kind.width * max(1.0, self.unit))
+        if kind.line == "dashed" and not plain:
+            pen.setDashPattern([3.0, 2.5])
+        pen.setCapStyle(Qt.PenCapStyle.FlatCap)
+        return pen
+
+
+def pen(color: str | QColor, width: float = 1.0, *dashes: float) -> QPen:
+    """Return a pen. ``dashes`` are the lengths of dashes and gaps, as multiples of ``width``."""
+    made = QPen(QColor(color), width)
+    made.setCapStyle(Qt.PenCapStyle.FlatCap)
+    if dashes:
+        made.setDashPattern(list(dashes))
+    return made
+
+
+CENTER = Qt.AlignmentFlag.AlignCenter
+LEFT = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
+RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
+
+
+def colored(
+    painter: QPainter, line: QPen | QColor | str | None, fill: QBrush | QColor | str | None = None
+) -> QPainter:
+    """Set the colors of the next shapes, and return the painter. None means no outline or no fill."""
+    painter.setPen(QColor(line) if isinstance(line, str) else line or Qt.PenStyle.NoPen)
+    painter.setBrush(QColor(fill) if isinstance(fill, str) else fill or Qt.BrushStyle.NoBrush)
+    return painter
+
+
+@contextmanager
+def clipped(painter: QPainter, area: QRectF) -> Iterator[None]:
+    """Paint only in an area. Afterwards, the painter has its previous settings again."""
+    painter.save()
+    painter.setClipRect(area)
+    yield
+    painter.restore()
+
+
+def write(
+    painter: QPainter,
+    box: QRectF,
+    text: str,
+    font: QFont,
+    color: QColor | str,
+    align: Qt.AlignmentFlag = CENTER,
+) -> None:
+    """Paint a text in a box."""
+    painter.setFont(font)
+    painter.setPen(QColor(color))
+    painter.drawText(box, align, text)
+
+
+def paint_not_durable(painter: QPainter, corner: QPointF, side: float, theme: Theme) -> None:
+    """Paint a small triangle on an object whose data is not on disk yet.
+
+    ``corner`` is the upper right corner of the object.
+    """
+    points = [corner + QPointF(-side, 0), corner, corner + QPointF(0, side)]
+    colored(painter, QPen(QColor(theme.surface), 1.0), theme.text).drawPolygon(points)
+
+
+def paint_selection(painter: QPainter, box: QRectF, theme: Theme, *, round_ends: bool) -> None:
+    """Paint a frame around a selected object. ``box`` is the outline of the object."""
+    painter.setBrush(Qt.BrushStyle.NoBrush)
+    for gap, color, width in ((1.5, theme.surface, 3.0), (3.5, theme.text, 2.0)):
+        ring = box.adjusted(-gap, -gap, gap, gap)
+        corner = min(ring.width(), ring.height()) / 2 if round_ends else 4 + gap
+        painter.setPen(QPen(QColor(color), width * (theme.stroke if color == theme.text else 1)))
+        painter.drawRoundedRect(ring, corner, corner)

@@ -1,0 +1,163 @@
+"""The base class of panels, and a placeholder for panels that have not been shown yet."""
+
+from collections.abc import Callable
+from typing import Any
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QScrollArea, QVBoxLayout, QWidget
+
+from raftviz.core.session.session import Session
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.theme import Theme
+
+
+class View(QWidget):
+    """Base class of panels that show a session.
+
+    A panel emits the following signals for what the window does for all panels. ``panel_table``
+    connects them.
+    """
+
+    event_wanted = Signal(int)
+    """Emitted with the number of an event to which the user wants to go."""
+    seek_wanted = Signal("qlonglong")  # type: ignore[arg-type]  # times in µs can exceed 32 bits
+    """Emitted with a time in µs to which the user wants to go."""
+    acted = Signal(object)
+    """Emitted with an ``Action`` that the user wants to perform, such as ``Drop``."""
+    picked = Signal(object)
+    """Emitted with an object that the user selects, such as a message."""
+    rule_wanted = Signal(str)
+    """Emitted with the id of a rule to show in the rule book."""
+    word_wanted = Signal(str)
+    """Emitted with a word to look up in the glossary."""
+    said = Signal(str)
+    """Emitted with a sentence for the status bar."""
+
+    follows_time = False
+    """Whether the panel also changes between two events, for example because it shows a countdown.
+    """
+
+    def show_session(self, session: Session) -> None:
+        """Show the data of a session, at the displayed time.
+
+        The window calls this method after each event, after each edit, and when the user goes to
+        another time. If ``follows_time`` is True, the window also calls this method for each frame
+        of playback.
+        """
+        raise NotImplementedError
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        raise NotImplementedError
+
+    def look_at(self, thing: object) -> None:
+        """Show details about ``thing``, such as a rule or an event. By default, do nothing."""
+
+    def show_seen(self, *, seen: bool) -> None:
+        """React when the panel is shown or hidden.
+
+        A panel that highlights objects in other panels must remove the highlights when it is
+        hidden.
+        """
+
+    def let_go(self) -> None:
+        """Stop timers and other background work. The window calls this method when it closes."""
+
+
+class _PanelPage(QWidget):
+    """Holds a panel in a scroll area, which scrolls only if the panel cannot become lower.
+
+    By default, Qt gives a panel with wrapped text its preferred height. A panel that scrolls its own
+    contents would then have two scroll bars.
+    """
+
+    def __init__(self, view: View) -> None:
+        super().__init__()
+        self._view = view
+
+    @guarded(default=0)
+    def heightForWidth(self, width: int) -> int:
+        layout = self._view.layout()
+        return layout.totalMinimumHeightForWidth(width) if layout else 0
+
+
+class LazyPanel(QWidget):
+    """A placeholder that creates its panel with ``make`` when the panel is first shown."""
+
+    def __init__(self, name: str, make: Callable[[], View]) -> None:
+        super().__init__()
+        self._make = make
+        self._session: Session | None = None
+        self._theme: Theme | None = None
+        self._dressed: Theme | None = None
+        self._seen = False
+        self.view: Any = None
+        """The panel, which is a ``View``, or None if it was never shown.
+
+        The class of the panel is imported only when the panel is first shown. Therefore, the type
+        checker does not know it.
+        """
+        self.setAccessibleName(name)
+
+    def show_session(self, session: Session) -> None:
+        """Update the panel. A hidden panel is updated only after another session was opened."""
+        is_other, self._session = session is not self._session, session
+        if self.view is not None and (self._seen or is_other):
+            self.view.show_session(session)
+
+    def show_time(self, session: Session) -> None:
+        """If the panel is visible and its ``follows_time`` is True, update it during playback."""
+        if self.view is not None and self.view.follows_time and self._seen:
+            self.view.show_session(session)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Set the theme. If the panel is hidden, apply the theme when the panel appears."""
+        self._theme = theme
+        self._update_view()
+
+    def set_seen(self, seen: bool) -> None:  # noqa: FBT001 - a slot for a signal of QDockWidget
+        """Create the panel when it is first shown. Update it whenever it is shown or hidden."""
+        self._seen = seen
+        if seen and self.view is None:
+            self.view = self._make()
+            self._add(self.view)
+            self.setFocusProxy(self.view)
+        self._update_view()
+        if self.view is not None:
+            self.view.show_seen(seen=seen)
+
+    def open(self) -> None:
+        """Create the panel if it does not exist yet, even if the window is hidden.
+
+        Usually, the panel is created when Qt reports that it is visible. In a hidden window, Qt
+        reports no panel as visible.
+        """
+        if not self._seen:
+            self.set_seen(True)
+
+    def let_go(self) -> None:
+        """Stop the background work of the panel. The window calls this method when it closes."""
+        if self.view is not None:
+            self.view.let_go()
+
+    def _add(self, view: View) -> None:
+        page, scrolled = _PanelPage(view), QScrollArea()
+        for parent, child in ((page, view), (self, scrolled)):
+            layout = QVBoxLayout(parent)
+            layout.setContentsMargins(0, 0, 0, 0)
+            layout.addWidget(child)
+        scrolled.setWidget(page)
+        scrolled.setWidgetResizable(True)
+        scrolled.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        # Without this call, Qt would show the new panel too late, after other pending events.
+        scrolled.show()
+
+    def _update_view(self) -> None:
+        view = self.view
+        if view is None or not self._seen:
+            return
+        if self._theme is not None and self._theme is not self._dressed:
+            self._dressed = self._theme
+            view.set_theme(self._theme)
+        if self._session is not None:
+            view.show_session(self._session)

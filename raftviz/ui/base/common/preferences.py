@@ -1,0 +1,245 @@
+"""Stores the user's settings, the recent files and the positions of the panels."""
+
+from collections.abc import Callable
+from fractions import Fraction
+from pathlib import Path
+from typing import Any, Generic, TypeVar
+
+from PySide6.QtCore import QByteArray, QRect, QSettings, QStandardPaths, Qt
+
+from raftviz.core.session.playback import SPEEDS
+from raftviz.ui.base.common.theme import THEMES
+
+SCALES = (0.8, 0.9, 1.0, 1.15, 1.3, 1.5, 1.75, 2.0)
+"""The text sizes that users can choose. 1.0 is the normal size."""
+
+MOST_RECENT = 10
+"""The maximum length of the lists of recent files and recent commands."""
+
+_RESETTABLE = ("look", "playback", "lessons", "start", "layout")
+"""The groups of settings that the button *Reset to defaults* deletes.
+
+The lists of recent files and recent commands belong to other groups.
+"""
+
+_LARGE = Qt.WindowState.WindowMaximized | Qt.WindowState.WindowFullScreen
+
+
+Value = TypeVar("Value")
+
+
+class _Setting(Generic[Value]):
+    """A setting, which is saved under a key.
+
+    ``read`` converts the saved value. If this is not possible, the setting has its default value.
+    ``write`` returns the value to save.
+    """
+
+    def __init__(
+        self,
+        key: str,
+        default: Value,
+        read: Callable[[Any], Value],
+        write: Callable[[Value], object] = str,
+    ) -> None:
+        self._key, self._default, self._read, self._write = key, default, read, write
+
+    def __get__(self, preferences: "Preferences", _: type) -> Value:
+        kept = preferences.value(self._key)
+        try:
+            return self._default if kept is None else self._read(kept)
+        except (KeyError, TypeError, ValueError):
+            return self._default
+
+    def __set__(self, preferences: "Preferences", value: Value) -> None:
+        preferences.keep(self._key, self._write(value))
+
+
+def _switch(key: str, *, default: bool) -> _Setting[bool]:
+    """Return a setting that is saved as “yes” or “no”."""
+    texts = {True: "yes", False: "no"}
+    return _Setting(key, default, {"yes": True, "no": False}.__getitem__, texts.__getitem__)
+
+
+def saved_settings() -> QSettings:
+    """Return the user's settings. Tests choose another default format, to avoid the registry of Windows."""
+    return QSettings(QSettings.defaultFormat(), QSettings.Scope.UserScope, "raftviz", "raftviz")
+
+
+class Preferences:
+    """Reads and writes settings, layouts and recent files. Invalid values are ignored.
+
+    ``kept`` stores the values on disk. If it is None, the values are lost when raftviz closes.
+    """
+
+    theme = _Setting("look/theme", "system", {name: name for name in THEMES}.__getitem__)
+    """The name of the theme, or ``"system"`` to use the desktop's theme."""
+    text_scale = _Setting(
+        "look/text_scale", 1.0, lambda kept: SCALES[SCALES.index(float(kept))], float
+    )
+    """The text size: one of ``SCALES``."""
+    reduced_motion = _switch("look/reduced_motion", default=False)
+    """Whether messages move in steps instead of smoothly."""
+    speed = _Setting[Fraction | None](
+        "playback/speed",
+        None,
+        {str(speed): speed for speed in SPEEDS}.__getitem__,
+        lambda speed: str(speed or "auto"),
+    )
+    """The playback speed at startup, or None if raftviz chooses the speed (*Auto*)."""
+    welcome = _switch("start/welcome", default=True)
+    """Whether the welcome page appears at startup."""
+    has_seen_election = _switch("start/has_seen_election", default=False)
+    """Whether the playback has already paused at the first leader. This happens only once."""
+    last_opened = _Setting("files/last", "", str)
+    """The path of the file or lesson that was opened last. The welcome page lists it first.
+
+    The path is empty if the last session was closed with unsaved changes.
+    """
+    student = _Setting("lessons/student", "", str)
+    """The name of the current student, or an empty text if there is none."""
+    lesson_folder = _Setting("lessons/folder", "", str)
+    """The folder with the user's own lessons, or an empty text if there is none."""
+    final_test = _Setting("lessons/final_test", 0, int)
+    """The number of the final test that the user opened last, or 0.
+
+    The questions of a final test depend on its number.
+    """
+    homework = _Setting("files/homework", "", str)
+    """The file of the open assignment, or an empty text. The window offers it again after a restart."""
+    window_area = _Setting[QRect | None]("layout/window", None, QRect, lambda area: area)
+    """The saved position and size of the window. If the window is maximized, this is its normal size."""
+    window_state = _Setting(
+        "layout/window_state",
+        Qt.WindowState.WindowNoState,
+        lambda kept: Qt.WindowState(int(kept)) & _LARGE,
+        lambda state: str((state & _LARGE).value),
+    )
+    """Whether the window is maximized or in full screen."""
+    former_geometry = _Setting("layout/geometry", QByteArray(), QByteArray)
+    """The position of the window in Qt's format, from an earlier version of raftviz, or an empty array."""
+
+    def __init__(self, kept: QSettings | None = None) -> None:
+        self._kept = kept
+        self._here: dict[str, object] = {}
+
+    def check(self) -> str:
+        """Return an error message if the settings cannot be saved, else an empty text."""
+        kept = self._kept
+        if kept is None or (kept.isWritable() and kept.status() == QSettings.Status.NoError):
+            return ""
+        return f"Your settings cannot be saved. Check that {kept.fileName()} is writable."
+
+    def value(self, key: str) -> object:
+        """Return the value that is saved under a key, or None."""
+        return self._here.get(key) if self._kept is None else self._kept.value(key)
+
+    def keep(self, key: str, value: object) -> None:
+        """Save a value under a key."""
+        if self._kept is None:
+            self._here[key] = value
+        else:
+            self._kept.setValue(key, value)
+
+    def _put_first(self, key: str, item: str) -> None:
+        """Put an item at the top of a saved list, such as the list of recent files."""
+        others = [other for other in self._items(key) if other != item]
+        self.keep(key, [item, *others][:MOST_RECENT])
+
+    def _items(self, key: str) -> list[str]:
+        kept = self.value(key)
+        items = [kept] if isinstance(kept, str) else kept if isinstance(kept, list) else []
+        return [item for item in items if isinstance(item, str) and item][:MOST_RECENT]
+
+    def reset(self) -> None:
+        """Reset all settings and layouts. Keep the lists of recent files and recent commands."""
+        for group in _RESETTABLE:
+            if self._kept is not None:
+                self._kept.remove(group)
+            for key in [key for key in self._here if key.startswith(f"{group}/")]:
+                del self._here[key]
+
+    @property
+    def recent(self) -> list[str]:
+        """The recently opened or saved files, latest first."""
+        return self._items("files/recent")
+
+    def add_recent(self, file: str) -> None:
+        """Add a file to the top of the list of recent files."""
+        self._put_first("files/recent", file)
+        self.last_opened = file
+
+    def forget_recent(self) -> None:
+        """Delete all files from the list of recent files."""
+        self.keep("files/recent", [])
+        self.last_opened = ""
+
+    @property
+    def own_code(self) -> list[str]:
+        """The user's Python files that raftviz can run, latest first.
+
+        The user has confirmed each file.
+        """
+        return self._items("lab/own_code")
+
+    def add_own_code(self, file: str) -> None:
+        """Store that the user has confirmed a Python file, so that raftviz can run this file."""
+        self._put_first("lab/own_code", file)
+
+    @property
+    def own_programs(self) -> list[str]:
+        """The implementations of Raft that the user has confirmed for a check, latest first."""
+        return self._items("lab/own_programs")
+
+    def add_own_program(self, program: str) -> None:
+        """Store that the user has confirmed a program. ``program`` is the text of a ``CheckTarget``."""
+        self._put_first("lab/own_programs", program)
+
+    @property
+    def recent_commands(self) -> list[str]:
+        """The ids of the commands that the user ran from the command palette, latest first."""
+        return self._items("palette/recent")
+
+    def add_recent_command(self, command: str) -> None:
+        """Add the id of a command to the top of the list of recent commands."""
+        self._put_first("palette/recent", command)
+
+    @property
+    def lesson_folders(self) -> tuple[Path, ...]:
+        """A tuple with the folder of the user's own lessons, or an empty tuple if there is none."""
+        return (Path(self.lesson_folder),) if self.lesson_folder else ()
+
+    def folder_for_own_files(self) -> Path:
+        """Return the folder for new lessons and class plans. Raises OSError if it cannot be created.
+
+        If the user has not chosen a folder, choose one in the user's documents.
+        """
+        documents = QStandardPaths.writableLocation(
+            QStandardPaths.StandardLocation.DocumentsLocation
+        )
+        folder = Path(self.lesson_folder or Path(documents, "raftviz lessons"))
+        folder.mkdir(parents=True, exist_ok=True)
+        self.lesson_folder = str(folder)
+        return folder
+
+    def layout(self, name: str) -> QByteArray | None:
+        """Return the saved positions of the panels in this layout, or None if none are saved."""
+        kept = self.value(_layout_key(name))
+        return kept if isinstance(kept, QByteArray) else None
+
+    def keep_layout(self, name: str, state: QByteArray) -> None:
+        """Save the positions of the panels in a layout."""
+        self.keep(_layout_key(name), state)
+
+    def is_layout_checked(self, name: str) -> bool:
+        """Return whether it is certain that the user, and not a slide, closed the panels of a former layout."""
+        return self.value(f"layout/checked-{name}") == "yes"
+
+
+def _layout_key(name: str) -> str:
+    """Return the name under which a layout is saved in the user's settings.
+
+    The Explore layout uses a name from earlier versions. With a new name, users would lose their
+    old layout.
+    """
+    return "layout/state" if name == "explore" else f"layout/{name}"

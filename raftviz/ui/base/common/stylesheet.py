@@ -1,0 +1,204 @@
+"""Creates the Qt palette and the Qt style sheet of a theme."""
+
+from string import Template
+
+import attrs
+from PySide6.QtGui import QColor, QPalette
+from PySide6.QtWidgets import QWidget
+
+from raftviz.ui.base.common.theme import Theme, blend
+
+
+def palette_of(theme: Theme) -> QPalette:
+    """Return the Qt palette of a theme. Qt itself calculates the colors that are not set here."""
+    palette = QPalette(QColor(theme.raised), QColor(theme.window))
+    roles = QPalette.ColorRole
+    for role, color in (
+        (roles.Window, theme.window),
+        (roles.WindowText, theme.text),
+        (roles.Base, theme.surface),
+        (roles.AlternateBase, theme.raised),
+        (roles.Text, theme.text),
+        (roles.Button, theme.surface),
+        (roles.ButtonText, theme.text),
+        (roles.ToolTipBase, theme.surface),
+        (roles.ToolTipText, theme.text),
+        (roles.PlaceholderText, theme.muted),
+        (roles.Highlight, theme.accent),
+        (roles.HighlightedText, theme.on_accent),
+        (roles.Link, theme.accent),
+    ):
+        palette.setColor(role, QColor(color))
+    for role in (roles.WindowText, roles.Text, roles.ButtonText):
+        palette.setColor(QPalette.ColorGroup.Disabled, role, QColor(theme.faint))
+    return palette
+
+
+_SHEET = Template("""\
+QMainWindow, QDialog { background: $window; }
+QToolTip { color: $text; background: $surface; border: 1px solid $edge; padding: 6px; }
+QMenuBar { background: $surface; color: $muted; padding: 0 4px; }
+QMenuBar::item { padding: 3px 10px; background: transparent; border-radius: 6px; }
+QMenuBar::item:selected { background: $accent_soft; color: $text; }
+QMenu { background: $surface; color: $text; border: 1px solid $edge; padding: 6px; }
+QMenu::item { padding: 5px 28px 5px 14px; border-radius: 6px; }
+QMenu::item:selected { background: $accent_soft; }
+QMenu::item:disabled { color: $faint; }
+QMenu::separator { height: 1px; background: $edge; margin: 6px 4px; }
+QStatusBar { background: $window; color: $muted; }
+QStatusBar QToolButton { background: transparent; color: $accent; border: 1px solid transparent;
+    border-radius: 4px; padding: 0 6px; font-weight: 600; }
+QStatusBar QToolButton:hover, QStatusBar QToolButton:focus { border: 1px solid $accent;
+    padding: 0 6px; }
+QMainWindow::separator { background: $window; width: 6px; height: 6px; }
+QTabBar { background: $window; qproperty-drawBase: 0; qproperty-elideMode: ElideNone;
+    qproperty-usesScrollButtons: true; }
+QTabBar::tab { background: transparent; color: $muted; border: none; padding: 3px 7px;
+    margin: 0px 0px 2px 0px; border-radius: 6px; }
+QTabBar::tab:first { margin-left: 10px; }
+QTabBar::tab:selected { background: $accent_soft; color: $accent; font-weight: 600; }
+QTabBar::tab:hover:!selected { color: $text; }
+QTabBar::tab:focus { border: 2px solid $accent; padding: 1px 5px; }
+QToolButton#more-tabs { color: $muted; background: $window; border: 1px solid transparent;
+    border-radius: 6px; padding: 0 2px; }
+QToolButton#more-tabs:hover, QToolButton#more-tabs:focus { color: $text; border-color: $accent; }
+QToolButton#more-tabs::menu-indicator { image: none; width: 0; }
+QFrame#transport { background: $surface; border: none; border-bottom: 1px solid $edge; }
+#transport QToolButton { padding: 3px 12px; }
+#transport QToolButton:focus { padding: 2px 11px; }
+QFrame[card="true"] { background: $surface; border: 1px solid $edge; border-radius: 10px; }
+QFrame[card="true"][focused="true"] { border: 2px solid $accent; }
+QFrame[step="true"][here="true"] { border-left: 3px solid $accent; }
+QLabel#focus-tag { color: $on_accent; background: $accent; border-radius: 6px; padding: 1px 8px;
+    font-weight: 600; }
+QLabel[tone="strong"] { font-weight: 600; }
+QToolButton[small="true"], QPushButton[small="true"] { padding: 3px 10px; }
+QToolButton[small="true"]:focus, QPushButton[small="true"]:focus { padding: 2px 9px; }
+QFrame#why, QFrame#present, QFrame#first-election { background: $accent_soft;
+    border: none; border-radius: 8px; }
+QFrame#why[broken="true"], QFrame#present[broken="true"] { background: $broken_soft; }
+QFrame#why:focus { border: 2px solid $accent; }
+QFrame[step="true"] { background: transparent; border: 2px solid transparent; border-radius: 8px; }
+QFrame[step="true"][leads="true"]:hover { background: $raised; }
+QFrame[step="true"]:focus { border-color: $accent; }
+QLabel[asks="true"]:hover, QLabel[asks="true"]:focus { color: $accent;
+    text-decoration: underline; }
+QLabel { color: $text; background: transparent; }
+QLabel[tone="muted"] { color: $muted; }
+QLabel[tone="accent"] { color: $accent; font-weight: 600; }
+QLabel[tone="broken"] { color: $broken; font-weight: 600; }
+QLabel#note { background: $raised; border: 1px solid $edge; border-radius: 8px; padding: 12px; }
+QLabel#hint { background: $accent_soft; border: 1px solid $accent; border-radius: 8px;
+    padding: 5px 12px; }
+QDockWidget::title { background: $raised; padding: 2px 10px; }
+QPushButton, QToolButton { background: $raised; color: $text; border: 1px solid $edge;
+    border-radius: 8px; padding: 6px 12px; }
+QToolButton[compact="true"] { padding: 1px 10px; border-radius: 6px; }
+QToolButton[compact="true"]:focus { padding: 0 9px; }
+QPushButton:hover, QToolButton:hover { border-color: $muted; }
+QPushButton:pressed, QToolButton:pressed { background: $accent_soft; }
+QPushButton:checked, QToolButton:checked { background: $accent_soft; border-color: $accent; }
+QPushButton:disabled, QToolButton:disabled { color: $faint; }
+QPushButton:focus, QToolButton:focus { border: 2px solid $accent; padding: 5px 11px; }
+QPushButton[primary="true"], QToolButton[primary="true"] { background: $accent; color: $on_accent;
+    border-color: $accent; font-weight: 600; }
+QFileDialog QToolButton, QFileDialog QToolButton:focus { padding: 2px; }
+QToolButton#time { background: transparent; border-color: transparent; padding: 3px 8px; }
+QToolButton#time:hover { border-color: $muted; }
+QToolButton#time:focus { border-color: $accent; padding: 2px 7px; }
+QToolButton#pill, QToolButton#present { color: $accent; background: $accent_soft;
+    border: 1px solid transparent; border-radius: 11px; padding: 2px 10px; font-weight: 600; }
+QToolButton#pill:hover, QToolButton#present:hover { border-color: $accent; }
+QToolButton#pill:focus, QToolButton#present:focus { border: 2px solid $accent; padding: 1px 9px; }
+QToolButton#speed[auto="true"] { background: $accent_soft; border-color: transparent; }
+QToolButton#speed:hover, QToolButton#speed:focus { border-color: $accent; }
+QToolButton#time::menu-indicator, QToolButton#speed::menu-indicator { image: none; width: 0; }
+QPlainTextEdit { background: $surface; color: $text; border: 1px solid $edge; border-radius: 8px;
+    padding: 4px 8px; }
+QPlainTextEdit:focus { border: 2px solid $accent; padding: 3px 5px; }
+QTreeView { background: $surface; color: $text; border: none; outline: none; }
+QTreeView::item { padding: 3px 4px; }
+QTreeView::item:selected { background: $accent_soft; color: $text; }
+QTreeView:focus { border: 2px solid $accent; border-radius: 4px; }
+QToolButton:checked { border: 2px solid $accent; background: $accent_soft; padding: 5px 11px; }
+QPushButton[primary="true"]:disabled, QToolButton[primary="true"]:disabled { background: $raised;
+    color: $faint; border-color: $edge; }
+QLineEdit, QSpinBox { background: $surface; color: $text; border: 1px solid $edge;
+    border-radius: 8px; padding: 6px 10px; }
+QSpinBox { padding: 3px 6px 3px 8px; min-height: 22px; }
+QSpinBox::up-button, QSpinBox::down-button { border: none; background: transparent; width: 22px; }
+QSpinBox::up-button { subcontrol-position: top right; }
+QSpinBox::down-button { subcontrol-position: bottom right; }
+QSpinBox::up-arrow, QSpinBox::down-arrow { image: none; width: 0; height: 0; }
+QSpinBox:focus { border: 2px solid $accent; padding: 2px 5px 2px 7px; }
+QLineEdit:focus { border: 2px solid $accent; padding: 5px 9px; }
+QLineEdit[value="true"] { padding: 2px 6px; border-radius: 6px; }
+QLineEdit[value="true"]:focus { padding: 1px 5px; }
+QLineEdit[value="true"][changed="true"] { color: $accent; background: $accent_soft; }
+QLineEdit[value="true"]:disabled, QLabel[value="true"]:disabled { color: $faint; }
+QPushButton[bare="true"] { background: transparent; border: 2px solid transparent; padding: 1px;
+    border-radius: 6px; }
+QPushButton[bare="true"]:hover, QPushButton[bare="true"]:focus { border-color: $accent; }
+QComboBox { background: $raised; color: $text; border: 1px solid $edge; border-radius: 8px;
+    padding: 3px 8px; }
+QComboBox:hover { border-color: $muted; }
+QComboBox:focus { border: 2px solid $accent; padding: 2px 7px; }
+QComboBox:disabled { color: $muted; }
+QComboBox::drop-down { border: none; width: 18px; }
+QRadioButton { color: $text; spacing: 8px; padding: 2px; border: 1px solid transparent;
+    border-radius: 6px; }
+QRadioButton:focus { border-color: $accent; }
+QRadioButton:disabled { color: $muted; }
+QRadioButton::indicator { width: 10px; height: 10px; border: 2px solid $muted; border-radius: 7px;
+    background: $surface; }
+QRadioButton::indicator:checked { background: $accent; border-color: $accent; }
+QListView { background: $surface; color: $text; border: 1px solid $edge; }
+QTableView { background: $surface; color: $text; border: none; }
+QHeaderView, QTableCornerButton::section { background: $surface; border: none; }
+QHeaderView::section { background: $surface; color: $muted; border: none; padding: 1px 8px; }
+QHeaderView::section:vertical { color: $text; font-weight: 600; padding: 1px 14px; }
+QFrame[block="plain"] { background: $raised; border: 1px solid $edge; border-radius: 8px; }
+QFrame[block="question"] { background: $accent_soft; border: none; border-radius: 8px; }
+QPushButton[choice="true"] { text-align: left; background: $surface; }
+QPushButton[row="true"] { text-align: left; background: transparent; padding: 2px 6px;
+    border: 1px solid transparent; border-radius: 6px; }
+QPushButton[row="true"]:hover { background: $accent_soft; }
+QPushButton[row="true"]:focus { border: 2px solid $accent; padding: 1px 5px; }
+QPushButton[choice="true"]:disabled { color: $text; }
+QPushButton[waits="true"]:disabled { color: $muted; background: transparent;
+    border: 1px dashed $faint; }
+QPushButton[chosen="true"] { border: 2px solid $accent; padding: 5px 11px; font-weight: 600; }
+QPushButton[right="true"] { border: 2px solid $good; padding: 5px 11px; background: $good_soft;
+    font-weight: 600; }
+QPushButton[wrong="true"] { border: 2px solid $broken; padding: 5px 11px; }
+QPushButton[link="true"] { color: $muted; background: transparent; border-color: transparent;
+    padding: 6px 5px; }
+QPushButton#all-lessons { padding-left: 0; }
+QPushButton[link="true"]:hover { color: $accent; }
+QPushButton[link="true"]:disabled { color: $faint; }
+QPushButton[link="true"]:focus { border: 2px solid $accent; padding: 5px 4px; }
+QScrollArea, QScrollArea > QWidget > QWidget { background: transparent; border: none; }
+QScrollBar:vertical { width: 10px; background: transparent; margin: 2px; }
+QScrollBar:horizontal { height: 10px; background: transparent; margin: 2px; }
+QScrollBar::handle { background: $edge; border-radius: 3px; min-width: 24px; min-height: 24px; }
+QScrollBar::handle:hover { background: $faint; }
+QScrollBar::add-line, QScrollBar::sub-line { width: 0; height: 0; }
+""")
+"""The style sheet of the application. The names after ``$`` are colors of the theme."""
+
+
+def sheet_of(theme: Theme) -> str:
+    """Return the style sheet that gives the whole application the colors of this theme."""
+    good_soft = blend(theme.surface, theme.good, 0.14)
+    return _SHEET.substitute(attrs.asdict(theme, recurse=False), good_soft=good_soft)
+
+
+def set_style_property(widget: QWidget, name: str, value: object) -> None:
+    """Set a widget property that the style sheet uses.
+
+    If the value changed, apply the style sheet to the widget again.
+    """
+    if widget.property(name) != value:
+        widget.setProperty(name, value)
+        widget.style().unpolish(widget)
+        widget.style().polish(widget)

@@ -1,0 +1,223 @@
+"""The themes of the window. Each color has one meaning.
+
+The colors of Raft terms can be distinguished by color-blind readers. None of them is red or blue,
+because red marks errors, and blue marks buttons and the current time. Several terms can have the same
+color. The window therefore always shows the number of the term, too.
+"""
+
+from functools import lru_cache
+from typing import Any, Literal
+
+from raftviz.system.immutable import value
+
+TERM_COLORS = ("#E69F00", "#009E73", "#F0E442", "#CC79A7", "#9BCC52", "#8A2EE6")
+"""The colors for Raft terms: orange, bluish green, yellow, pink, lime and violet.
+
+The first four are from the palette of Okabe and Ito (2008) for color-blind readers.
+"""
+
+_DARK_FILLS = ("#302F3E", "#12403C", "#2C353F", "#47294A", "#1C3D2F", "#33245C")
+"""The pale areas of these colors in dark themes.
+
+Dark orange is brown, and dark yellow is olive. So the areas of these two terms are almost gray. In dark
+themes, the text on an area has the color of the term, and tells the terms apart.
+"""
+
+Shape = Literal["circle", "square", "triangle", "diamond", "ring"]
+
+
+@value
+class BranchColor:
+    """A color for branches, with a version for light and for dark themes.
+
+    Symbols of one color always have the same ``shape``, for users who cannot distinguish colors.
+    Bright colors are not used for branches, because they mark terms.
+    """
+
+    name: str
+    shape: Shape
+    on_light: str
+    on_dark: str
+
+
+BRANCH_COLORS = (
+    BranchColor("neutral", "circle", "#1E2733", "#F0F4F9"),
+    BranchColor("indigo", "square", "#463C8E", "#D6CCFF"),
+    BranchColor("wine", "triangle", "#8E3F68", "#EBB0C2"),
+    BranchColor("brown", "diamond", "#56260A", "#CFC09A"),
+    BranchColor("teal", "ring", "#0B4145", "#9FF5BE"),
+)
+"""The colors of branches. A branch stores the index of its color.
+
+If there are more branches than colors, several branches have the same color.
+"""
+
+
+def branch_color(place: int) -> BranchColor:
+    """Return the color with this index. After the last color, the first color follows again."""
+    return BRANCH_COLORS[place % len(BRANCH_COLORS)]
+
+
+def shape_words(place: int) -> str:
+    """Return the names of the color and the shape that mark a branch, such as "indigo, square"."""
+    color = branch_color(place)
+    return f"{color.name}, {color.shape}"
+
+
+@value
+class TermColor:
+    """The colors of a Raft term: ``fill`` (pale), ``solid`` (strong) and ``line`` (for lines).
+
+    Text on a ``fill`` area has the color ``on_fill``, and text on a ``solid`` area ``on_solid``.
+    """
+
+    fill: str
+    solid: str
+    line: str
+    on_fill: str
+    on_solid: str
+
+
+@value
+class Theme:
+    """The colors and sizes of the window. Colors have the format ``#RRGGBB``."""
+
+    name: str
+    dark: bool
+    window: str
+    surface: str
+    raised: str
+    edge: str
+    ring: str
+    link: str
+    text: str
+    muted: str
+    faint: str
+    accent: str
+    on_accent: str
+    accent_soft: str
+    broken: str
+    broken_soft: str
+    good: str
+    timer: str
+    terms: tuple[TermColor, ...]
+    stroke: float = 1.0
+    """The factor for the width of all lines. 1 is the normal width."""
+    text_scale: float = 1.0
+    """The factor for the size of all texts. 1 is the normal size."""
+
+    def term(self, term: int) -> TermColor:
+        """Return the colors of a Raft term. Term 0, before the first election, is gray."""
+        if term <= 0:
+            return TermColor(self.raised, self.raised, self.muted, self.text, self.text)
+        return self.terms[(term - 1) % len(self.terms)]
+
+    def branch(self, place: int) -> str:
+        """Return the color of a branch in this theme. ``place`` is the index of the color."""
+        color = branch_color(place)
+        return color.on_dark if self.dark else color.on_light
+
+
+def first_with_color(term: int) -> int:
+    """Return the first term that has the colors of this term, so that their symbols can be shared."""
+    return (term - 1) % len(LIGHT.terms) + 1 if term > 0 else term
+
+
+@lru_cache(maxsize=1024)
+def blend(color: str, other: str, part: float) -> str:
+    """Return a mixture of two colors. ``part`` is the share of the second color, from 0 to 1."""
+    pairs = zip(_channels(color), _channels(other), strict=True)
+    mixed = (round(a + (b - a) * part) for a, b in pairs)
+    return "#" + "".join(f"{channel:02X}" for channel in mixed)
+
+
+def _channels(color: str) -> tuple[int, int, int]:
+    return int(color[1:3], 16), int(color[3:5], 16), int(color[5:7], 16)
+
+
+def contrast(color: str, other: str) -> float:
+    """Return the contrast ratio of two colors, from 1 to 21, as defined by WCAG 2.2."""
+    first, second = sorted((_luminance(color), _luminance(other)), reverse=True)
+    return (first + 0.05) / (second + 0.05)
+
+
+@lru_cache(maxsize=1024)
+def _luminance(color: str) -> float:
+    def linear(channel: int) -> float:
+        part = channel / 255
+        return part / 12.92 if part <= 0.04045 else ((part + 0.055) / 1.055) ** 2.4
+
+    red, green, blue = _channels(color)
+    return 0.2126 * linear(red) + 0.7152 * linear(green) + 0.0722 * linear(blue)
+
+
+def _readable(color: str, ground: str, towards: str, ratio: float) -> str:
+    """Make a color readable on the background ``ground``, by mixing it with ``towards``.
+
+    The resulting contrast is at least ``ratio``.
+    """
+    for step in range(21):
+        moved = blend(color, towards, step / 20)
+        if contrast(moved, ground) >= ratio:
+            return moved
+    return towards
+
+
+_COLORS = {
+    "window": ("#F4F6F8", "#12161C", "#000000", "#E9EDF1"),
+    "surface": ("#FFFFFF", "#1B2128", "#000000", "#FFFFFF"),
+    "raised": ("#F4F6F9", "#141920", "#141414", "#EEF1F5"),
+    "edge": ("#DDE2E8", "#2C343E", "#C8C8C8", "#9AA4B0"),
+    "ring": ("#EBEFF2", "#232A33", "#2A2A2A", "#DCE2E8"),
+    "link": ("#D5DBE1", "#39434F", "#9A9A9A", "#9DA7B3"),
+    "text": ("#1A2230", "#E8ECF1", "#FFFFFF", "#000000"),
+    "muted": ("#5D6775", "#A0A9B5", "#E0E0E0", "#333B46"),
+    "faint": ("#8C95A1", "#76808D", "#B4B4B4", "#5C6572"),
+    "accent": ("#0B6BCB", "#58A6FF", "#7CC4FF", "#0050A8"),
+    "on_accent": ("#FFFFFF", "#0B1420", "#000000", "#FFFFFF"),
+    "accent_soft": ("#E4EFFB", "#1C2E44", "#10304A", "#CFE3FA"),
+    "broken": ("#C62828", "#F55138", "#FF6242", "#A31212"),
+    "broken_soft": ("#FBE9E9", "#3A2023", "#4A1512", "#F8D7D7"),
+    "good": ("#0B7A55", "#4CC79A", "#6FE0B4", "#00583C"),
+    "timer": ("#7C8AA0", "#8A96A8", "#D0D0D0", "#4A5668"),
+}
+"""The colors of the themes *light*, *dark*, *contrast* and *projector*, in this order."""
+
+
+def _theme(
+    at: int,
+    name: str,
+    *,
+    dark: bool = False,
+    strength: float = 0.22,
+    edge: float = 3.0,
+    **sizes: Any,
+) -> Theme:
+    """Return a theme with the colors in column ``at`` of ``_COLORS``.
+
+    ``strength`` is the share of a term's color in pale areas, from 0 to 1. ``edge`` is the minimum
+    contrast of a term's lines. ``sizes`` contains other fields of the theme.
+    """
+    colors: dict[str, Any] = {part: row[at] for part, row in _COLORS.items()}
+    surface = colors["surface"]
+    fills = (blend(surface, pale, strength) for pale in (_DARK_FILLS if dark else TERM_COLORS))
+    terms = [
+        TermColor(
+            fill=fill,
+            solid=base,
+            line=_readable(base, surface, "#FFFFFF" if dark else "#000000", edge),
+            on_fill=_readable(base, fill, "#FFFFFF", max(edge, 5.5)) if dark else colors["text"],
+            on_solid="#10151C" if contrast("#10151C", base) > 5 else "#FFFFFF",
+        )
+        for base, fill in zip(TERM_COLORS, fills, strict=True)
+    ]
+    return Theme(name, dark, terms=tuple(terms), **sizes, **colors)
+
+
+LIGHT = _theme(0, "light")
+DARK = _theme(1, "dark", dark=True, strength=1.0)
+CONTRAST = _theme(2, "contrast", dark=True, strength=0.6, edge=7.0, stroke=1.5)
+PROJECTOR = _theme(3, "projector", strength=0.45, edge=4.5, stroke=1.6, text_scale=1.35)
+
+THEMES = {theme.name: theme for theme in (LIGHT, DARK, CONTRAST, PROJECTOR)}
+"""All themes by name."""

@@ -1,0 +1,170 @@
+"""Base class of charts with a time axis. A click moves the time cursor, the mouse wheel zooms."""
+
+from PySide6.QtCore import QPointF, Qt, QTimer, Signal
+from PySide6.QtGui import QMouseEvent, QResizeEvent, QWheelEvent
+
+from raftviz.ui.base.common.chart_style import Style
+from raftviz.ui.base.common.hover import show_clickable
+from raftviz.ui.base.common.painted_area import PaintedArea
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.time_axis import FIRST_US_PER_PX, VisibleTimeRange
+from raftviz.ui.base.common.wheel import NOTCH, is_momentum
+
+_EDGE_PX = 24
+"""If the user drags the time cursor closer to an edge than this distance in pixels, the chart scrolls."""
+
+_EDGE_MS = 40
+"""The time in ms between two scroll steps while the user holds the time cursor at an edge."""
+
+_ZOOM_PER_NOTCH, _PAN_PER_NOTCH = 1.25, 0.12
+DRAG_PX = 3.0
+"""The distance in pixels that the mouse can move during a click. A longer movement is a drag."""
+
+
+class TimeChart(PaintedArea):
+    """A chart with a time axis, and with a column of names on the left."""
+
+    seek_wanted = Signal("qlonglong")  # type: ignore[arg-type]  # a time in µs needs 64 bits
+    """Emitted when the user chooses a time, with this time in µs."""
+
+    def __init__(
+        self, first_us_per_px: float = FIRST_US_PER_PX, first_span_us: float = 0.0
+    ) -> None:
+        super().__init__()
+        self._first_zoom = first_us_per_px, first_span_us
+        self._style = Style.of(self._theme, self.font())
+        self._window = VisibleTimeRange(1000.0, *self._first_zoom)
+        self._pressed: QPointF | None = None
+        """The position where the left button was pressed, or None."""
+        self._scrubbed = QPointF()
+        self._edge = QTimer(self, interval=_EDGE_MS)
+        self._edge.timeout.connect(self._scroll_on)
+        self._panned: QPointF | None = None
+        """The last mouse position while the middle button is pressed, or None."""
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+
+    def _is_free(self, at: QPointF) -> bool:
+        """Return True if there is no clickable object at this position.
+
+        A click at a free position moves the time cursor.
+        """
+        raise NotImplementedError
+
+    def _click(self, at: QPointF) -> None:
+        """Handle a click on an object."""
+        raise NotImplementedError
+
+    def _window_changed(self) -> None:
+        """Update the chart after the user changed the visible time range."""
+        self.viewport().update()
+
+    def fit_all(self) -> None:
+        """Show the whole time range, from the start to the last simulated event."""
+        self._window.fit()
+        self._window_changed()
+
+    def _reset_window(self) -> None:
+        self._window = VisibleTimeRange(self._window.scale.width, *self._first_zoom)
+
+    def _time_at(self, at: QPointF) -> int:
+        """Return the simulated time at a position."""
+        return self._window.time_at(at.x() - self._style.gutter)
+
+    def _restyle(self) -> None:
+        self._style = Style.of(self._theme, self.font())
+        self._window.resize(self.viewport().width() - self._style.gutter)
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._window.resize(self.viewport().width() - self._style.gutter)
+
+    @guarded
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """If the mouse is not over an object, move the time cursor to the mouse position.
+
+        If the middle button is pressed, begin to scroll the chart with the mouse.
+        """
+        if event.button() == Qt.MouseButton.MiddleButton:
+            self._panned = event.position()
+            self.viewport().setCursor(Qt.CursorShape.ClosedHandCursor)
+        elif event.button() == Qt.MouseButton.LeftButton:
+            self._pressed = event.position()
+            if self._is_free(event.position()):
+                self._scrub_to(event.position())
+
+    @guarded
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        """Scroll the chart, drag the time cursor, or change the mouse pointer over objects."""
+        at = event.position()
+        if self._panned is not None:
+            moved, self._panned = self._panned.x() - at.x(), at
+            self._window.pan(moved)
+            self._window_changed()
+        elif self._pressed is None:
+            self._point_at(at)
+        elif self._window.is_dragged or abs(at.x() - self._pressed.x()) > DRAG_PX:
+            self._scrub_to(at)
+
+    @guarded
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        if self._panned is not None and event.button() == Qt.MouseButton.MiddleButton:
+            self._panned = None
+            self.viewport().unsetCursor()
+        elif self._pressed is not None and event.button() == Qt.MouseButton.LeftButton:
+            clicked = not self._window.is_dragged
+            self._release()
+            if clicked:
+                self._click(event.position())
+
+    @guarded
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        turn_wheel(self._window, event, event.position().x() - self._style.gutter)
+        self._window_changed()
+
+    def _release(self) -> None:
+        self._edge.stop()
+        self._pressed, self._window.is_dragged = None, False
+
+    def _scrub_to(self, at: QPointF) -> None:
+        """Move the time cursor to a position. If the user drags it to an edge, scroll the chart."""
+        self._window.is_dragged, self._scrubbed = True, at
+        is_moved = self._pressed is not None and abs(at.x() - self._pressed.x()) > DRAG_PX
+        scrolls = is_moved and bool(self._beyond_edge())
+        if scrolls != self._edge.isActive():
+            self._edge.start() if scrolls else self._edge.stop()
+        x = min(max(at.x(), self._style.gutter), self.viewport().width())
+        self.seek_wanted.emit(self._time_at(QPointF(x, at.y())))
+
+    def _beyond_edge(self) -> float:
+        """Return how far the time cursor is dragged into the area at an edge, in pixels.
+
+        At the left edge, the result is negative. Between these areas, it is 0.
+        """
+        x, right = self._scrubbed.x(), self.viewport().width() - _EDGE_PX
+        return x - min(max(x, self._style.gutter + _EDGE_PX), right)
+
+    @guarded
+    def _scroll_on(self) -> None:
+        self._window.pan_to_end(self._beyond_edge())
+        self._window_changed()
+        self._scrub_to(self._scrubbed)
+
+    def _point_at(self, at: QPointF) -> None:
+        """Show a hand as the mouse pointer over clickable objects."""
+        show_clickable(self.viewport(), not self._is_free(at))
+
+
+def turn_wheel(window: VisibleTimeRange, event: QWheelEvent, x: float) -> None:
+    """Zoom in or out when the mouse wheel is turned. The time at ``x`` does not move.
+
+    If the wheel is turned sideways or Shift is pressed, scroll along the time axis instead.
+    """
+    turned, shift = event.angleDelta(), event.modifiers() & Qt.KeyboardModifier.ShiftModifier
+    sideways = abs(turned.x()) > abs(turned.y())
+    notches = (turned.x() if sideways else turned.y()) / NOTCH
+    if sideways or shift:
+        window.pan(-notches * _PAN_PER_NOTCH * window.scale.width)
+    elif notches and not is_momentum(event):
+        window.zoom(_ZOOM_PER_NOTCH**notches, x)
+    event.accept()

@@ -1,0 +1,264 @@
+"""Saves a copy of the open session every few seconds, and restores sessions from such copies."""
+
+import contextlib
+import time
+from collections.abc import Callable, Iterator
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, QTimer
+
+from raftviz.files.backups import Backup, UnsavedSession, unsaved_sessions
+from raftviz.files.scenario_files import UnreadableError, read_text
+from raftviz.ui.base.files.controller import DocumentController, SessionCopies
+from raftviz.ui.base.files.recent_menu import session_label
+from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.dialog import ConfirmDialog
+
+if TYPE_CHECKING:
+    from concurrent.futures import Future, ThreadPoolExecutor
+
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+EVERY_MS = 3_000
+"""The time in ms between two automatic copies."""
+
+SLICE_S = 0.002
+"""After this time in seconds, the copying of a session pauses, so that the window can react."""
+
+_NEXT_SLICE_MS = 8
+"""The length in ms of each pause during the copying of a session."""
+
+
+def _reason(error: BaseException) -> str:
+    """Return the message of an error, with the name of the file if it is known."""
+    reason, file = getattr(error, "strerror", None), getattr(error, "filename", None)
+    return f"{file}: {reason}" if reason and file else str(reason or error)
+
+
+class AutosaveController(QObject, SessionCopies):
+    """Keeps a copy of the open session in ``folder`` while the session has unsaved changes.
+
+    The copy is kept after the window closes, and the menu of recent files lists it. Another thread
+    writes the copy, so that a slow disk does not block the window.
+    """
+
+    def __init__(
+        self,
+        context: AppContext,
+        filing: DocumentController,
+        opener: SessionOpener,
+        folder: Path,
+    ) -> None:
+        super().__init__(context.window)
+        self._window = context.window
+        self._preferences = context.preferences
+        self._controller = context.session
+        self._filing = filing
+        self._opener = opener
+        self._folder = folder
+        self._copy = Backup(folder)
+        self._on_its_way: Future[None] | None = None
+        self._writing: Iterator[None] | None = None
+        self._tried: object = None
+        """The state of the session when the last automatic copy began."""
+        self._copied: object = None
+        """The state of the session that the copy on the disk contains."""
+        self._has_failed = False
+        self._crashed: Iterator[UnsavedSession] = iter(())
+        self._timer = QTimer(self)
+        self._timer.setInterval(EVERY_MS)
+        self._timer.timeout.connect(self.look)
+        self._timer.start()
+        filing.changed.connect(self._drop_saved)
+        self._slices = QTimer(self)
+        self._slices.setInterval(_NEXT_SLICE_MS)
+        self._slices.timeout.connect(self._slice)
+
+    # Save a copy of the open session
+
+    @cached_property
+    def _thread(self) -> "ThreadPoolExecutor":
+        from concurrent.futures import ThreadPoolExecutor
+
+        return ThreadPoolExecutor(max_workers=1, thread_name_prefix="copies")
+
+    def look(self) -> None:
+        """If the session has changed, begin to write a new automatic copy.
+
+        If the session has no unsaved changes, delete the copy.
+        """
+        if self._writing is not None or not self._can_begin_copy():
+            return
+        if not self._filing.is_modified:
+            self._copy.drop()
+            self._tried = self._copied = None
+        elif self._state() != self._tried:
+            self._tried = self._state()
+            self._writing = self._filing.filed.writing()
+            self._slices.start()
+
+    def _drop_saved(self) -> None:
+        """Delete the copy as soon as the session is saved, so that no copy is older than the file."""
+        if not self._filing.is_modified:
+            self._stop_writing()
+            self.look()
+
+    def _state(self) -> object:
+        """Return a value that changes whenever the session changes. The copy is then outdated."""
+        session = self._filing.session
+        events = sum(len(branch) - branch.fork for branch in session.history.branches)
+        comparison = session.compared, session.is_right
+        return session, self._filing.edits, session.cursor, comparison, events
+
+    def _slice(self) -> None:
+        from raftviz.files.session_writer import UnwritableError
+
+        clock = self._controller.clock
+        until = clock() + SLICE_S
+        assert self._writing is not None
+        with contextlib.suppress(UnwritableError):
+            for _ in self._writing:
+                if clock() >= until:
+                    return
+            filed = self._filing.filed
+            self._on_its_way = self._thread.submit(self._copy.keep, filed.written, filed.path)
+        self._stop_writing()
+
+    def _stop_writing(self) -> None:
+        self._slices.stop()
+        self._writing = None
+
+    def _can_begin_copy(self) -> bool:
+        """Return whether the previous copy is finished, so that a new copy can begin.
+
+        If the previous copy could not be written, show an error, but only once.
+        """
+        copy = self._on_its_way
+        if copy is None:
+            return True
+        if not copy.done():
+            return False
+        self._on_its_way = None
+        error = copy.exception()
+        if error is None:
+            self._copied = self._tried
+        elif not self._has_failed:
+            self._has_failed = True
+            self._controller.show_status(
+                f"raftviz cannot save automatic copies of your session ({_reason(error)}). Save the session often."
+            )
+        return True
+
+    def _wait_for_disk(self) -> None:
+        if self._on_its_way is not None:
+            self._on_its_way.exception()  # This call waits until the copy is written.
+            self._can_begin_copy()
+
+    def save_now(self) -> bool:
+        """Save all changes to the automatic copy now. Return False if this fails."""
+        from raftviz.files.session_writer import UnwritableError
+
+        self._stop_writing()
+        self._wait_for_disk()
+        state, filed = self._state(), self._filing.filed
+        if state == self._copied:
+            return True
+        try:
+            for _ in filed.writing():
+                pass
+            self._copy.keep(filed.written, filed.path)
+        except (OSError, UnwritableError):
+            return False
+        self._tried = self._copied = state
+        return True
+
+    def close_copy(self) -> None:
+        """Finish the automatic copy of the session.
+
+        If the session has no unsaved changes, delete the copy.
+        """
+        if self._filing.is_modified:
+            self.save_now()
+            self._copy.close()
+            self._preferences.last_opened = ""
+        else:
+            self._stop_writing()
+            self._wait_for_disk()
+            self._copy.drop()
+        self._tried = self._copied = None
+
+    def finish(self) -> None:
+        """Stop the automatic copies, because the window closes."""
+        self._timer.stop()
+        self.close_copy()
+        self._thread.shutdown()
+
+    # Restore and delete copies of closed sessions
+
+    def unsaved_sessions(self) -> list[UnsavedSession]:
+        """Return the copies of sessions that are not open in any window, newest first."""
+        return unsaved_sessions(self._folder)
+
+    def restore(self, unsaved: UnsavedSession) -> None:
+        """Open the session in an automatic copy. Later changes are saved to the same copy.
+
+        If the copy is damaged, offer the next session that was open when raftviz crashed.
+        """
+        from raftviz.files.session_file import SessionFile, SessionLoader
+
+        try:
+            copy = unsaved.take()
+        except OSError:
+            self._controller.show_status(
+                "The session was not restored, because it is open in another window."
+            )
+            return
+
+        def failed() -> None:
+            copy.close()
+            self._offer_next()
+
+        try:
+            opening = SessionLoader(read_text(str(unsaved.path)))
+        except UnreadableError as error:
+            self._controller.show_status(f"The session was not restored: {error}.")
+            failed()
+            return
+
+        def done() -> None:
+            filed = SessionFile(opening.session, opening, unsaved.origin, is_copy=True)
+            self._opener.show_opened(opening, filed)
+            self._copy = copy
+
+        self._opener.read(opening, session_label(unsaved), done, failed)
+
+    def offer(self) -> None:
+        """Offer to restore each session that was open when raftviz crashed."""
+        self._crashed = iter([found for found in self.unsaved_sessions() if not found.was_closed])
+        self._offer_next()
+
+    def _offer_next(self) -> None:
+        found = next(self._crashed, None)
+        if found is None:
+            return
+
+        def answered(act: Callable[[], None]) -> None:
+            act()
+            self._offer_next()
+
+        ConfirmDialog(
+            "raftviz was not closed properly. Do you want to restore your session?",
+            f"{session_label(found)}. {found.age_text(time.time())} If you choose Later, you can "
+            "restore the session from File › Recent files.",
+            (
+                ("restore", "Restore", lambda: self._filing.restore(found)),
+                ("discard", "Discard", lambda: answered(found.delete)),
+                ("later", "Later", lambda: answered(found.close)),
+            ),
+            self._window,
+        ).open()

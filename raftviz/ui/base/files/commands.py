@@ -1,0 +1,92 @@
+"""The commands that open, save and export files."""
+
+from pathlib import Path
+
+from PySide6.QtWidgets import QFileDialog
+
+from raftviz.ui.base.common.image_file import save_png
+from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.files.recent_menu import RecentMenu
+from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command, requires
+
+
+@requires(
+    "This recording is already a file. To write it to another file, choose “Export recording…”."
+)
+def _can_be_saved(context: AppContext) -> bool:
+    """Return whether the open session can be saved. Recordings can only be exported."""
+    session = context.get(DocumentController).session
+    return session.is_real_cluster or not session.is_recording
+
+
+@requires("Only simulations can be copied as text. You can export this cluster as a recording.")
+def _can_be_copied(context: AppContext) -> bool:
+    return not context.get(DocumentController).session.is_recording
+
+
+def _save_picture(context: AppContext) -> None:
+    """Ask for a file name, and save a screenshot of the window."""
+    window = context.window
+    name, _ = QFileDialog.getSaveFileName(window, "Save screenshot", "raftviz.png", "PNG (*.png)")
+    if not name:
+        return
+    path = Path(name).with_suffix(".png")
+    context.save_file(path, lambda: save_png(window.grab(), path))
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "new", "New cluster…", "File", ("Ctrl+N",),
+        "Start a new cluster with the number of servers and the settings that you choose.",
+        lambda c: c.get(SessionOpener).new_cluster(),
+    ),
+    Command(
+        "open", "Open…", "File", ("Ctrl+O",),
+        "Open a session, a scenario, a recording, a shared page, a lesson, or the logs of a Raft cluster.",
+        lambda c: c.get(SessionOpener).open(),
+    ),
+    Command(
+        "open-folder", "Open a folder of logs…", "File", ("Alt+Shift+F",),
+        "Open the logs of a Raft cluster in a folder and its subfolders. Other files are skipped.",
+        lambda c: c.get(SessionOpener).open_folder(),
+    ),
+    Command(
+        "recent", "Recent files", "File", ("Ctrl+Shift+O",),
+        "Open one of the files that you used recently.",
+        lambda c: c.get(RecentMenu).open(), formerly=("Open recent",),
+    ),
+    Command(
+        "save", "Save", "File", ("Ctrl+S",),
+        "Save the session: all branches, bookmarks and notes, and the displayed time. For a real cluster, save a "
+        "recording of its events.",
+        lambda c: c.get(DocumentController).save(), _can_be_saved,
+    ),
+    Command(
+        "save-as", "Save as…", "File", ("Ctrl+Shift+S",),
+        "Save the session to another file.",
+        lambda c: c.get(DocumentController).save_as(), _can_be_saved,
+    ),
+    Command(
+        "copy-session", "Copy session as text", "Edit", ("Ctrl+Shift+C",),
+        "Copy the session to the clipboard as text, for example to send it by email.",
+        lambda c: c.get(DocumentController).copy(), _can_be_copied,
+    ),
+    Command(
+        "paste-session", "Paste session or log", "Edit", ("Ctrl+V",),
+        "Open a session or the lines of a log that were copied to the clipboard as text.",
+        lambda c: c.get(SessionOpener).paste(), formerly=("Paste session",),
+    ),
+    Command(
+        "export", "Export recording…", "File", ("Ctrl+E",),
+        "Write all events to a recording. raftviz can open this file later, and other programs can read it as "
+        "JSON Lines. You can also write a log for ShiViz, a program that draws the logs of distributed systems.",
+        lambda c: c.get(DocumentController).export(), formerly=("Export trace",),
+    ),
+    Command(
+        "picture", "Save screenshot…", "Edit", ("Ctrl+Alt+S",),
+        "Save a screenshot of the window.",
+        _save_picture, formerly=("Save picture",),
+    ),
+)  # fmt: skip

@@ -1,0 +1,402 @@
+"""Saves the open session, and keeps its unsaved changes."""
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QFileDialog
+
+from raftviz.core.session.session import Session, is_fresh
+from raftviz.files.scenario_files import SUFFIX, file_name_for
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog
+
+if TYPE_CHECKING:
+    from raftviz.files.backups import UnsavedSession
+    from raftviz.files.session_file import SessionFile
+
+EXPORT_CANCELED = "You canceled the export. No file was changed."
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+Then = Callable[[], object]
+"""A function to call after the user has answered a question, or after a file was written."""
+
+_RECORDINGS = "Recordings (*.jsonl)"
+_KINDS = f"Sessions and scenarios (*{SUFFIX})"
+
+UNTITLED = "New cluster"
+"""The name of a session that has no title and no file."""
+
+
+def nothing() -> None:
+    """Do nothing. This is the default value of arguments of type ``Then``."""
+
+
+class SessionCopies:
+    """Automatic copies of sessions with unsaved changes.
+
+    This base class makes no copies, because it has no folder for them. ``AutosaveController`` does.
+    """
+
+    def save_now(self) -> bool:
+        """Save all changes to the automatic copy now. Return False if this fails."""
+        return False
+
+    def close_copy(self) -> None:
+        """Stop updating the copy. If the session has no unsaved changes, delete the copy."""
+
+    def unsaved_sessions(self) -> "list[UnsavedSession]":
+        """Return the copies of sessions that are not open in any window, newest first."""
+        return []
+
+    def restore(self, unsaved: "UnsavedSession") -> None:
+        """Open the session in an automatic copy. Later changes are saved to the same copy."""
+
+    def finish(self) -> None:
+        """Stop the automatic copies, because the window closes."""
+
+
+class DocumentController(QObject):
+    """Saves the session of a window, and stores the path of its file."""
+
+    changed = Signal()
+    """Emitted when the session gets another file or title, or when ``is_modified`` changes."""
+    question_closed = Signal()
+    """Emitted after the user has answered a question of ``ask``."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__(context.window)
+        self._context = context
+        self._window = context.window
+        self._controller = context.session
+        self._preferences = context.preferences
+        self.session = self._controller.session
+        """The session that the user opened. A comparison with a file does not change this value."""
+        self.lesson_session: Session | None = None
+        """The session of the open lesson, or None. raftviz never asks the user to save this
+        session.
+        """
+        self.is_modified = False
+        """Whether the session has unsaved changes."""
+        self.edits = 0
+        """A counter that increases with each change, each Undo, and each opened or saved file."""
+        self._known: SessionFile | None = None
+        self._next: SessionFile | None = None
+        self.autosave = SessionCopies()
+        self._is_discarded = False
+        self._recording: tuple[Session, Path, int] | None = None
+        """The last saved recording of a real cluster: its session, its file and its number of events."""
+        self._question: QObject | None = None
+        self._controller.session_changed.connect(self._session_changed)
+        self._controller.edited.connect(self._update_modified)
+        if not is_fresh(self.session):
+            self._session_changed()
+
+    @property
+    def filed(self) -> "SessionFile":
+        """The open session, with the path of its file and the data that is needed to save it."""
+        if self._known is None:  # The ``SessionFile`` is created when it is first needed.
+            from raftviz.files.session_file import SessionFile
+
+            self._known = SessionFile.of_fresh(self.session)
+        return self._known
+
+    @property
+    def title(self) -> str:
+        """The title of the session and the name of its file."""
+        title, path = self.session.title, self._known.path if self._known else None
+        if path is None:
+            return title or UNTITLED
+        return f"{title} ({path.name})" if title else path.name
+
+    # Update the file of the open session
+
+    def adopt(self, filed: "SessionFile") -> None:
+        """Store which file the window has opened at startup."""
+        self._known = filed
+        if filed.path is not None:
+            self._preferences.add_recent(str(filed.path))
+        self._update_modified()
+
+    def take(self, filed: "SessionFile") -> None:
+        """Show a session in the window, and store to which file the session belongs."""
+        self._next = filed
+        self._controller.open(filed.session)
+
+    def _session_changed(self) -> None:
+        # At this point, ``self.session`` is still the previous session.
+        self.autosave.close_copy()
+        self._is_discarded = False
+        session = self.session = self._controller.session
+        known, self._next = self._next, None
+        if known is None or known.session is not session:
+            known = None
+            if not is_fresh(session):
+                from raftviz.files.session_file import SessionFile
+
+                known = SessionFile(session)
+        self._known = known
+        self._update_modified()
+
+    def _update_modified(self) -> None:
+        self.edits += 1
+        untouched = self._known is None and is_fresh(self.session)
+        in_lesson = self.session is self.lesson_session
+        has_changes = not (untouched or in_lesson) and self.filed.is_modified
+        self.is_modified = has_changes and not self._is_discarded
+        self.changed.emit()
+
+    # Keep unsaved changes before the session or the window closes
+
+    def keep_before(self, then: Then) -> None:
+        """Save the unsaved changes to the automatic copy. Then call ``then``.
+
+        ``then`` opens another session. If the copy cannot be written, for example because the disk
+        is full, ask the user first. Real clusters have no automatic copy, so always ask.
+        """
+        self._controller.pause()
+        if self._has_unsaved_cluster:
+            self._ask_to_close_cluster(then)
+        elif self.is_modified and not self.autosave.save_now():
+            self._ask_to_save(then)
+        else:
+            then()
+
+    def _ask_to_save(self, then: Then) -> None:
+        self.ask(
+            f"Save the changes to “{self.title}”?",
+            "If you discard the changes, they are lost.",
+            ("save", "Save", lambda: self.save(then)),
+            ("discard", "Discard", then),
+            ("cancel", "Cancel", nothing),
+        )
+
+    @property
+    def _has_unsaved_cluster(self) -> bool:
+        """Whether the session shows a real cluster that still runs, or whose events are in no file."""
+        session = self.session
+        if not session.is_real_cluster or self._is_discarded:
+            return False
+        saved = self._recording
+        has_all_events = saved and saved[0] is session and saved[2] == len(session.branch)
+        return session.history.is_live or not has_all_events
+
+    def _ask_to_close_cluster(self, then: Then) -> None:
+        is_live = self.session.history.is_live
+        self.ask(
+            "Stop the servers of this cluster?" if is_live else "Close this cluster?",
+            "If you do not save a recording, you cannot look at the events of this cluster again.",
+            ("save", "Save recording…", lambda: self.save(then)),
+            ("discard", "Stop without saving" if is_live else "Close without saving", then),
+            ("cancel", "Cancel", nothing),
+        )
+
+    def may_close(self) -> bool:
+        """Return whether the window can close now.
+
+        If the session has unsaved changes but no file, keep the changes in the automatic copy. If
+        it has a file, return False and ask whether to save the changes. After the answer, the
+        window closes. For a real cluster, ask whether to stop its servers.
+        """
+        is_kept = not self.is_modified or (self.filed.path is None and self.autosave.save_now())
+        if is_kept and not self._has_unsaved_cluster:
+            return True
+        if self._question is None:  # if the question is already open, do not ask again
+            self._controller.pause()
+            ask = self._ask_to_close_cluster if self._has_unsaved_cluster else self._ask_to_save
+            ask(self._close)
+        return False
+
+    def let_go(self) -> None:
+        """Discard the changes, so that the window can close without a question."""
+        self._is_discarded = True
+        self._update_modified()
+
+    def _close(self) -> None:
+        self.let_go()
+        self._window.close()
+
+    # Restore unsaved sessions
+
+    def restore(self, unsaved: "UnsavedSession") -> None:
+        """Open the automatic copy of a session."""
+        self.keep_before(lambda: self.autosave.restore(unsaved))
+
+    # Save the open session
+
+    def save(self, then: Then = nothing) -> None:
+        """Save the session to its file, and then call ``then``.
+
+        If the session has no file yet, ask the user for a file name. For a real cluster, save a
+        recording.
+        """
+        saved = self._recording
+        if saved is not None and saved[0] is self.session:
+            self.write_recording(saved[1], then)
+            return
+        path = self.filed.path
+        if path is None or self.session.history.needs_own_rules:
+            self.save_as(then)
+            return
+        lost = self.filed.overwrite_warning()
+        if not lost:
+            self._write(path, then)
+            return
+        self.ask(
+            f"Replace “{path.name}”?",
+            lost,
+            ("save-elsewhere", "Save as…", lambda: self.save_as(then)),
+            ("overwrite", "Replace", lambda: self._write(path, then)),
+            ("cancel", "Cancel", nothing),
+        )
+
+    def save_as(self, then: Then = nothing) -> None:
+        """Ask for a file name, and save the session to this file."""
+        path = self.filed.path
+        name = path.name if path else f"{file_name_for(self.session.title)}{SUFFIX}"
+        if self.session.history.needs_own_rules:
+            self._offer_export()
+        elif self.session.is_real_cluster:
+            self._ask_for_recording("Save recording", _RECORDINGS, then)
+        else:
+            self._ask_for_file("Save as", _KINDS, name, lambda path: self._write(path, then))
+
+    def _ask_for_recording(self, title: str, kinds: str, then: Then = nothing) -> None:
+        name = f"{file_name_for(self.session.title)}.jsonl"
+        self._ask_for_file(title, kinds, name, lambda path: self.write_recording(path, then))
+
+    def _ask_for_file(
+        self, title: str, kinds: str, name: str, write: Callable[[Path], object]
+    ) -> None:
+        """Ask for the name of a new file, suggest ``name``, and call ``write`` with the path."""
+        dialog = QFileDialog(self._window, title, self.folder, kinds)
+        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
+        dialog.setDefaultSuffix(Path(name).suffix or SUFFIX)
+        dialog.selectFile(name)
+        dialog.fileSelected.connect(lambda chosen: write(Path(chosen)))
+        self._controller.pause()
+        self._context.open_dialog(dialog)
+
+    def _offer_export(self) -> None:
+        """Offer to export a session that needs rules that the user wrote."""
+        self.ask(
+            "This cluster cannot be saved as a session.",
+            "The cluster uses rules that you wrote, and a session file does not contain these rules. You can "
+            "export a recording instead. A recording contains all events, and opens without your code.",
+            ("export", "Export recording…", self.export),
+            ("cancel", "Cancel", nothing),
+        )
+
+    def _write(self, path: Path, then: Then) -> None:
+        filed = self.filed
+
+        def done() -> None:
+            try:
+                filed.save(path)
+            except OSError as error:
+                self._fail(path, error.strerror or str(error), then)
+                return
+            self._preferences.add_recent(str(path))
+            self._update_modified()
+            self._controller.show_status(f"The session was saved as {path.name}.")
+            then()
+
+        self._create_text(done, lambda error: self._fail(path, str(error), then))
+
+    def _create_text(self, done: Then, failed: Callable[[Exception], object]) -> None:
+        from raftviz.files.session_writer import UnwritableError
+
+        self._context.run_task(
+            "Saving …",
+            self.filed.writing(),
+            done=done,
+            failed=failed,
+            cancelled=lambda: self._controller.show_status(
+                "You chose Cancel. No file was changed."
+            ),
+            failures=(UnwritableError,),
+        )
+
+    def _fail(self, path: Path, reason: str, then: Then) -> None:
+        self._controller.show_status(f"The session was not saved: {reason}.")
+        self.ask(
+            f"“{path.name}” could not be saved.",
+            f"{reason[:1].upper()}{reason[1:]}. The file was not changed, and your changes are still "
+            "in the window.",
+            ("save-elsewhere", "Save as…", lambda: self.save_as(then)),
+            ("close", "Close", nothing),
+        )
+
+    def export(self) -> None:
+        """Ask for a file name, and write all events to this file."""
+        kinds = f"{_RECORDINGS};;Logs for ShiViz (*.shiviz)"
+        self._ask_for_recording("Export recording", kinds)
+
+    def write_recording(self, path: Path, then: Then = nothing) -> None:
+        """Write all events to a recording, or to a log for ShiViz if the file name ends in .shiviz.
+
+        Then call ``then``.
+        """
+        from raftviz.files.trace_files import Export, format_of
+
+        session, form = self.session, format_of(path) or "jsonl"
+        count = len(session.branch)
+        # Without a title, the window later shows the name of the file.
+        title = "" if session.is_real_cluster else session.title
+        writing = Export(session.history, title, path, form)
+        said = self._controller.show_status
+
+        def done() -> None:
+            if session.is_real_cluster and form == "jsonl":
+                self._recording = session, path, count
+            self._controller.show_saved_file(path)
+            then()
+
+        self._context.run_task(
+            "Exporting the recording …",
+            writing.working(),
+            done=done,
+            failed=lambda error: said(
+                f"The recording was not exported: {getattr(error, 'strerror', None) or error}. No file was changed."
+            ),
+            cancelled=lambda: said(EXPORT_CANCELED),
+            failures=(OSError,),
+            progress=lambda: writing.progress,
+        )
+
+    def copy(self) -> None:
+        """Copy the session to the clipboard as text."""
+        filed = self.filed
+
+        def done() -> None:
+            QGuiApplication.clipboard().setText(filed.written)
+            self._controller.show_status("The session was copied to the clipboard.")
+
+        self._create_text(
+            done,
+            lambda error: self._controller.show_status(f"The session was not copied: {error}."),
+        )
+
+    # Dialogs
+
+    @property
+    def folder(self) -> str:
+        """The folder in which file dialogs start."""
+        path = self.filed.path
+        recent = self._preferences.recent
+        return str(path.parent if path else Path(recent[0]).parent if recent else Path.cwd())
+
+    def ask(self, question: str, details: str, *answers: Answer) -> None:
+        """Ask the user a question. While it is open, the window does not ask about unsaved changes."""
+        asking = self._question = ConfirmDialog(question, details, answers, self._window)
+        asking.finished.connect(lambda: self._answered(asking))
+        asking.open()
+
+    def _answered(self, asking: QObject) -> None:
+        if self._question is asking:  # after the answer, another dialog may already be open
+            self._question = None
+            self.question_closed.emit()

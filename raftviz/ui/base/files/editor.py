@@ -1,0 +1,16 @@
+"""Opens the student's file in the student's own editor."""
+
+from pathlib import Path
+
+from raftviz.system.platforms.desktop import open_text_editor
+from raftviz.ui.base.common.default_program import open_in_default_program
+
+
+def edit_file(path: Path) -> str:
+    """Open a file in the user's editor. Return a message that says how to open it without raftviz.
+
+    There is always a message, because desktops on Linux report success even if they have no editor.
+    """
+    if open_text_editor(path, open_in_default_program):
+        return f"If no editor appears, open this file in an editor of your choice: {path}"
+    return f"No editor was found. Open this file in an editor of your choice: {path}"

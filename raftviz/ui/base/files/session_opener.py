@@ -1,0 +1,271 @@
+"""Opens sessions from files, from the clipboard and from other features, and starts new clusters."""
+
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QMimeData, QObject, Signal
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QFileDialog
+
+from raftviz.core.session.session import Session
+from raftviz.files import scenario_files as files
+from raftviz.files.document_kind import (
+    LESSONS,
+    DocumentKind,
+    is_pasted_log,
+    kind_of_file,
+    several_files_fault,
+)
+from raftviz.files.homework_search import contains_homework
+from raftviz.files.scenario_files import UnreadableError
+from raftviz.system.input_copy import InputCopy, InputName
+from raftviz.system.input_errors import ScriptError
+from raftviz.ui.base.files.controller import DocumentController, Then, nothing
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.plain_text import with_full_stop
+
+if TYPE_CHECKING:
+    from raftviz.core.sim.settings import Settings
+    from raftviz.files.log_files import LogOpening
+    from raftviz.files.page_file import PageOpening
+    from raftviz.files.session_file import SessionFile, SessionLoader
+    from raftviz.files.trace_files import RecordingOpening
+    from raftviz.tools.experiments.failover_trial import Trial
+    from raftviz.tools.search.results import Finding
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+_FILE_TYPES = (
+    f"Sessions, scenarios, recordings, pages, lessons and logs (*{files.SUFFIX} *.jsonl *.html *{files.LESSON_SUFFIX} *.log *.log.* *.gz *.tgz *.bz2 *.xz *.zip *.tar *{DocumentKind.HOMEWORK.ending});;"
+    "All files (*)"
+)
+
+PASTED = "pasted text"
+"""The name of a log from the clipboard."""
+
+# Reasons why a session was not opened
+NO_TEXT = "the clipboard contains no text"
+CANCELLED = "you chose Cancel"
+
+
+class SessionOpener(QObject):
+    """Opens sessions in the window. Before this, it keeps the unsaved changes of the open session."""
+
+    rules_wanted = Signal(str)
+    """Emitted with the file name when the user opens a Python file. This class never runs its code."""
+
+    lesson_wanted = Signal(str)
+    """Emitted when the user opens a lesson, with the name of its file."""
+
+    logs_wanted = Signal(object)
+    """Emitted when the user opens logs of a Raft cluster, with the names of their files."""
+
+    homework_wanted = Signal(object)
+    """Emitted when the user opens the homework of students, with the names of the files or folders."""
+
+    def __init__(self, context: AppContext, filing: DocumentController) -> None:
+        super().__init__(context.window)
+        self._context = context
+        self._window = context.window
+        self._controller = context.session
+        self._filing = filing
+        self._settings: Settings | None = None
+        """The settings of the last cluster that the user created in the dialog."""
+
+    def new_cluster(self) -> None:
+        """Ask for the settings of a new cluster, and start the cluster."""
+        from raftviz.files.startup_document import FIRST_CLUSTER
+        from raftviz.ui.base.files.new_cluster_dialog import NewCluster
+
+        self._controller.pause()
+        # The open session can be a lesson, whose settings would surprise the user.
+        settings = self._settings or FIRST_CLUSTER
+        self._context.open_dialog(NewCluster(settings, self._create_cluster, self._window))
+
+    def _create_cluster(self, settings: "Settings") -> None:
+        def start() -> None:
+            self._settings = settings
+            self._controller.open(Session.of_settings(settings))
+            self._controller.play()
+
+        self._filing.keep_before(start)
+
+    def open(self) -> None:
+        """Ask for a file or for several logs, and open them."""
+        dialog = QFileDialog(self._window, "Open", self._filing.folder, _FILE_TYPES)
+        dialog.setFileMode(QFileDialog.FileMode.ExistingFiles)
+        dialog.filesSelected.connect(self.open_paths)
+        self._controller.pause()
+        self._context.open_dialog(dialog)
+
+    def open_folder(self) -> None:
+        """Ask for a folder, and open the logs in it."""
+        dialog = QFileDialog(self._window, "Open a folder of logs", self._filing.folder)
+        dialog.setFileMode(QFileDialog.FileMode.Directory)
+        dialog.fileSelected.connect(self.open_path)
+        self._controller.pause()
+        self._context.open_dialog(dialog)
+
+    def open_paths(self, paths: Sequence[InputName]) -> None:
+        """Open a file, several logs of one cluster, or the homework of students."""
+        if contains_homework(paths):
+            self.homework_wanted.emit(paths)
+        elif len(paths) == 1 and isinstance(paths[0], str):
+            self.open_path(paths[0])
+        elif fault := several_files_fault(paths):
+            self._show_error(fault)
+        else:
+            self._filing.keep_before(lambda: self.logs_wanted.emit(paths))
+
+    def open_path(self, path: str) -> None:
+        """Open a file. Unsaved changes of the previous session are kept in its automatic copy."""
+        self._filing.keep_before(lambda: self._open_file(path))
+
+    def _open_file(self, name: str) -> None:
+        path = files.path_of(name)
+        # Reject everything except regular files and folders, because reading from a named pipe could take
+        # forever.
+        if files.path_exists(str(path)) and not (path.is_file() or path.is_dir()):
+            self._show_error(f"{name} is not a regular file")
+            return
+        kind = kind_of_file(path)
+        if kind in (DocumentKind.RECORDING, DocumentKind.PAGE):
+            self._open_run(name, kind)
+            return
+        if kind in LESSONS:
+            self.lesson_wanted.emit(name)
+            return
+        if kind is DocumentKind.LOG:
+            self.logs_wanted.emit([name])
+            return
+        if kind is DocumentKind.RULES:
+            self.rules_wanted.emit(str(path))
+            return
+        try:
+            text = files.read_text(name)
+        except UnreadableError as error:
+            self._show_error(str(error))
+            return
+        self._open_text(text, path.name, None if files.is_bundled(path) else path.absolute())
+
+    def _open_run(self, name: str, kind: DocumentKind) -> None:
+        """Open a recording or a shared page. Saving the session never writes to this file."""
+        from raftviz.files.page_file import PageOpening
+        from raftviz.files.session_file import SessionFile
+        from raftviz.files.trace_files import RecordingOpening
+
+        opening = PageOpening(name) if kind is DocumentKind.PAGE else RecordingOpening(name)
+        self.read(opening, name, lambda: self._filing.take(SessionFile(opening.session)))
+
+    def paste(self) -> None:
+        """Open the session or the log that was copied to the clipboard as text."""
+        text = QGuiApplication.clipboard().text()
+        if not text.strip():
+            self._show_error(NO_TEXT)
+        elif not is_pasted_log(text):
+            self.open_text(text, "the clipboard")
+        else:
+            try:
+                log = InputCopy(PASTED, [text.encode(errors="replace")])
+            except OSError as error:
+                self._show_error(f"the text cannot be stored: {error.strerror or error}")
+                return
+            self._filing.keep_before(lambda: self.logs_wanted.emit([log]))
+
+    def open_text(self, text: str, name: str, then: Then = nothing) -> None:
+        """Open a session from its text, and then call ``then``. Error messages contain ``name``."""
+        self._filing.keep_before(lambda: self._open_text(text, name, None, then))
+
+    def open_found(self, finding: "Finding", then: Then = nothing) -> None:
+        """Open a counterexample: a simulation in which a search found a violated property.
+
+        The window shows a second branch beside it, which has the same actions but not the bug. Then
+        call ``then``.
+        """
+        self.open_text(finding.session, "the counterexample", then)
+
+    def open_trial(self, trial: "Trial") -> None:
+        """Open a simulated election that the user clicked in the panel of the experiment.
+
+        If this would close a lesson, ask the user first.
+        """
+        from raftviz.tools.experiments.failover_trial import session_text
+
+        def go_on() -> None:
+            self.open_text(session_text(trial), "the election")
+
+        if self._filing.lesson_session is None:
+            go_on()
+            return
+        self._filing.ask(
+            "Close the lesson to watch the selected election?",
+            "Your progress is saved. You can continue the lesson later.",
+            ("open", "Watch election", go_on),
+            ("cancel", "Cancel", nothing),
+        )
+
+    def _open_text(self, text: str, name: str, path: Path | None, then: Then = nothing) -> None:
+        from raftviz.files.session_file import SessionFile, SessionLoader
+
+        opening = SessionLoader(text)
+
+        def done() -> None:
+            self.show_opened(opening, SessionFile(opening.session, opening, path))
+            then()
+
+        self.read(opening, name, done)
+
+    def read(
+        self,
+        opening: "SessionLoader | RecordingOpening | LogOpening | PageOpening",
+        name: str,
+        done: Then,
+        otherwise: Then = nothing,
+    ) -> None:
+        """Read a session or a recording in small steps, and then call ``done``.
+
+        If the reading takes long, show a progress dialog. If an error occurs or the user cancels,
+        show a message and call ``otherwise``.
+        """
+
+        def fail(message: str) -> None:
+            self._show_error(message)
+            otherwise()
+
+        self._controller.pause()
+        self._context.run_task(
+            f"Opening {name} …",
+            opening.working(),
+            done=done,
+            # An UnreadableError already names the file. A ScriptError only names the line, so add
+            # the file.
+            failed=lambda error: fail(
+                str(error) if isinstance(error, UnreadableError) else f"{name}: {error}"
+            ),
+            cancelled=lambda: fail(CANCELLED),
+            failures=(ScriptError, UnreadableError),
+            progress=lambda: opening.progress,
+        )
+
+    def show_opened(self, opening: "SessionLoader", filed: "SessionFile") -> None:
+        """Show a session that was read from text.
+
+        A saved session is shown at the time at which the user saved it. A scenario starts to play.
+        """
+        self._filing.take(filed)
+        if filed.path is not None:
+            self._context.preferences.add_recent(str(filed.path))
+        if opening.notice:
+            self._controller.show_status(opening.notice)
+        if not opening.has_cursor:
+            self._controller.play()
+
+    def _show_error(self, sentence: str) -> None:
+        self._controller.show_status(with_full_stop(f"Nothing was opened: {sentence}"))
+
+
+def dropped_files(data: QMimeData) -> list[str]:
+    """Return the paths of the files that the user drags into the window."""
+    return [file for url in data.urls() if (file := url.toLocalFile())]

@@ -1,0 +1,124 @@
+"""Gives commands and controllers access to the session and the panels.
+
+With this module, commands and controllers do not need to import the main window.
+"""
+
+from collections.abc import Callable, Generator, Mapping
+from pathlib import Path
+from typing import Any, TypeVar
+
+import attrs
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QDialog, QFileDialog, QMainWindow, QWidget
+
+from raftviz.system.immutable import value
+from raftviz.ui.base.common.panel import LazyPanel
+from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.session.modes import Modes
+from raftviz.ui.base.widgets.chunked_task import ChunkedTask
+from raftviz.ui.base.widgets.dock import Dock
+
+Feature = TypeVar("Feature")
+
+
+@value
+class AppContext:
+    """Gives commands and controllers access to the session, the settings and other controllers.
+
+    The main window registers the controllers. To get a controller, a command calls ``get`` with
+    the class of the controller.
+    """
+
+    session: SessionController
+    preferences: Preferences
+    actions: Mapping[str, QAction]
+    """The menu entries of all commands, by command id."""
+    update_actions: Callable[[], None]
+    """A function that enables and disables menu entries. Call it after a change that affects which
+    commands can run.
+    """
+    window: QMainWindow
+    """The parent window for dialogs."""
+    docks: dict[str, Dock] = attrs.field(factory=dict, init=False)
+    """The docks of all panels except the parts of the stage, by panel id."""
+    stage_parts: dict[str, QWidget] = attrs.field(factory=dict, init=False)
+    """The ring and the logs, by panel id. They have no docks of their own, and cannot be closed."""
+    panels: dict[str, LazyPanel] = attrs.field(factory=dict, init=False)
+    """The panels that are created when they are first shown, by panel id."""
+    modes: Modes = attrs.field(factory=Modes, init=False)
+    """The modes that the user can leave with the Esc key, such as a comparison of two branches."""
+    _registered: dict[type, object] = attrs.field(factory=dict, init=False)
+
+    def open_dialog(self, dialog: QDialog) -> None:
+        """Show a dialog and delete it after it is closed."""
+        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        dialog.open()
+
+    def run_task(self, words: str, steps: Generator[None, None, None], **functions: Any) -> None:
+        """Run a long task in short steps. ``ChunkedTask`` describes ``functions``."""
+        ChunkedTask(words, steps, clock=self.session.clock, parent=self.window, **functions).begin()
+
+    def ask_for_new_file(
+        self,
+        title: str,
+        kinds: str,
+        name: str,
+        save: Callable[[Path], object],
+        parent: QWidget | None = None,
+    ) -> QFileDialog:
+        """Ask for the name of a new file, and call ``save`` with its path. ``name`` is a suggestion."""
+        dialog = QFileDialog(parent or self.window, title, str(Path.cwd()), kinds)
+        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
+        dialog.setDefaultSuffix(Path(name).suffix.removeprefix("."))
+        dialog.selectFile(name)
+        dialog.fileSelected.connect(lambda chosen: save(Path(chosen)))
+        self.open_dialog(dialog)
+        return dialog
+
+    def save_file(self, path: Path, write: Callable[[], object]) -> None:
+        """Call ``write``, and then show the path of the saved file, or why it could not be saved."""
+        try:
+            write()
+        except OSError as error:
+            reason = error.strerror or error
+            self.session.show_status(f"The file could not be saved to {path}: {reason}.")
+        else:
+            self.session.show_saved_file(path)
+
+    def register(self, feature: Feature) -> Feature:
+        """Return an object, such as a controller. ``get`` returns the same object by its class."""
+        self._registered[type(feature)] = feature
+        return feature
+
+    def get(self, kind: type[Feature]) -> Feature:
+        """Return the object of this class that was stored with ``register``."""
+        feature = self._registered[kind]
+        assert isinstance(feature, kind)
+        return feature
+
+    def show_panel(self, panel: str) -> None:
+        """Show the panel with this id, and give it the keyboard focus."""
+        if panel in self.stage_parts:
+            self.stage_parts[panel].setFocus()
+        dock = self.docks.get(panel)
+        if dock is None:
+            return
+        dock.show()
+        dock.raise_()
+        if isinstance(dock.view, LazyPanel):
+            dock.view.open()
+        dock.view.setFocus()
+
+    def open_panel(self, panel: str) -> Any:
+        """Show the panel with this id, and return its widget.
+
+        The type checker does not know the class of the widget; see ``LazyPanel.view``.
+        """
+        self.show_panel(panel)
+        return self.panels[panel].view
+
+    def show_in_panel(self, panel: str, thing: object) -> None:
+        """Open a panel that shows details about an object, such as a rule or an event."""
+        self.open_panel(panel).look_at(thing)

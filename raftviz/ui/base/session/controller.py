@@ -1,0 +1,459 @@
+"""Controls the open session: playback, actions, undo and selection.
+
+Panels connect to the signals of ``SessionController`` and call its methods. Therefore, panels do
+not depend on each other.
+"""
+
+import time
+from collections.abc import Callable
+
+from PySide6.QtCore import QSignalBlocker, QTimer, Signal
+from PySide6.QtGui import QUndoStack
+
+from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.session.held_event import HeldEvent
+from raftviz.core.session.selection import (
+    Picked,
+    PickedClient,
+    PickedEvent,
+    PickedMessage,
+    PickedServer,
+    has_servers_of,
+    server_of,
+)
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor, Edit, EditError
+from raftviz.core.sim.actions.action import ActionError
+from raftviz.core.sim.actions.types import Action
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, Moment, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
+from raftviz.raft.addresses import Naming
+from raftviz.system.garbage_collection import scan_everything
+from raftviz.ui.base.session.player import SessionPlayer
+from raftviz.ui.base.session.second_branch import SecondBranch, Undoable
+
+
+class SessionController(SessionPlayer):
+    """Controls the open session and tells the panels when they must update.
+
+    ``clock`` is a function that returns the real time in seconds.
+    """
+
+    session_changed = Signal()
+    """Emitted when another session was opened."""
+    state_changed = Signal()
+    """Emitted when the displayed time, the branch or the state has changed.
+
+    All panels must then update.
+    """
+    time_advanced = Signal()
+    """Emitted when the time advanced during playback, but no event happened.
+
+    Only panels that show the time must update.
+    """
+    explained_moment_changed = Signal()
+    """Emitted when the text below the diagram must explain another event."""
+    branch_opened = Signal()
+    """Emitted when the user's action at an earlier time has created a new branch."""
+    acted_while_paused = Signal()
+    """Emitted when the user performed an action, but the playback is paused.
+
+    The effects of the action then appear only after the user continues the playback.
+    """
+    edited = Signal()
+    """Emitted when an edit, undo or redo has changed the open session."""
+
+    def __init__(self, session: Session, clock: Callable[[], float] = time.monotonic) -> None:
+        super().__init__(session, clock)
+        self._timer.timeout.connect(self.tick)
+        self._undo_stack = QUndoStack(self)
+        self._undo_stack.indexChanged.connect(self.edited)
+        self.comparing = SecondBranch(self, self.refresh)
+        self._shown_state = self._state
+        session.on_edit = self._push
+        self._held_event = HeldEvent()
+        self._reader = QTimer(self, interval=0)
+        """Runs while the milestones up to the displayed time are read, after a long jump."""
+        self._reader.timeout.connect(self._read_milestones)
+        self._held_event.follow(session, 0.0)  # a saved session does not begin at its start
+        for signal in (
+            self.session_changed,
+            self.state_changed,
+            self.time_advanced,
+            self.playback_changed,
+        ):
+            signal.connect(self._follow_events)
+
+    # Update the panels
+
+    @property
+    def _state(self) -> tuple[object, ...]:
+        """A value that changes after each event and each edit.
+
+        If only the displayed time changes, this value stays the same.
+        """
+        session = self.session
+        return session.branch, session.count, session.spoilers.secrecy, *self.comparing.state
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the session has changed since the panels were updated."""
+        return self._state != self._shown_state
+
+    def refresh(self) -> None:
+        """Update all panels after a change of the displayed time, the branch or the state."""
+        self.comparing.follow()
+        self._update_views()
+
+    def _update_views(self) -> None:
+        """Update all panels.
+
+        If the selected object is not on the current branch, clear the selection.
+        """
+        branch = self.session.branch
+        if branch is not self._selected_on:
+            if self.selected is not None and not self._is_part_of(branch, self.selected):
+                self.select(None)
+            self._selected_on = branch
+        self._shown_state = self._state
+        self.state_changed.emit()
+
+    @property
+    def naming(self) -> Naming:
+        """The names of the servers in the open session."""
+        return self.session.history.naming
+
+    @property
+    def explained_moment(self) -> Moment:
+        """The state of the simulation after the event that is explained below the diagram.
+
+        This is a milestone, such as a commit or a crash, unless the user has stepped onto another event.
+        """
+        if self._reader.isActive():
+            return self.session.moment
+        return self._held_event.moment(self.session)
+
+    def _follow_events(self) -> None:
+        session, was_reading = self.session, self._reader.isActive()
+        if not session.milestones.is_near(session.branch, session.count):
+            self._reader.start()
+            self.explained_moment_changed.emit()
+            return
+        self._reader.stop()
+        if self._held_event.follow(session, self.clock()) or was_reading:
+            self.explained_moment_changed.emit()
+
+    def _read_milestones(self) -> None:
+        session = self.session
+        session.milestones.read_on(session.branch)
+        if session.milestones.is_near(session.branch, session.count):
+            self.refresh()
+
+    def rest(self) -> None:
+        """Pause the playback, and stop all work in the background."""
+        super().rest()
+        self._reader.stop()
+
+    # Control playback and move in time
+
+    def open(self, session: Session) -> None:
+        """Replace the open session by another session."""
+        self.pause()
+        self.comparing.stop()
+        self.session.on_edit = lambda _: None
+        self.session = session
+        session.on_edit = self._push
+        if self._chosen_speed is not None:
+            session.playback.speed = self._chosen_speed
+        # Clear the undo stack without emitting ``edited``, because the new session was not edited.
+        with QSignalBlocker(self._undo_stack):
+            self._undo_stack.clear()
+        self.selected, self._selected_on = None, session.branch
+        self.session_changed.emit()
+        self.selection_changed.emit()
+        self.refresh()
+        self.comparing.show_saved()
+        scan_everything()  # Free the memory of the previous session.
+
+    def tick(self) -> None:
+        """Advance the simulation by the time since the last frame, multiplied by the speed."""
+        now = self.clock()
+        if now < self._last_s:
+            return
+        elapsed, self._last_s = now - self._last_s, now
+        playback = self.session.playback
+        speed, broken = playback.current_speed, self._broken
+        if self.session.tick(elapsed):
+            self.comparing.follow()
+            if self.session.playback.playing and self._state == self._shown_state:
+                self.time_advanced.emit()
+            else:
+                self._update_views()
+        if playback.current_speed != speed:
+            self.speed_changed.emit(playback)
+        if not self.session.playback.playing:
+            self.pause()  # The simulation stopped because a property was violated.
+            self._say_violation()
+        elif self._broken > broken:
+            # In a lesson, playback does not stop at a violation while a question waits for its
+            # answer. So report the violation during playback.
+            self._say_violation()
+
+    def play_to_violation(self) -> None:
+        """Play until a property is violated, even if this violation is already known."""
+        session = self.session
+        session.pauses_after = lambda _: session.is_violation(session.count - 1)
+        self.play()
+
+    def travel(self, move: Callable[[], object]) -> None:
+        """Pause, call ``move``, which goes to another time or branch, and update all panels.
+
+        If a property is violated, show a message.
+        """
+        self.pause()
+        broken = self._broken
+        move()
+        self._paused_at = None
+        self.refresh()
+        if self._broken > broken:
+            self._say_violation()
+
+    @property
+    def _broken(self) -> int:
+        """The number of violations found so far, on all branches."""
+        beside = self.comparing.beside
+        return len(self.session.checker.violations) if beside is None else beside.violation_count
+
+    def _is_part_of(self, branch: Branch, picked: Picked) -> bool:
+        """Return whether ``branch`` also contains the selected object.
+
+        Different messages on two branches can have the same id. A message is on both branches only
+        if both branches contain the event that sent the message.
+        """
+        if isinstance(picked, PickedMessage):
+            sent = picked.flight_id // FLIGHTS_PER_EVENT
+            return sent < branch.shared_with(self._selected_on)
+        if isinstance(picked, PickedClient):
+            return self.session.history.part_at(branch, picked.id, len(branch)) is not None
+        return has_servers_of(picked, self.session.history.start.hosts)
+
+    def step(self) -> None:
+        """Go to the next event. In a comparison, this event can be on either of the two branches."""
+        self.travel((self.comparing.beside or self.session).step)
+
+    def step_back(self) -> None:
+        """Go back by one event. In a comparison, the event can be on either of the two branches."""
+        self.travel((self.comparing.beside or self.session).step_back)
+
+    def go_on_until(self, wanted: Callable[[Record], bool]) -> None:
+        """Simulate until an event happens for which the function ``wanted`` returns True.
+
+        The search starts at the end of the branch. If no such event is found, go back to the time
+        that was displayed before. If this time was the end of the branch, go to the new end.
+        """
+        session, before = self.session, self.session.cursor
+        was_at_end, found = session.at_end, False
+        simulated = len(session.branch)
+
+        def move() -> None:
+            nonlocal found
+            session.go_to_end()
+            found = session.step_to(wanted)
+            if not found and not was_at_end:
+                session.restore_cursor(before)
+
+        self.travel(move)
+        if not found:
+            searched = f"was not among the next {len(session.branch) - simulated:,} events"
+            if session.is_recording:
+                searched = "does not happen in the rest of this recording"
+            self.show_status(f"The event that you searched for {searched}.")
+
+    def home(self) -> None:
+        """Go to the start of the simulation."""
+        self.travel(self.session.go_to_start)
+
+    def end(self) -> None:
+        """Go to the last simulated event. In a real cluster, go to the present and follow the servers."""
+        self.travel(self.session.go_to_end)
+        if self.session.history.is_live:
+            self.play()
+
+    def seek(self, time_us: int) -> None:
+        """Go to a simulated time in µs."""
+        self.travel(lambda: self.session.seek(time_us))
+
+    def seek_event(self, number: int) -> None:
+        """Show the state after the event with this number."""
+        self.travel(lambda: self.session.seek_event(number))
+
+    def switch(self, branch: Branch) -> None:
+        """Switch to another branch."""
+        self.travel(lambda: self.session.switch_to_branch(branch))
+
+    def go(self, branch: Branch, count: int, time_us: float) -> None:
+        """Show the state of a branch after its first ``count`` events.
+
+        ``time_us`` is the time to display.
+        """
+        self.travel(lambda: self.session.restore_cursor(Cursor(branch, count, time_us)))
+
+    # Actions
+
+    def dispatch(self, act: Action, *, follows: bool = False) -> None:
+        """Perform an action of the user at the displayed time.
+
+        If the action fails, has no effect or creates a branch, show a message in the status
+        bar. If ``follows`` is True, the action is a request, and playback follows it to its response.
+        """
+        branch = self.session.branch
+        try:
+            record = self.session.dispatch(act)
+        except ActionError as error:
+            self.show_status(f"This action is not possible: {error}.")
+            return
+        if record is None:  # The servers of a real cluster perform the action soon.
+            self.show_status("")
+            return
+        assert isinstance(record.event, Acted)
+        if record.event.note:
+            self.show_status(f"The action had no effect: {record.event.note}.")
+        elif self.session.branch is not branch:
+            self.show_status(
+                f"Your action created the branch “{self.session.branch.name}”. The branch "
+                f"“{branch.name}” has not changed."
+            )
+            self.branch_opened.emit()
+        else:
+            self.show_status("")
+        if follows and not record.event.note:
+            self.session.follow_request()
+        if not record.event.note and not self.session.playback.playing:
+            self.acted_while_paused.emit()
+        self.refresh()
+
+    def open_branch(self) -> None:
+        """Create a branch at the displayed time, and switch to this branch.
+
+        If this is not possible, for example in a recording, show a message.
+        """
+        self.pause()
+        if self.edit(self.session.open_branch):
+            self.show_status(
+                f"The branch “{self.session.branch.name}” was created. Your actions now change only "
+                "this branch."
+            )
+
+    # Undo and redo
+
+    def edit(self, change: Callable[[], object]) -> bool:
+        """Call ``change``, a function that changes a branch or a bookmark.
+
+        If the change is not possible, show a message and return False.
+        """
+        try:
+            change()
+        except EditError as error:
+            self.show_status(f"This change is not possible: {error}.")
+            return False
+        self.refresh()
+        return True
+
+    @property
+    def undo_stack(self) -> QUndoStack:
+        """The undo stack of the open session.
+
+        If a comparison shows two sessions, this is the undo stack of the session with the focus.
+        """
+        return self.comparing.guest_stack or self._undo_stack
+
+    def undo(self) -> None:
+        """Undo the last action or edit, and go to the time of this action or edit."""
+        self._turn("Undone", self.undo_stack.undoText(), self.undo_stack.undo)
+
+    def redo(self) -> None:
+        """Redo the last undone action or edit."""
+        self._turn("Redone", self.undo_stack.redoText(), self.undo_stack.redo)
+
+    def _turn(self, word: str, title: str, turn: Callable[[], None]) -> None:
+        self.pause()
+        turn()
+        self.refresh()
+        self.show_status(f"{word}: {title}.")
+
+    def _push(self, edit: Edit) -> None:
+        self._undo_stack.push(Undoable(self.comparing.bound(edit)))
+
+    # Selection
+
+    @property
+    def selected_or_important(self) -> Picked | PickedEvent | None:
+        """The selected object. After a pause, this can be an event instead.
+
+        If nothing is selected, this is the last important event. If a server is selected, it is the last
+        important event of this server, because its very last event is often only a heartbeat.
+        """
+        session, selected = self.session, self.selected
+        if self._paused_at == (session.branch, session.count) and (
+            selected is None or isinstance(selected, PickedServer)
+        ):
+            server = 0 if selected is None else selected.id
+            number = session.milestones.last_stop(session.branch, session.count, server)
+            return selected if number is None else PickedEvent(number, server)
+        return selected
+
+    def select_next_message(self, step: int = 1) -> None:
+        """Select the message in flight that was sent after the selected message.
+
+        If ``step`` is -1, select the message that was sent before the selected message.
+        """
+        flights = sorted(self.session.moment.state.flights)
+        if not flights:
+            self.show_status("No message is in flight.")
+            return
+        at = -1 if step > 0 else 0
+        if isinstance(self.selected, PickedMessage) and self.selected.flight_id in flights:
+            at = flights.index(self.selected.flight_id)
+        self.select(PickedMessage(flights[(at + step) % len(flights)]))
+
+    @property
+    def selected_server(self) -> int | None:
+        """The id of the selected server, or None."""
+        return server_of(self.selected)
+
+    @property
+    def selected_address(self) -> int:
+        """The number of the selected server or client, or 0.
+
+        The numbers of clients are negative.
+        """
+        picked = self.selected
+        return picked.id if isinstance(picked, PickedClient) else server_of(picked) or 0
+
+    @property
+    def selected_host(self) -> Host | None:
+        """The state of the selected server at the displayed time, or None."""
+        server, moment = self.selected_server, self.session.moment
+        if server is None or server not in moment.history.start.hosts:
+            return None
+        return moment.history.host_at(moment.branch, server, moment.count)
+
+    @property
+    def selected_flight(self) -> Flight | None:
+        """The selected message. If the message is no longer in flight, this is None."""
+        picked, session = self.selected, self.session
+        if not isinstance(picked, PickedMessage):
+            return None
+        return session.branch.flights(session.count).get(picked.flight_id)
+
+    def _say_violation(self) -> None:
+        beside = self.comparing.beside
+        violations = beside.all_violations if beside else self.session.violations
+        if violations:
+            last = sorted(violations, key=lambda violation: violation.time_us)[-1]
+            moment = self.session.moment
+            name = moment.secrecy.property_name(last.property.title)
+            explanation = text_without_terms(last.explanation, moment)
+            self.show_status(f"{name} was violated{': ' if explanation else '.'}{explanation}")

@@ -1,0 +1,142 @@
+"""Plays the session that the window shows, and stores which object is selected."""
+
+import time
+from collections.abc import Callable
+from fractions import Fraction
+from pathlib import Path
+
+from PySide6.QtCore import QObject, Qt, QTimer, Signal
+
+from raftviz.core.session.playback import Playback, nearest_speed
+from raftviz.core.session.selection import Picked
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Branch
+
+FRAME_MS = 16
+"""The interval between two frames in ms: about 60 frames per second."""
+
+
+class SessionPlayer(QObject):
+    """Plays a session and stores which object is selected.
+
+    ``clock`` is a function that returns the real time in seconds.
+    """
+
+    playback_changed = Signal()
+    """Emitted when the playback was started or paused, or when its speed has changed."""
+    speed_changed = Signal(Playback)
+    """Emitted when the playback automatically becomes slower or faster.
+
+    This happens only if the speed is set to *Auto*.
+    """
+    selection_changed = Signal()
+    """Emitted when another object was selected, or when the selection was cleared."""
+    said = Signal(str)
+    """Emitted with a sentence for the status bar."""
+    file_saved = Signal(str)
+    """Emitted when a file was saved that other programs can open.
+
+    The argument is the path of the file.
+    """
+
+    def __init__(self, session: Session, clock: Callable[[], float] = time.monotonic) -> None:
+        super().__init__()
+        self.session = session
+        self.selected: Picked | None = None
+        self._selected_on = session.branch
+        self._paused_at: tuple[Branch, int] | None = None
+        """The branch and the number of events when the user paused the playback.
+
+        After the user has gone to another time, this is None.
+        """
+        self.clock = clock
+        self._last_s = 0.0
+        self._chosen_speed: Fraction | None = None
+        self._timer = QTimer(self, interval=FRAME_MS, timerType=Qt.TimerType.PreciseTimer)
+        self._idle = QTimer(self, interval=0)
+        self._idle.timeout.connect(self._work)
+        self._work_left: Callable[[], object] | None = None
+
+    def show_status(self, text: str) -> None:
+        """Show a sentence in the status bar."""
+        self.said.emit(text)
+
+    def show_saved_file(self, path: Path) -> None:
+        """Show the name of a saved file in the status bar, with buttons that open it."""
+        self.file_saved.emit(str(path))
+
+    def play(self) -> None:
+        """Start the playback."""
+        self.session.playback.playing = True
+        self._last_s = self.clock()
+        self._timer.start()
+        self.playback_changed.emit()
+
+    def hold(self, seconds: float) -> None:
+        """Interrupt the playback for some seconds."""
+        self._last_s = self.clock() + seconds
+
+    def pause(self) -> None:
+        """Pause the playback."""
+        if self.session.playback.playing:
+            self._paused_at = self.session.branch, self.session.count
+        self.session.playback.playing = False
+        self._timer.stop()
+        self.playback_changed.emit()
+
+    def toggle(self) -> None:
+        """If the playback is running, pause the playback. Otherwise, start the playback."""
+        (self.pause if self.session.playback.playing else self.play)()
+
+    def while_idle(self, work: Callable[[], object]) -> None:
+        """Call ``work`` once, as soon as the window has nothing else to do."""
+        self._work_left = work
+        self._idle.start()
+
+    def _work(self) -> None:
+        self._idle.stop()
+        work, self._work_left = self._work_left, None
+        if work is not None:
+            work()
+
+    def rest(self) -> None:
+        """Pause the playback, and cancel the work that was passed to ``while_idle``."""
+        self.pause()
+        self._work_left = None
+        self._idle.stop()
+
+    def set_speed(self, speed: Fraction | None) -> None:
+        """Set the playback speed that the user chose. None means *Auto*.
+
+        Sessions that are opened later use the same speed.
+        """
+        self._chosen_speed = speed
+        self.session.playback.choose_speed(speed)
+        self.playback_changed.emit()
+
+    def suggest_speed(self, speed: Fraction | None) -> None:
+        """Set the playback speed that a lesson recommends. None means *Auto*.
+
+        If the user has already chosen a speed, do nothing.
+        """
+        if self._chosen_speed is None:
+            self.session.playback.speed = None if speed is None else nearest_speed(float(speed))
+            self.playback_changed.emit()
+
+    def change_speed(self, steps: int) -> None:
+        """Increase the playback speed by this number of steps.
+
+        If ``steps`` is negative, reduce the speed.
+        """
+        self.session.playback.change_speed(steps)
+        self.set_speed(self.session.playback.speed)
+
+    def select(self, picked: Picked | None) -> None:
+        """Select an object, such as a server or a message.
+
+        If ``picked`` is None, clear the selection.
+        """
+        self._selected_on = self.session.branch
+        if picked != self.selected:
+            self.selected = picked
+            self.selection_changed.emit()

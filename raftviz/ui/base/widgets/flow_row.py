@@ -1,0 +1,73 @@
+"""A row of buttons or fields that continues on the next line if a panel is too narrow."""
+
+from PySide6.QtCore import QEvent, QRect, QSize, Qt
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QSizePolicy, QWidget
+
+from raftviz.ui.base.common.qt_guard import guarded
+
+_LINE_GAP_PX = 4
+_UNLIMITED_PX = 100_000
+_HIDDEN_ON_PURPOSE = Qt.WidgetAttribute.WA_WState_ExplicitShowHide
+
+
+class FlowRow(QWidget):
+    """Places widgets from left to right, like the words of a paragraph."""
+
+    def __init__(self, *widgets: QWidget, spacing: int = 6) -> None:
+        super().__init__()
+        self._widgets, self._spacing = widgets, spacing
+        for widget in widgets:
+            is_hidden = widget.isHidden() and widget.testAttribute(_HIDDEN_ON_PURPOSE)
+            widget.setParent(self)
+            widget.setHidden(is_hidden)
+        policy = QSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+        policy.setHeightForWidth(True)
+        self.setSizePolicy(policy)
+
+    def _places(self, width: int) -> dict[QWidget, QRect]:
+        sizes = {one: one.sizeHint() for one in self._widgets if not one.isHidden()}
+        high = max((size.height() for size in sizes.values()), default=0)
+        places, x, y = {}, 0, 0
+        for widget, size in sizes.items():
+            if x and x + size.width() > width:
+                x, y = 0, y + high + _LINE_GAP_PX
+            places[widget] = QRect(x, y, min(size.width(), width), high)
+            x += size.width() + self._spacing
+        return places
+
+    def _size(self, width: int) -> QSize:
+        whole = QRect(0, 0, 0, 0)
+        for place in self._places(width).values():
+            whole = whole.united(place)
+        return whole.size()
+
+    @guarded(default=0)
+    def heightForWidth(self, width: int) -> int:
+        return self._size(width).height()
+
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        return self._size(_UNLIMITED_PX)
+
+    @guarded(default=QSize())
+    def minimumSizeHint(self) -> QSize:
+        widths = (place.width() for place in self._places(_UNLIMITED_PX).values())
+        return QSize(max(widths, default=0), self.sizeHint().height())
+
+    def _arrange(self) -> None:
+        for widget, place in self._places(self.width()).items():
+            widget.setGeometry(place)
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._arrange()
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """Arrange the widgets again if one of them has changed its size, or was shown or hidden."""
+        if event.type() in (QEvent.Type.LayoutRequest, QEvent.Type.Show):
+            self.updateGeometry()
+            self._arrange()
+        return super().event(event)

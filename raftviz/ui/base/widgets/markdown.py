@@ -1,0 +1,108 @@
+"""Converts Markdown to HTML for Qt, in the colors of a theme.
+
+The result is safe for untrusted texts: it contains no HTML from the source and loads no files or
+web pages.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from html import escape
+
+from markdown_it.common.utils import escapeHtml
+from markdown_it.renderer import RendererHTML
+from markdown_it.token import Token
+from markdown_it.utils import EnvType, OptionsDict
+
+from raftviz.system.platforms.keyboard import native_code, native_keys
+from raftviz.teaching.lessons.parsing.markdown import is_safe_link, markdown
+from raftviz.ui.base.common.theme import Theme
+
+_ATTRIBUTES: dict[str, dict[str, str | int | float]] = {
+    "paragraph_open": {"style": "line-height: 135%"},
+    "list_item_open": {"style": "line-height: 135%"},
+    "blockquote_open": {"style": "margin-left: 16px"},
+    "th_open": {"align": "left"},
+    # Without this space, the background of code hides the underscores in the line above it.
+    "td_open": {"style": "line-height: 115%"},
+    "table_open": {
+        "cellspacing": 0,
+        "cellpadding": 5,
+        "border": 1,
+        "style": "border-collapse: collapse",
+    },
+}
+"""The attributes of HTML tags, by the type of the Markdown token."""
+
+
+def rich_text(
+    text: str,
+    theme: Theme,
+    pictures: Mapping[str, str],
+    *,
+    is_link: Callable[[str], bool] = is_safe_link,
+) -> str:
+    """Return Markdown as HTML for a QTextDocument, with the shortcuts of this system.
+
+    ``pictures`` contains the images as data URLs, by file name. Links for which ``is_link`` returns
+    False become plain text.
+    """
+    parser = markdown()
+    return _Renderer(theme, pictures, is_link).render(parser.parse(text), parser.options, {})
+
+
+class _Renderer(RendererHTML):
+    """Converts parsed Markdown to HTML. Each method converts the type of token with its name."""
+
+    def __init__(
+        self, theme: Theme, pictures: Mapping[str, str], is_link: Callable[[str], bool]
+    ) -> None:
+        super().__init__()
+        self._theme, self._pictures, self._is_link = theme, pictures, is_link
+        self._in_link = False
+
+    def renderToken(
+        self, tokens: Sequence[Token], idx: int, options: OptionsDict, env: EnvType
+    ) -> str:
+        token = tokens[idx]
+        token.hidden = False  # Show lists with and without empty lines alike.
+        token.attrs = _ATTRIBUTES.get(token.type, {})
+        if token.type.startswith("heading"):
+            token.tag = f"h{min(4, int(token.tag[1:]) + 1)}"
+        return super().renderToken(tokens, idx, options, env)
+
+    def link_open(self, tokens: Sequence[Token], idx: int, *_: object) -> str:
+        href = str(tokens[idx].attrGet("href") or "")
+        self._in_link = self._is_link(href)
+        style = f"color: {self._theme.accent}; text-decoration: none"
+        return f'<a href="{escape(href)}" style="{style}">' if self._in_link else ""
+
+    def link_close(self, *_: object) -> str:
+        return "</a>" if self._in_link else ""
+
+    def text(self, tokens: Sequence[Token], idx: int, *_: object) -> str:
+        return escapeHtml(native_keys(tokens[idx].content))
+
+    def code_inline(self, tokens: Sequence[Token], idx: int, *_: object) -> str:
+        style = f"background: {self._theme.raised}; color: {self._theme.text}"
+        return (
+            f'<code style="{style}">&nbsp;{escape(native_code(tokens[idx].content))}&nbsp;</code>'
+        )
+
+    def fence(self, tokens: Sequence[Token], idx: int, *_: object) -> str:
+        """Return a block of code as HTML. Python code is shown in colors."""
+        code = tokens[idx].content.rstrip()
+        block = f'<pre style="margin: 0; white-space: pre-wrap">{escape(code)}</pre>'
+        if tokens[idx].info.strip() == "python":
+            from raftviz.ui.base.widgets.python_code import code_block  # noqa: PLC0415 - Pygments is only needed for code
+
+            block = code_block(code, self._theme)
+        cell = f'<td bgcolor="{self._theme.raised}">{block}</td>'
+        return f'<table width="100%" cellpadding="8"><tr>{cell}</tr></table>'
+
+    def code_block(self, tokens: Sequence[Token], idx: int, *_: object) -> str:
+        return self.fence(tokens, idx)
+
+    def image(self, tokens: Sequence[Token], idx: int, *_: object) -> str:
+        source, text = str(tokens[idx].attrGet("src") or ""), escape(tokens[idx].content)
+        if source not in self._pictures:
+            return f"<i>[{text or escape(source)}]</i>"
+        return f'<img src="{self._pictures[source]}" alt="{text}">'

@@ -1,0 +1,61 @@
+"""Converts Python code to colored HTML."""
+
+from functools import lru_cache
+from html import escape
+
+from pygments import highlight
+from pygments.formatters.html import HtmlFormatter
+from pygments.lexers.python import PythonLexer
+from pygments.style import Style
+from pygments.token import Comment, Keyword, Name, Number, Operator, String, Token
+
+from raftviz.core.reference.source_code import Source
+from raftviz.ui.base.common.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.common.theme import Theme
+
+
+def colored(source: Source, theme: Theme, *, wraps: bool = False) -> str:
+    """Return Python code as HTML, with its file, its line number and the colors of a theme."""
+    where = f"{source.path}, line {source.line}"
+    style = "margin: 0; white-space: pre-wrap" if wraps else "margin: 0"
+    return (
+        f'<p style="margin: 10px 0 2px 0; color: {theme.muted}">{escape(where)}</p>'
+        f'<pre style="{style}">{_highlighted(source.text, theme)}</pre>'
+    )
+
+
+def code_block(code: str, theme: Theme) -> str:
+    """Return Python code as HTML in which long lines are wrapped."""
+    font = mono_font(CODE_POINTS)
+    style = f"font-family: '{font.family()}'; font-size: {font.pointSizeF():g}pt"
+    return (
+        f'<pre style="margin: 0; white-space: pre-wrap; {style}">{_highlighted(code, theme)}</pre>'
+    )
+
+
+def _highlighted(code: str, theme: Theme) -> str:
+    return str(highlight(code, PythonLexer(), _formatter(theme))).rstrip("\n")
+
+
+@lru_cache(maxsize=8)
+def _formatter(theme: Theme) -> HtmlFormatter:  # type: ignore[type-arg]
+    return HtmlFormatter(nowrap=True, noclasses=True, style=_style(theme))
+
+
+def _style(theme: Theme) -> type[Style]:
+    """Return the theme's colors for Python code, in the format of Pygments."""
+    styles = {
+        Token: theme.text,
+        Keyword: theme.accent,
+        Operator.Word: theme.accent,
+        Keyword.Constant: theme.accent,
+        Name.Function: f"bold {theme.text}",
+        Name.Class: f"bold {theme.text}",
+        Name.Decorator: theme.muted,
+        String: theme.good,
+        String.Doc: f"italic {theme.muted}",
+        String.Affix: theme.good,
+        Number: theme.good,
+        Comment: f"italic {theme.muted}",
+    }
+    return type("ThemeStyle", (Style,), {"styles": styles, "background_color": theme.surface})

@@ -1,0 +1,91 @@
+"""Commands for branches and bookmarks."""
+
+from raftviz.core.session.edits import bookmark_at_cursor
+from raftviz.system.platforms.keyboard import native_keys
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.panels.branches.controller import ONLY_IN_SIMULATIONS, BranchController
+from raftviz.ui.stage.playback.state_buttons import BranchSwitcher
+
+
+@requires(ONLY_IN_SIMULATIONS)
+def _can_have_branches(context: AppContext) -> bool:
+    return not context.session.session.is_recording
+
+
+@requires("There is only one branch. In a simulation, press N to create another branch.")
+def _has_several(context: AppContext) -> bool:
+    return len(context.session.session.history.visible) > 1
+
+
+@requires(native_keys("There are no bookmarks. Press Ctrl+D to add a bookmark."))
+def _has_bookmarks(context: AppContext) -> bool:
+    return bool(context.session.session.bookmarks)
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "open-branch", "New branch", "Branch", ("N",),
+        "Create a branch that begins at the displayed time. The current branch keeps its later events.",
+        lambda c: c.session.open_branch(), _can_have_branches, short="New branch",
+        formerly=("Open a branch here",),
+    ),
+    Command(
+        "next-branch", "Next branch", "Branch", ("Ctrl+B",),
+        "Switch to the next branch, and stay at the displayed time.",
+        lambda c: c.get(BranchController).look_further(1), _has_several,
+    ),
+    Command(
+        "last-branch", "Previous branch", "Branch", ("Ctrl+Shift+B",),
+        "Switch to the previous branch, and stay at the displayed time.",
+        lambda c: c.get(BranchController).look_further(-1), _has_several,
+    ),
+    Command(
+        "list-branches", "Choose a branch…", "Branch", ("Alt+B",),
+        "Open the list of branches in the toolbar, so that you can choose another branch.",
+        lambda c: c.get(BranchSwitcher).open_list(),
+    ),
+    Command(
+        "show-branches", "Branch tree", "Branch", ("Shift+B",),
+        "Show all branches as a tree, with their notes and bookmarks.",
+        lambda c: c.show_panel("branches"), formerly=("Tree of branches",),
+    ),
+    Command(
+        "rename-branch", "Rename the branch", "Branch", ("Alt+Shift+B", "Ctrl+F2"),
+        "Enter a new name for the current branch.",
+        lambda c: c.get(BranchController).rename(),
+    ),
+    Command(
+        "describe-branch", "Edit the branch…", "Branch", ("Shift+F2",),
+        "Change the name, note and color of the current branch.",
+        lambda c: c.get(BranchController).describe(), formerly=("Name, note and colour",),
+    ),
+    Command(
+        "delete-branch", "Delete the branch…", "Branch", ("Ctrl+Delete", "Ctrl+Backspace"),
+        "Delete the current branch. You can undo this.",
+        lambda c: c.get(BranchController).delete(), _has_several,
+    ),
+    Command(
+        "bookmark", "Bookmark…", "Branch", ("Ctrl+D",),
+        "Add a bookmark at the displayed time. If this time already has a bookmark, edit it.",
+        lambda c: c.get(BranchController).bookmark(), short="Bookmark…",
+        formerly=("Bookmark here",),
+    ),
+    Command(
+        "next-bookmark", "Next bookmark", "Branch", ("Ctrl+Down",),
+        "Go to the next bookmark of this branch.",
+        lambda c: c.get(BranchController).go_further(), _has_bookmarks,
+    ),
+    Command(
+        "last-bookmark", "Previous bookmark", "Branch", ("Ctrl+Up",),
+        "Go back to the previous bookmark of this branch.",
+        lambda c: c.get(BranchController).go_further(back=True), _has_bookmarks,
+    ),
+    Command(
+        "delete-bookmark", "Delete the bookmark", "Branch", ("Ctrl+Shift+D",),
+        "Delete the bookmark at the displayed time. You can undo this.",
+        lambda c: c.get(BranchController).delete_bookmark(), requires(
+            "There is no bookmark at the displayed time.")(lambda c: bookmark_at_cursor(c.session.session) is not None),
+        formerly=("Delete the bookmark here",),
+    ),
+)  # fmt: skip

@@ -1,0 +1,447 @@
+"""Commands and context menus for branches and bookmarks.
+
+All changes go through the session controller, so that the user can undo them.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
+from typing import Any
+
+import attrs
+from PySide6.QtCore import QObject, QPoint, Qt
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QDialog, QDialogButtonBox, QLineEdit, QMenu, QPlainTextEdit, QWidget
+
+from raftviz.core.session import edits
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.session.branch_tree import branch_tree_of, nearest_branches
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import EditError, free_name
+from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, BranchLabel
+from raftviz.system.plurals import counted
+from raftviz.system.text_rules import LONGEST_NAME
+from raftviz.ui.base.common.icons import branch_icon
+from raftviz.ui.base.common.theme import BRANCH_COLORS, LIGHT, Theme, shape_words
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.widgets.combo_box import ComboBox
+from raftviz.ui.base.widgets.dialog import ConfirmDialog, ScrollingDialog
+from raftviz.ui.base.widgets.labels import field_label, text_label
+from raftviz.ui.base.widgets.layouts import add_items
+from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.stage.timeline.branch_drag import Spot
+from raftviz.ui.stage.timeline.widget import TimelineView
+
+_LISTED = 20
+"""The maximum number of branches or bookmarks in a menu. The branches panel has no such limit."""
+
+ONLY_IN_SIMULATIONS = (
+    "Only simulations can have several branches. Real clusters and recordings cannot."
+)
+ONLY_BRANCH = "You cannot delete the only branch."
+NO_NEXT_BOOKMARK = "There is no later bookmark on this branch."
+NO_PREVIOUS_BOOKMARK = "There is no earlier bookmark on this branch."
+_COMPARED = 3
+"""The maximum number of *Compare with* entries in a menu.
+
+In the branches panel, the user can choose any branch for a comparison.
+"""
+
+
+class BranchController(QObject):
+    """Changes branches and bookmarks, and creates their context menus."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__(context.window)
+        self._context = context
+        self._window = context.window
+        self._controller = context.session
+        self._theme = LIGHT
+
+    def connect_timeline(self, timeline: TimelineView) -> None:
+        """Connect the signals of the timeline, such as a click on a branch or a bookmark."""
+        timeline.branch_picked.connect(self.look_at)
+        timeline.bookmark_picked.connect(self.go_to)
+        timeline.branch_wanted.connect(self._open_at_spot)
+        timeline.all_branches_wanted.connect(lambda: self._context.show_panel("branches"))
+        timeline.context_wanted.connect(lambda spot, at: self.pop_up(self.spot_actions(spot), at))
+        pull = Mode("Cancel the new branch", lambda: timeline.is_pulling, timeline.cancel_drag)
+        timeline.pull_started.connect(lambda: self._context.modes.enter(pull, has_hint=True))
+
+    def set_theme(self, theme: Theme) -> None:
+        """Use the colors of ``theme`` for icons and dialogs."""
+        self._theme = theme
+
+    # Branches
+
+    @property
+    def _session(self) -> Session:
+        return self._controller.session
+
+    @property
+    def _here(self) -> Branch:
+        return self._session.branch
+
+    def look_at(self, branch: Branch) -> None:
+        """Switch to another branch, and stay at the displayed time.
+
+        If the other branch ends before this time, show the end of that branch.
+        """
+        if branch is not self._here:
+            self._controller.switch(branch)
+            self._controller.show_status(f"Current branch: “{branch.name}”.")
+
+    def look_further(self, step: int) -> None:
+        """Show the next branch in the tree if ``step`` is 1, or the previous branch if it is -1."""
+        branches = branch_tree_of(self._session.history).branches
+        at = branches.index(self._here)
+        self.look_at(branches[(at + step) % len(branches)])
+
+    def _way_to(self, spot: Spot) -> Callable[[], None]:
+        """Return a function that moves to the time or event at this position on the timeline."""
+        if spot.event is not None:
+            return partial(self._controller.seek_event, spot.event)
+        return partial(self._controller.seek, spot.time_us)
+
+    def _open_at_spot(self, spot: Spot | None) -> None:
+        if spot is not None:
+            self._way_to(spot)()
+        self._controller.open_branch()
+
+    def compare_with(self, branch: Branch) -> None:
+        """Compare the current branch with another branch."""
+        self._controller.comparing.start(branch)
+
+    def rename(self, branch: Branch | None = None) -> None:
+        """Let the user enter a new name for a branch, in the branch tree."""
+        self._context.show_in_panel("branches", branch or self._here)
+
+    def edit_label(self, branch: Branch, **changes: Any) -> bool:
+        """Change the name, note or color of a branch.
+
+        If the name is not allowed, show a message and return False.
+        """
+        session, label = self._session, attrs.evolve(branch.label, **changes)
+        return self._controller.edit(lambda: edits.edit_branch_label(session, branch, label))
+
+    def describe(self, branch: Branch | None = None) -> None:
+        """Open the dialog for a branch's name, note and color."""
+        session, edited = self._session, branch or self._here
+        self._ask(
+            f"Branch “{edited.name}”",
+            lambda label: edits.edit_branch_label(session, edited, label),
+            edited.label,
+            has_color=True,
+        )
+
+    def _ask(
+        self,
+        title: str,
+        change: Callable[[BranchLabel], object],
+        label: BranchLabel,
+        *,
+        has_color: bool = False,
+    ) -> None:
+        """Open a dialog in which the user edits a name and a note. It calls ``change`` with them."""
+        dialog = Naming(title, change, label, self._theme, self._window, has_color=has_color)
+        dialog.accepted.connect(self._controller.refresh)
+        self._show(dialog)
+
+    def delete(self, branch: Branch | None = None) -> None:
+        """Ask for confirmation and delete a branch."""
+        branch, session = branch or self._here, self._session
+        if len(session.history.visible) == 1:
+            self._controller.show_status(ONLY_BRANCH)
+            return
+        delete = partial(edits.delete_branch, session, branch)
+        dialog = ConfirmDialog(
+            f"Delete the branch “{branch.name}”?",
+            f"This deletes the branch and its {counted(len(branch) - branch.fork, 'event')}. "
+            "Branches that you created from this branch are kept. You can undo this.",
+            [
+                ("confirm", "Delete", lambda: self._controller.edit(delete)),
+                ("cancel", "Cancel", lambda: None),
+            ],
+            self._window,
+        )
+        self._show(dialog)
+
+    # Bookmarks
+
+    def bookmark(self) -> None:
+        """Open the dialog for a bookmark at the displayed time.
+
+        If this time already has a bookmark, edit that bookmark.
+        """
+        self._controller.pause()
+        session = self._session
+        old = edits.bookmark_at_cursor(session)
+        if old is not None:
+            self.change_bookmark(old)
+            return
+        name = free_name("bookmark 1", {bookmark.name for bookmark in session.bookmarks})
+        self._ask(
+            f"Bookmark{session.history.times.when('at', session.time_us)}",
+            lambda label: edits.add_bookmark(session, label.name, label.note),
+            BranchLabel(name),
+        )
+
+    def change_bookmark(self, bookmark: Bookmark) -> None:
+        """Open the dialog for the name and note of an existing bookmark."""
+        session = self._session
+        self._ask(
+            f"Bookmark “{bookmark.name}”",
+            lambda label: edits.change_bookmark(session, bookmark, label.name, label.note),
+            BranchLabel(bookmark.name, bookmark.note),
+        )
+
+    def delete_bookmark(self, bookmark: Bookmark | None = None) -> None:
+        """Delete a bookmark. Without an argument, delete the bookmark at the displayed time.
+
+        The user can undo this, so this method does not ask for confirmation.
+        """
+        session = self._session
+        gone = bookmark or edits.bookmark_at_cursor(session)
+        if gone is not None:
+            self._controller.edit(lambda: edits.delete_bookmark(session, gone))
+            self._controller.show_status(
+                f"The bookmark “{gone.name}” was deleted. You can undo this."
+            )
+
+    def go_to(self, bookmark: Bookmark) -> None:
+        """Go to the time of a bookmark.
+
+        If the current branch includes the bookmark, stay on this branch.
+        """
+        branch = edits.branch_for_bookmark(self._session, bookmark)
+        if branch is not None:
+            self._controller.go(branch, bookmark.count, bookmark.time_us)
+            note = f": {' '.join(bookmark.note.split())}" if bookmark.note else "."
+            self._controller.show_status(f"Bookmark “{bookmark.name}”{note}")
+
+    def go_further(self, *, back: bool = False) -> None:
+        """Go to the next bookmark on the current branch.
+
+        If ``back`` is True, go to the previous bookmark.
+        """
+        found = edits.next_bookmark(self._session, back=back)
+        if found is not None:
+            self.go_to(found)
+        else:
+            self._controller.show_status(NO_PREVIOUS_BOOKMARK if back else NO_NEXT_BOOKMARK)
+
+    # Menus
+
+    def branch_actions(self, branch: Branch) -> Iterator[QAction]:
+        """Yield the entries of a branch's context menu, such as *Rename* and *Delete*."""
+        yield self._action(
+            "compare-with",
+            "Compare with the current branch",
+            lambda: self.compare_with(branch),
+            can=branch is not self._here,
+        )
+        yield self._action("rename", "Rename", lambda: self.rename(branch))
+        yield self._action("describe", "Edit name, note and color…", lambda: self.describe(branch))
+        several = len(self._session.history.visible) > 1
+        yield self._action("delete", "Delete…", lambda: self.delete(branch), can=several)
+        yield self._colors(branch).menuAction()
+
+    def _colors(self, branch: Branch) -> QMenu:
+        menu = QMenu("Color", self._window)
+        for place in range(len(BRANCH_COLORS)):
+            action = menu.addAction(branch_icon(self._theme, place), shape_words(place))
+            action.setCheckable(True)
+            action.setChecked(place == branch.label.color % len(BRANCH_COLORS))
+            action.triggered.connect(partial(self.edit_label, branch, color=place))
+        return menu
+
+    def bookmark_actions(self, bookmarks: Sequence[Bookmark]) -> Iterator[QAction]:
+        """Yield the menu entries for bookmarks.
+
+        If there is more than one bookmark, each bookmark has a submenu. If there is none, the user
+        can add a bookmark.
+        """
+        if not bookmarks:
+            yield self._context.actions["bookmark"]
+        if len(bookmarks) > 1:
+            for bookmark in bookmarks[:_LISTED]:
+                yield self.submenu(literal(bookmark.name), self.bookmark_actions([bookmark]))
+            return
+        for bookmark in bookmarks:
+            yield self._action("go-to", "Go to the bookmark", partial(self.go_to, bookmark))
+            yield self._action("change", "Edit…", partial(self.change_bookmark, bookmark))
+            yield self._action("delete", "Delete", partial(self.delete_bookmark, bookmark))
+
+    def instant_actions(self, go: Callable[[], object]) -> Iterator[QAction]:
+        """Yield the menu entries for a time, such as *New branch at this time*.
+
+        ``go`` is a function that moves to this time.
+        """
+        yield self._action("go-here", "Go to this time", go)
+        yield self._branch_action("branch-here", "New branch at this time", go)
+        yield self._action("bookmark-here", "Add a bookmark at this time…", go, self.bookmark)
+
+    def _branch_action(self, id_: str, words: str, go: Callable[[], object]) -> QAction:
+        """Return a menu entry that calls ``go`` to move to another time, and creates a branch there."""
+        can = not self._session.is_recording
+        return self._action(id_, words, go, self._controller.open_branch, can=can)
+
+    def show_event_menu(self, number: int, at: QPoint) -> None:
+        """Show the context menu of the event with this number.
+
+        ``at`` is the position on the screen.
+        """
+        self.pop_up(self.instant_actions(partial(self._controller.seek_event, number)), at)
+
+    def sending_actions(self, flight_id: int) -> Iterator[QAction]:
+        """Yield menu entries for the time when a message was sent, such as *New branch*."""
+        go = partial(self._controller.seek_event, flight_id // FLIGHTS_PER_EVENT)
+        yield self._action("go-to-sending", "Go to the time when the message was sent", go)
+        words = "New branch at the time when the message was sent"
+        yield self._branch_action("branch-at-sending", words, go)
+
+    def fill_list(self, menu: QMenu) -> None:
+        """Fill the menu of the toolbar's branch button with the branches and commands for them."""
+        menu.clear()
+        branches = branch_tree_of(self._session.history).branches
+        at = branches.index(self._here)
+        first = max(0, min(at - _LISTED // 2, len(branches) - _LISTED))
+        for branch in branches[first : first + _LISTED]:
+            sign = branch_icon(self._theme, branch.label.color)
+            action = menu.addAction(sign, literal(branch.name))
+            font = action.font()
+            font.setBold(branch is self._here)
+            action.setFont(font)
+            action.triggered.connect(partial(self.look_at, branch))
+        menu.addSeparator()
+        for branch in nearest_branches(self._session.history, self._here)[:_COMPARED]:
+            action = menu.addAction(f"Compare with “{literal(branch.name)}”")
+            action.triggered.connect(partial(self.compare_with, branch))
+        menu.addSeparator()
+        for command in ("open-branch", "describe-branch", "delete-branch"):
+            menu.addAction(self._context.actions[command])
+        number = f"{len(branches)} " if len(branches) > _LISTED else ""
+        every = menu.addAction(f"Show all {number}branches")
+        every.setObjectName("all-branches")
+        every.triggered.connect(lambda: self._context.show_panel("branches"))
+
+    def submenu(self, title: str, actions: Iterable[QAction]) -> QAction:
+        """Return a menu entry that opens a submenu. ``actions`` are the entries of the submenu."""
+        menu = QMenu(title, self._window)
+        self._fill(menu, actions)
+        return menu.menuAction()
+
+    def pop_up(self, actions: Iterator[QAction], at: QPoint) -> None:
+        """Show a context menu with these entries. ``at`` is the position on the screen."""
+        menu = QMenu(self._window)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self._fill(menu, actions)
+        # The menu entries act on the open session, so close the menu when another session is opened.
+        self._controller.session_changed.connect(menu.close)
+        menu.popup(at)
+
+    def _fill(self, menu: QMenu, actions: Iterable[QAction]) -> None:
+        """Add entries to a context menu.
+
+        The entry of a command, such as *Bookmark…*, is also part of other menus. Therefore, it is
+        not deleted with this menu. All other entries are deleted with the menu.
+        """
+        for action in actions:
+            submenu = action.menu()
+            if isinstance(submenu, QMenu):
+                submenu.setParent(menu, submenu.windowFlags())
+            elif self._context.actions.get(action.objectName()) is not action:
+                action.setParent(menu)
+            menu.addAction(action)
+
+    def _action(
+        self, id_: str, words: str, *runs: Callable[[], object], can: bool = True
+    ) -> QAction:
+        """Return a menu entry that calls each function in ``runs``."""
+        action = QAction(literal(words), self._window)
+        action.setObjectName(id_)
+        action.setEnabled(can)
+        for run in runs:
+            action.triggered.connect(lambda _=False, run=run: run())
+        return action
+
+    def spot_actions(self, spot: Spot) -> Iterator[QAction]:
+        """Yield the menu entries for the branch, bookmark or time at a position on the timeline."""
+        if spot.branch is not None:
+            yield from self.branch_actions(spot.branch)
+        elif spot.marked:
+            yield from self.bookmark_actions(spot.marked)
+        else:
+            when = self._session.history.times.when("At", spot.time_us).strip()
+            words = spot.words or when or "Here"
+            yield self._action("place", words, can=False)
+            asked = spot.subject
+            if asked is not None:
+                yield self._action(
+                    "explain", "Why?", lambda: self._context.show_in_panel("why", asked)
+                )
+            yield from self.instant_actions(self._way_to(spot))
+
+    def _show(self, dialog: QDialog) -> None:
+        # The dialog edits the open session, so close the dialog when another session is opened.
+        self._controller.session_changed.connect(dialog.reject)
+        self._context.open_dialog(dialog)
+
+
+class Naming(ScrollingDialog):
+    """A dialog that asks for the name and the note of a branch or bookmark.
+
+    If ``has_color`` is True, the dialog also asks for the color of the branch. When the user confirms
+    the dialog, it calls ``change``. If this raises ``EditError``, the user can correct the input.
+    """
+
+    def __init__(
+        self,
+        title: str,
+        change: Callable[[BranchLabel], object],
+        label: BranchLabel,
+        theme: Theme,
+        parent: QWidget,
+        *,
+        has_color: bool,
+    ) -> None:
+        super().__init__(title, parent, width=440)
+        self._change = change
+        self.name = QLineEdit(label.name)
+        self.name.setMaxLength(LONGEST_NAME)
+        self.name.selectAll()
+        self.note = QPlainTextEdit(label.note)
+        self.note.setTabChangesFocus(True)
+        self.note.setPlaceholderText("Optional description")
+        self.note.setFixedHeight(self.fontMetrics().lineSpacing() * 6)
+        fields: dict[str, QWidget] = {"Name": self.name, "Note": self.note}
+        self.color: ComboBox | None = None
+        if has_color:
+            places = range(len(BRANCH_COLORS))
+            colors = [(shape_words(place), place) for place in places]
+            self.color = ComboBox("Color", colors, label.color % len(BRANCH_COLORS))
+            for place in places:
+                self.color.setItemIcon(place, branch_icon(theme, place, 20))
+            fields["Color"] = self.color
+        for words, field in fields.items():
+            add_items(self.column, field_label(words, field, tone="muted"), field)
+        self._error = text_label(tone="broken")
+        self._error.setMinimumHeight(self.fontMetrics().lineSpacing())
+        self.column.addWidget(self._error)
+        choices = QDialogButtonBox.StandardButton
+        buttons = QDialogButtonBox(choices.Ok | choices.Cancel)
+        buttons.accepted.connect(self._try)
+        buttons.rejected.connect(self.reject)
+        self.foot.addWidget(buttons)
+        self.name.setFocus()
+
+    def _try(self) -> None:
+        color = 0 if self.color is None else self.color.currentData()
+        try:
+            self._change(BranchLabel(self.name.text(), self.note.toPlainText(), color))
+        except EditError as error:
+            words = str(error)
+            self._error.setText(f"{words[0].upper()}{words[1:]}.")
+            self.name.setFocus()
+            return
+        self.accept()

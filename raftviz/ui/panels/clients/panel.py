@@ -1,0 +1,321 @@
+"""The chart of the clients' operations, with mouse and keyboard input."""
+
+from functools import partial
+
+from PySide6.QtCore import QPointF, QRectF, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QWheelEvent
+from PySide6.QtWidgets import QListWidget, QListWidgetItem, QSizePolicy, QWidget
+
+from raftviz.core.properties.linearizability import Verdict
+from raftviz.core.session.branch_index import Indexes
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.time_display import SINCE_START
+from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.system.platforms.keyboard import native_keys
+from raftviz.ui.base.common.fonts import changed_font
+from raftviz.ui.base.common.indexed_panel import IndexedPage
+from raftviz.ui.base.common.painted_area import set_scroll_range
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.common.time_chart import TimeChart
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.panels.clients.layout import (
+    Chart,
+    bar_at,
+    chart,
+    next_operation,
+    operation_words,
+    steps,
+)
+from raftviz.ui.panels.clients.model import Operation, Operations, verdict_words
+from raftviz.ui.panels.clients.painter import Rows, paint_chart
+
+HINT = (
+    "Each bar is a client's operation, from the request to the response.\n"
+    "▸: the client sent the request again. Dashed bar: no response yet.\n"
+    "Click a bar to list its events. Drag to move through time. Scroll to zoom."
+)
+
+_WHEEL_STEP = 120.0
+_REACH_PX = 4.0
+_FIRST_SPAN_US = 660_000
+"""A narrow chart shows this much time, so that a history of a few operations is visible at once."""
+
+
+class ClientsChart(TimeChart):
+    """A chart with one row per client and one bar per operation."""
+
+    event_wanted = Signal(int)
+    """Emitted with the number of the event to which the user wants to go."""
+    selected = Signal(object)
+    """Emitted with the selected ``Operation``, or with None if no operation is selected."""
+
+    def __init__(self) -> None:
+        super().__init__(first_span_us=_FIRST_SPAN_US)
+        self._operations: Operations | None = None
+        self._moment: Moment | None = None
+        self.naming = STANDARD_NAMING
+        self._chart: Chart | None = None
+        self._made_of: tuple[object, ...] = ()
+        self.chosen: Operation | None = None
+        self.setAccessibleName("Operations of clients")
+        self.setToolTip(HINT)
+        self.setAccessibleDescription(
+            native_keys(
+                "Press Up or Down to select an operation. Press Enter to go to its request, or Shift+Enter to go to its response."
+            )
+        )
+
+    # Update the displayed data
+
+    def show_operations(
+        self, operations: Operations, moment: Moment, *, is_new_history: bool
+    ) -> None:
+        """Show the operations of clients on a branch. The time cursor is at ``moment``."""
+        if is_new_history:
+            self._reset_window()
+            self._choose(None)
+        if self.chosen is not None and operations is not self._operations:
+            self._choose(_same(operations, self.chosen))
+        self._operations, self._moment, self.naming = operations, moment, moment.naming
+        head = max(moment.branch.time_at(len(moment.branch)), moment.time_us)
+        self._window.begins_us = moment.branch.begins_us
+        self._window.show(moment.time_us, head)
+        self._fit_rows()
+        self.viewport().update()
+
+    def _restyle(self) -> None:
+        super()._restyle()
+        self._fit_rows()
+
+    def _seen(self) -> Chart:
+        """Return the layout of the visible bars.
+
+        If nothing has changed, return the previous layout.
+        """
+        operations = self._operations
+        assert operations is not None
+        scale, head = self._window.scale, self._window.head_us
+        waiting = operations.is_waiting
+        made_of = (operations, operations.changes, scale, head if waiting else 0)
+        if self._chart is None or made_of != self._made_of:
+            self._made_of = made_of
+            self._chart = chart(operations, scale, operations.clients, head)
+        return self._chart
+
+    def _rows(self) -> Rows:
+        scroll = self.verticalScrollBar().value()
+        times = self._moment.history.times if self._moment else SINCE_START
+        return Rows(self._style, self._window.scale, self.viewport().height(), scroll, times)
+
+    def _fit_rows(self) -> None:
+        count = len(self._operations.clients) if self._operations is not None else 0
+        rows, bar = self._rows(), self.verticalScrollBar()
+        height = rows.lanes.height
+        set_scroll_range(bar, height, rows.pitch, max(0, int(count * rows.pitch - height)))
+
+    # Handle Qt events
+
+    def _paint(self, painter: QPainter, area: QRectF) -> None:
+        if self._operations is not None and self._moment is not None:
+            times = {"head_us": self._window.head_us, "cursor_us": self._moment.time_us}
+            paint_chart(
+                painter, area, self._seen(), self._rows(), self.chosen, self.naming, **times
+            )
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the rows to the new height."""
+        super().resizeEvent(event)
+        self._fit_rows()
+
+    # Handle mouse and keyboard input
+
+    def operation_at(self, at: QPointF) -> Operation | None:
+        """Return the operation at a position in the widget, or None."""
+        if self._operations is None or at.x() < self._style.gutter:
+            return None
+        row = self._rows().row_at(at.y())
+        return bar_at(self._seen(), at.x() - self._style.gutter, row, _REACH_PX)
+
+    def _is_free(self, at: QPointF) -> bool:
+        return self.operation_at(at) is None
+
+    def _click(self, at: QPointF) -> None:
+        self._choose(self.operation_at(at))
+
+    @guarded
+    def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """Go to the event at which the client sent the request under the mouse.
+
+        If there is no request at this position, show the whole branch.
+        """
+        operation = self.operation_at(event.position())
+        if operation is None:
+            self.fit_all()
+        else:
+            self.event_wanted.emit(operation.call)
+
+    @guarded
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        """Scroll vertically if Ctrl is pressed. Otherwise, zoom or scroll the time axis."""
+        if event.modifiers() & Qt.KeyboardModifier.ControlModifier:
+            bar, notches = self.verticalScrollBar(), event.angleDelta().y() / _WHEEL_STEP
+            bar.setValue(bar.value() - round(notches * bar.singleStep()))
+            event.accept()
+        else:
+            super().wheelEvent(event)
+
+    @guarded
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Select an operation with Up or Down.
+
+        Enter goes to the request of the selected operation, and Shift+Enter to the response.
+        """
+        if event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down):
+            self.choose_next(1 if event.key() == Qt.Key.Key_Down else -1)
+        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self._go(to_answer=bool(event.modifiers() & Qt.KeyboardModifier.ShiftModifier))
+        else:
+            super().keyPressEvent(event)
+
+    def words_at(self, at: QPointF) -> str:
+        """Describe the operation at a position in the widget. Return "" if there is no operation."""
+        operation = self.operation_at(at)
+        return (
+            operation_words(operation, self._window.head_us, self.naming)
+            if operation is not None
+            else ""
+        )
+
+    def choose_next(self, step: int) -> None:
+        """If ``step`` is 1, select the next operation.
+
+        If ``step`` is -1, select the previous operation.
+        """
+        if self._operations is None or self._moment is None:
+            return
+        found = next_operation(self._operations, self.chosen, self._moment.count, step)
+        if found is not None:
+            self._choose(found)
+            self._window.bring(found.call_us)
+            rows, bar = self._rows(), self.verticalScrollBar()
+            top = round(self._operations.clients.index(found.client) * rows.pitch)
+            bar.setValue(min(max(bar.value(), top + int(rows.pitch - rows.lanes.height)), top))
+
+    def _go(self, *, to_answer: bool) -> None:
+        chosen = self.chosen
+        event = None if chosen is None else chosen.answer if to_answer else chosen.call
+        if event is not None:
+            self.event_wanted.emit(event)
+
+    def _choose(self, operation: Operation | None) -> None:
+        if operation is not self.chosen:
+            self.chosen = operation
+            self.selected.emit(operation)
+            self.viewport().update()
+
+
+def _same(operations: Operations, chosen: Operation) -> Operation | None:
+    """Find the operation on another branch that is the same as the selected one.
+
+    Return None if the branches diverged before this operation began.
+    """
+    known = operations.all
+    there = known[chosen.number] if chosen.number < len(known) else None
+    same = there is not None and (there.call, there.client) == (chosen.call, chosen.client)
+    return there if same else None
+
+
+_LOWEST_CHART = 68
+"""The minimum height of the chart in pixels, with room for one client and the time axis."""
+
+
+class ClientsView(IndexedPage[Operations]):
+    """The chart, the result of the linearizability check, and the selected operation's events."""
+
+    follows_time = True
+
+    EMPTY = native_keys(
+        "No client has sent a request yet. Press C to send one request, or Ctrl+R to start regular "
+        "requests. Each request appears as a bar that ends when the response arrives."
+    )
+
+    def __init__(self) -> None:
+        super().__init__(lambda history: Indexes(partial(Operations, history)))
+        self._is_new_history = True
+        self._told: tuple[Operation | None, list[tuple[int, str]]] = (None, [])
+        self.chart = ClientsChart()
+        self.steps = QListWidget()
+        self.verdict = text_label()
+        self._fill()
+        self.chart.seek_wanted.connect(self.seek_wanted)
+        self.chart.event_wanted.connect(self.event_wanted)
+        self.chart.selected.connect(self._show_steps)
+        self.steps.itemActivated.connect(self._go)
+        self.steps.itemClicked.connect(self._go)
+
+    def _fill(self) -> None:
+        self.verdict.setAccessibleName("Linearizability")
+        self.steps.setAccessibleName("Events of the selected operation")
+        self.steps.setFixedWidth(36 * self.fontMetrics().averageCharWidth())
+        self.steps.setStyleSheet("QListView { border: none; }")
+        self.steps.hide()
+        page = QWidget()
+        # Allow a smaller height than the preferred one. Otherwise, a small panel would show only a
+        # part of the chart.
+        page.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Ignored)
+        page.setMinimumHeight(_LOWEST_CHART)
+        row_layout(page, (self.chart, 1), self.steps, margins=0, spacing=0)
+        self._lay_out(page, above=self.verdict)
+        self.setFocusProxy(self.chart)
+
+    # Update the displayed data
+
+    def set_theme(self, theme: Theme) -> None:
+        """Paint in the colors of ``theme``."""
+        self.chart.set_theme(theme)
+
+    def _reset(self) -> None:
+        self._is_new_history = True
+
+    def _show_moment(self, moment: Moment, operations: Operations) -> None:
+        self._show_page(filled=bool(operations.all))
+        self.chart.show_operations(operations, moment, is_new_history=self._is_new_history)
+        self._is_new_history = False
+        self._judge(operations, moment.count)
+        self._show_steps(self.chart.chosen)
+
+    def _judge(self, operations: Operations, count: int) -> None:
+        verdict, _ = operations.verdict_at(count)
+        self.verdict.setText(verdict_words(operations, count) if operations.all else "")
+        tone = "broken" if verdict is Verdict.BROKEN else "text"
+        set_style_property(self.verdict, "tone", tone)
+
+    # User input
+
+    def _show_steps(self, operation: Operation | None) -> None:
+        told = (operation, steps(operation, self.chart.naming) if operation is not None else [])
+        if told == self._told:
+            return
+        self._told = told
+        self.steps.setVisible(operation is not None)
+        self.steps.clear()
+        if operation is None:
+            return
+        title = QListWidgetItem(f"{self.chart.naming.name(operation.client)}: {operation.text}")
+        title.setFont(changed_font(title.font(), bold=True))
+        title.setFlags(Qt.ItemFlag.ItemIsEnabled)
+        self.steps.addItem(title)
+        for event, words in told[1]:
+            item = QListWidgetItem(words)
+            item.setData(Qt.ItemDataRole.UserRole, event)
+            item.setToolTip(f"Go to event {event + 1:,}")
+            self.steps.addItem(item)
+
+    def _go(self, item: QListWidgetItem) -> None:
+        event = item.data(Qt.ItemDataRole.UserRole)
+        if event is not None:
+            self.event_wanted.emit(event)

@@ -1,0 +1,42 @@
+"""Places the command and the response of each operation: in its bar, or beside a bar that is too short."""
+
+from collections.abc import Callable, Iterator
+
+from raftviz.ui.panels.clients.layout import Bar, Chart, Crowd
+
+WAITS_PX = 10.0
+"""How far the bar of an operation without a response extends beyond the last event, in pixels."""
+
+_MARGIN_PX = 5.0
+
+
+def placed_words(
+    chart: Chart, width: float, measure: Callable[[str], float]
+) -> Iterator[tuple[Bar, str, float]]:
+    """Yield each bar whose text has room, with the text and its left edge.
+
+    ``width`` is the width of the chart, and ``measure`` returns the width of a text.
+    """
+    rows: dict[int, list[Bar | Crowd]] = {}
+    parts: tuple[Bar | Crowd, ...] = (*chart.bars, *chart.crowds)
+    for part in sorted(parts, key=lambda part: part.x0):
+        rows.setdefault(part.row, []).append(part)
+    for row in rows.values():
+        free = 0.0
+        for part, following in zip(row, (*(one.x0 for one in row[1:]), width), strict=True):
+            before, free = free, part.x1
+            if not isinstance(part, Bar):
+                continue
+            command, start = part.operation.text, max(part.x0, 0.0)
+            whole = command if part.waits else f"{command} → {part.operation.result or '–'}"
+            needed = measure(whole) + 2 * _MARGIN_PX
+            end = part.x1 + (WAITS_PX if part.waits else 0.0)
+            if needed <= part.x1 - start:
+                yield part, whole, start + _MARGIN_PX
+            elif end > 0 and needed <= following - end:
+                free = end + needed
+                yield part, whole, end + _MARGIN_PX
+            elif needed <= part.x0 - max(before, 0.0):
+                yield part, whole, part.x0 - needed + _MARGIN_PX
+            elif measure(command) + 2 * _MARGIN_PX <= part.x1 - start:
+                yield part, command, start + _MARGIN_PX

@@ -1,0 +1,278 @@
+"""Opens and closes the comparison of two branches, and goes to differences and their causes."""
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QFileDialog, QStackedWidget
+
+from raftviz.core.session.branch_tree import nearest_branches
+from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
+from raftviz.core.session.selection import Picked
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Branch
+from raftviz.files.scenario_files import UnreadableError, read_scenario
+from raftviz.system.input_errors import ScriptError
+from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.stage.timeline.widget import TimelineView
+
+if TYPE_CHECKING:
+    from raftviz.ui.panels.compare.page import CompareView
+    from raftviz.ui.panels.compare.pane import Pane
+
+# The page is imported inside functions, so that the window opens faster.
+# ruff: noqa: PLC0415
+
+FIRST_CAUSE = "No earlier difference caused this difference."
+
+
+class CompareController(QObject):
+    """Opens and closes the page that compares two branches."""
+
+    opened = Signal()
+    """Emitted when a comparison opens, so that the window hides the panels that show a single branch."""
+    closed = Signal()
+    """Emitted when the comparison closes, so that the window shows the panels of a single branch again."""
+
+    def __init__(
+        self,
+        context: AppContext,
+        pages: QStackedWidget,
+        timeline: TimelineView,
+        connect_views: "Callable[[Pane], None]",
+    ) -> None:
+        """Create the controller. ``connect_views`` connects a branch's widgets to the window."""
+        super().__init__(context.window)
+        self._context = context
+        self._window = context.window
+        self._controller = context.session
+        self._pages = pages
+        self._timeline = timeline
+        self._connect_views = connect_views
+        self._comparing = context.session.comparing
+        self._theme = LIGHT
+        self._text_scale = 1.0
+        self._is_open = False
+        self.view: CompareView | None = None
+        self._comparing.changed.connect(self._changed)
+        self._comparing.read_on.connect(self._read_on)
+
+    @property
+    def showing(self) -> bool:
+        """Whether two branches are being compared."""
+        return self._comparing.beside is not None
+
+    # Start and end the comparison
+
+    def toggle(self) -> None:
+        """If a comparison is open, close it.
+
+        Otherwise, compare the current branch with a similar one.
+        """
+        if self.showing:
+            self._comparing.stop()
+            return
+        session = self._controller.session
+        others = nearest_branches(session.history, session.branch)
+        if others:
+            self.compare_with(others[0])
+        else:
+            self._controller.show_status(
+                "There is only one branch. In a simulation, press N to create another branch."
+            )
+
+    def compare_with(self, branch: Branch) -> None:
+        """Compare the current branch with another branch of the same session."""
+        self._comparing.start(branch)
+
+    def choose_file(self) -> None:
+        """Ask for a file, and compare the current branch with the session in this file."""
+        dialog = QFileDialog(self._window, "Compare with a file", "", "Sessions (*.raft)")
+        dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
+        dialog.fileSelected.connect(self.compare_with_file)
+        self._context.open_dialog(dialog)
+
+    def compare_with_file(self, path: str) -> None:
+        """Compare the current branch with the session in a file.
+
+        If the file cannot be read, show an error.
+        """
+        try:
+            session = Session.of_scenario(read_scenario(path))
+        except (UnreadableError, ScriptError) as error:
+            self._controller.show_status(f"The file was not opened: {error}.")
+            return
+        self._comparing.start(session.branch, session)
+
+    def _changed(self) -> None:
+        beside = self._comparing.beside
+        if beside is None:
+            self._close()
+            return
+        was_closed = not self._is_open
+        view = self._opened()
+        view.show_sides(beside)
+        if was_closed:
+            view.fit_all()
+            view.take_focus()
+
+    def prepared_view(self) -> "CompareView":
+        """Return the page that shows comparisons. The first call creates it, which takes a moment."""
+        if self.view is None:
+            self.view = self._made()
+        return self.view
+
+    def _opened(self) -> "CompareView":
+        view = self.prepared_view()
+        if not self._is_open:
+            self._is_open = True
+            self.opened.emit()
+            self._context.modes.enter(
+                Mode("Close comparison", lambda: self.showing, self._comparing.stop),
+                has_hint=True,
+            )
+            view.begin_like(self._timeline)
+            self._pages.setCurrentWidget(view)
+        return view
+
+    def _close(self) -> None:
+        if self._is_open:
+            self.closed.emit()
+            self._is_open = False
+
+    def _made(self) -> "CompareView":
+        from raftviz.ui.panels.compare.page import CompareView
+
+        view = CompareView(self._context.actions)
+        self._pages.addWidget(view)
+        view.focus_wanted.connect(self._comparing.look_from)
+        view.step_wanted.connect(self._move_to)
+        for pane in view.panes.values():
+            self._connect_views(pane)
+            pane.stage.set_text_scale(self._text_scale)
+            pane.stage.set_reduced_motion(reduced=self._context.preferences.reduced_motion)
+        view.set_theme(self._theme)
+        return view
+
+    # Go to a difference
+
+    def go_to(self, index: int) -> None:
+        """Show both branches at the time of a difference, and show the causes of this difference."""
+        if self.view is not None:
+            self.view.explain(index)
+            self._move_to(index)
+
+    def show_difference(self, index: int) -> None:
+        """Go to the difference with this index, if it happened before the displayed time."""
+        beside = self._comparing.beside
+        if beside is not None:
+            beside.read_to_cursor()
+            if index < len(beside.comparison):
+                self.go_to(index)
+
+    def go_further(self, *, back: bool = False) -> None:
+        """Go to the next difference. If ``back`` is True, go to the previous difference."""
+        beside = self._comparing.beside
+        if beside is None:
+            return
+        index = beside.previous_difference() if back else beside.next_difference()
+        if index is not None:
+            self.go_to(index)
+        elif back:
+            self._controller.show_status("No earlier difference was found.")
+        else:
+            self._controller.show_status(
+                f"No difference was found in the next {MAX_EVENTS_A_TICK:,} events."
+            )
+
+    def _move_to(self, index: int) -> None:
+        """Show both branches at the time of the difference with this index."""
+        beside = self._comparing.beside
+        if beside is not None:
+            self._controller.travel(lambda: beside.go_to_difference(index))
+
+    def go_to_divergence(self) -> None:
+        """Go to the first difference between the branches."""
+        beside = self._comparing.beside
+        if beside is not None and (len(beside.comparison) or beside.next_difference() is not None):
+            self.go_to(0)
+
+    def go_to_cause(self) -> None:
+        """Go to the cause of the displayed difference. This cause is an earlier difference."""
+        beside = self._comparing.beside
+        if beside is None or self.view is None:
+            return
+        here = beside.passed_differences - 1
+        if self.view.chain.is_empty and here >= 0:
+            self.view.explain(here)
+        index = self.view.chain.after(here)
+        if index is not None:
+            self._move_to(index)
+        else:
+            self._controller.show_status(FIRST_CAUSE)
+
+    def turn(self) -> None:
+        """Select the other branch of the comparison. The user's actions then change that branch."""
+        beside = self._comparing.beside
+        if beside is not None:
+            self._comparing.look_from(beside.focus.other)
+        if self.view is not None:
+            self.view.take_focus()
+
+    # Update the page
+
+    def show_moment(self) -> None:
+        """Update the display of both branches after an event or after a jump to another time."""
+        beside = self._comparing.beside
+        if beside is not None and self.view is not None:
+            self.view.show_moment(beside, self._controller.selected)
+
+    def show_time(self) -> None:
+        """Update the display of both branches when only the time has changed."""
+        beside = self._comparing.beside
+        if beside is not None and self.view is not None:
+            self.view.show_time(beside)
+
+    def show_selection(self) -> None:
+        """Mark the selected server, message or log entry in both branches."""
+        beside = self._comparing.beside
+        if beside is not None and self.view is not None:
+            self.view.show_selection(beside, self._controller.selected)
+
+    def light(self, things: frozenset[Picked], events: tuple[int, ...]) -> None:
+        """Highlight these objects and events in the selected branch."""
+        beside = self._comparing.beside
+        if beside is not None and self.view is not None:
+            for kind, pane in self.view.panes.items():
+                here = kind is beside.focus
+                pane.stage.set_highlighted(things if here else frozenset())
+                pane.timeline.set_lit(events if here else ())
+
+    def _read_on(self) -> None:
+        beside = self._comparing.beside
+        if beside is not None and self.view is not None and self._is_open:
+            self.view.show_differences(beside)
+
+    def fit_all(self) -> None:
+        """Show the full length of both timelines."""
+        if self.view is not None:
+            self.view.fit_all()
+
+    def set_text_scale(self, scale: float) -> None:
+        """Set the text size of both stages."""
+        self._text_scale = scale
+        for pane in self.view.panes.values() if self.view is not None else ():
+            pane.stage.set_text_scale(scale)
+
+    def set_reduced_motion(self, *, reduced: bool) -> None:
+        """Set whether messages and timers in both stages move in steps instead of smoothly."""
+        for pane in self.view.panes.values() if self.view is not None else ():
+            pane.stage.set_reduced_motion(reduced=reduced)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Paint in the colors of ``theme``."""
+        self._theme = theme
+        if self.view is not None:
+            self.view.set_theme(theme)

@@ -1,0 +1,157 @@
+"""One of the two compared branches: its name, its stage and its timeline."""
+
+from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtGui import QFocusEvent
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel
+
+from raftviz.core.compare.event_differences import Comparison, Side
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.selection import Picked, PickedMessage, server_of
+from raftviz.core.sim.history import Moment, hosts_at
+from raftviz.ui.base.common.icons import branch_icon
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.widgets.labels import ElidedLabel
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.panels.compare.overlays import DifferenceMarks, EntryMarks, EventMarks, ServerMarks
+from raftviz.ui.stage.timeline.widget import TimelineView
+from raftviz.ui.stage.widget import Stage
+
+_BY_KEY = (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason)
+
+
+class Pane(QFrame):
+    """One of the two compared branches: its name, its stage and its timeline.
+
+    After a click on the stage or the timeline, the user's actions change this branch.
+    """
+
+    focus_wanted = Signal()
+    """Emitted when the user selects this branch with the mouse or the keyboard."""
+
+    def __init__(self, kind: Side) -> None:
+        super().__init__()
+        self.kind = kind
+        self._theme = LIGHT
+        self._color = -1
+        self._marks: DifferenceMarks | None = None
+        self.setProperty("card", "true")
+        self.setAccessibleName("Left side" if kind is Side.LEFT else "Right side")
+        self.stage = Stage()
+        self.canvas, self.logs = self.stage.canvas, self.stage.logs
+        self.timeline = TimelineView()
+        self.note = ElidedLabel()
+        self._server_marks = ServerMarks(self.canvas)
+        self._entry_marks = EntryMarks(self.logs)
+        self._event_marks = EventMarks(self.timeline)
+        column = column_layout(self, margins=(10, 8, 10, 8), spacing=4)
+        column.addLayout(self._header())
+        column.addWidget(self.note)
+        column.addWidget(self.stage, 1)
+        charts = (self.logs, self.timeline)
+        for view in (self.canvas, *charts, *(chart.viewport() for chart in charts)):
+            view.installEventFilter(self)
+
+    def _header(self) -> QHBoxLayout:
+        row = row_layout(spacing=8)
+        self._sign = QLabel()
+        self._name = ElidedLabel()
+        self._name.setProperty("tone", "strong")
+        self._focus = QLabel("Your actions change this branch")
+        self._focus.setObjectName("focus-tag")
+        room = self._focus.sizePolicy()
+        room.setRetainSizeWhenHidden(True)
+        self._focus.setSizePolicy(room)
+        row.addWidget(self._sign)
+        row.addWidget(self._name, 1)
+        row.addWidget(self._focus)
+        return row
+
+    # Update the widgets
+
+    def show_moment(self, moment: Moment, violations: list[Violation]) -> None:
+        """Show the state of the branch at this moment."""
+        self.stage.set_violations(violations)
+        self.timeline.set_violations(
+            [(v.time_us, sorted(v.servers), v.property.title) for v in violations]
+        )
+        self.show_time(moment)
+
+    def show_time(self, moment: Moment) -> None:
+        """Update the stage and the timeline when only the time has changed."""
+        self.stage.show_moment(moment)
+        self.timeline.show_moment(moment)
+
+    def show_name(self, name: str, color: int) -> None:
+        """Show the name and the color of the branch."""
+        self._name.show_text(name)
+        self._name.setToolTip(name)
+        if color != self._color:
+            self._color = color
+            self._sign.setPixmap(branch_icon(self._theme, color).pixmap(16, 16))
+
+    def show_note(self, note: str, *, has_line: bool) -> None:
+        """Show the note of the branch.
+
+        ``has_line`` is True if at least one of the two branches has a note. Both branches then get
+        a line for notes, which keeps the two diagrams equally large.
+        """
+        self.note.show_text(" ".join(note.split()))
+        self.note.setToolTip(note)
+        self.note.setVisible(has_line)
+
+    def show_differences(
+        self, servers: frozenset[int], other: Moment, comparison: Comparison, divergence: str
+    ) -> None:
+        """Mark the servers, entries and events that differ from the other branch.
+
+        ``divergence`` describes the first event that differs. The timeline shows this text only if
+        the event is missing in this branch. Otherwise, the timeline marks the event.
+        """
+        self._server_marks.set_servers(servers)
+        others = {server: host.server.log for server, host in hosts_at(other).items()}
+        self._entry_marks.set_others(others)
+        self.logs.reach_to(max((log.last_index for log in others.values()), default=0))
+        marks = self._marks
+        if marks is None or not marks.is_of(comparison):
+            marks = self._marks = DifferenceMarks(comparison, self.kind)
+        marks.extend()
+        self._event_marks.set_marks(marks, "" if marks.has_divergence else divergence)
+
+    def show_selection(self, picked: Picked | None, *, message: bool) -> None:
+        """Mark the selected server, message or log entry.
+
+        If a message is selected, ``message`` says whether it belongs to this branch.
+        """
+        if isinstance(picked, PickedMessage) and not message:
+            picked = None
+        self.stage.set_selected(picked)
+        self.timeline.set_selected(server_of(picked) or 0)
+
+    def show_focus(self, *, has: bool, can_change: bool) -> None:
+        """Show whether this side has the focus.
+
+        If ``can_change`` is True, the user's actions change the branch with the focus. Recordings never
+        change.
+        """
+        self._focus.setVisible(has and can_change)
+        set_style_property(self, "focused", has)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Paint in the colors of ``theme``."""
+        self._theme, self._color = theme, -1
+        for view in (self.stage, self.timeline):
+            view.set_theme(theme)
+        for marks in (self._server_marks, self._entry_marks):
+            marks.set_theme(theme)
+
+    # Focus
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:  # noqa: ARG002
+        """Emit ``focus_wanted`` after a mouse click, or when this branch gets the focus."""
+        by_key = isinstance(event, QFocusEvent) and event.gotFocus() and event.reason() in _BY_KEY
+        if by_key or event.type() == QEvent.Type.MouseButtonPress:
+            self.focus_wanted.emit()
+        return False

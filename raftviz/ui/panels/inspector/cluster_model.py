@@ -1,0 +1,129 @@
+"""The state of the cluster, its options and its members, as the inspector shows them."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from raftviz.core.explain.unknown_values import UNKNOWN
+from raftviz.core.reference.option_texts import SWITCHES
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.sim.history import Moment, State
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.members import cluster_at, members_at
+from raftviz.raft.addresses import Naming
+from raftviz.raft.quorum import is_quorum
+from raftviz.raft.server import Leader
+from raftviz.system.immutable import value
+from raftviz.ui.panels.inspector.inspection import Inspection, InspectorRow, event_text
+
+
+def inspect_cluster(moment: Moment, marked: Sequence[Bookmark]) -> Inspection:
+    """Describe the cluster at a moment. ``marked`` contains the bookmarks of the session."""
+    state, recording = moment.state, moment.history.recording
+    hosts = state.hosts.values()
+    up = [host for host in hosts if host.is_up and "status" not in host.unknown]
+    leaders = [host for host in up if isinstance(host.server.role, Leader)]
+    no_leader = UNKNOWN if any("role" in host.unknown for host in hosts) else "none"
+    says_why = no_leader != UNKNOWN and not moment.secrecy.hides_conclusions
+    if says_why and not is_quorum([h.id for h in up], members_at(moment).configuration):
+        no_leader = "none, because no majority is running"
+    terms = [h.server.current_term for h in hosts if "current_term" not in h.unknown]
+    untold = recording is not None and "seed" in recording.untold
+    rows = [
+        InspectorRow(
+            "servers",
+            f"{_count_running(len(up), len(hosts))}{_unheard_of(state)}",
+        ),
+        InspectorRow(
+            "leader" if len(leaders) < 2 else "leaders",
+            " and ".join(_leader_words(one, moment.naming) for one in leaders) or no_leader,
+        ),
+        InspectorRow("highest term", str(max(terms)) if terms else UNKNOWN),
+        InspectorRow("committed", _committed_words(hosts, moment.committed.last_index)),
+        InspectorRow("messages in flight", f"{len(state.flights):,}"),
+        InspectorRow("seed", UNKNOWN if untold else str(moment.history.settings.seed)),
+    ]
+    last = moment.count - 1
+    return Inspection(
+        "Cluster",
+        "Click a server or a message to see its details.",
+        (*rows, *_notes(moment, marked)),
+        event_text(moment, last),
+        is_cluster=True,
+    )
+
+
+def _notes(moment: Moment, marked: Sequence[Bookmark]) -> Iterator[InspectorRow]:
+    """Yield the rows for the branch and its note, and for the bookmarks at this moment."""
+    if moment.secrecy.awaits_prediction:  # A note often says how the run ends.
+        return
+    label = moment.branch.label
+    if label.note or len(moment.history.visible) > 1:
+        yield InspectorRow("branch", f"{label.name}: {label.note}" if label.note else label.name)
+    for one in marked:
+        if one.count == moment.count and one.is_on(moment.branch):
+            yield InspectorRow("bookmark", f"{one.name}: {one.note}" if one.note else one.name)
+
+
+def _count_running(running: int, servers: int) -> str:
+    return f"{servers}, all running" if running == servers else f"{running} of {servers} running"
+
+
+def _leader_words(host: Host, naming: Naming) -> str:
+    if "current_term" in host.unknown:
+        return naming.name(host.id)
+    return f"{naming.name(host.id)} (term {host.server.current_term})"
+
+
+def _committed_words(hosts: Iterable[Host], last_index: int) -> str:
+    if last_index:
+        return f"up to entry {last_index}"
+    is_unknown = any("commit_index" in host.unknown for host in hosts)
+    return UNKNOWN if is_unknown else "nothing yet"
+
+
+def _unheard_of(state: State) -> str:
+    count = sum("status" in host.unknown for host in state.hosts.values())
+    return f", {count} unknown" if count else ""
+
+
+@value
+class ClusterState:
+    """The options and members of the cluster at a moment.
+
+    ``switched_on`` contains the ids of the enabled options. ``sessions`` is the maximum number of client
+    sessions, or 0 if there is no limit. ``members`` contains pairs such as ``("voters", "S1 and S2")``.
+    """
+
+    switched_on: frozenset[str]
+    reads: str
+    sessions: int
+    members: tuple[tuple[str, str], ...]
+    can_change: bool
+
+
+def cluster_state(moment: Moment) -> ClusterState:
+    """Return the options and members of the cluster at a moment."""
+    options = cluster_at(moment).options
+    return ClusterState(
+        frozenset(one.value for one in SWITCHES if getattr(options, one.value)),
+        options.reads,
+        options.sessions,
+        tuple(_members(moment)),
+        can_change=not moment.history.is_recording,
+    )
+
+
+def _members(moment: Moment) -> Iterator[tuple[str, str]]:
+    members = members_at(moment)
+    configuration, old = members.configuration, members.old_voters
+    outside = [
+        server for server in moment.history.start.hosts if server not in configuration.members
+    ]
+    groups = (
+        ("old voters", old),
+        ("new voters" if old else "voters", configuration.voters),
+        ("learners", configuration.learners),
+        ("not members", outside),
+    )
+    for title, servers in groups:
+        if servers:
+            yield title, moment.naming.names(servers)

@@ -1,0 +1,413 @@
+"""The texts of the inspector: the fields of the selected item, and its last event."""
+
+from collections.abc import Iterator, Sequence
+from itertools import starmap
+
+from raftviz.core.compare.state_differences import StateField
+from raftviz.core.explain.event_text import (
+    flight_title,
+    is_unused_field,
+    lost_words,
+    message_field_text,
+    message_fields,
+)
+from raftviz.core.explain.field_text import log_size, value_words
+from raftviz.core.explain.setting_text import setting_rows
+from raftviz.core.explain.unknown_values import UNKNOWN, value_or_unknown
+from raftviz.core.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
+from raftviz.core.session import selection
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.links.partition import side_members_at
+from raftviz.core.sim.members import cluster_at, members_at, role_in_cluster, wanted_voters_at
+from raftviz.core.sim.server_fields import CLIENT_FIELDS, SERVER_FIELDS
+from raftviz.core.sim.units import NEVER, in_ms
+from raftviz.raft.addresses import Naming
+from raftviz.raft.extensions.leader_tasks import LeaderTasks
+from raftviz.raft.messages import Message
+from raftviz.raft.phrases import entries_text
+from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate
+from raftviz.system.plurals import counted
+from raftviz.ui.panels.inspector.cluster_model import inspect_cluster
+from raftviz.ui.panels.inspector.inspection import (
+    NO_VALUE,
+    FollowerRow,
+    Inspection,
+    InspectorRow,
+    event_text,
+    field_row,
+    first_lines,
+)
+
+
+def inspect(  # noqa: PLR0911 - one return for each type
+    moment: Moment, picked: selection.Picked | None, marked: Sequence[Bookmark] = ()
+) -> Inspection:
+    """Return the texts about the selected item. If nothing is selected, describe the cluster.
+
+    ``marked`` contains the bookmarks of the session.
+    """
+    # The user may have selected this item in another session. If the item belongs to a server that
+    # does not exist in this session, ignore it.
+    if not selection.has_servers_of(picked, moment.history.start.hosts):
+        return inspect_cluster(moment, marked)
+    match picked:
+        case selection.PickedServer(id=server):
+            return inspect_server(moment, server)
+        case selection.PickedClient(id=address):
+            client = moment.history.part_at(moment.branch, address, moment.count)
+            if isinstance(client, Client):
+                return _inspect_client(moment, client)
+        case selection.PickedMessage(flight_id=flight):
+            found = _inspect_flight(moment, flight)
+            if found is not None:
+                return found
+        case selection.PickedLink(source=source, target=target):
+            return _inspect_link(moment, source, target)
+        case selection.PickedEntry():
+            return _inspect_entry(moment, picked) or inspect_server(moment, picked.server)
+        case selection.PickedVote():
+            return _inspect_vote(moment, picked)
+    return inspect_cluster(moment, marked)
+
+
+def _inspect_client(moment: Moment, client: Client) -> Inspection:
+    operation = client.operation
+    rows = [_client_row(client, "answered", str(client.answered))]
+    if operation is not None:
+        rows += [
+            _client_row(client, "operation", operation.command.text, "command"),
+            InspectorRow("serial number", str(operation.command.serial)),
+            _client_row(client, "operation", moment.naming.name(operation.asked), "sent to"),
+            _client_row(client, "operation", str(operation.attempts), "attempt"),
+            InspectorRow("waiting for", f"{in_ms(moment.time_us - operation.invoked_us):.1f} ms"),
+        ]
+    leader = moment.naming.name(client.leader) if client.leader else NO_VALUE
+    rows.append(_client_row(client, "leader", leader, "known leader"))
+    if client.every_us:
+        rows.append(_client_row(client, "every_us", f"{in_ms(client.every_us):g} ms"))
+    last = moment.branch.last_change(client.id, moment.count)
+    waits = "waits for a response" if operation else "no current request"
+    subtitle = "current request unknown" if "operation" in client.unknown else waits
+    return Inspection(
+        moment.naming.name(client.id), f"client, {subtitle}", tuple(rows), event_text(moment, last)
+    )
+
+
+def _client_row(client: Client, field: str, text: str, title: str = "") -> InspectorRow:
+    return field_row(client, CLIENT_FIELDS[field], text, title)
+
+
+def _inspect_flight(moment: Moment, flight_id: int) -> Inspection | None:
+    flight = moment.branch.flights(moment.count).get(flight_id)
+    if flight is not None:
+        if isinstance(flight, HeldFlight):
+            return _flight_page(
+                moment, flight, "held", InspectorRow("held", _since(flight, moment))
+            )
+        is_lost = flight.lost_us is not None and not moment.secrecy.hides_conclusions
+        left_us = (flight.due_us if is_lost else flight.arrives_us) - moment.time_us
+        left = f"{in_ms(max(0, left_us)):.1f} ms"
+        fate = InspectorRow("is lost in" if is_lost else "arrives in", left)
+        if flight.lost_why == "untold":
+            fate = InspectorRow("arrives", UNKNOWN)
+        return _flight_page(moment, flight, "in flight", fate)
+    number = moment.branch.ending_of(flight_id)
+    if number is None or number >= moment.count:
+        return None
+    event = moment.branch[number].event
+    if isinstance(event, Lost):
+        untold = event.why == "untold"
+        fate = InspectorRow(
+            "result", UNKNOWN if untold else lost_words(event.flight, event.why, moment.naming)
+        )
+        return _flight_page(moment, event.flight, "result unknown" if untold else "lost", fate)
+    ended = getattr(event, "flight", None)
+    if not isinstance(ended, Flight):
+        return None
+    at = InspectorRow("arrived at", moment.history.times.text(moment.branch[number].time_us, 1))
+    return _flight_page(moment, ended, "arrived", at)
+
+
+def _since(held: HeldFlight, moment: Moment) -> str:
+    left = in_ms(held.caught.arrives_us - held.since_us)
+    return f"since {moment.history.times.text(held.since_us, 1)}; arrives {left:.1f} ms after its release"
+
+
+def _flight_page(moment: Moment, flight: Flight, state: str, fate: InspectorRow) -> Inspection:
+    message = flight.message
+    rows = [
+        InspectorRow(
+            field, value_or_unknown(flight, field, _field_words(message, field, moment.naming))
+        )
+        for field in message_fields(message)
+    ]
+    rows += [
+        InspectorRow(
+            "sent at",
+            value_or_unknown(flight, "sent_us", moment.history.times.text(flight.sent_us, 1)),
+        ),
+        fate,
+    ]
+    return Inspection(
+        flight_title(flight, moment.naming),
+        f"message, {state}",
+        tuple(rows),
+        event_text(moment, flight.cause, "Sent after this event"),
+    )
+
+
+def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection | None:
+    """Return the texts about a log entry, or None if the server does not have the entry.
+
+    For a crashed server, use the log on its disk.
+    """
+    host = moment.history.host_at(moment.branch, picked.server, moment.count)
+    server, index = host.server, picked.index
+    found = server.log.slice_with_compacted(
+        index, index
+    ) or host.disk.durable.log.slice_with_compacted(index, index)
+    if not found or found[0].term != picked.term:
+        return None
+    entry = found[0]
+    rows = [
+        InspectorRow("index", str(index)),
+        InspectorRow("term", str(picked.term)),
+        InspectorRow(
+            "command" if entry.configuration is None else "members", entry.text_in(moment.naming)
+        ),
+    ]
+    command = entry.command
+    if command is not None and command.client:
+        rows.append(
+            InspectorRow(
+                "requested by",
+                f"{moment.naming.name(command.client)}, serial number {command.serial}",
+            )
+        )
+    held = host.disk.durable.log
+    durable = index <= held.snapshot_index or held.term_at(index) == picked.term
+    rows += [
+        InspectorRow("on disk", value_or_unknown(host, "durable", _yes(durable))),
+        InspectorRow("committed", _committed_words(moment, host, picked)),
+        InspectorRow(
+            "applied", value_or_unknown(host, "last_applied", _yes(index <= server.last_applied))
+        ),
+    ]
+    if index <= server.log.snapshot_index:
+        rows.append(InspectorRow("in the snapshot", "yes"))
+    return Inspection(
+        f"Entry {index} of {moment.naming.name(picked.server)}", "log entry", tuple(rows)
+    )
+
+
+def _committed_words(moment: Moment, host: Host, picked: selection.PickedEntry) -> str:
+    """Return whether an entry is committed, and whether the server that stores the entry knows this."""
+    is_committed = moment.committed.event_of(picked.index, picked.term) is not None
+    if "commit_index" in host.unknown:
+        return "yes" if is_committed else UNKNOWN
+    knows = picked.index <= host.server.commit_index
+    if knows is is_committed or host.status is Status.CRASHED:
+        return _yes(is_committed)
+    server = moment.naming.name(picked.server)
+    return (
+        f"yes, but {server} does not know yet"
+        if is_committed
+        else f"no, but {server} treats it as committed"
+    )
+
+
+def _yes(so: bool) -> str:  # noqa: FBT001 - the value is the only argument
+    return "yes" if so else "not yet"
+
+
+def _inspect_vote(moment: Moment, vote: selection.PickedVote) -> Inspection:
+    candidate = moment.history.host_at(moment.branch, vote.candidate, moment.count)
+    voter = moment.history.host_at(moment.branch, vote.voter, moment.count)
+    rows = [
+        InspectorRow("term", str(vote.term)),
+        InspectorRow(
+            "candidate's log now", value_or_unknown(candidate, "log", log_words(candidate))
+        ),
+    ]
+    if voter.id != candidate.id:
+        voter_log = value_or_unknown(voter, "log", log_words(voter))
+        rows.append(InspectorRow("voter's log now", voter_log))
+    if vote in votes_for(candidate.server, moment.history.settings.cluster):
+        state = Votes.of(moment.state).of_voter(candidate, vote.voter)
+        rows.insert(0, InspectorRow("vote", VOTE_STATES[state]))
+    return Inspection(vote_title(vote, moment.naming), "vote", tuple(rows))
+
+
+def _field_words(message: Message, field: str, naming: Naming) -> str:
+    if is_unused_field(message, field):
+        return NO_VALUE
+    value = getattr(message, field)
+    if isinstance(value, tuple):
+        entries = first_lines(
+            f"{e.text_in(naming)} (index {e.index}, term {e.term})" for e in value
+        )
+        return entries or "none (heartbeat)"
+    return message_field_text(field, value, naming)
+
+
+def _inspect_link(moment: Moment, source: int, target: int) -> Inspection:
+    network, rows = moment.state.network, []
+    for a, b in ((source, target), (target, source)):
+        state = value_words(StateField("quality"), network.quality_of(a, b), moment.naming)
+        if "quality" in network.unknown and (a, b) not in network.links:
+            state = "latency unknown"
+        rows.append(
+            InspectorRow(
+                f"{moment.naming.name(a)} → {moment.naming.name(b)}",
+                "cut" if network.is_cut(a, b) else state,
+            )
+        )
+    return Inspection(
+        f"{moment.naming.name(source)} ↔ {moment.naming.name(target)}", "link", tuple(rows)
+    )
+
+
+# The state of a server
+
+
+def inspect_server(moment: Moment, server_id: int) -> Inspection:
+    """Describe the state of a server at a moment, and its last event."""
+    host = moment.history.host_at(moment.branch, server_id, moment.count)
+    last = moment.branch.last_change(server_id, moment.count)
+    members = side_members_at(moment)[server_id].configuration
+    return Inspection(
+        moment.naming.name(server_id),
+        _server_subtitle(host, role_in_cluster(host, members)),
+        (*_server_rows(host, moment), *starmap(InspectorRow, setting_rows(moment, server_id))),
+        event_text(moment, last),
+        can_join=server_id not in wanted_voters_at(moment),
+        is_member=server_id in members_at(moment).configuration.members,
+        followers=tuple(_follower_rows(host, moment.naming)),
+    )
+
+
+def _server_subtitle(host: Host, role: str) -> str:
+    if host.refuses:
+        return host.refuses
+    if host.status is Status.CRASHED:
+        durable = "durable" not in host.unknown
+        return "crashed, with this data on its disk" if durable else "crashed"
+    paused = "paused, " if host.status is Status.PAUSED else ""
+    role = "role unknown" if "role" in host.unknown else role
+    term = f" in term {host.server.current_term}"
+    return f"{paused}{role}{', term unknown' if 'current_term' in host.unknown else term}"
+
+
+def _server_rows(host: Host, moment: Moment) -> Iterator[InspectorRow]:
+    server, role = host.server, host.server.role
+    voted = moment.naming.name(server.voted_for) if server.voted_for else NO_VALUE
+    yield _row(host, "current_term", str(server.current_term))
+    yield _row(host, "voted_for", voted)
+    yield _row(host, "log", log_words(host))
+    is_crashed = host.status is Status.CRASHED  # A crashed server has lost all data in memory.
+    if not is_crashed:
+        yield _row(host, "commit_index", str(server.commit_index))
+        yield _row(host, "last_applied", str(server.last_applied))
+        if server.log.configuration is not None:
+            yield InspectorRow("members", server.log.configuration.text_in(moment.naming))
+        yield from _role_rows(host, moment.naming)
+        if isinstance(role, Leader):
+            yield from _task_rows(host.id, role.tasks, moment)
+    if host.is_up and (host.timer_us < NEVER or "timer" in host.unknown):
+        title = "next heartbeat in" if isinstance(role, Leader) else "election timeout in"
+        left = f"{in_ms(max(0, host.timer_us - moment.time_us)):.1f} ms"
+        yield _row(host, "timer", left, title)
+    yield _row(host, "durable", _disk_words(host), "on disk")
+    for field in SERVER_FIELDS.values():
+        if field.shown and (value := field.value_in(host)):
+            yield field_row(host, field, value_words(StateField(field.name), value, moment.naming))
+    if not is_crashed:
+        values = ", ".join(f"{k}={v}" for k, v in sorted(server.replica.values.items()))
+        yield _row(host, "machine", values or "empty")
+
+
+def _row(host: Host, field: str, text: str, title: str = "") -> InspectorRow:
+    return field_row(host, SERVER_FIELDS[field], text, title)
+
+
+def log_words(host: Host) -> str:
+    """Return what a server's log contains, and the term of its last entry."""
+    log = host.server.log
+    if not log.last_index:
+        return "empty"
+    if "entries" in host.unknown:
+        return f"up to entry {log.last_index:,}, term {log.last_term}, contents unknown"
+    last = (
+        f" last index {log.last_index:,}," if log.snapshot_index else " last" * (log.last_index > 1)
+    )
+    return f"{log_size(log)},{last} term {log.last_term}"
+
+
+def _role_rows(host: Host, naming: Naming) -> Iterator[InspectorRow]:
+    role = host.server.role
+    if isinstance(role, Follower):
+        yield _row(host, "leader", naming.name(role.leader_id) if role.leader_id else "none known")
+    elif isinstance(role, Candidate | PreCandidate):
+        title = "votes from" if isinstance(role, Candidate) else "pre-votes from"
+        yield _row(host, "granted", naming.names(role.granted), title)
+        yield _row(host, "refused", naming.names(role.refused) if role.refused else NO_VALUE)
+    elif not role.next_index and not role.match_index and "next_index" in host.unknown:
+        yield InspectorRow("next_index", UNKNOWN)
+        yield InspectorRow("match_index", UNKNOWN)
+
+
+def _follower_rows(host: Host, naming: Naming) -> Iterator[FollowerRow]:
+    role = host.server.role
+    if not isinstance(role, Leader) or host.status is Status.CRASHED:
+        return
+    for follower in sorted({*role.next_index, *role.match_index} - {host.id}):
+        match = role.match_index.get(follower, UNKNOWN)
+        is_known = isinstance(match, int) and match > 0
+        asked = selection.PickedField(host.id, "match_index", follower) if is_known else None
+        yield FollowerRow(
+            naming.name(follower),
+            InspectorRow("next_index", str(role.next_index.get(follower, UNKNOWN))),
+            InspectorRow("match_index", str(match), asked),
+        )
+
+
+def _task_rows(leader: int, tasks: LeaderTasks, moment: Moment) -> Iterator[InspectorRow]:
+    """Yield the leader's current tasks besides log replication, such as a membership change."""
+    if tasks.transfer is not None:
+        yield InspectorRow("leadership transfer", f"to {moment.naming.name(tasks.transfer.target)}")
+    if tasks.change is not None:
+        yield InspectorRow(
+            "new members",
+            f"{moment.naming.names(tasks.change.voters)} (catch-up round {tasks.change.round})",
+        )
+    if cluster_at(moment, leader).options.reads == "lease":
+        beats = max(0, tasks.lease_until - tasks.beats)
+        left = f"valid for {counted(beats, 'heartbeat interval')}" if beats else "not valid"
+        yield InspectorRow("lease", left)
+
+
+def _disk_words(host: Host) -> str:
+    disk, server = host.disk.durable, host.server
+    missing = []
+    if disk.current_term != server.current_term:
+        missing.append("the term")
+    if disk.voted_for != server.voted_for:
+        missing.append("the vote")
+    if disk.log.last_index < server.log.last_index or disk.log is not server.log:
+        kept = disk.log.last_common_index(server.log)
+        if kept < server.log.last_index:
+            missing.append(entries_text(kept + 1, server.log.last_index))
+        elif kept < disk.log.last_index:
+            missing.append(f"the deletion of {entries_text(kept + 1, disk.log.last_index)}")
+    if disk.log.snapshot_index < server.log.snapshot_index:
+        missing.append("the snapshot")
+    stored = "term, vote, log and snapshot" if disk.log.snapshot_index else "term, vote and log"
+    state = f"not yet: {', '.join(missing)}" if missing else stored
+    if host.disk.bad_bits:
+        state += " (damaged)"
+    return f"{state} (disk full)" if host.disk.full else state

@@ -1,0 +1,65 @@
+"""The commands that open the popover, and that change an option of one server or of all servers."""
+
+from raftviz.core.sim.actions import types as acts
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command, has_server
+from raftviz.ui.panels.network_timers.controller import NetworkTimersController
+from raftviz.ui.stage.ring.commands import naming_server
+
+
+def _switch(option: str, title: str, key: str, about: str) -> Command:
+    """Return the command that turns an option on or off."""
+
+    def is_on(context: AppContext) -> bool:
+        moment, host = context.session.session.moment, context.session.selected_host
+        server = 0 if host is None else host.id
+        return bool(
+            getattr(moment.network.current_options(moment.history.settings.options, server), option)
+        )
+
+    def run(context: AppContext) -> None:
+        server = context.session.selected_server
+        context.session.dispatch(acts.SetOption(option, not is_on(context), server))
+
+    return Command(
+        option.replace("_", "-"), title, "Cluster", (key,),
+        f"{about} The option applies to the selected server, or to all if no server is selected.",
+        run, says=naming_server(f"{title} ({{}})", title), acts=(acts.SetOption,), checked=is_on,
+    )  # fmt: skip
+
+
+def _show_bugs(context: AppContext) -> None:
+    context.show_in_panel("variants", context.session.selected_server)
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "load", "Network and timers…", "Cluster", ("Shift+R",),
+        "Change the loss, latency, election timeout, heartbeat, disk and clock of the selected server or "
+        "link, or of the whole cluster.",
+        lambda c: c.get(NetworkTimersController).toggle(),
+        acts=(acts.SetLatency,), formerly=("Requests and delay",),
+    ),
+    _switch(
+        "campaign", "Stand for election", "Alt+Shift+T",
+        "If this option is off, a server votes, but never becomes a candidate.",
+    ),
+    _switch(
+        "pre_vote", "Use PreVote", "Alt+Shift+V",
+        "A server first asks whether it could win, before it starts an election.",
+    ),
+    _switch(
+        "check_quorum", "Use CheckQuorum", "Alt+Shift+Q",
+        "A leader steps down if a majority does not respond.",
+    ),
+    _switch(
+        "parallel_write", "Send while writing", "Alt+Shift+I",
+        "A leader sends an entry while it writes the entry to its own disk (parallel_write).",
+    ),
+    Command(
+        "server-variants", "Enable bugs on one server…", "Cluster", ("Alt+Shift+G",),
+        "Open the list of typical bugs, and enable them only on the selected server.",
+        _show_bugs, has_server, says=naming_server("Enable bugs on {}…", "Enable bugs on one server…"),
+        acts=(acts.EnableVariant,),
+    ),
+)  # fmt: skip

@@ -1,0 +1,53 @@
+"""Opens and closes the popover *Network and timers*."""
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtWidgets import QApplication
+
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.teaching.lessons.controller import LessonController
+
+if TYPE_CHECKING:
+    from raftviz.teaching.lessons.model import ChallengeRules
+    from raftviz.ui.panels.network_timers.popover import NetworkTimers
+
+
+class NetworkTimersController:
+    """Creates the popover when it is first needed, so that the window appears sooner."""
+
+    def __init__(self, context: AppContext) -> None:
+        self._context = context
+        self.popover: NetworkTimers | None = None
+
+    def is_open(self) -> bool:
+        """Return whether the popover is shown."""
+        return self.popover is not None and not self.popover.isHidden()
+
+    def toggle(self) -> None:
+        """Open the popover. If it is open, close it."""
+        (self.close if self.is_open() else self.open)()
+
+    def open(self) -> None:
+        """Open the popover for the selected server or link, or for the whole cluster."""
+        if self.popover is None:
+            from raftviz.ui.panels.network_timers.popover import NetworkTimers  # noqa: PLC0415 - not needed at start
+
+            self.popover = NetworkTimers(self._context, self._rules)
+            self.popover.close_wanted.connect(self.close)
+        self.popover.open()
+        mode = Mode("Close Network and timers", self.is_open, self.close)
+        self._context.modes.enter(mode, has_hint=True)
+
+    def close(self) -> None:
+        """Close the popover."""
+        if self.popover is not None and self.is_open():
+            had_focus = self.popover.isAncestorOf(QApplication.focusWidget() or self.popover)
+            self.popover.put_away()
+            if had_focus:
+                self._context.show_panel("cluster")
+            self._context.update_actions()
+
+    def _rules(self) -> "ChallengeRules | None":
+        run = self._context.get(LessonController).active.run
+        return None if run is None else run.lesson.rules

@@ -1,0 +1,139 @@
+"""What the popover shows for the whole cluster, one server or one link, and the actions that it creates."""
+
+import attrs
+
+from raftviz.core.explain.setting_text import quality_of_server
+from raftviz.core.session.selection import Picked, PickedLink, PickedServer, server_of
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.network import with_quality
+from raftviz.core.sim.actions.settings import TimingAction, network_with
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.server_settings import settings_of, timing_warning
+from raftviz.core.sim.units import US_PER_S
+from raftviz.system.immutable import value
+from raftviz.teaching.lessons.model import ChallengeRules
+from raftviz.ui.panels.network_timers.rows import Group, Row, Span, Values
+
+Scope = PickedServer | PickedLink | None
+"""The object to which the sliders apply. None means the whole cluster."""
+
+NOT_IN_CHALLENGE = "this challenge does not allow it"
+
+
+@value
+class RowState:
+    """A row at one moment. ``obstacle`` says why the user cannot change the value, or is empty.
+
+    The button *Reset* sets the value to ``default``. In a recording, the value can be unknown.
+    """
+
+    span: Span
+    default: Span
+    obstacle: str
+    is_known: bool
+
+
+def scope_of(selected: Picked | None) -> Scope:
+    """Return the selected server or link, or None. Clients and their links have no settings."""
+    if isinstance(selected, PickedLink):
+        return selected if min(selected.source, selected.target) > 0 else None
+    server = server_of(selected)
+    return PickedServer(server) if server else None
+
+
+def scope_name(moment: Moment, scope: PickedServer | PickedLink) -> str:
+    """Return the name of a server or a link, such as “S2” or “S1 ↔ S2”."""
+    name = moment.naming.name
+    if isinstance(scope, PickedServer):
+        return name(scope.id)
+    return f"{name(scope.source)} ↔ {name(scope.target)}"
+
+
+def headings(moment: Moment, scope: Scope) -> dict[Group, str]:
+    """Return the heading of each group of rows that applies to the scope."""
+    if scope is None:
+        return {"links": "All links", "servers": "All servers", "clients": "Clients"}
+    name = scope_name(moment, scope)
+    if isinstance(scope, PickedLink):
+        return {"links": f"Link {name}", "clients": "Clients"}
+    links = f"Links between {name} and the other servers"
+    return {"links": links, "servers": f"Server {name}", "clients": "Clients"}
+
+
+def row_states(
+    session: Session, rows: tuple[Row, ...], scope: Scope, rules: ChallengeRules | None
+) -> list[RowState]:
+    """Return the state of each row at the displayed time. ``rules`` are those of the open challenge.
+
+    The default of a server or a link is the value of all others. The default of the cluster is its value
+    at the start.
+    """
+    moment = session.moment
+    network = moment.state.network
+    now = _values(moment, network, scope)
+    default = _values(moment, network if scope else moment.history.start.network, None)
+    default = attrs.evolve(default, requests=_per_second(moment.history.settings.requests_us))
+    states = []
+    for row in rows:
+        reason = obstacle(session, type(row.action(row.span(now))), rules)
+        is_known = not (reason and session.is_recording)
+        states.append(RowState(row.span(now), row.span(default), reason, is_known))
+    return states
+
+
+def obstacle(session: Session, kind: type[acts.Action], rules: ChallengeRules | None) -> str:
+    """Return why the user cannot perform a kind of action now, or an empty text."""
+    is_allowed = rules is None or rules.allows(kind.word)
+    return session.obstacle(kind) or ("" if is_allowed else NOT_IN_CHALLENGE)
+
+
+def _values(moment: Moment, network: Network, scope: Scope) -> Values:
+    settings, server, quality = moment.history.settings, _server(scope), network.quality
+    if isinstance(scope, PickedLink):
+        quality = network.quality_of(scope.source, scope.target)
+    elif server:
+        quality = quality_of_server(settings, network, server)
+    every_us = max((client.every_us for client in moment.state.clients.values()), default=0)
+    return Values(quality, settings_of(settings, network, server), _per_second(every_us))
+
+
+def _per_second(every_us: int) -> int:
+    return max(1, US_PER_S // every_us) if every_us else 0
+
+
+def _server(scope: Scope) -> int:
+    return scope.id if isinstance(scope, PickedServer) else 0
+
+
+def action_for(row: Row, span: Span, scope: Scope) -> acts.Action:
+    """Return the action that sets the value of a row in a scope."""
+    act = row.action(span)
+    if scope is None or row.group == "clients":
+        return act
+    place: dict[str, object] = {"server": _server(scope)}
+    if isinstance(scope, PickedLink):
+        place = {"link": (scope.source, scope.target)}
+    return attrs.evolve(act, **place)
+
+
+def warning(moment: Moment, scope: Scope, planned: acts.Action | None = None) -> str:
+    """Return a sentence if the timing is unsuitable for Raft (§5.6), now or after a ``planned`` action."""
+    if moment.secrecy.hides_conclusions or moment.history.is_recording:
+        return ""
+    settings, network = moment.history.settings, moment.network
+    if isinstance(planned, acts.SetLatency):
+        network = with_quality(
+            moment.state, planned.link, planned.server, latency_us=planned.latency_us
+        )
+    elif isinstance(planned, TimingAction):
+        setting, new = planned.setting, planned.new_value
+        network = network_with(settings, network, _server(scope), setting, new) or network
+    servers = (
+        (_server(scope),)
+        if _server(scope)
+        else sorted({0, *network.overrides, *(max(0, one) for one, _ in network.links)})
+    )
+    warnings = (timing_warning(settings, network, server) for server in servers)
+    return next(filter(None, warnings), "")

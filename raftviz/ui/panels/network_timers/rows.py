@@ -1,0 +1,142 @@
+"""The table of the popover's rows: their scales, their values, and the actions that set the values."""
+
+from collections.abc import Callable
+from typing import Any, Literal
+
+import attrs
+
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.scenario.tokens import MIN_REQUEST_INTERVAL_US
+from raftviz.core.scenario.typed_text import keyword, whole_number
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.links.network import LinkQuality
+from raftviz.core.sim.server_settings import ServerSettings, speed_words
+from raftviz.core.sim.units import US_PER_S, ms, span_words
+from raftviz.system.immutable import value
+from raftviz.system.input_errors import ScriptError
+from raftviz.ui.panels.network_timers.scale import Scale
+
+Span = tuple[float, float]
+"""The lowest and the highest value of a row. In a row without a range, both are equal."""
+
+Group = Literal["links", "servers", "clients"]
+
+MOST_REQUESTS = US_PER_S // MIN_REQUEST_INTERVAL_US
+
+
+@value
+class Values:
+    """The values of all rows. ``requests`` is the number of regular requests per second."""
+
+    quality: LinkQuality
+    server: ServerSettings
+    requests: int
+
+
+@value(eq=False)
+class Row:
+    """A row with a slider and a text field.
+
+    ``read`` finds its value, and ``kind`` is the action that sets the value. If the slider has one
+    handle, but the value is a range, the highest value is ``spread`` times the lowest value.
+    """
+
+    title: str
+    about: str
+    group: Group
+    kind: Callable[[Any], acts.Action]
+    read: Callable[[Values], Any]
+    scale: Scale
+    unit: Literal["ms", "%", "/s"] = "ms"
+    is_range: bool = False
+    handles: int = 1
+    spread: float = 1.0
+
+    def span(self, values: Values) -> Span:
+        """Return the value of this row."""
+        found = self.read(values)
+        return (found[0], found[1]) if self.is_range else (found, found)
+
+    def dragged(self, low: float, high: float) -> Span:
+        """Return the value of this row if its handles are at these values."""
+        return (low, high) if self.handles == 2 else (low, low + round(low * (self.spread - 1), -2))
+
+    def text(self, span: Span) -> str:
+        """Return a value as text, such as “150–300 ms”. ``parse`` reads such texts."""
+        if self.unit == "ms":
+            return span_words((round(span[0]), round(span[1]))).replace(",", "")
+        if self.unit == "%":
+            return speed_words(span[0])
+        return f"{span[0]:.0f} /s" if span[0] else "off"
+
+    def parse(self, text: str) -> Span:
+        """Return a typed value. The unit can be omitted. Raises ScriptError for an invalid value."""
+        text = keyword(text)
+        if self.unit == "/s":
+            number = 0 if text == "off" else whole_number(text.removesuffix("/s"))
+            if number is None or number > MOST_REQUESTS:
+                message = f"expected a whole number from 0 to {MOST_REQUESTS:,}, but found “{text}”"
+                raise ScriptError(message, 1, 1)
+            return number, number
+        word = self.action((1, 1)).word
+        act = act_from_text(f"{word} {text}{self.unit if text[-1:].isdigit() else ''}", 0)
+        found = attrs.astuple(act, recurse=False)[0]
+        return found if self.is_range else (found, found)
+
+    def action(self, span: Span) -> acts.Action:
+        """Return the action that sets this value for the whole cluster."""
+        low, high = span
+        if self.unit == "/s":
+            return self.kind(US_PER_S // round(low) if low else 0)
+        if self.unit == "%":
+            return self.kind(low)
+        return self.kind((round(low), round(high)) if self.is_range else round(low))
+
+
+def _percent(*stops: int) -> Scale:
+    return Scale(tuple(stop / 100 for stop in stops))
+
+
+def _durations(low_ms: float, high_ms: float, *, has_zero: bool = False) -> Scale:
+    return Scale.logarithmic(ms(low_ms), ms(high_ms), has_zero=has_zero)
+
+
+ROWS = (
+    Row(
+        "Loss", "The percentage of messages that are lost.",
+        "links", acts.SetLoss, lambda values: values.quality.loss,
+        _percent(0, 1, 2, 3, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100), "%",
+    ),
+    Row(
+        "Latency", "The time that a message needs to reach its receiver.",
+        "links", acts.SetLatency, lambda values: values.quality.latency_us,
+        _durations(1, 1_000, has_zero=True), is_range=True, spread=1.5,
+    ),
+    Row(
+        "Election timeout", "A server that hears from no leader for a random time in this range starts an election.",
+        "servers", acts.SetElectionTimeout, lambda values: values.server.election_timeout_us,
+        _durations(5, 5_000), is_range=True, handles=2,
+    ),
+    Row(
+        "Heartbeat", "The time between two heartbeats of a leader.",
+        "servers", acts.SetHeartbeat, lambda values: values.server.heartbeat_us, _durations(5, 5_000),
+    ),
+    Row(
+        "Disk", "The time that a server needs to write to its disk.",
+        "servers", acts.SetDisk, lambda values: values.server.disk_us, _durations(1, 1_000), is_range=True,
+    ),
+    Row(
+        "Apply", "The time that the state machine needs to apply committed entries.",
+        "servers", acts.SetApply, lambda values: values.server.apply_us, _durations(1, 1_000, has_zero=True),
+    ),
+    Row(
+        "Clock", "The speed of the clock. Above 100 %, all timers of the server expire earlier.",
+        "servers", acts.SetClock, lambda values: values.server.clock,
+        _percent(25, 33, 50, 60, 70, 80, 90, 95, 100, 105, 110, 120, 130, 150, 200, 300, 400), "%",
+    ),
+    Row(
+        "Requests", "Regular requests per second. A client waits for each response, so it can send fewer.",
+        "clients", acts.SetRequests, lambda values: values.requests,
+        Scale.logarithmic(1, MOST_REQUESTS, has_zero=True), "/s",
+    ),
+)  # fmt: skip

@@ -1,0 +1,140 @@
+"""The panel with all plots, and the export of plots to a file."""
+
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import QBuffer, QRectF, QSize, Qt, Signal
+from PySide6.QtGui import QPainter
+from PySide6.QtSvg import QSvgGenerator
+from PySide6.QtWidgets import QFileDialog
+
+from raftviz.core.session.branch_index import Indexes
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Moment
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.platforms.keyboard import native_keys
+from raftviz.ui.base.common.image_file import save_png
+from raftviz.ui.base.common.indexed_panel import IndexedPage
+from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.widgets.buttons import tool_button
+from raftviz.ui.panels.plots.data_series import Measures, csv, summary
+from raftviz.ui.panels.plots.plot_grid import PlotGrid
+
+_FRAMES_PER_REDRAW = 8
+"""During playback, the lines are redrawn once in this many frames, because redrawing is slow."""
+
+_FILTERS = ("PNG image (*.png)", "SVG drawing (*.svg)", "CSV table (*.csv)")
+
+
+class PlotsView(IndexedPage[Measures]):
+    """The panel with all plots, and a button that saves the plots in a file."""
+
+    follows_time = True
+
+    EMPTY = (
+        "No event has happened yet. Press Space to start the simulation. The plots will show terms, "
+        "commits and messages over time."
+    )
+
+    file_saved = Signal(Path)
+    """Emitted when the plots were saved. The argument is the path of the file."""
+
+    def __init__(self) -> None:
+        super().__init__(lambda history: Indexes(partial(Measures, history)))
+        self._playing, self._frame = False, 0
+        self._server = 0
+        self.canvas = PlotGrid()
+        self.canvas.seek_wanted.connect(self.seek_wanted)
+        tip = native_keys("Save the plots as an image or a CSV table   Shift+F6")
+        self.button = tool_button("Export…", tip=tip, name="Export the plots")
+        self.button.setProperty("compact", "true")
+        self.button.clicked.connect(self.ask_export)
+        self._lay_out(self.canvas, button=self.button)
+        self.setFocusProxy(self.canvas)
+
+    # Update the displayed data
+
+    def show_session(self, session: Session) -> None:
+        """Show the plots at the current time. During playback, do not redraw the lines in each frame."""
+        self._playing = session.playback.playing
+        self._frame += 1
+        super().show_session(session)
+
+    def show_selected(self, server: int) -> None:
+        """Also draw the values of the selected server. If no server is selected, ``server`` is 0."""
+        self._server = server
+        self._renew()
+
+    def set_theme(self, theme: Theme) -> None:
+        """Paint in the colors of ``theme``."""
+        self.canvas.set_theme(theme)
+
+    def _reset(self) -> None:
+        self.canvas.reset_time_range()
+
+    def _show_moment(self, moment: Moment, measures: Measures) -> None:
+        self._show_page(filled=bool(len(moment.branch)))
+        if not len(moment.branch):
+            return
+        cursor_only = self._playing and self._frame % _FRAMES_PER_REDRAW != 0
+        head = moment.branch.time_at(len(moment.branch))
+        self.canvas.hides_terms = hides_terms = moment.secrecy.hides_terms
+        self.canvas.show_measures(
+            measures, moment.time_us, head, self._server, cursor_only=cursor_only
+        )
+        if not self._playing:
+            self.canvas.setAccessibleDescription(
+                summary(measures, moment.time_us, hides_terms=hides_terms)
+            )
+
+    # Export
+
+    def ask_export(self) -> None:
+        """Ask for a file name and save the plots."""
+        dialog = QFileDialog(self, "Export the plots", "plots.png")
+        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
+        dialog.setNameFilters(_FILTERS)
+        dialog.fileSelected.connect(
+            lambda path: self.export(with_ending(Path(path), dialog.selectedNameFilter()))
+        )
+        dialog.open()
+
+    def export(self, path: Path) -> None:
+        """Save the plots as PNG, SVG or CSV, depending on the extension of the file name."""
+        write = {".svg": self._write_svg, ".csv": self._write_csv}.get(path.suffix, self._write_png)
+        try:
+            write(path)
+        except OSError as error:
+            self.said.emit(f"The plots were not saved. {path} cannot be written: {error.strerror}.")
+            return
+        self.file_saved.emit(path)
+
+    def _write_csv(self, path: Path) -> None:
+        moment = self._moment
+        if moment is None:
+            return
+        measures = self._indexes.of(moment.branch)
+        until = max(moment.time_us, moment.branch.time_at(len(moment.branch)))
+        write_atomically(path, csv(measures, until).encode())
+
+    def _write_png(self, path: Path) -> None:
+        save_png(self.canvas.grab(), path)
+
+    def _write_svg(self, path: Path) -> None:
+        size = self.canvas.viewport().size()
+        drawing, buffer = QSvgGenerator(), QBuffer()
+        drawing.setOutputDevice(buffer)
+        drawing.setSize(QSize(size.width(), size.height()))
+        drawing.setViewBox(QRectF(0, 0, size.width(), size.height()))
+        drawing.setTitle("raftviz")
+        with QPainter(drawing) as painter:
+            self.canvas.render(painter)
+        write_atomically(path, bytes(buffer.data().data()))
+
+
+def with_ending(path: Path, chosen: str) -> Path:
+    """If the path has no supported extension, add the extension of the file type that the user has chosen."""
+    if path.suffix in (".png", ".svg", ".csv"):
+        return path
+    return path.with_name(path.name + chosen.partition("*")[2].rstrip(")"))

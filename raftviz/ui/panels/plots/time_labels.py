@@ -1,0 +1,51 @@
+"""The time axis of a plot."""
+
+import pyqtgraph as pg
+from PySide6.QtGui import QFontMetricsF
+
+from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.time_axis import Tick, TimeScale, ticks
+
+_LONGEST = 24
+"""No label has this number of characters."""
+
+_NO_WORDS: list[str] = []
+_Ticks = list[tuple[float, list[float]]]
+_NO_TICKS: _Ticks = []
+
+
+class TimeAxis(pg.AxisItem):
+    """The time axis. It has the same labels as the timeline. Its values are in ms."""
+
+    def __init__(self, box: pg.ViewBox) -> None:
+        super().__init__("bottom", linkView=box)
+        self.enableAutoSIPrefix(enable=False)
+        self._times = SINCE_START
+        self._labels: dict[float, str] = {}
+
+    def show_times(self, times: TimeDisplay) -> None:
+        """Choose how the labels show times."""
+        if times != self._times:
+            self._times, self.picture = times, None
+            self.update()
+
+    @guarded(default=_NO_TICKS)
+    def tickValues(self, minVal: float, maxVal: float, size: float) -> _Ticks:  # noqa: N803 - pyqtgraph's names
+        """Return the distance and the places of the ticks."""
+        width, span_ms = max(size, 1.0), max(maxVal - minVal, 0.001)
+        scale = TimeScale(minVal * 1_000, span_ms * 1_000 / width, width)
+        digit_px = QFontMetricsF(self.font()).horizontalAdvance("0")
+        found: tuple[Tick, ...] = ()
+        for digits in range(4, _LONGEST):  # as many labels as fit
+            found = ticks(scale, digits * digit_px, self._times)
+            if all(len(one.label) <= digits for one in found):
+                break
+        self._labels = {one.time_us / 1_000: one.label for one in found}
+        return [(span_ms / max(len(found), 1), list(self._labels))]
+
+    @guarded(default=_NO_WORDS)
+    def tickStrings(self, values: list[float], scale: float, spacing: float) -> list[str]:
+        """Return the labels of the ticks."""
+        del scale, spacing
+        return [self._labels.get(value, "") for value in values]

@@ -1,0 +1,184 @@
+"""Commands of the *Why* panel, which explain the selected item and show its causes."""
+
+from raftviz.core.explain.pages.navigation import subject_at
+from raftviz.core.explain.vote_states import vote_title, votes_for
+from raftviz.core.session.selection import PickedEntry, PickedViolation, PickedVote
+from raftviz.core.sim.history import State
+from raftviz.core.sim.host import Host, Status
+from raftviz.raft.server import Leader
+from raftviz.raft.state_machine import command_words
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Can, Command, requires
+from raftviz.ui.base.session.controller import SessionController
+
+
+def _ask(context: AppContext) -> None:
+    """Explain the selected item. If nothing is selected, explain the last event."""
+    controller = context.session
+    explained = controller.explained_moment
+    controller.pause()
+    if controller.selected is None:
+        subject = subject_at(explained, None)
+    else:
+        subject = subject_at(controller.session.moment, controller.selected_or_important)
+    view = context.open_panel("why")
+    if subject is not None:
+        view.look_at(subject)
+
+
+def _last_violation(context: AppContext) -> PickedViolation | None:
+    """Return the last violation of a Raft property before the displayed time."""
+    session = context.session.session
+    violations = session.violations
+    if not violations:
+        return None
+    found = enumerate(session.checker.violations)
+    return PickedViolation(next(place for place, violation in found if violation is violations[-1]))
+
+
+def _show_contradiction(context: AppContext) -> None:
+    violation = _last_violation(context)
+    if violation is not None:
+        context.session.pause()
+        context.open_panel("why").look_at(violation)
+
+
+def _history_position(context: AppContext) -> tuple[int, int]:
+    """Return the number of the open explanation, and the number of explanations in the history."""
+    view = context.panels["why"].view
+    walk = getattr(view, "walk", None)
+    return (walk.place, len(walk.steps)) if walk is not None else (0, 0)
+
+
+def _can_go(step: int) -> Can:
+    hint = f"There is no {'previous' if step < 0 else 'next'} explanation."
+    return requires(hint)(lambda c: 0 <= _history_position(c)[0] + step <= _history_position(c)[1])
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "why", "Why?", "Why", ("Q",),
+        "Explain what happened to the selected server, message, log entry or vote, and show the "
+        "causes and effects. If nothing is selected, explain the last event.",
+        _ask,
+    ),
+    Command(
+        "contradiction", "Explain the violation", "Why", ("Shift+Q",),
+        "Show the two events that together violate a property of Raft.",
+        _show_contradiction, requires("No property of Raft is violated.")(lambda c: bool(c.session.session.violations)),
+        formerly=("Show the contradiction",),
+    ),
+    Command(
+        "entry-before", "Select the previous entry", "Why", ("L",),
+        "Select the log entry before the selected entry. If no entry is selected, select the newest "
+        "entry of the selected server, or of the leader if no server is selected.",
+        lambda c: choose_entry(c.session, -1), formerly=("Select an entry",),
+    ),
+    Command(
+        "entry-behind", "Select the next entry", "Why", ("Shift+L",),
+        "Select the log entry after the selected entry.",
+        lambda c: choose_entry(c.session, 1), formerly=("Select a newer entry",),
+    ),
+    Command(
+        "next-vote", "Select the next vote", "Why", ("O",),
+        "Select the next vote in the current election. If no vote is selected, select the first one.",
+        lambda c: choose_vote(c.session, 1), formerly=("Select a vote",),
+    ),
+    Command(
+        "last-vote", "Select the previous vote", "Why", ("Shift+O",),
+        "Select the previous vote in the current election. If no vote is selected, select the last one.",
+        lambda c: choose_vote(c.session, -1),
+    ),
+    Command(
+        "why-up", "Explain a cause", "Why", ("Alt+Up",),
+        "Show the explanation of the cause that is selected in the Why panel. If no cause is selected, "
+        "use the first cause.",
+        lambda c: c.open_panel("why").up(), formerly=("Walk to what led to it",),
+    ),
+    Command(
+        "why-down", "Explain an effect", "Why", ("Alt+Down",),
+        "Show the explanation of the effect that is selected in the Why panel. If no effect is selected, "
+        "use the first effect.",
+        lambda c: c.open_panel("why").down(), formerly=("Walk to what it caused",),
+    ),
+    Command(
+        "why-back", "Back", "Why", ("Alt+Left",),
+        "Go back to the previous explanation in the Why panel.",
+        lambda c: c.open_panel("why").back(), _can_go(-1), formerly=("Back on the walk",),
+    ),
+    Command(
+        "why-forward", "Forward", "Why", ("Alt+Right",),
+        "Go to the explanation that the Why panel showed before you went back.",
+        lambda c: c.open_panel("why").forward(), _can_go(1), formerly=("Forward on the walk",),
+    ),
+    Command(
+        "why-now", "Back to the selection", "Why", ("Alt+Home",),
+        "In the Why panel, go back to the explanation of the selected object, for example a server. If "
+        "nothing is selected, go to the explanation of the last event.",
+        lambda c: c.open_panel("why").now(), _can_go(-1),
+        formerly=("End the walk", "Explain the current event"),
+    ),
+    Command(
+        "why-go", "Go to this event", "Why", ("Ctrl+Return",),
+        "Go to the time of the event that the Why panel explains.", lambda c: c.open_panel("why").go_there(),
+        formerly=("Go there in time",),
+    ),
+)  # fmt: skip
+
+
+def choose_entry(controller: SessionController, step: int) -> None:
+    """Select an entry in the log of the selected server. If no server is selected, use the leader.
+
+    If no entry is selected yet, select the newest one. Otherwise, add ``step`` to the index of the
+    selected entry.
+    """
+    host = _whose_log(controller.session.moment.state, controller.selected_server)
+    log = host.disk.durable.log if host.status is Status.CRASHED else host.server.log
+    first, last = log.snapshot_index + 1, log.last_index
+    if first > last:
+        controller.show_status(f"{controller.naming.name(host.id)} has no log entries.")
+        return
+    picked = controller.selected
+    at = picked.index + step if isinstance(picked, PickedEntry) else last
+    entry = log[min(max(at, first), last)]
+    controller.select(PickedEntry(host.id, entry.index, entry.term))
+    if entry.configuration is not None:
+        what = entry.text
+    else:
+        what = "a no-op" if entry.command is None else command_words(entry.command.text)
+    controller.show_status(
+        f"Entry {entry.index} in the log of {controller.naming.name(host.id)}: {what}. Press Q to explain this entry."
+    )
+
+
+def _whose_log(state: State, selected: int | None) -> Host:
+    if selected is not None and selected in state.hosts:
+        return state.hosts[selected]
+    leaders = [h for h in state.hosts.values() if h.is_up and isinstance(h.server.role, Leader)]
+    every = list(state.hosts.values())
+    return max(leaders or every[:1], key=lambda host: host.server.current_term)
+
+
+def choose_vote(controller: SessionController, step: int) -> None:
+    """Select the next vote in the current elections.
+
+    If ``step`` is -1, select the previous vote.
+    """
+    moment = controller.session.moment
+    cluster = moment.history.settings.cluster
+    votes = [
+        vote
+        for host in moment.state.hosts.values()
+        if host.is_up
+        for vote in votes_for(host.server, cluster)
+    ]
+    if not votes:
+        controller.show_status("No server is a candidate, so there are no votes.")
+        return
+    picked = controller.selected
+    at = 0 if step > 0 else -1
+    if isinstance(picked, PickedVote) and picked in votes:
+        at = votes.index(picked) + step
+    vote = votes[at % len(votes)]
+    controller.select(vote)
+    controller.show_status(f"{vote_title(vote, controller.naming)}. Press Q to explain this vote.")

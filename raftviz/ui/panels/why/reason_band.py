@@ -1,0 +1,282 @@
+"""The band below the cluster diagram, which explains the last event in one sentence.
+
+The band also shows the steps of the server's decision, and names the section of the Raft paper that
+describes this behavior.
+"""
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QEvent, QRect, Qt, Signal
+from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
+from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
+
+from raftviz.core.explain.outcomes import moment_headline, silence
+from raftviz.core.explain.termless_text import without_terms
+from raftviz.core.properties.properties import Violation
+from raftviz.core.sim.history import Moment
+from raftviz.raft.reasons import Explanation
+from raftviz.system.platforms.keyboard import native_keys
+from raftviz.ui.base.common.fonts import changed_font
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.panels.why.decision_line import DecisionLine
+
+if TYPE_CHECKING:
+    from raftviz.core.explain.decision_steps import Decision
+
+_SCALE = 1.3
+"""The text size of the sentence, as a factor of the normal text size in the window."""
+
+_STEPS_SCALE = 0.82
+"""The text size of the steps, as a factor of the size of the sentence."""
+
+_LINES = 2.5
+"""The height of the texts, in lines of the sentence. The steps fit below two lines of smaller text."""
+
+_LEAST_HEIGHT = 64
+"""The height in pixels at the normal text size."""
+
+_SIDE, _TOP, _GAP = 16, 4, 14
+"""The space in pixels beside the texts, above and below them, and before “Why?”."""
+
+_SMALLER = (1.0, 0.95, 0.9, 0.85, 0.8, 0.75)
+"""The text sizes to try if a sentence does not fit. 1 is the usual size."""
+
+
+class _Sentence(GlossaryLabel):
+    """A label that uses a smaller text size if a sentence does not fit.
+
+    If the smallest text is still too large, the sentence is shortened.
+    """
+
+    _text = ""
+    _factor = 1.0
+    """The current text size. 1 is the usual size."""
+    _is_fitting = False
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setWordWrap(True)
+        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
+
+    def usual_font(self) -> QFont:
+        """Return the font that the label uses if the sentence fits."""
+        return changed_font(self.font(), 1 / self._factor)
+
+    def show_text(self, text: str) -> None:
+        """Show a text. If it does not fit, even in the smallest size, shorten the text."""
+        self._text = text
+        self._fit()
+
+    def _fit(self) -> None:
+        text, usual = self._text, self.usual_font()
+        fitting = (factor for factor in _SMALLER if self._fits(text, changed_font(usual, factor)))
+        factor = next(fitting, _SMALLER[-1])
+        font = changed_font(usual, factor)
+        if factor != self._factor:
+            self._is_fitting, self._factor = True, factor
+            self.setFont(font)
+            self._is_fitting = False
+        words = text.split(" ")
+        while len(words) > 1 and not self._fits(text, font):
+            words.pop()
+            text = " ".join([*words, "…"])
+        self.say(text)
+
+    def _fits(self, text: str, font: QFont) -> bool:
+        return self._height(text, font, self.width()) <= self.height()
+
+    def _height(self, text: str, font: QFont, width: int) -> int:
+        box = QRect(0, 0, width, 10_000)
+        return QFontMetrics(font, self).boundingRect(box, Qt.TextFlag.TextWordWrap, text).height()
+
+    def height_in(self, text: str, width: int, room: int) -> int | None:
+        """Return the height of a text in the largest size that fits into ``room``, or None."""
+        usual = self.usual_font()
+        heights = (self._height(text, changed_font(usual, factor), width) for factor in _SMALLER)
+        return next((height for height in heights if height <= room), None)
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Choose a text size that fits into the label's new size."""
+        super().resizeEvent(event)
+        self._fit()
+
+    @guarded
+    def changeEvent(self, event: QEvent) -> None:
+        """If the user has changed the text size, check again which size fits."""
+        super().changeEvent(event)
+        if event.type() == QEvent.Type.FontChange and not self._is_fitting:
+            self._fit()
+
+
+class ReasonBand(QFrame):
+    """Shows one sentence about the last event. The text is red if the event violated a property.
+
+    A click or Enter opens the full explanation. A click on the steps below the sentence opens all steps.
+    """
+
+    asked = Signal(bool)
+    """Emitted when the user clicks the sentence. The argument says whether a property is violated.
+    """
+    word_wanted = Signal(str)
+    """Emitted with a word of the glossary that the user clicked."""
+    steps_wanted = Signal()
+    """Emitted when the user clicks the steps."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._decision: Decision | None = None
+        self._event_text = self._silence = self._section = ""
+        self.setObjectName("why")
+        self.setAccessibleName("Why")
+        self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self._sentence = _Sentence()
+        font = changed_font(self._sentence.font(), _SCALE)
+        font.setWeight(QFont.Weight.DemiBold)
+        self._sentence.setFont(font)
+        self._sentence.word_wanted.connect(self.word_wanted)
+        self._why = text_label("Why?", tone="accent", wraps=False)
+        self.steps = DecisionLine()
+        self.steps.setToolTip(native_keys("Show all steps of this decision, and their code   F2"))
+        texts = column_layout(None, (self._sentence, 1), self.steps, margins=0, spacing=0)
+        row_layout(self, (texts, 1), self._why, margins=(_SIDE, _TOP, _SIDE, _TOP), spacing=_GAP)
+        self.steps.hide()
+        self._fit()
+        self._mark(is_violation=False)
+
+    def _fit(self) -> None:
+        """Reserve room for the sentence and the steps, so that the cluster diagram above keeps its size."""
+        metrics = QFontMetrics(self._sentence.usual_font(), self)
+        self.setFixedHeight(max(_LEAST_HEIGHT, round(metrics.lineSpacing() * _LINES) + 2 * _TOP))
+
+    def hide_link(self) -> None:
+        """Hide “Why?”, for a picture in which it cannot be clicked."""
+        self._why.hide()
+
+    def enlarge(self, times: float) -> None:
+        """Multiply the text size by a factor."""
+        # Read all fonts first, because a label can inherit the font of the band.
+        fonts = [(widget, widget.font()) for widget in (self, *self.findChildren(QLabel))]
+        for widget, font in fonts:
+            widget.setFont(changed_font(font, times))
+        self._fit()
+        self._name_section(self._section)
+        self._arrange()
+
+    @guarded
+    def changeEvent(self, event: QEvent) -> None:
+        """Adapt the height of the widget when its font changes."""
+        super().changeEvent(event)
+        if event.type() is QEvent.Type.FontChange:
+            self._fit()
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """Adapt the height of the widget when the font of the sentence changes."""
+        if event.type() == QEvent.Type.LayoutRequest:
+            self._fit()
+        return super().event(event)
+
+    def show_moment(self, moment: Moment, violations: list[Violation]) -> None:
+        """Explain the last event before this moment."""
+        told = without_terms(moment_headline(moment, violations), moment)
+        self._mark(is_violation=told.is_violation)
+        self._name_section(told.section)
+        self._decision = _decision_at(moment)
+        self._say(told.sentence)
+
+    def _name_section(self, section: str) -> None:
+        """Name the section of the paper, unless it needs more than a third of the width."""
+        self._section, text = section, f"Why? {section}".rstrip()
+        fits = self._why.fontMetrics().horizontalAdvance(text) <= self.width() / 3
+        self._why.setText(text if fits else "Why?")
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Choose again which texts fit into the band."""
+        super().resizeEvent(event)
+        self._name_section(self._section)
+        self._arrange()
+
+    def show_silence(self, moment: Moment) -> None:
+        """After the sentence about the event, say whether the heartbeats of the leader are missing."""
+        silent = silence(moment)
+        if silent != self._silence:
+            self._silence = silent
+            self._say(self._event_text)
+
+    def _say(self, text: str) -> None:
+        self._event_text = text
+        steps = self._decision.line if self._decision is not None else ""
+        self.setAccessibleDescription(" ".join(filter(None, (text, self._silence, steps))))
+        self._arrange()
+
+    def _arrange(self) -> None:
+        """Show the sentence and the steps. If there is no room for both, show only the sentence."""
+        text = f"{self._event_text} {self._silence}".rstrip()
+        font = changed_font(self._sentence.usual_font(), _STEPS_SCALE)
+        area = self.contentsRect().adjusted(_SIDE, _TOP, -_SIDE, -_TOP)
+        width = area.width() - _GAP - self._why.sizeHint().width()
+        room = area.height() - QFontMetrics(font, self).height()
+        needed = None if self._decision is None else self._sentence.height_in(text, width, room)
+        if needed is None:
+            self.steps.hide()
+        else:
+            self.steps.show_decision(self._decision, font, width, below=(room - needed) // 3)
+        # Pictures are taken without an event loop, which would apply the layout.
+        if (layout := self.layout()) is not None:
+            layout.activate()
+        self._sentence.show_text(text)
+
+    def _mark(self, *, is_violation: bool) -> None:
+        if self.property("broken") == is_violation:
+            return
+        key = native_keys("Shift+Q") if is_violation else "Q"
+        what = (
+            "Show the two events that contradict each other"
+            if is_violation
+            else "Show the causes and the effects of this event"
+        )
+        self.setToolTip(f"{what}   {key}")
+        set_style_property(self, "broken", is_violation)
+        set_style_property(self._why, "tone", "broken" if is_violation else "accent")
+
+    @guarded
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Open the explanation after a click."""
+        inside = self.rect().contains(event.position().toPoint())
+        if event.button() is not Qt.MouseButton.LeftButton or not inside or self._sentence.over:
+            return
+        if self.steps.isVisible() and self.steps.geometry().contains(event.position().toPoint()):
+            self.steps_wanted.emit()
+        else:
+            self.asked.emit(bool(self.property("broken")))
+
+    @guarded
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Open the explanation with Enter."""
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self.asked.emit(bool(self.property("broken")))
+        else:
+            super().keyPressEvent(event)
+
+
+def _decision_at(moment: Moment) -> "Decision | None":
+    if not moment.count:
+        return None
+    from raftviz.core.explain.decision_steps import decision_at  # noqa: PLC0415 - not needed for the first frame
+
+    return decision_at(moment)
+
+
+def sections(because: tuple[Explanation, ...]) -> str:
+    """Return the sections of the Raft paper that these explanations mention, such as ``"§5.1 · §5.2"``."""
+    seen = dict.fromkeys(
+        section for reason in because for section in reason.reason.section.split(", ")
+    )
+    return " · ".join(seen)

@@ -1,0 +1,434 @@
+"""Commands for servers, clients, members and the network."""
+
+from collections.abc import Callable
+from typing import Any
+
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.targets import selector_of
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.members import members_at, wanted_voters_at
+from raftviz.core.sim.units import ms
+from raftviz.system.platforms.keyboard import native_keys
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import REQUESTS_US, Command, Says, has_server, requires
+from raftviz.ui.stage.ring.controller import ClusterController
+from raftviz.ui.stage.ring.requests import RequestController
+
+
+def _moment(context: AppContext) -> Moment:
+    return context.session.session.moment
+
+
+Make = Callable[[AppContext], acts.Action | None]
+"""A function that returns the action on the selected object, or None if no such object is selected."""
+
+
+def on_selection(kind: type[acts.Action]) -> Make:
+    """Return a function that returns an action on the selected server or message."""
+
+    def make(context: AppContext) -> acts.Action | None:
+        server, flight = context.session.selected_server, context.session.selected_flight
+        if issubclass(kind, acts.ServerAction):
+            return None if server is None else kind(server)
+        if issubclass(kind, acts.MessageAction):
+            return None if flight is None else kind(selector_of(flight))
+        return kind()
+
+    return make
+
+
+def action_command(
+    kind: type[acts.Action],
+    names: tuple[str, str, str],
+    key: str,
+    about: str,
+    hint: str,
+    make: Make | None = None,
+    **fields: Any,
+) -> Command:
+    """Return a command that performs an action. It can run if the action would have an effect.
+
+    ``names`` are the id, the title and the group. The parameter ``make`` is only needed for other
+    actions than ``kind`` on the selected object.
+    """
+    id_, title, group = names
+    make = make or on_selection(kind)
+
+    def run(context: AppContext) -> None:
+        act = make(context)
+        if act is not None:
+            context.session.dispatch(act)
+
+    @requires(hint)
+    def can(context: AppContext) -> bool:
+        act = make(context)
+        return act is not None and not act.why_not(_moment(context).state)
+
+    return Command(id_, title, group, (key,), about, run, can, acts=(kind,), **fields)
+
+
+def naming_server(text: str, otherwise: str) -> Says:
+    """Return a function that inserts the selected server's name into a menu text.
+
+    For example, "Crash {}" becomes "Crash S4". If no server is selected, the text is ``otherwise``.
+    """
+
+    def says(context: AppContext) -> str:
+        server = context.session.selected_server
+        return otherwise if server is None else text.format(context.session.naming.name(server))
+
+    return says
+
+
+@requires("The cluster has only one server.")
+def _has_links(context: AppContext) -> bool:
+    return len(context.session.session.history.start.hosts) > 1
+
+
+def _isolate(context: AppContext) -> acts.Action | None:
+    """Cut the selected server off from all other servers, and keep the existing partition."""
+    server = context.session.selected_server
+    groups = _moment(context).state.network.groups
+    others = [tuple(sorted(group - {server})) for group in groups if group != {server}]
+    return None if server is None else acts.Partition((*others, (server,)))
+
+
+def _enabled_variants(context: AppContext) -> tuple[str, ...]:
+    return _moment(context).named_variants
+
+
+def _disable_variants(context: AppContext) -> None:
+    for variant in _enabled_variants(context):
+        context.session.dispatch(acts.DisableVariant(variant))
+
+
+def _crash(context: AppContext) -> acts.Action:
+    server = context.session.selected_server
+    return acts.Crash("leader" if server is None else server)
+
+
+def _wake(context: AppContext) -> acts.Action | None:
+    address = context.session.selected_address
+    return acts.Wake(-address) if address < 0 else None
+
+
+def _has_regular_requests(context: AppContext) -> bool:
+    return any(client.every_us for client in _moment(context).state.clients.values())
+
+
+def _toggle_requests(context: AppContext) -> None:
+    """Start or stop the regular requests of a client."""
+    context.session.dispatch(acts.SetRequests(0 if _has_regular_requests(context) else REQUESTS_US))
+
+
+def _add_member(context: AppContext) -> acts.Action | None:
+    server, voters = context.session.selected_server, wanted_voters_at(_moment(context))
+    return None if server is None or server in voters else acts.ChangeMembers((*voters, server))
+
+
+def _remove_member(context: AppContext) -> acts.Action | None:
+    server, members = context.session.selected_server, members_at(_moment(context)).configuration
+    if server not in members.members or members.voters == (server,):
+        return None
+    if server in members.permanent and server not in members.promoted:
+        return acts.SetLearners(tuple(one for one in members.permanent if one != server))
+    return acts.ChangeMembers(tuple(voter for voter in members.voters if voter != server))
+
+
+def _add_learner(context: AppContext) -> acts.Action | None:
+    server, members = context.session.selected_server, members_at(_moment(context)).configuration
+    if server is None or server in members.members:
+        return None
+    return acts.SetLearners((*members.permanent, server))
+
+
+def _transfer(context: AppContext) -> acts.Action | None:
+    server, members = context.session.selected_server, members_at(_moment(context)).configuration
+    if server is None or not members.has_vote(server):
+        return None
+    return acts.TransferLeadership(server)
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "type-request", "Type a request…", "Cluster", ("Shift+N",),
+        "Type a command, such as x=5, and choose the server that receives it. Playback then follows the "
+        "command until the client has its response.",
+        lambda c: c.get(RequestController).toggle_field(), short="Request", acts=(acts.Request,),
+    ),
+    Command(
+        "request", "Send a request", "Cluster", ("C",),
+        "Let a client send a request to the server that the client believes to be the leader.",
+        lambda c: c.get(RequestController).send_suggestion(),
+        acts=(acts.Request,),
+    ),
+    Command(
+        "request-to", "Send a request to the selected server", "Cluster", ("Shift+C",),
+        "Let a client send a request to the selected server, even if another server is the "
+        "leader.",
+        lambda c: c.get(RequestController).send_suggestion(c.session.selected_server),
+        has_server, says=naming_server("Send a request to {}", "Send a request to the selected server"),
+        acts=(acts.Request,),
+    ),
+    action_command(
+        acts.Crash, ("crash", "Crash", "Cluster"), "K",
+        "Crash the selected server, or the leader if no server is selected. The server "
+        "keeps only the data on its disk.",
+        "Select a running server first.",
+        _crash, says=naming_server("Crash {}", "Crash leader"),
+    ),
+    action_command(
+        acts.Restart, ("restart", "Restart", "Cluster"), "R",
+        "Restart the selected server with the data on its disk.",
+        "Select a crashed server first.", says=naming_server("Restart {}", "Restart"),
+    ),
+    action_command(
+        acts.Timeout, ("timeout", "Time out now", "Cluster"), "T",
+        "Make the selected server's timer expire now. A follower or candidate then starts an "
+        "election. A leader sends heartbeats instead.",
+        "Select a running server first.", says=naming_server("Time out {} now", "Time out now"),
+    ),
+    action_command(
+        acts.Pause, ("pause-server", "Pause server", "Cluster"), "P",
+        "Pause the selected server. The server loses no data. Messages to this server wait until "
+        "you resume the server.",
+        "Select a running server first.", says=naming_server("Pause {}", "Pause server"),
+        formerly=("Pause the server",),
+    ),
+    action_command(
+        acts.Resume, ("resume-server", "Resume server", "Cluster"), "Shift+P",
+        "Resume the selected server. The server then processes the messages that have arrived.",
+        "Select a paused server first.", says=naming_server("Resume {}", "Resume server"),
+        formerly=("Resume the server",),
+    ),
+    Command(
+        "partition", "Partition…", "Cluster", ("X",),
+        "Choose two groups of servers in the diagram, and cut the network between them.",
+        lambda c: c.get(ClusterController).partition(), _has_links,
+        says=lambda c: "Cut network" if c.get(ClusterController).is_planning else "Partition…",
+        acts=(acts.Partition,),
+    ),
+    Command(
+        "partition-one-way", "One-way partition…", "Cluster", ("Alt+X",),
+        native_keys("Block all messages from one group of servers to another group. Messages in the opposite "
+        "direction still arrive. While you choose the groups in the diagram, press Alt+X to change the "
+        "direction."),
+        lambda c: c.get(ClusterController).partition_one_way(), _has_links,
+        acts=(acts.Partition,),
+    ),
+    action_command(
+        acts.Partition, ("isolate", "Isolate the selected server", "Cluster"), "Shift+X",
+        "Cut all links between the selected server and the other servers.",
+        "Select a server first.", _isolate,
+        says=naming_server("Isolate {}", "Isolate the selected server"),
+        formerly=("Cut off the selected server",),
+    ),
+    action_command(
+        acts.Heal, ("heal", "Heal the network", "Cluster"), "H",
+        "End the partition and restore all cut links.",
+        "The network has no partition and no cut links.", short="Heal",
+    ),
+    Command(
+        "requests", "Regular requests", "Cluster", ("Ctrl+R",),
+        "Start or stop the regular requests of a client. The client sends one request every "
+        "100 ms.",
+        _toggle_requests, checked=_has_regular_requests,
+        acts=(acts.SetRequests,), formerly=("Steady requests",),
+    ),
+    action_command(
+        acts.Wake, ("wake", "Send the client's request now", "Message"), "J",
+        "Let the selected client send its next request now. If the client is waiting for a "
+        "response, it repeats its last request instead.",
+        "First select a client that sends regular requests or waits for a response.", _wake,
+        formerly=("Wake the client", "Continue the client now"),
+    ),
+    Command(
+        "variants", "Enable bugs…", "Cluster", ("Shift+V",),
+        "Open a list of typical bugs in Raft implementations. Enable a bug to see its effect on "
+        "the cluster.",
+        lambda c: c.show_panel("variants"), formerly=("Break a rule",),
+    ),
+    Command(
+        "mend-rules", "Disable all bugs", "Cluster", ("Shift+H",),
+        "Disable all bugs, so that all servers follow Raft again.",
+        _disable_variants,
+        requires("No bug is enabled, or the open lesson needs the bug.")(
+            lambda c: bool(_enabled_variants(c))
+        ),
+        acts=(acts.DisableVariant,), formerly=("Mend all rules",),
+    ),
+    Command(
+        "act", "Type an action…", "Cluster", (":", "Ctrl+K"),
+        "Perform an action that you type, such as “crash S1” or “partition S1 S2 | S3 S4 S5”.",
+        lambda c: c.get(ClusterController).ask_action(),
+        acts=(acts.Request,),  # if even a request is impossible, all actions are
+        formerly=("Type an act",),
+    ),
+    action_command(
+        acts.ChangeMembers, ("add-member", "Add to the cluster", "Cluster"), "Shift+J",
+        "Add the selected server to the cluster. The server first receives the log. After that, it can "
+        "vote.",
+        "First select a server that is not a voting member. The cluster must also have a leader.",
+        _add_member,
+        says=naming_server("Add {} to the cluster", "Add to the cluster"),
+    ),
+    action_command(
+        acts.ChangeMembers, ("remove-member", "Remove from the cluster", "Cluster"), "Shift+U",
+        "Remove the selected server from the cluster. The server continues to run, but it can no "
+        "longer vote.",
+        "First select a member of the cluster. The cluster must also have a leader.",
+        _remove_member,
+        says=naming_server("Remove {} from the cluster", "Remove from the cluster"),
+    ),
+    action_command(
+        acts.SetLearners, ("learner", "Add as a learner", "Cluster"), "Alt+Shift+L",
+        "Let the selected server receive the log without a vote. It stays a learner until you add it to "
+        "the cluster.",
+        "First select a server that is not a member. The cluster must also have a leader.",
+        _add_learner, says=naming_server("Add {} as a learner", "Add as a learner"),
+    ),
+    action_command(
+        acts.TransferLeadership, ("transfer", "Make leader", "Cluster"), "Shift+T",
+        "Transfer the leadership from the current leader to the selected server.",
+        "First select a voting member that is not the leader. The cluster must also have a leader.",
+        _transfer, says=naming_server("Make {} the leader", "Make leader"),
+    ),
+)  # fmt: skip
+
+
+def _fill_or_free(context: AppContext) -> acts.Action | None:
+    host = context.session.selected_host
+    if host is None:
+        return None
+    return acts.FreeDisk(host.id) if host.disk.full else acts.FillDisk(host.id)
+
+
+def _fill_text(context: AppContext) -> str:
+    is_full = isinstance(_fill_or_free(context), acts.FreeDisk)
+    return "Free the disk" if is_full else "Fill the disk"
+
+
+DISK_COMMANDS: tuple[Command, ...] = (
+    action_command(
+        acts.Compact, ("compact", "Compact the log", "Disk"), "Z",
+        "Replace the applied entries in the selected server's log with a snapshot.",
+        "First select a running server whose log contains applied entries.",
+    ),
+    action_command(
+        acts.Tear, ("tear", "Crash during a write", "Disk"), "Shift+K",
+        "Crash the selected server while it writes to its disk. The data of this write is lost.",
+        "First select a server that is writing to its disk.",
+        formerly=("Crash while writing",),
+    ),
+    action_command(
+        acts.FinishWrite, ("finish-write", "Finish the write", "Disk"), "Shift+Y",
+        "Finish the oldest unfinished disk write of the selected server now.",
+        "First select a server that is writing to its disk.",
+    ),
+    action_command(
+        acts.FillDisk, ("fill-disk", "Fill or free the disk", "Disk"), "Y",
+        "Fill the selected server's disk, so that the server cannot write. If the disk is already "
+        "full, free space on it.",
+        "Select a server first.", _fill_or_free, says=_fill_text,
+    ),
+    action_command(
+        acts.FailWrite, ("fail-write", "Make the next write fail", "Disk"), "W",
+        "Make the selected server's next disk write fail. The server then repeats the write.",
+        "Select a running server first.", formerly=("Fail the next write",),
+    ),
+    action_command(
+        acts.FailApply, ("fail-apply", "Make the next command fail", "Disk"), "Shift+W",
+        "Make the next command fail when the selected server executes it. The server then tries "
+        "again.",
+        "Select a running server first.", formerly=("Fail the next command",),
+    ),
+    action_command(
+        acts.Damage, ("damage", "Damage the disk", "Disk"), "Shift+D",
+        "Change one bit on the selected server's disk. The server detects the damage at "
+        "its next start.",
+        "First select a server whose disk is not damaged.",
+    ),
+    action_command(
+        acts.Backup, ("backup", "Back up the disk", "Disk"), "Alt+Shift+Y",
+        "Copy the data on the selected server's disk, so that you can restore this state later.",
+        "First select a server whose disk is not damaged.",
+    ),
+    action_command(
+        acts.RestoreBackup, ("restore-backup", "Restore the backup", "Disk"), "Alt+Shift+Z",
+        "Replace the data on the selected server's disk with its backup. All newer data is lost.",
+        "First back up the disk of a server. Then crash this server, and select it.",
+    ),
+    action_command(
+        acts.Wipe, ("wipe", "Wipe the disk", "Disk"), "Alt+Shift+J",
+        "Delete all data on the selected server's disk. Raft assumes that this never happens.",
+        "Select a crashed server first.",
+    ),
+)  # fmt: skip
+
+
+DELAY_US = ms(30)
+"""How much later a message arrives after the command *Delay*, in µs."""
+
+
+_NO_MESSAGE = "Select a message first."
+
+
+def _hold_or_release(context: AppContext) -> acts.Action | None:
+    flight = context.session.selected_flight
+    if flight is None:
+        return None
+    kind = acts.Release if isinstance(flight, HeldFlight) else acts.Hold
+    return kind(selector_of(flight))
+
+
+def _hold_text(context: AppContext) -> str:
+    return "Release" if isinstance(context.session.selected_flight, HeldFlight) else "Hold"
+
+
+def _delay(context: AppContext) -> acts.Action | None:
+    flight = context.session.selected_flight
+    return None if flight is None else acts.Delay(selector_of(flight), DELAY_US)
+
+
+MESSAGE_COMMANDS: tuple[Command, ...] = (
+    Command(
+        "next-message", "Select the next message", "Message", ("M",),
+        "Select the next message in flight, in the order in which the messages were sent.",
+        lambda c: c.session.select_next_message(),
+    ),
+    Command(
+        "last-message", "Select the previous message", "Message", ("Shift+M",),
+        "Select the previous message in flight, in the order in which the messages were sent.",
+        lambda c: c.session.select_next_message(-1),
+    ),
+    action_command(
+        acts.Drop, ("drop", "Drop", "Message"), "D",
+        "Remove the selected message, so that it never arrives.",
+        _NO_MESSAGE, short="Drop this message",
+    ),
+    action_command(
+        acts.Duplicate, ("duplicate", "Duplicate", "Message"), "U",
+        "Make the selected message arrive twice.", _NO_MESSAGE,
+    ),
+    action_command(
+        acts.Hold, ("hold", "Hold or release", "Message"), "G",
+        "Stop the selected message on its way to the receiver. If the message is already stopped, "
+        "let it continue.",
+        _NO_MESSAGE, _hold_or_release, says=_hold_text,
+    ),
+    action_command(
+        acts.Delay, ("delay", "Delay", "Message"), "B",
+        "Delay the selected message by 30 ms.", _NO_MESSAGE, _delay,
+    ),
+    action_command(
+        acts.Deliver, ("deliver", "Deliver now", "Message"), "V",
+        "Make the selected message arrive immediately.", _NO_MESSAGE,
+    ),
+    action_command(
+        acts.SendBatch, ("send-batch", "Send the batch", "Message"), "Shift+G",
+        "Make the selected leader send the collected commands to its followers now, instead of "
+        "waiting for more commands.",
+        "First select a leader with commands that it has not sent to its followers yet.",
+    ),
+)  # fmt: skip

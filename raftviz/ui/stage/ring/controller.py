@@ -1,0 +1,76 @@
+"""The controller that plans partitions and performs typed actions."""
+
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.stage.ring.links import Direction
+from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
+from raftviz.ui.stage.ring.widget import ClusterCanvas
+
+
+class ClusterController:
+    """Lets the user plan partitions and type actions."""
+
+    def __init__(self, context: AppContext) -> None:
+        self._context = context
+        self._canvases: list[ClusterCanvas] = []
+
+    # Partitions
+
+    def connect_canvas(self, canvas: ClusterCanvas) -> None:
+        """Connect a cluster diagram, so that the user's actions in the diagram change the simulation."""
+        self._canvases.append(canvas)
+        canvas.acted.connect(self._context.session.dispatch)
+        canvas.planner.toggled.connect(lambda: self._planning_changed(canvas.planner))
+        self._context.session.comparing.changed.connect(canvas.planner.stop)
+
+    def _planning_changed(self, planner: PartitionPlanner) -> None:
+        if planner.is_active:
+            mode = Mode("Cancel the partition", lambda: planner.is_active, planner.stop)
+            self._context.modes.enter(mode, has_hint=True)
+        self._context.update_actions()
+
+    @property
+    def _planner(self) -> PartitionPlanner:
+        """The object that plans partitions in the diagram of the current branch.
+
+        While two branches are compared, there is one diagram for each branch.
+        """
+        branch = self._context.session.session.branch
+        shown = [one for one in self._canvases if one.isVisibleTo(self._context.window)]
+        return next((one for one in shown if one.branch is branch), shown[0]).planner
+
+    @property
+    def is_planning(self) -> bool:
+        """Whether the user is planning a partition."""
+        return any(canvas.planner.is_active for canvas in self._canvases)
+
+    def partition(self) -> None:
+        """Let the user plan a partition. If a partition is already planned, start it."""
+        if self._planner.is_active:
+            self._planner.accept()
+        else:
+            self._planner.begin()
+
+    def partition_one_way(self) -> None:
+        """Let the user plan a partition in which messages are lost in only one direction.
+
+        If the user is already planning a partition, change the direction in which messages are
+        lost.
+        """
+        if self._planner.is_active:
+            self._planner.turn()
+        else:
+            self._planner.begin(Direction.FORTH)
+
+    # Perform actions that the user types
+
+    def ask_action(self) -> None:
+        """Open the dialog in which the user types an action, and perform this action."""
+        from raftviz.ui.stage.ring.dialogs import ActPrompt  # noqa: PLC0415 - rarely needed
+
+        session = self._context.session
+        history = session.session.history
+        machine = history.settings.options.machine
+        prompt = ActPrompt(len(history.start.hosts), machine, self._context.window)
+        prompt.act_wanted.connect(session.dispatch)
+        self._context.open_dialog(prompt)

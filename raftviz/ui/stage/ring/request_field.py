@@ -1,0 +1,203 @@
+"""The field below the button *Request*, in which the user types a command and chooses a server."""
+
+from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QButtonGroup, QFrame, QGridLayout, QLineEdit
+
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.sim.actions.types import Request
+from raftviz.core.sim.history import Moment
+from raftviz.raft.state_machine import commands_text
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_rules import without_control_characters
+from raftviz.ui.base.common.fonts import mono_font
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.buttons import OptionButton, action_check_box, push_button, tool_button
+from raftviz.ui.base.widgets.labels import field_label, text_label
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.plain_text import literal, with_full_stop
+from raftviz.ui.stage.ring.request_text import (
+    FINDS_LEADER,
+    role_word,
+    suggested_target,
+    target_note,
+)
+
+_COLUMNS = 5
+"""The maximum number of servers in one row."""
+
+_LETTERS = 46
+"""The minimum width of the field, in letters."""
+
+_MARGIN = 8
+"""The distance in pixels between the field and the toolbar or the right edge of the window."""
+
+_STEPS = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1}
+
+
+class RequestField(QFrame):
+    """Lets the user type a command, and choose the server that receives it.
+
+    The field is a part of the window and no dialog, so a click on a server in the diagram also chooses it.
+    """
+
+    request_wanted = Signal(object)
+    """Emitted with the ``Request`` that the user wants to send."""
+    cancelled = Signal()
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__(context.window)
+        self._window, self._session = context.window, context.session
+        self.setProperty("card", "true")
+        self.setProperty("focused", "true")
+        self.setAccessibleName("Request")
+        self.line = QLineEdit(maxLength=500)
+        self.line.setFont(mono_font(12))
+        self.line.setToolTip("Type a command. The keys ↑ and ↓ choose the server.")
+        self.error = text_label(tone="broken")
+        self.commands = text_label()
+        """Explains the commands of the state machine after a mistake."""
+        self.servers = QButtonGroup(self)
+        """One button for each server. The id of a button is the number of its server."""
+        self._grid = QGridLayout()
+        self._grid.setSpacing(4)
+        self.note = text_label(tone="muted")
+        self.regular = action_check_box(context.actions["requests"])
+        self.regular.setText("Another client sends a request every 100 ms")
+        self.cancel = push_button("Cancel", self.cancelled.emit)
+        self.send = OptionButton("")
+        self.send.setProperty("primary", "true")
+        column_layout(
+            self, row_layout(None, field_label("Command", self.line), self.line, spacing=10),
+            self.error, self.commands, self._grid, self.note, row_layout(None, None, self.cancel, self.send),
+            self.regular, margins=14, spacing=8,
+        )  # fmt: skip
+        self.regular.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.send.clicked.connect(self._send)
+        self.line.returnPressed.connect(self._send)
+        self.line.textEdited.connect(lambda: self._show_error(""))
+        self.servers.idClicked.connect(self._update)
+        self._session.state_changed.connect(self._update)
+        self._session.selection_changed.connect(self.follow_selection)
+        self._window.installEventFilter(self)
+        self.hide()
+
+    @property
+    def _moment(self) -> Moment:
+        return self._session.session.moment
+
+    @property
+    def target(self) -> int | None:
+        """The number of the chosen server. In a real cluster, the user cannot choose a server."""
+        return None if self._moment.history.is_live else self.servers.checkedId()
+
+    def open(self, suggestion: str) -> None:
+        """Show the field with a suggested command. Typing replaces the suggestion."""
+        for button in self.servers.buttons():
+            self.servers.removeButton(button)
+            button.hide()
+            button.deleteLater()
+        if not self._moment.history.is_live:
+            for place, server in enumerate(self._moment.state.hosts):
+                button = tool_button("", tip="Send the request to this server.")
+                button.setCheckable(True)
+                button.setProperty("compact", "true")
+                button.setSizePolicy(self.line.sizePolicy())
+                self.servers.addButton(button, server)
+                self._grid.addWidget(button, *divmod(place, _COLUMNS))
+            target = suggested_target(self._moment, self._session.selected_server)
+            self.servers.button(target).setChecked(True)
+        self.line.setText(suggestion)
+        self.line.setPlaceholderText(suggestion)
+        self.line.selectAll()
+        self._show_error("")
+        self.show()
+        self.raise_()
+        self._update()
+        self.line.setFocus()
+
+    def follow_selection(self) -> None:
+        """Choose the selected server, and let the user continue to type."""
+        if self.isHidden():
+            return
+        if (server := self._session.selected_server) is not None:
+            self._choose(server)
+        self.raise_()  # The selection has brought the inspector to the front.
+        self.line.setFocus()
+        if not self.line.isModified():
+            self.line.selectAll()
+
+    def _choose(self, server: int) -> None:
+        if self.target is not None:
+            self.servers.button(server).setChecked(True)
+            self._update()
+
+    def _update(self) -> None:
+        """Show the current roles of the servers, and which server receives the request."""
+        if self.isHidden():
+            return
+        moment, target = self._moment, self.target
+        for button in self.servers.buttons():
+            host = moment.state.hosts[self.servers.id(button)]
+            name, role = moment.naming.name(host.id), role_word(host)
+            button.setText(literal(f"{name}\n{role}"))
+            button.setAccessibleName(f"{name}, {role}")
+            font = button.font()
+            font.setBold(role == "leader")
+            button.setFont(font)
+        to = "" if target is None else f" to {moment.naming.name(target)}"
+        self.send.setText(literal(f"Send{to} (Enter)"))
+        self.note.setText(FINDS_LEADER if target is None else target_note(moment, target))
+        self.line.setAccessibleDescription(f"Send{to}. {self.note.text()}")
+        self._place()
+
+    def _send(self) -> None:
+        text = without_control_characters(self.line.text()).strip() or self.line.placeholderText()
+        settings = self._moment.history.settings
+        try:
+            typed = act_from_text(f"request {text}", settings.servers, settings.options.machine)
+        except ScriptError as error:
+            self._show_error(with_full_stop(error.message[0].upper() + error.message[1:]))
+            self.line.setFocus()
+            return
+        assert isinstance(typed, Request)
+        self.request_wanted.emit(Request(typed.command, typed.target or self.target, typed.client))
+
+    def _show_error(self, text: str) -> None:
+        commands = commands_text(self._moment.history.settings.options.machine)
+        self.error.setText(text.replace(commands, "").strip())
+        self.commands.setText(commands)
+        for label in (self.error, self.commands):
+            label.setVisible(bool(text))
+        self._place()
+
+    def _place(self) -> None:
+        """Place the field below the right end of the toolbar, where the button *Request* is."""
+        width = max(
+            self.minimumSizeHint().width(), _LETTERS * self.fontMetrics().averageCharWidth()
+        )
+        self.resize(width, self.heightForWidth(width))
+        toolbar = self._window.menuWidget()
+        top = toolbar.height() if toolbar is not None and toolbar.isVisible() else _MARGIN
+        self.move(QPoint(max(0, self._window.width() - width - _MARGIN), top))
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:  # noqa: ARG002
+        if event.type() == QEvent.Type.Resize and not self.isHidden():
+            self._place()
+        return False
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """If a text or the text size has changed, adapt the size of the field."""
+        if event.type() == QEvent.Type.LayoutRequest:
+            self._place()
+        return super().event(event)
+
+    @guarded
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Choose the next or the previous server with the arrow keys."""
+        step = _STEPS.get(Qt.Key(event.key()))
+        if step is not None and self.target is not None:
+            self._choose((self.target + step - 1) % len(self.servers.buttons()) + 1)

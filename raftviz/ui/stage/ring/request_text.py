@@ -1,0 +1,53 @@
+"""The texts of the field in which the user types a request."""
+
+from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.partition import partition_sides
+from raftviz.core.sim.members import cluster_at
+from raftviz.raft.server import Leader, role_name
+
+BOTH_SIDES = "Clients can reach all servers, on both sides of the partition."
+
+FINDS_LEADER = "The client of a real cluster finds the leader itself."
+
+
+def suggested_target(moment: Moment, selected: int | None) -> int:
+    """Return the selected server. Without a selection, return the leader or the first running server."""
+    hosts, leader = moment.state.hosts, leader_of(moment.state.hosts)
+    if selected is not None:
+        return selected
+    if leader is not None and leader.id not in moment.secrecy.unmarked_servers:
+        return leader.id
+    return next((host.id for host in hosts.values() if host.is_up), min(hosts))
+
+
+def role_word(host: Host) -> str:
+    """Return the role of a running server, or the status of another server, such as ``crashed``."""
+    return role_name(host.server) if host.is_up else host.status.value
+
+
+def target_note(moment: Moment, server: int) -> str:
+    """Return sentences about the server that will receive a request, and about a partition."""
+    sides = partition_sides(moment.state.hosts, moment.state.network, cluster_at(moment))
+    sentences = [_about_server(moment, moment.state.hosts[server])]
+    if sides:
+        sentences.append(BOTH_SIDES)
+    for side in () if moment.secrecy.hides_conclusions else sides:
+        hosts = {one: moment.state.hosts[one] for one in side.servers}
+        if side.can_commit and leader_of(hosts) is None:
+            names = moment.naming.names(side.servers)
+            sentences.append(
+                f"The side with {names} has no leader yet. Press ▶ to let it elect one."
+            )
+    return text_without_terms(" ".join(sentences), moment)
+
+
+def _about_server(moment: Moment, host: Host) -> str:
+    name = moment.naming.name(host.id)
+    if not host.is_up:
+        return f"{name} is not running, so the client will try another server."
+    if isinstance(host.server.role, Leader):
+        return f"{name} is the leader of term {host.server.current_term}."
+    return f"{name} is not a leader. For a write, the client must find the leader."

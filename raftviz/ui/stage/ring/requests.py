@@ -1,0 +1,112 @@
+"""The controller that sends the user's requests, and follows a typed request until its response."""
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.core.session.selection import Picked
+from raftviz.core.sim.actions.types import Request
+from raftviz.core.sim.clients.client import generate_command
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.stage.ring.widget import ClusterCanvas
+
+if TYPE_CHECKING:
+    from raftviz.ui.stage.ring.request_field import RequestField
+
+
+class RequestController(QObject):
+    """Sends suggested and typed commands. Playback pauses while the user types."""
+
+    highlighted = Signal(object)
+    """Emitted with the clients and the entries of the followed requests, if they have changed."""
+    paused = Signal(str)
+    """Emitted with the reason if playback has paused for a followed request, and with "" at other times."""
+
+    def __init__(self, context: AppContext, canvas: ClusterCanvas) -> None:
+        super().__init__(context.window)
+        self._context, self._session, self._canvas = context, context.session, canvas
+        self.field: RequestField | None = None
+        self._sent = 0
+        self._was_playing = False
+        self._highlighted: frozenset[Picked] = frozenset()
+        self._reason = ""
+        self._session.session_changed.connect(self._forget)
+        self._session.state_changed.connect(self._show_followed)
+
+    def _forget(self) -> None:
+        self._sent = 0
+        self._close()
+
+    @property
+    def _suggestion(self) -> str:
+        machine, number = self._session.session.history.settings.options.machine, self._sent + 1
+        return generate_command(machine, "abc"[number % 3], number, -1)
+
+    def send_suggestion(self, server: int | None = None) -> None:
+        """Let a client send the suggested command to a server.
+
+        If ``server`` is None, the client sends the request to the leader that it knows.
+        """
+        request = Request(self._suggestion, server)
+        self._sent += 1
+        self._session.dispatch(request)
+
+    # The field
+
+    def _is_open(self) -> bool:
+        return self.field is not None and not self.field.isHidden()
+
+    def toggle_field(self) -> None:
+        """Open the field in which the user types a request. If the field is open, close it."""
+        if self._is_open():
+            self._cancel()
+            return
+        if self.field is None:
+            from raftviz.ui.stage.ring.request_field import RequestField  # noqa: PLC0415 - not needed at start
+
+            self.field = RequestField(self._context)
+            self.field.request_wanted.connect(self._send)
+            self.field.cancelled.connect(self._cancel)
+            # A click in the diagram takes the focus, even if the selection stays the same.
+            self._canvas.picked.connect(self.field.follow_selection)
+        session = self._session.session
+        self._was_playing = session.playback.playing
+        if not session.history.is_live:  # A real cluster accepts requests only at the present.
+            self._session.pause()
+        self.field.open(self._suggestion)
+        mode = Mode("Cancel the request", self._is_open, self._cancel)
+        self._context.modes.enter(mode, has_hint=True)
+
+    def _close(self) -> None:
+        if self.field is not None and self._is_open():
+            self._canvas.setFocus()
+            self.field.hide()
+            self._context.update_actions()
+
+    def _cancel(self) -> None:
+        self._close()
+        if self._was_playing:
+            self._session.play()
+
+    def _send(self, request: Request) -> None:
+        self._close()
+        self._sent += 1
+        session = self._session.session
+        # Start first, so that a lesson can pause again if the request finishes its task.
+        if not session.spoilers.secrecy.awaits_prediction:
+            self._session.play()
+        self._session.dispatch(request, follows=True)
+
+    # The followed requests
+
+    def _show_followed(self) -> None:
+        session = self._session.session
+        things = session.followed.highlighted()
+        if things != self._highlighted:
+            self._highlighted = things
+            self.highlighted.emit(things)
+        reason = "" if session.playback.playing else session.followed.reason_to_pause()
+        if reason != self._reason:
+            self._reason = reason
+            self.paused.emit(reason)

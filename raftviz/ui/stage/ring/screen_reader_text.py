@@ -1,0 +1,131 @@
+"""Describes the cluster diagram to screen readers, with the actions for each object."""
+
+from collections.abc import Callable, Iterator
+from functools import partial
+
+from raftviz.core.explain.bug_text import bug_sentence
+from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.tooltips import HIDDEN_BUG, item_lines
+from raftviz.core.session.selection import Picked
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.history import Moment, State
+from raftviz.core.sim.host import Status
+from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.links.partition import side_members_at
+from raftviz.raft.addresses import Naming
+from raftviz.raft.messages import message_name
+from raftviz.raft.server import role_name
+from raftviz.system.plurals import counted
+from raftviz.ui.base.common.accessibility import Thing
+from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.stage.ring.picture import ClusterPicture
+
+Commands = tuple[tuple[str, str], ...]
+"""Commands of the menu that screen readers offer for an object. Each has a short title and its id."""
+
+
+def summary(moment: Moment) -> str:
+    """Return the state of the cluster in a few sentences, for screen readers."""
+    hosts = moment.state.hosts.values()
+    parts = [f"{counted(len(hosts), 'server')}."]
+    parts += [
+        f"{moment.naming.name(host.id)} is the leader of term {host.server.current_term}."
+        for host in hosts
+        if host.is_up and role_name(host.server) == "leader" and "current_term" not in host.unknown
+    ]
+    parts += _state_words(moment)
+    if moment.named_variants:
+        parts.append(bug_sentence(moment))
+    elif moment.hides_bug:
+        parts.append(HIDDEN_BUG)
+    return text_without_terms(" ".join(parts), moment)
+
+
+def _state_words(moment: Moment) -> Iterator[str]:
+    """Yield sentences about servers that do not run or do not vote, and about changing members."""
+    hosts, sides = moment.state.hosts, side_members_at(moment)
+    members = {server: side.configuration for server, side in sides.items()}
+    for those, singular, plural in (
+        ([s for s in hosts if hosts[s].status_word == "crashed"], "has crashed", "have crashed"),
+        ([s for s in hosts if hosts[s].status_word == "stopped"], "has stopped", "have stopped"),
+        ([s for s in hosts if hosts[s].status is Status.PAUSED], "is paused", "are paused"),
+        ([s for s in members if s in members[s].learners], "is a learner", "are learners"),
+        ([s for s in members if s not in members[s].members], "is not a member", "are not members"),
+    ):
+        if those:
+            yield f"{moment.naming.names(those)} {singular if len(those) == 1 else plural}."
+    changes = [(side.old_voters, side.configuration.voters) for side in sides.values()]
+    for old, new in dict.fromkeys(changes):
+        if old:
+            yield f"The members change from {moment.naming.names(old)} to {moment.naming.names(new)}."
+
+
+def accessible_things(
+    moment: Moment,
+    time_us: float,
+    picture: ClusterPicture,
+    pick: Callable[[Picked], None],
+    run: Callable[[Picked, str], None],
+) -> Iterator[Thing]:
+    """Describe all objects to screen readers: servers, votes, clients, and then messages.
+
+    ``pick`` selects an object. ``run`` also runs the command with an id.
+    """
+
+    def thing(picked: Picked, words: str, box: Box, commands: Commands = ()) -> Thing:
+        runs = {title: partial(run, picked, command) for title, command in commands}
+        selected = picked == picture.selected
+        return Thing(picked, words, box, partial(pick, picked), runs, selected=selected)
+
+    state = moment.state
+    for server in picture.servers:
+        lines = item_lines(moment, time_us, server.picked)
+        yield thing(server.picked, lines, server.box, _on_server(state, server.id))
+    for pip in picture.pips:
+        yield thing(
+            pip.picked, item_lines(moment, time_us, pip.picked).replace(": ", "\n", 1), pip.box
+        )
+    for client in picture.clients:
+        yield thing(client.picked, item_lines(moment, time_us, client.picked), client.box)
+    for sign in sorted(picture.messages, key=lambda sign: sign.id):
+        flight = state.flights.get(sign.id)
+        if flight is not None:
+            _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
+            said = [f"“{sign.way.caption.face.words}”"] if sign.way.caption else []
+            words = "\n".join([_message_name(flight, moment.naming), *said, *rest])
+            yield thing(
+                sign.picked, text_without_terms(words, moment), sign.box, _on_message(flight)
+            )
+
+
+def _message_name(flight: Flight, naming: Naming) -> str:
+    held = ", held" if isinstance(flight, HeldFlight) else ""
+    term = getattr(flight.message, "term", None)
+    in_term = "" if term is None else f", term {term}"
+    ends = f"from {naming.name(flight.source)} to {naming.name(flight.target)}"
+    return f"{message_name(flight.message)} {ends}{in_term}{held}"
+
+
+_ON_SERVER: tuple[tuple[str, str, Callable[[int], acts.Action]], ...] = (
+    ("Restart", "restart", acts.Restart),
+    ("Crash", "crash", acts.Crash),
+    ("Resume", "resume-server", acts.Resume),
+    ("Pause", "pause-server", acts.Pause),
+    ("Time out now", "timeout", acts.Timeout),
+    ("Isolate", "isolate", lambda server: acts.Partition(((server,),))),
+)
+"""The titles and ids of commands for a server, and the actions that these commands perform."""
+
+
+def _on_server(state: State, server: int) -> Commands:
+    """Return the commands that have an effect now."""
+    return tuple((title, id_) for title, id_, make in _ON_SERVER if not make(server).why_not(state))
+
+
+def _on_message(flight: Flight) -> Commands:
+    return (
+        ("Deliver now", "deliver"),
+        ("Drop", "drop"),
+        ("Release" if isinstance(flight, HeldFlight) else "Hold", "hold"),
+        ("Duplicate", "duplicate"),
+    )

@@ -1,0 +1,304 @@
+"""A sprite atlas: one pixmap that contains the symbols of the diagram, such as messages and labels.
+
+Qt can then draw thousands of symbols with one call of ``drawPixmapFragments``. Create a new atlas
+if the theme, the font or the device pixel ratio changes.
+"""
+
+from array import array
+from collections.abc import Hashable, Sequence
+from itertools import accumulate
+from math import ceil, cos, pi, sin
+from operator import sub
+from typing import Any, NamedTuple
+
+import shiboken6
+from PySide6.QtCore import QPointF, QRectF, Qt
+from PySide6.QtGui import QPainter, QPixmap
+
+from raftviz.system.immutable import value
+from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.message_data import Messages, Way
+from raftviz.ui.stage.ring.shapes import Shape
+from raftviz.ui.stage.ring.symbol_data import ServerSign
+
+_Fragment = QPainter.PixmapFragment
+
+_WIDE = 1024
+_MOST_USED = 3_600
+"""If the symbols fill more than this height of the atlas, in pixels, the atlas is emptied."""
+
+
+class Cell(NamedTuple):
+    """The position and size of one symbol in the shared pixmap, in device pixels."""
+
+    x: int
+    y: int
+    w: int
+    h: int
+
+
+class Atlas:
+    """Paints each symbol when it is first needed, and returns its position in the shared pixmap.
+
+    ``generation`` counts how often the atlas was emptied. After the atlas was emptied, never use an
+    old ``Cell``, because Qt could read invalid memory.
+    """
+
+    def __init__(self, theme: Theme, family: str, ratio: float) -> None:
+        self.theme = theme
+        self.family = family
+        self.ratio = ratio
+        self.pixmap = self._blank(256)
+        self.generation = 0
+        self._cells: dict[Hashable, Cell] = {}
+        self._x = self._y = self._row = 0
+
+    def _blank(self, high: int) -> QPixmap:
+        pixmap = QPixmap(_WIDE, high)
+        pixmap.fill(Qt.GlobalColor.transparent)
+        return pixmap
+
+    def make_room(self) -> None:
+        """Empty the atlas if it is almost full. Call this function only between two frames."""
+        if self._y + self._row > _MOST_USED:
+            self._cells.clear()
+            self._x = self._y = self._row = 0
+            self.pixmap = self._blank(256)
+            self.generation += 1
+
+    def sprite(self, shape: Shape) -> Cell:
+        """Return the position of a symbol. If the atlas does not contain the symbol yet, paint it."""
+        cell = self._cells.get(shape.key)
+        if cell is None:
+            wide, high = (2 * ceil(side * self.ratio / 2) for side in (shape.wide, shape.high))
+            cell = self._cells[shape.key] = self._place(wide, high)
+            with self._painter(cell) as p:
+                shape.paint(p, self.theme, self.family)
+        return cell
+
+    def _place(self, w: int, h: int) -> Cell:
+        """Reserve room for a new symbol. If necessary, make the pixmap higher."""
+        if self._x + w + 1 > _WIDE:
+            self._x, self._y, self._row = 0, self._y + self._row + 1, 0
+        if self._y + h > self.pixmap.height():
+            self._grow(max(2 * self.pixmap.height(), self._y + h))
+        cell = Cell(self._x, self._y, w, h)
+        self._x += w + 1
+        self._row = max(self._row, h)
+        return cell
+
+    def _grow(self, high: int) -> None:
+        larger = self._blank(high)
+        with QPainter(larger) as p:
+            p.drawPixmap(QPointF(0, 0), self.pixmap)
+        self.pixmap = larger
+
+    def _painter(self, cell: Cell) -> QPainter:
+        """Return a painter for the area ``cell``, with (0, 0) at the center of this area."""
+        p = QPainter(self.pixmap)
+        p.setRenderHint(QPainter.RenderHint.Antialiasing)
+        p.setClipRect(QRectF(*cell))
+        p.translate(cell.x + cell.w / 2, cell.y + cell.h / 2)
+        p.scale(self.ratio, self.ratio)
+        return p
+
+
+DOUBLES = 10
+"""The number of values for each symbol: position, source rectangle, scale, rotation and opacity."""
+
+
+def fragment(
+    x: float, y: float, cell: Cell, ratio: float, opacity: float = 1.0
+) -> tuple[float, ...]:
+    """Return the numbers that ``draw_fragments`` needs to draw a symbol centered on (x, y)."""
+    return x, y, *cell, 1 / ratio, 1 / ratio, 0.0, opacity
+
+
+def draw_fragments(p: QPainter, values: "array[float]", pixmap: QPixmap) -> None:
+    """Draw symbols from a pixmap, with ``DOUBLES`` values for each symbol.
+
+    PySide expects a pointer to the first fragment of a C array. ``values`` has the same memory
+    layout as this array. Qt does not check the length of the array.
+    """
+    if len(values) % DOUBLES:
+        raise ValueError(
+            f"The array has {len(values)} values. The length must be a multiple of {DOUBLES}."
+        )
+    if values:
+        head: Any = shiboken6.Shiboken.wrapInstance(values.buffer_info()[0], _Fragment)
+        p.drawPixmapFragments(head, len(values) // DOUBLES, pixmap)
+
+
+@value(eq=False)
+class _Looks:
+    """The images of a message and of the fading line behind it, relative to their final positions.
+
+    (``back_x``, ``back_y``) is the vector from the center of the line to the message.
+    """
+
+    way: Way
+    head: bytes
+    tail: bytes
+    back_x: float
+    back_y: float
+
+
+class MessageLayer:
+    """Prepares the images of all messages, so that Qt can draw them with one call.
+
+    Between two events, only the x and y values of the images change. They are written through a
+    memoryview, which raises an error if the number of values is wrong. Without this check, Qt could
+    read invalid memory.
+    """
+
+    def __init__(self, atlas: Atlas) -> None:
+        self.atlas = atlas
+        self._generation = atlas.generation
+        self._tail = 0.0
+        self._ways: Sequence[Way] | None = None
+        self._looks: dict[int, _Looks] = {}
+        self._backs: tuple[list[float], list[float]] = ([], [])
+        self._values = array("d")
+
+    def lay_out(self, messages: Messages) -> "array[float]":
+        """Return the numbers that Qt needs to draw these messages.
+
+        The next call overwrites the result.
+        """
+        of = (messages.tail, self.atlas.generation)
+        if of != (self._tail, self._generation):
+            self._tail, self._generation = of
+            self._ways, self._looks = None, {}
+        if messages.ways is not self._ways:
+            self._renew(messages.ways)
+        xs, ys, end = messages.xs, messages.ys, 0
+        values = memoryview(self._values)
+        if self._tail:
+            end = DOUBLES * len(xs)
+            back_xs, back_ys = self._backs
+            values[:end:DOUBLES] = array("d", map(sub, xs, back_xs))
+            values[1:end:DOUBLES] = array("d", map(sub, ys, back_ys))
+        values[end::DOUBLES] = array("d", xs)
+        values[end + 1 :: DOUBLES] = array("d", ys)
+        return self._values
+
+    def _renew(self, ways: Sequence[Way]) -> None:
+        """Update the list of messages. Messages that were already in flight keep their images."""
+        known, looks = self._looks, {}
+        for way in ways:
+            kept = known.get(way.flight_id)
+            if kept is None or kept.way is not way:
+                kept = self._looked_up(way)
+            looks[way.flight_id] = kept
+        self._ways, self._looks = ways, looks
+        order = looks.values()
+        tails = [one.tail for one in order] if self._tail else []
+        self._values = array("d")
+        self._values.frombytes(b"".join([*tails, *[one.head for one in order]]))
+        self._backs = [one.back_x for one in order], [one.back_y for one in order]
+
+    def _looked_up(self, way: Way) -> _Looks:
+        atlas, length, (ux, uy) = self.atlas, self._tail, way.line.direction
+        shown = 0.0 if way.face.held else 1.0  # A held message does not move, so it has no tail.
+        head = tail = atlas.sprite(shapes.message(way.face))
+        if length:
+            tail = atlas.sprite(shapes.tail(way, length))
+        return _Looks(
+            way,
+            array("d", fragment(0.0, 0.0, head, atlas.ratio)).tobytes(),
+            array("d", fragment(0.0, 0.0, tail, atlas.ratio, shown)).tobytes(),
+            ux * length / 2,
+            uy * length / 2,
+        )
+
+
+_QUARTERS = (
+    (1, 0, "left", "top"),
+    (1, 1, "top", "right"),
+    (0, 1, "right", "bottom"),
+    (0, 0, "bottom", "left"),
+)
+"""The four quarters of a timer's ring, clockwise from the top.
+
+For each quarter: its column and row in the image of the ring, and two of its edges. If an arc ends
+inside a quarter, ``strip`` copies only the part of the quarter beside one of these edges.
+"""
+
+
+class Arcs:
+    """Draws the arcs around servers that show the remaining time of their timers.
+
+    Painting a new arc in each frame would be slow. Therefore, a complete ring is painted once, and
+    each frame copies a part of it.
+    """
+
+    def __init__(self, atlas: Atlas) -> None:
+        self.atlas = atlas
+        self._dials: dict[int, _Dial] = {}
+
+    def lay_out(self, sign: ServerSign, left: float) -> list[float]:
+        """Return the numbers that Qt needs to draw the arc of a server's timer.
+
+        ``left`` is the remaining fraction of the timer, from 1 to 0.
+        """
+        face = sign.face
+        dial = self._dials.get(face.id)
+        if dial is None or dial.of != (face, sign.x, sign.y, self.atlas.generation):
+            dial = self._dials[face.id] = _Dial(sign, self.atlas)
+        return dial.arc(left)
+
+
+class _Dial:
+    """The cached ring of a server's timer."""
+
+    def __init__(self, sign: ServerSign, atlas: Atlas) -> None:
+        self.of = (sign.face, sign.x, sign.y, atlas.generation)
+        self.x, self.y, self.ratio = sign.x, sign.y, atlas.ratio
+        self.radius, ring, knob = shapes.timer(sign.face)
+        self.ring, self.knob = atlas.sprite(ring), atlas.sprite(knob)
+        quarters = (list(self.placed(self.quarter(number))) for number in range(4))
+        self.wholes = list(accumulate(quarters, initial=list[float]()))
+        """``wholes[n]`` contains the numbers that Qt needs to draw the first ``n`` quarters."""
+        self._knob_look = fragment(0.0, 0.0, self.knob, self.ratio)[2:]
+        self._arc: list[float] = []
+        self._arc_of: tuple[int, bool, int] | None = None
+
+    def arc(self, left: float) -> list[float]:
+        """Return the arc and its round end. The arc changes only when it loses a whole pixel."""
+        left = 0.0 if left < 0 else 1.0 if left > 1 else left
+        turn, quarters = 2 * pi * left, 4 * left
+        across, up, whole = self.radius * sin(turn), self.radius * cos(turn), int(quarters)
+        is_early = quarters - whole < 0.5
+        # In each eighth of the ring, the end of the arc moves mostly along one axis.
+        pixels = round(abs(up if is_early == whole % 2 else across) * self.ratio)
+        if self._arc_of != (of := (whole, is_early, pixels)):
+            self._arc_of, self._arc = of, self.wholes[whole]
+            if pixels or not is_early:
+                self._arc = [*self._arc, *self.placed(self.strip(whole, pixels, is_early=is_early))]
+        return [*self._arc, self.x + across, self.y - up, *self._knob_look]
+
+    def strip(self, quarter: int, pixels: int, *, is_early: bool) -> Cell:
+        """Return the area of the ring's image that shows the first part of a quarter.
+
+        If ``is_early`` is True, the part is less than half of the quarter, and ends ``pixels`` after
+        its beginning. Otherwise, the part ends ``pixels`` before the end of the quarter.
+        """
+        x, y, half, _ = self.quarter(quarter)
+        _, _, early, late = _QUARTERS[quarter]
+        side, size = (early, pixels) if is_early else (late, half - pixels)
+        if side in ("left", "right"):
+            return Cell(x if side == "left" else x + half - size, y, size, half)
+        return Cell(x, y if side == "top" else y + half - size, half, size)
+
+    def quarter(self, number: int) -> Cell:
+        half = self.ring.w // 2
+        across, down, _, _ = _QUARTERS[number]
+        return Cell(self.ring.x + across * half, self.ring.y + down * half, half, half)
+
+    def placed(self, cell: Cell) -> tuple[float, ...]:
+        """Return the numbers that Qt needs to draw a part of the ring, in whole device pixels."""
+        ring, ratio = self.ring, self.ratio
+        x = round(self.x * ratio) + cell.x - ring.x + (cell.w - ring.w) / 2
+        y = round(self.y * ratio) + cell.y - ring.y + (cell.h - ring.h) / 2
+        return fragment(x / ratio, y / ratio, cell, ratio)

@@ -1,0 +1,411 @@
+"""The widget that shows the cluster diagram and handles mouse and keyboard input."""
+
+from collections.abc import Mapping
+from functools import partial
+from textwrap import fill
+
+from PySide6 import QtGui
+from PySide6.QtCore import QEvent, QLineF, QPoint, QPointF, QRectF, QSize, Qt, Signal
+from PySide6.QtWidgets import QApplication, QWidget
+
+from raftviz.core.explain.tooltips import JOINT_CONSENSUS, item_lines, rules_lines
+from raftviz.core.session.selection import (
+    Picked,
+    PickedClient,
+    PickedLink,
+    PickedMessage,
+    PickedServer,
+    server_of,
+)
+from raftviz.core.sim.history import Branch, Moment
+from raftviz.raft.addresses import Address
+from raftviz.ui.base.common.accessibility import Thing, say_selected
+from raftviz.ui.base.common.chart_style import colored
+from raftviz.ui.base.common.geometry import Line
+from raftviz.ui.base.common.hover import show_clickable, show_tooltip
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.stage.ring import glyphs as signs
+from raftviz.ui.stage.ring.painter import Painter
+from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
+from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
+from raftviz.ui.stage.ring.symbol_data import ServerSign
+
+_TIP_WIDTH = 60
+"""The maximum number of characters per line in a tooltip. Qt does not break long lines itself."""
+
+
+class ClusterCanvas(QWidget):
+    """Shows the cluster diagram, and lets the user select objects and plan partitions."""
+
+    picked = Signal(object)
+    """Emitted with the object that the user clicked, or with None for the background."""
+    context_wanted = Signal(object, QPoint)
+    """Emitted to open the context menu of an object, or of the background (None).
+
+    The second argument is the position on the screen.
+    """
+    acted = Signal(object)
+    """Emitted with the ``Action`` that the user chose in the diagram."""
+    command_wanted = Signal(str)
+    """Emitted with the id of a command that the user chose in the diagram or in a screen reader."""
+    pointed = Signal(int)
+    """Emitted when the mouse enters or leaves a server. The argument is the server, or 0."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._moment: Moment | None = None
+        self._time_us = 0.0
+        self._theme = LIGHT
+        self._selected: Picked | None = None
+        self._highlights: dict[str, frozenset[Picked]] = {}
+        self._broken: dict[int, str] = {}
+        self._described: tuple[object, ...] = ()
+        """The state that the text for screen readers describes.
+
+        The values are the branch, the number of events, and the enabled bugs.
+        """
+        self._reduced_motion = False
+        self._text_scale = 1.0
+        self._picture: ClusterPicture | None = None
+        self._painter: Painter | None = None
+        self._pressed: QPointF | None = None
+        self._by_keys = False
+        self._under_mouse = 0
+        self.planner = PartitionPlanner(self)
+        self.planner.changed.connect(self._renew)
+        self.planner.accepted.connect(self.acted)
+        self.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
+        self.setMouseTracking(True)
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self.setAccessibleName(self.tr("Cluster"))
+
+    # Update the displayed data
+
+    def show_picture(self, moment: Moment, time_us: float) -> None:
+        """Show the cluster at ``time_us``.
+
+        This time must be between the last event of ``moment`` and the next event.
+        """
+        self._moment, self._time_us = moment, time_us
+        described = moment.branch, moment.count, moment.named_variants
+        if described != self._described:
+            self._described = described
+            self.planner.show_moment(moment)
+            words = summary(moment)
+            if words != self.accessibleDescription():
+                self.setAccessibleDescription(words)
+        self._renew()
+
+    def set_theme(self, theme: Theme) -> None:
+        """Use the colors of ``theme``."""
+        self._theme, self._painter = theme, None
+        self.update()
+
+    def set_selected(self, selected: Picked | Address | None) -> None:
+        """Mark an object as selected. To select a server or a client, you can also pass its address."""
+        if isinstance(selected, int):
+            selected = PickedServer(selected) if selected > 0 else PickedClient(selected)
+        self._selected = selected
+        self._renew()
+        say_selected(self, selected)
+
+    def set_highlighted(self, highlighted: frozenset[Picked], by: str = "") -> None:
+        """Highlight objects in the diagram. ``by`` identifies the feature that highlights them.
+
+        This call replaces earlier highlights of the same feature, but not those of other features.
+        """
+        self._highlights[by] = highlighted
+        self._renew()
+
+    def set_pointed(self, server: int) -> None:
+        """Highlight the server at whose log the mouse points. 0 removes the highlight."""
+        self.set_highlighted(frozenset([PickedServer(server)] if server else []), by="pointer")
+
+    def set_broken(self, broken: Mapping[int, str]) -> None:
+        """Mark the servers that violate a property of Raft.
+
+        ``broken`` maps the ids of these servers to the names of the properties.
+        """
+        if broken != self._broken:
+            self._broken = dict(broken)
+            self._renew()
+
+    def set_reduced_motion(self, *, reduced: bool) -> None:
+        """Set whether messages and timers move in steps instead of smoothly."""
+        self._reduced_motion = reduced
+        self._renew()
+
+    def set_text_scale(self, scale: float) -> None:
+        """Set the text size of the labels, as a factor of the normal size."""
+        self._text_scale = scale
+        self._renew()
+
+    def _renew(self) -> None:
+        self._picture = None
+        self.update()
+
+    @property
+    def branch(self) -> Branch | None:
+        """The displayed branch, or None."""
+        return self._moment.branch if self._moment is not None else None
+
+    @property
+    def picture(self) -> ClusterPicture | None:
+        """The displayed diagram, or None before the first call of ``show_picture``."""
+        if self._picture is None and self._moment is not None:
+            self._picture = cluster_picture(
+                self._moment,
+                self._time_us,
+                (self.width(), self.height() - self.planner.bar_height),
+                selected=self._selected,
+                highlighted=frozenset[Picked]().union(*self._highlights.values()),
+                broken=self._broken,
+                reduced_motion=self._reduced_motion,
+                text_scale=self._text_scale,
+                planned=self.planner.preview,
+            )
+        return self._picture
+
+    # Painting
+
+    @guarded
+    def paintEvent(self, event: QtGui.QPaintEvent) -> None:  # noqa: ARG002
+        """Paint the diagram, the line that the user is drawing, and the focus frame."""
+        picture = self.picture
+        with QtGui.QPainter(self) as p:
+            if picture is None or self.planner.bar_height:
+                p.fillRect(self.rect(), self._theme.surface)
+            if picture is None:
+                return
+            # If the widget is painted into an image, this is not the pixel ratio of the screen.
+            self._painter_for(p.deviceTransform().m11()).paint(p, picture)
+            if self.planner.stroke is not None:
+                paint_stroke(p, self.planner.stroke, self._theme)
+            if self._by_keys and self.hasFocus():
+                paint_focus(p, self.size(), self._theme)
+
+    def _painter_for(self, ratio: float) -> Painter:
+        """Return a painter for the current theme and font, and for a device pixel ratio."""
+        family = self.font().family()
+        kept = self._painter
+        if kept is None or kept.family != family or kept.ratio != ratio:
+            kept = self._painter = Painter(self._theme, family, ratio)
+        return kept
+
+    @guarded
+    def resizeEvent(self, event: QtGui.QResizeEvent) -> None:
+        """Adapt the diagram to the new size of the widget."""
+        self.planner.place_bar()
+        self._picture = None
+        super().resizeEvent(event)
+
+    # Handle mouse input and support screen readers
+
+    def accessible_things(self) -> list[Thing]:
+        """Return all objects that screen readers can read, such as servers and messages."""
+        picture, moment = self.picture, self._moment
+        if picture is None or moment is None:
+            return []
+        things = [*accessible_things(moment, self._time_us, picture, self._pick, self._run)]
+        if (rules := picture.rules) is not None:
+            words = "\n".join((rules.words, *rules_lines(moment)))
+            things.append(
+                Thing("rules", words, rules.box, partial(self.command_wanted.emit, "variants"))
+            )
+        return things
+
+    def _run(self, found: Picked, command: str) -> None:
+        self._pick(found)
+        self.command_wanted.emit(command)
+
+    def picked_at(self, where: QPointF) -> Picked | None:
+        """Return the object at a point of the widget, or None."""
+        picture = self.picture
+        return picture.at(where.x(), where.y()) if picture is not None else None
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """Show tooltips, and receive the number keys while the user plans a partition."""
+        is_shortcut = event.type() is QEvent.Type.ShortcutOverride
+        if is_shortcut and isinstance(event, QtGui.QKeyEvent) and self.planner.server_of(event):
+            # The user is choosing servers for a partition with the number keys. Accept the key
+            # here. Otherwise, the window would select the server with this number.
+            event.accept()
+            return True
+        return show_tooltip(self, event, self.tip_at) or super().event(event)
+
+    def tip_at(self, where: QPointF) -> str:
+        """Return the tooltip of the object at a point of the widget, or "" for an empty area."""
+        picture, moment = self.picture, self._moment
+        if picture is None or moment is None:
+            return ""
+        if self._is_on_rules(where):
+            return "\n".join((*rules_lines(moment), "Click to choose which bugs are enabled"))
+        if picture.voters is not None and picture.voters.box.contains(where.x(), where.y()):
+            return fill(JOINT_CONSENSUS, _TIP_WIDTH)
+        found = self.picked_at(where)
+        return item_lines(moment, self._time_us, found) if found is not None else ""
+
+    @guarded
+    def mousePressEvent(self, event: QtGui.QMouseEvent) -> None:
+        """Store the mouse position, because the user may begin to draw a partition line here."""
+        if event.button() is Qt.MouseButton.LeftButton:
+            self._pressed, self._by_keys = event.position(), False
+            self.update()
+
+    @guarded
+    def mouseMoveEvent(self, event: QtGui.QMouseEvent) -> None:
+        """If the user is drawing a partition line, extend it.
+
+        Otherwise, update the mouse pointer.
+        """
+        here, pressed = event.position(), self._pressed
+        if pressed is None:
+            found = self.picked_at(here)
+            show_clickable(self, self._is_on_rules(here) or found is not None)
+            self._point_at(server_of(found) or 0)
+            return
+        far = (here - pressed).manhattanLength() >= QApplication.startDragDistance()
+        draws = self.planner.stroke is not None or (far and self._may_begin_at(pressed))
+        if draws and self.picture is not None:
+            self.planner.draw(self.picture, Line(pressed.x(), pressed.y(), here.x(), here.y()))
+            self.setCursor(Qt.CursorShape.CrossCursor)
+            self.update()
+
+    @guarded
+    def leaveEvent(self, event: QEvent) -> None:  # noqa: ARG002
+        """Report that the mouse points at no server."""
+        self._point_at(0)
+
+    def _point_at(self, server: int) -> None:
+        if server != self._under_mouse:
+            self._under_mouse = server
+            self.pointed.emit(server)
+
+    def _may_begin_at(self, where: QPointF) -> bool:
+        found = self.picked_at(where)
+        return found is None or isinstance(found, PickedLink | PickedMessage)
+
+    def _is_on_rules(self, where: QPointF) -> bool:
+        """Return whether a point is on the badge that shows the enabled bugs."""
+        mark = self.picture.rules if self.picture is not None else None
+        return mark is not None and mark.box.contains(where.x(), where.y())
+
+    @guarded
+    def mouseReleaseEvent(self, event: QtGui.QMouseEvent) -> None:
+        """Finish the partition line that the user is drawing, or handle a click."""
+        if event.button() is not Qt.MouseButton.LeftButton or self._pressed is None:
+            return
+        pressed, self._pressed = self._pressed, None
+        self.unsetCursor()
+        self.update()
+        if self.planner.stroke is not None:
+            self.planner.end_line()
+        elif (event.position() - pressed).manhattanLength() < QApplication.startDragDistance():
+            self._click(event.position())
+
+    def _click(self, where: QPointF) -> None:
+        found = self.picked_at(where)
+        if self.planner.is_active:
+            if isinstance(found, PickedServer):
+                self.planner.move_server(found.id)
+        elif self._is_on_rules(where):
+            self.command_wanted.emit("variants")
+        else:
+            self._pick(found)
+
+    def _pick(self, found: Picked | None) -> None:
+        self.set_selected(found)
+        self.picked.emit(found)
+
+    @guarded
+    def contextMenuEvent(self, event: QtGui.QContextMenuEvent) -> None:
+        """Open the context menu of the object under the mouse.
+
+        The menu key opens the context menu of the selected object.
+        """
+        if event.reason() is QtGui.QContextMenuEvent.Reason.Keyboard:
+            server = self._selected_server()
+            where = QPointF(server.x, server.y).toPoint() if server else self.rect().center()
+            self.context_wanted.emit(self._selected, self.mapToGlobal(where))
+        else:
+            found = self.picked_at(QPointF(event.pos()))
+            self.context_wanted.emit(found, event.globalPos())
+
+    # Handle keyboard input
+
+    def _selected_server(self) -> ServerSign | None:
+        signs, chosen = self.picture.servers if self.picture else (), server_of(self._selected)
+        return next((sign for sign in signs if sign.id == chosen), None)
+
+    def _select_neighbor(self, step: int, *, wrap: bool) -> bool:
+        """Select the next server on the ring, or the previous server if ``step`` is -1.
+
+        After the last server, select the first one. If ``wrap`` is False, return False instead.
+        """
+        picture = self.picture
+        if picture is None or not picture.servers:
+            return False
+        numbers = [sign.id for sign in picture.servers]
+        server = self._selected_server()
+        place = numbers.index(server.id) + step if server else (0 if step > 0 else -1)
+        if server and not wrap and not 0 <= place < len(numbers):
+            return False
+        self._by_keys = True
+        self._pick(PickedServer(numbers[place % len(numbers)]))
+        return True
+
+    @guarded
+    def keyPressEvent(self, event: QtGui.QKeyEvent) -> None:
+        """Select servers with the arrow keys, and handle the keys for a planned partition."""
+        step = _STEPS.get(Qt.Key(event.key()))
+        if step is not None:
+            self._select_neighbor(step, wrap=True)
+        elif not self.planner.press_key(event):
+            super().keyPressEvent(event)
+
+    @guarded(default=False)
+    def focusNextPrevChild(self, forward: bool) -> bool:  # noqa: FBT001 - defined by Qt
+        """Select the next server with Tab. After the last server, focus the next widget."""
+        if self._by_keys and self._select_neighbor(1 if forward else -1, wrap=False):
+            return True
+        return super().focusNextPrevChild(forward)
+
+    @guarded
+    def focusInEvent(self, event: QtGui.QFocusEvent) -> None:
+        """If the focus came from the keyboard, show the focus frame and select a server."""
+        reason, backwards = event.reason(), Qt.FocusReason.BacktabFocusReason
+        keys = (Qt.FocusReason.TabFocusReason, backwards, Qt.FocusReason.ShortcutFocusReason)
+        self._by_keys = reason in keys
+        if self._by_keys and self._selected_server() is None:
+            self._select_neighbor(-1 if reason is backwards else 1, wrap=True)
+        super().focusInEvent(event)
+
+    @guarded
+    def focusOutEvent(self, event: QtGui.QFocusEvent) -> None:
+        """Hide the focus frame and cancel the line that the user is drawing."""
+        self._by_keys = False
+        self._pressed = None
+        if self.planner.stroke is not None:
+            self.planner.stop()
+        super().focusOutEvent(event)
+
+
+_STEPS = dict.fromkeys((Qt.Key.Key_Right, Qt.Key.Key_Down), 1)
+_STEPS |= dict.fromkeys((Qt.Key.Key_Left, Qt.Key.Key_Up), -1)
+
+
+def paint_stroke(p: QtGui.QPainter, stroke: Line, theme: Theme) -> None:
+    """Paint the line with which the user separates two groups of servers."""
+    p.setRenderHint(QtGui.QPainter.RenderHint.Antialiasing)
+    p.setPen(signs.pen(theme.accent, 3.2, 3, 2.2))
+    p.drawLine(QLineF(*stroke))
+
+
+def paint_focus(p: QtGui.QPainter, size: QSize, theme: Theme) -> None:
+    """Paint a frame that shows that the diagram has the keyboard focus."""
+    frame = QRectF(2, 2, size.width() - 4, size.height() - 4)
+    colored(p, signs.pen(theme.accent, 2)).drawRoundedRect(frame, 8, 8)

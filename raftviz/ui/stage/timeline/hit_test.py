@@ -1,0 +1,253 @@
+"""Finds and describes what is at the mouse position in the timeline, such as a message."""
+
+from textwrap import shorten
+
+import numpy as np
+
+from raftviz.core.explain.action_text import event_words
+from raftviz.core.explain.event_text import flight_title, message_title
+from raftviz.core.explain.unknown_values import value_or_unknown
+from raftviz.core.sim.actions.types import MessageAction
+from raftviz.core.sim.events import Acted, Lost
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
+from raftviz.system.immutable import value
+from raftviz.ui.base.common.event_codes import DOWN, ROLE_WORDS, Fate, RoleCode, StatusCode
+from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.stage.timeline.index import TimelineIndex
+from raftviz.ui.stage.timeline.labels import LabelSizes, Pill
+from raftviz.ui.stage.timeline.scene import Arrows, Band, Mark, TimelinePicture, arrows, legs_in
+
+_CROWD = 200
+"""If more arrows than this are near the mouse, the user cannot select any of them."""
+
+Hit = Mark | Band | int
+"""What is at the mouse position: an action, a change of a server's state, or a message.
+
+A ``Band`` is the part of a server's line that begins with the change of the state. An ``int`` is
+the number of the message's row in ``TimelineIndex.legs``.
+"""
+
+
+@value
+class Pointer:
+    """The mouse position, and the maximum distance in pixels at which a click selects something."""
+
+    x: float
+    y: float
+    reach: float
+
+
+def hit(
+    index: TimelineIndex, picture: TimelinePicture, head_us: int, pointer: Pointer
+) -> Hit | None:
+    """Return the action, the change of a server or the message at the mouse pointer.
+
+    If there are several, prefer an action to a change of a server, and a change to a message. If
+    there is nothing, return None.
+    """
+    near = [m for m in picture.marks if abs(m.x - pointer.x) <= 1.5 * pointer.reach]
+    near = [m for m in near if _near_lane(picture, m.lane, pointer)]
+    if near:
+        return min(near, key=lambda m: abs(m.x - pointer.x))
+    for band in picture.bands:
+        begins = band.event >= 0 and abs(band.x0 - pointer.x) <= pointer.reach
+        if begins and _near_lane(picture, band.lane, pointer):
+            return band
+    return _nearest_leg(index, picture, head_us, pointer)
+
+
+def band_at(picture: TimelinePicture, pointer: Pointer) -> Band | None:
+    """Return the part of a server's line that is under the mouse pointer.
+
+    If the mouse pointer is not over a server's line, return None.
+    """
+    under = (band for band in picture.bands if band.x0 <= pointer.x <= band.x1)
+    return next((band for band in under if _near_lane(picture, band.lane, pointer)), None)
+
+
+def _near_lane(picture: TimelinePicture, lane: int, pointer: Pointer) -> bool:
+    lanes = picture.lanes
+    reach = min(1.5 * pointer.reach, (lanes.pitch if lane else lanes.strip) / 2)
+    return abs(lanes.y(lane) - pointer.y) <= reach
+
+
+def _nearest_leg(
+    index: TimelineIndex, picture: TimelinePicture, head_us: int, pointer: Pointer
+) -> int | None:
+    scale = picture.scale
+    first, last = (scale.time_us(pointer.x + side * pointer.reach) for side in (-1, 1))
+    rows = legs_in(index, first, last, head_us)
+    if not 0 < len(rows) <= _CROWD:
+        return None
+    distance = _distance(arrows(index, rows, scale, picture.lanes, head_us), pointer)
+    nearest = int(np.argmin(distance))
+    return int(rows[nearest]) if distance[nearest] <= pointer.reach else None
+
+
+def _distance(some: Arrows, pointer: Pointer) -> np.ndarray[tuple[int], np.dtype[np.float64]]:
+    """Return the distance in pixels from the mouse pointer to the arrow of each message."""
+    dx, dy = some.x1 - some.x0, some.y1 - some.y0
+    length = np.maximum(dx * dx + dy * dy, 1e-9)
+    along = ((pointer.x - some.x0) * dx + (pointer.y - some.y0) * dy) / length
+    along = np.clip(along, 0.0, 1.0)
+    x, y = some.x0 + along * dx - pointer.x, some.y0 + along * dy - pointer.y
+    return np.hypot(x, y)
+
+
+# Describe messages and events for tooltips
+
+
+def leg_words(index: TimelineIndex, row: int, head_us: int) -> str:
+    """Describe a message: its content, sender, receiver, times, and what happened to it."""
+    flight = flight_of(index, row)
+    ended = index.legs.value(row, "ended")
+    fate = Fate(index.legs.value(row, "fate"))
+    when = index.history.times.when
+    lines = [message_title(flight, index.history.naming)]
+    if "sent_us" not in flight.unknown:
+        lines.append(f"Sent{when('at', flight.sent_us)}")
+    end = when("at", index.legs.value(row, "end"))
+    receiver = index.history.naming.name(flight.target)
+    match fate:
+        case Fate.ARRIVED:
+            lines.append(f"Received{end}")
+        case Fate.WAITS:
+            lines.append(f"Arrived{end}. {receiver} is paused and has not read the message yet.")
+        case Fate.LOST:
+            lines.append(f"Lost{end}: {_why_lost(index.branch[ended], receiver)}")
+        case Fate.UNTOLD:
+            lines.append("The recording does not show whether the message arrived.")
+        case Fate.SENT_ON:
+            lines.append(_sent_on(index, row))
+        case Fate.FLYING:
+            state = "Still held" if index.legs.value(row, "held") else "Not delivered yet"
+            lines.append(f"{state}{when('at', head_us)}")
+    return "\n".join(lines)
+
+
+def _sent_on(index: TimelineIndex, row: int) -> str:
+    """Describe the action that changed the delivery of a message, such as a delay."""
+    end = index.legs.value(row, "end")
+    flight_id = index.legs.value(row, "id")
+    following = np.flatnonzero(index.legs.column("id")[row + 1 :] == flight_id)
+    after = row + 1 + int(following[0])
+    time = index.history.times.text
+    fate, at = Fate(index.legs.value(after, "fate")), f"at {time(end)}"
+    if index.legs.value(after, "end") == end and fate is not Fate.SENT_ON:
+        ended = index.branch[index.legs.value(after, "ended")]
+        if fate is Fate.LOST:
+            return f"Lost {at}: {_why_lost(ended, index.history.naming.name(flight_of(index, row).target))}"
+        return f"Delivered early {at} by an action"
+    if index.legs.value(after, "held"):
+        return f"Held since {time(end)}"
+    if index.legs.value(row, "held"):
+        return f"Held at {time(index.legs.value(row, 'since'))}, released {at}"
+    return f"Delivery time changed {at}"
+
+
+def flight_of(index: TimelineIndex, row: int) -> Flight:
+    """Return the message that a row of ``TimelineIndex.legs`` describes."""
+    flight_id = index.legs.value(row, "id")
+    record = index.branch[index.legs.value(row, "event")]
+    return next(flight for flight in record.flights if flight.id == flight_id)
+
+
+def _why_lost(record: Record, receiver: str) -> str:
+    why = record.event.why if isinstance(record.event, Lost) else ""
+    return {
+        "loss": "the network lost the message",
+        "cut": "the link was cut",
+        "crashed": f"{receiver} had crashed",
+        "dropped": "an action dropped the message",
+    }.get(why, why or "unknown reason")
+
+
+def mark_words(index: TimelineIndex, mark: Mark) -> str:
+    """Describe an action and the message that it concerns."""
+    record = index.branch[mark.event]
+    event = record.event
+    if not isinstance(event, Acted):
+        return ""
+    act = event.act
+    if isinstance(act, MessageAction) and act.choice.id is not None:
+        rows = np.flatnonzero(index.legs.column("id") == act.choice.id)
+        if len(rows):
+            meant = flight_title(flight_of(index, int(rows[0])), index.history.naming)
+            return event_words(event, record.part, meant, naming=index.history.naming)
+    return event_words(event, record.part, naming=index.history.naming)
+
+
+def mark_tip(index: TimelineIndex, mark: Mark) -> str:
+    """Return the tooltip of an action: what happened, when, and the effect on a server."""
+    record = index.branch[mark.event]
+    reasons = [because.sentence for because in record.because]
+    when = index.history.times.when("at", record.time_us)
+    return "\n".join([f"{mark_words(index, mark)}{when}", *reasons])
+
+
+def _host_of(index: TimelineIndex, band: Band) -> Host:
+    """Return the state of a server at the beginning of ``band``, which is a part of the server's line."""
+    return index.history.host_at(index.branch, band.lane, band.event + 1)
+
+
+def band_words(index: TimelineIndex, band: Band) -> str:
+    """Describe a part of a server's line: the server's role, term and status, and why this part begins."""
+    who, times = index.history.naming.name(band.lane), index.history.times
+    since, at = times.when("since", band.start_us), times.when("at", band.start_us)
+    host = _host_of(index, band)
+    if band.status in DOWN and "durable" in host.unknown:
+        return f"{who}: {host.status_word}{since if index.history.is_from_logs else at}"
+    if band.status in DOWN:
+        return f"{who}: {host.status_word}{at}. The term on its disk is {band.term}."
+    if band.status == StatusCode.UNKNOWN:
+        return f"{who}: no data in the recording{since}"
+    role = ROLE_WORDS[RoleCode(band.role)]
+    paused = ", paused" if band.status == StatusCode.PAUSED else ""
+    term = value_or_unknown(host, "current_term", band.term)
+    title = f"{who}: {role}, term {term}{paused}{',' * bool(since)}{since}"
+    if band.event < 0:
+        return title
+    reasons = (because.sentence for because in index.branch[band.event].because)
+    return "\n".join([title, *reasons])
+
+
+_MAX_CHARACTERS = 32
+
+
+@value
+class EarlierAction:
+    """The last action before the visible time range, and its label at the left edge of the timeline."""
+
+    event: int
+    time_us: int
+    words: str
+    pill: Pill
+    when: str
+
+    @property
+    def tip(self) -> str:
+        """The tooltip of the label."""
+        return f"{self.words}{self.when}\nClick to go to the time just before this action"
+
+
+def earlier_action(
+    index: TimelineIndex, scale: TimeScale, lanes: Lanes, sizes: LabelSizes
+) -> EarlierAction | None:
+    """Return the last action before the visible time range, or None.
+
+    Actions at the start of the simulation are ignored, because there is no time before them.
+    """
+    times = index.marks.column("time")
+    row = int(np.searchsorted(times, scale.start_us)) - 1
+    if row < 0 or times[row] <= 0:
+        return None
+    event, time_us = index.marks.value(row, "event"), index.marks.value(row, "time")
+    words = mark_words(index, Mark(scale.x(time_us), index.marks.value(row, "lane"), event))
+    text = f"◀ {shorten(words, _MAX_CHARACTERS, placeholder=' …')}"
+    high = min(sizes.height, lanes.strip)
+    box = Box(2, lanes.y(0) - high / 2, sizes.measure(text) + 10 * sizes.unit, high)
+    when = index.history.times.when("at", time_us)
+    return EarlierAction(event, time_us, words, Pill(0, text, 0, plain=True, box=box), when)

@@ -1,0 +1,289 @@
+"""The events of one branch, in tables that the timeline can search quickly.
+
+There are three kinds of tables: ``legs`` for messages, ``spans`` for servers and ``marks`` for
+actions. Most messages have one leg, from the sender to the receiver. If an action changes the
+delivery of a message, a new leg begins. During a span, a server's term, role and status stay the
+same.
+"""
+
+from functools import partial
+
+import numpy as np
+
+from raftviz.core.session.branch_index import BranchIndex, Indexes
+from raftviz.core.session.int_columns import Columns, Floats
+from raftviz.core.sim.actions.types import Drop
+from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.history import Branch, History, Record
+from raftviz.core.sim.host import SHUT_DOWN, Host, Status
+from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.members import members_of, role_in_cluster
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.messages import AppendEntriesRequest, Message
+from raftviz.raft.quorum import Configuration
+from raftviz.ui.base.common.event_codes import ROLE_WORDS, Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.common.message_symbols import SHAPES, shape_of
+
+WHOLE_WAY = 1_000_000
+"""If the column ``part`` of ``legs`` has this value, the message has reached the receiver."""
+
+_STATUS = {status: StatusCode[status.name] for status in Status}
+_ROLES = {words: role for role, words in ROLE_WORDS.items()}
+
+_FAINT_WEIGHT = 0.3
+"""In the areas that show many messages, a heartbeat counts as this fraction of a message."""
+
+_SEEN_IN_SPANS = frozenset({"role", "status", "current_term"})
+
+
+def kind_of(message: Message, record: Record) -> Kind:
+    """Return the kind of a message, such as a heartbeat. The event of ``record`` sent the message.
+
+    An AppendEntries response does not say whether its request was a heartbeat. Therefore, a
+    successful response counts as the response to a heartbeat if it was sent when a heartbeat
+    arrived.
+    """
+    kind = SHAPES[shape_of(message)]
+    if kind is Kind.ENTRIES_ANSWER and isinstance(record.event, Delivered):
+        asked = record.event.flight.message
+        if isinstance(asked, AppendEntriesRequest) and not asked.entries:
+            return Kind.HEARTBEAT_ANSWER
+    return kind
+
+
+def _part(flight: Flight, now_us: int) -> float:
+    """Return the fraction of its path that a message has completed at ``now_us``."""
+    return flight.progress if flight.since_us == now_us else flight.position(now_us)
+
+
+class TimelineIndex(BranchIndex):
+    """The timeline data of one branch. Call ``extend`` to read new events.
+
+    ``legs`` has one row per leg of a message. A new leg begins when the message is sent, and
+    when an action changes the delivery of the message. These are the most important columns,
+    with all times in µs:
+
+    - ``source`` and ``target``: the numbers of the sender and the receiver (0 for clients).
+    - ``since`` and ``end``: the times at which the leg begins and ends.
+    - ``planned``: the value that ``end`` had when the leg began.
+    - ``arrives``: the time at which the message arrives if it is not lost.
+    - ``part``: the part of the path that the message had completed at ``since``.
+    - ``event`` and ``ended``: the numbers of the events that began and ended the leg.
+    - ``held``: 1 if an action holds the message back.
+
+    ``held_rows`` contains the numbers of the rows for held messages. These legs can last longer
+    than ``longest_us``, the duration of the longest other leg.
+
+    ``spans[server]`` has one row for each period in which the server's term, role and status
+    stay the same. ``event`` is the number of the event that began this period, or -1 for the
+    initial state.
+
+    ``marks`` has one row per action. If the action concerns no single server, ``lane`` is 0.
+    """
+
+    def __init__(
+        self, history: History, branch: Branch, parent: "TimelineIndex | None" = None
+    ) -> None:
+        super().__init__(branch, parent)
+        if parent is None:
+            self.read = 0  # also read the events that the branch shares with its parent
+        self.history = history
+        self.longest_us = 1
+        self.has_clients = False
+        self.held_rows: list[int] = []
+        self._members = self._members_at(self.read)
+        self._flying: dict[int, int] = {}
+        self._cover: Floats = np.zeros((len(history.start.hosts) + 1, 1))
+        self._covered = 0
+        if parent is None:
+            self._begin_fresh()
+        else:
+            self._take_over(parent, branch.fork)
+
+    @property
+    def servers(self) -> int:
+        """The number of servers. Each server has a horizontal line in the timeline."""
+        return len(self.history.start.hosts)
+
+    def __len__(self) -> int:
+        """Return the number of events read so far."""
+        return self.read
+
+    @property
+    def head_us(self) -> int:
+        """The time in µs up to which the events have been read."""
+        return max(self.branch.forked_us, self.branch.time_at(self.read))
+
+    @property
+    def settled_us(self) -> int:
+        """The time in µs before which new events cannot change the timeline."""
+        rows = list(self._flying.values())
+        since = self.legs.column("since")[rows].min() if rows else self.head_us
+        return min(int(since), self.head_us)
+
+    def extend(self, most: int = NEVER) -> bool:
+        """Read up to ``most`` more events of the branch. Return whether the index contains all events."""
+        is_read = super().extend(most)
+        if not is_read:
+            self.cover()  # At the end, calculating all totals at once would take too long.
+        return is_read
+
+    def _begin_fresh(self) -> None:
+        self.legs = Columns(
+            "id", "source", "target", "kind", "term", "since", "end", "arrives", "part", "event",
+            "ended", "fate", "planned", "held", room=len(self.branch),
+        )  # fmt: skip
+        self.marks = Columns("time", "lane", "event")
+        self.spans = {
+            server: Columns("start", "term", "role", "status", "event")
+            for server in self.history.start.hosts
+        }
+        for server, host in self.history.start.hosts.items():
+            self._open_span(server, self.branch.begins_us, host, -1)
+
+    def _members_at(self, count: int) -> Configuration:
+        """Return the members of the cluster after this number of events."""
+        hosts = [
+            self.history.host_at(self.branch, server, count) for server in self.history.start.hosts
+        ]
+        return members_of(hosts, self.history.settings.cluster.configuration).configuration
+
+    def _take_over(self, parent: "TimelineIndex", fork: int) -> None:
+        """Copy the rows of the parent branch up to the event after which this branch begins."""
+        size = int(np.searchsorted(parent.legs.column("event"), fork))
+        self.legs = parent.legs.first(size)
+        later = np.flatnonzero(self.legs.column("ended") >= fork)
+        planned = self.legs.column("planned")[later]
+        self.legs.column("end")[later] = planned
+        self.legs.column("ended")[later] = NEVER
+        self.legs.column("fate")[later] = Fate.FLYING
+        ids = self.legs.column("id")[later]
+        self._flying = dict(zip(ids.tolist(), later.tolist(), strict=True))
+        self.spans = {
+            server: spans.first(int(np.searchsorted(spans.column("event"), fork)))
+            for server, spans in parent.spans.items()
+        }
+        self.marks = parent.marks.first(int(np.searchsorted(parent.marks.column("event"), fork)))
+        self.longest_us = parent.longest_us
+        self.held_rows = [row for row in parent.held_rows if row < size]
+        self.has_clients = bool((self.legs.column("kind") == Kind.CLIENT_REQUEST).any())
+
+    def _note(self, number: int, record: Record) -> None:
+        if record.ended is not None:
+            self._end(record.ended, number, record)
+        for flight in record.flights:
+            self._launch(flight, number, record)
+        if record.part > 0:
+            self._note_span(number, record)
+        if type(record.event) is Acted:
+            self.marks.append(record.time_us, max(0, record.part), number)
+
+    def _note_span(self, number: int, record: Record) -> None:
+        """If an event changed a server's term, role or status, add a row to ``spans``.
+
+        If the event changed the members of the cluster, other servers can get a new row,
+        too.
+        """
+        before, after = record.before, record.after
+        if not isinstance(before, Host) or not isinstance(after, Host):
+            return
+        was, now = before.server, after.server
+        if was.log.configurations or now.log.configurations:
+            self._note_members(number, record)
+        if (
+            was.current_term != now.current_term
+            or type(was.role) is not type(now.role)
+            or before.status is not after.status
+            or (before.unknown ^ after.unknown) & _SEEN_IN_SPANS
+        ):
+            self._open_span(record.part, record.time_us, after, number)
+
+    def _note_members(self, number: int, record: Record) -> None:
+        """If the members of the cluster changed, add a row to ``spans`` for each affected server.
+
+        These servers joined or left the cluster, or gained or lost the right to vote. The
+        server of the event itself is not included.
+        """
+        old, new = self._members, self._members_at(number + 1)
+        if new == old:
+            return
+        self._members = new
+        for server in self.spans:
+            changed = old.has_vote(server) != new.has_vote(server) or (
+                (server in old.learners) != (server in new.learners)
+            )
+            if changed and server != record.part:
+                host = self.history.host_at(self.branch, server, number + 1)
+                self._open_span(server, record.time_us, host, number)
+
+    def _open_span(self, server: int, start_us: int, host: Host, number: int) -> None:
+        role, status = _ROLES[role_in_cluster(host, self._members)], _STATUS[host.status]
+        if host.unknown:
+            role = RoleCode.UNKNOWN if "role" in host.unknown else role
+            status = StatusCode.UNKNOWN if "status" in host.unknown else status
+            status = StatusCode.STOPPED if host.refuses == SHUT_DOWN else status
+        self.spans[server].append(start_us, host.server.current_term, role, status, number)
+
+    def _launch(self, flight: Flight, number: int, record: Record) -> None:
+        # An action can change a message in flight, for example delay it. If so, end the old row of
+        # the message and begin a new one.
+        since = record.time_us
+        if flight.id in self._flying:
+            self._close(flight.id, number, since, Fate.SENT_ON)
+        kind = kind_of(flight.message, record)
+        self.has_clients = self.has_clients or kind is Kind.CLIENT_REQUEST
+        due, held = flight.due_us, isinstance(flight, HeldFlight)
+        ends = max(0, flight.source), max(0, flight.target)
+        term = getattr(flight.message, "term", 0)
+        part = round(_part(flight, since) * WHOLE_WAY) if flight.sent_us < since else 0
+        leg = (flight.id, *ends, kind, term, since, due, flight.arrives_us, part, number)
+        row = self._flying[flight.id] = self.legs.append(*leg, NEVER, Fate.FLYING, due, held)
+        if held:
+            self.held_rows.append(row)
+        else:
+            self.longest_us = max(self.longest_us, due - since)
+
+    def _end(self, flight_id: int, number: int, record: Record) -> None:
+        event, fate = record.event, Fate.ARRIVED
+        if isinstance(event, Lost) or (isinstance(event, Acted) and isinstance(event.act, Drop)):
+            untold = isinstance(event, Lost) and event.why == "untold"
+            fate = Fate.UNTOLD if untold else Fate.LOST
+        elif isinstance(event, Delivered) and event.waits:
+            fate = Fate.WAITS
+        self._close(flight_id, number, record.time_us, fate)
+
+    def _close(self, flight_id: int, number: int, time_us: int, fate: Fate) -> None:
+        row = self._flying.pop(flight_id, None)
+        if row is not None:
+            self.legs.change(row, "end", time_us)
+            self.legs.change(row, "ended", number)
+            self.legs.change(row, "fate", fate)
+
+    def cover(self) -> Floats:
+        """Return how many messages cross the gap below each server's line, as running totals.
+
+        ``cover()[gap, n]`` is the total weight of the messages that cross this gap, among
+        the first ``n`` rows of ``legs``. To get the weight in a time range, subtract two
+        totals.
+        """
+        done, size = self._covered, len(self.legs)
+        if size >= self._cover.shape[1]:
+            roomier = np.zeros((self._cover.shape[0], 2 * size + 1))
+            roomier[:, : done + 1] = self._cover[:, : done + 1]
+            self._cover = roomier
+        if done < size:
+            source, target = self.legs.column("source")[done:], self.legs.column("target")[done:]
+            low, high = np.minimum(source, target), np.maximum(source, target)
+            faint = self.legs.column("kind")[done:] <= Kind.HEARTBEAT_ANSWER
+            weight = np.where(faint, _FAINT_WEIGHT, 1.0)
+            gaps = np.arange(self._cover.shape[0])[:, None]
+            crossing = np.where((low <= gaps) & (gaps < high), weight, 0.0)
+            block = np.cumsum(crossing, axis=1) + self._cover[:, done : done + 1]
+            self._cover[:, done + 1 : size + 1] = block
+            self._covered = size
+        return self._cover[:, : size + 1]
+
+
+def timeline_indexes(history: History) -> Indexes[TimelineIndex]:
+    """Return an object that contains the timeline data of each branch."""
+    return Indexes(partial(TimelineIndex, history))

@@ -1,0 +1,375 @@
+"""Paints everything over the chart of the timeline, such as labels, branches, bookmarks and the time axis."""
+
+from collections.abc import Collection, Iterable, Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Protocol
+
+from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
+from PySide6.QtGui import QColor, QFontMetricsF, QPainter, QPainterPath
+
+from raftviz.core.sim.time_display import TimeDisplay
+from raftviz.raft.addresses import Naming
+from raftviz.system.immutable import value
+from raftviz.ui.base.common.chart_style import LEFT, RIGHT, Style, colored, pen, write
+from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.common.icons import paint_flag, paint_shape
+from raftviz.ui.base.common.time_axis import Lanes, Tick, TimeScale
+from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
+from raftviz.ui.stage.timeline.branch_drag import Pull
+from raftviz.ui.stage.timeline.labels import Pill, Violation, Word, note_box
+from raftviz.ui.stage.timeline.server_names import server_names
+
+if TYPE_CHECKING:
+    from raftviz.ui.stage.timeline.scene import TimelinePicture
+
+
+EARLIER_EVENTS = "Earlier events were deleted"
+"""The text in the timeline before the beginning of a history that became too long."""
+
+_TURN_PX = 5.0
+"""The radius of the curve at the beginning of another branch, in pixels."""
+
+
+def crosses(points: Iterable[tuple[float, float]], arm: float) -> list[QLineF]:
+    """Return the lines of a cross at each point. ``arm`` is half the width of a cross."""
+    ends = [(x, y, side * arm) for x, y in points for side in (1, -1)]
+    return [QLineF(x - arm, y - down, x + arm, y + down) for x, y, down in ends]
+
+
+def paint_clearly(
+    painter: QPainter, lines: list[QLineF], style: Style, width: float, edge: float
+) -> None:
+    """Paint lines with an edge in the background color, so that they stand out."""
+    for color, wide in ((style.theme.surface, edge), (style.theme.text, width)):
+        colored(painter, pen(color, wide * style.unit)).drawLines(lines)
+
+
+# Actions, violations and their labels
+
+
+def paint_signs(
+    painter: QPainter,
+    picture: "TimelinePicture",
+    style: Style,
+    crashes: Collection[int],
+    violations: Sequence[Violation],
+) -> None:
+    """Paint the symbols of actions and violations, but not their labels.
+
+    ``crashes`` contains the numbers of the events in which an action crashed a server.
+    """
+    lanes, theme, arm = picture.lanes, style.theme, 4.6 * style.unit
+    if lanes.is_compact:
+        arm = 3.8 * style.unit
+    painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
+    for mark in picture.marks:
+        x, y = mark.x, lanes.y(mark.lane)
+        if not mark.lane:  # lane 0 means that the action concerns all servers
+            colored(painter, pen(theme.muted, 1.0, 1.0, 3.0))
+            painter.drawLine(QLineF(x, y, x, lanes.bottom))
+        if mark.event in crashes:
+            paint_clearly(painter, crosses([(x, y)], arm), style, 2.4, 5.0)
+        else:
+            corners = ((0, -arm), (arm, 0), (0, arm), (-arm, 0))
+            colored(painter, pen(theme.surface, 1.5), theme.text)
+            painter.drawPolygon([QPointF(x + dx, y + dy) for dx, dy in corners])
+    for time_us, servers, _ in violations:
+        x = picture.scale.x(time_us)
+        if -10 <= x <= picture.scale.width + 10:
+            ground = QColor(theme.broken)
+            ground.setAlpha(36)
+            painter.fillRect(QRectF(x - 4, lanes.top, 8, lanes.height), ground)
+            colored(painter, pen(theme.broken, 2.0 * style.unit), theme.surface)
+            painter.drawLine(QLineF(x, lanes.top, x, lanes.bottom))
+            for server in servers:
+                at = QPointF(x, lanes.y(server))
+                painter.drawEllipse(at, 5 * style.unit, 5 * style.unit)
+                painter.drawPoint(at)
+
+
+def paint_words(painter: QPainter, words: Sequence[Word], style: Style) -> None:
+    """Paint the labels of actions and violations."""
+    ground = QColor(style.theme.surface)
+    ground.setAlpha(225)
+    for word in words:
+        box = QRectF(*word.box)
+        colored(painter, None, ground).drawRoundedRect(box.adjusted(-2, 0, 2, 0), 3, 3)
+        write(painter, box, word.text, style.bold, getattr(style.theme, word.tone))
+
+
+def paint_end_note(
+    painter: QPainter, picture: "TimelinePicture", words: Sequence[Word], style: Style
+) -> None:
+    """In the empty parts before and after the history, paint texts that explain why they are empty.
+
+    The texts do not cover the labels in ``words``.
+    """
+    notes = [(picture.end_note, max(0.0, picture.head_x), picture.scale.width)]
+    if picture.begins_later:
+        notes.append((EARLIER_EVENTS, 0.0, picture.begin_x))
+    lanes, metrics = picture.lanes, QFontMetricsF(style.font)
+    for text, left, right in notes:
+        size = metrics.horizontalAdvance(text), metrics.height()
+        box = note_box(Box(left, lanes.top, right - left, lanes.height), size, words)
+        if box is not None:
+            write(painter, QRectF(*box), text, style.font, style.theme.muted)
+
+
+def paint_terms(painter: QPainter, pills: Sequence[Pill], style: Style, kept: PixmapCache) -> None:
+    """Paint the labels with the servers' terms.
+
+    Equal labels are painted only once and then copied.
+    """
+    for pill in pills:
+        key = (pill.text, pill.term, pill.plain)
+        kept.paint(painter, QRectF(*pill.box), key, partial(_paint_pill, pill=pill, style=style))
+
+
+def _paint_pill(painter: QPainter, box: QRectF, *, pill: Pill, style: Style) -> None:
+    theme, colors = style.theme, style.theme.term(pill.term)
+    line, fill = (theme.muted, theme.surface) if pill.plain else (colors.line, colors.fill)
+    path = QPainterPath()
+    path.addRoundedRect(box, box.height() / 2.6, box.height() / 2.6)
+    colored(painter, pen(line, 1.0), fill).drawPath(path)
+    write(painter, box, pill.text, style.small, theme.text)
+
+
+# The time cursor, the time axis and the names beside the lanes
+
+
+class OverTime(Protocol):
+    """A chart with a horizontal time axis: the timeline or the chart of client operations."""
+
+    @property
+    def scale(self) -> TimeScale:
+        """The visible time range."""
+
+    @property
+    def lanes(self) -> Lanes:
+        """The vertical positions of the lines in the chart."""
+
+    @property
+    def ticks(self) -> tuple[Tick, ...]:
+        """The labeled times on the axis."""
+
+    @property
+    def times(self) -> TimeDisplay:
+        """How times are shown."""
+
+
+def paint_axis(
+    painter: QPainter,
+    picture: OverTime,
+    style: Style,
+    cursor_us: int,
+    *,
+    begins_us: int = 0,
+    grip: bool = False,
+) -> None:
+    """Paint the time axis and the current time. The history begins at ``begins_us``.
+
+    If a label of the axis would overlap the current time, the label is left out.
+    """
+    theme, scale, y = style.theme, picture.scale, picture.lanes.foot
+    x = scale.x(cursor_us)
+    painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=False)
+    if x > 0:
+        begin = max(0.0, scale.x(begins_us))
+        painter.fillRect(QRectF(begin, y - 1, min(x, scale.width) - begin, 3), QColor(theme.accent))
+    metrics = QFontMetricsF(style.small)
+    plate = cursor_plate(picture, style, cursor_us, grip=grip)
+    for tick in picture.ticks:
+        at, wide = scale.x(tick.time_us), metrics.horizontalAdvance(tick.label) / 2
+        left, right = at - wide - 4, at + wide + 4
+        covered = plate is not None and left < plate.right and right > plate.box.left()
+        if wide <= at <= scale.width - wide and not covered:
+            box = QRectF(at - wide - 2, y + 4, 2 * wide + 4, style.axis - 5)
+            write(painter, box, tick.label, style.small, theme.muted)
+    painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
+    if plate is not None:
+        colored(painter, None, theme.accent).drawRoundedRect(plate.box, 4, 4)
+        if plate.grip is not None:
+            _paint_grip(painter, plate.grip, style)
+        write(painter, plate.box, plate.text, style.bold, theme.on_accent)
+
+
+@value
+class Plate:
+    """The label with the current time on the axis, and the fork symbol (``grip``) beside it.
+
+    The user can drag a new branch from the fork symbol.
+    """
+
+    text: str
+    box: QRectF
+    grip: QRectF | None
+
+    @property
+    def right(self) -> float:
+        """The right edge of the label.
+
+        If the fork symbol is beside the label, this is the right edge of the symbol.
+        """
+        return (self.grip or self.box).right()
+
+
+def cursor_plate(picture: OverTime, style: Style, cursor_us: int, *, grip: bool) -> Plate | None:
+    """Return the label with the current time, or None if this time is outside the visible range."""
+    scale, x = picture.scale, picture.scale.x(cursor_us)
+    if not 0 <= x <= scale.width:
+        return None
+    text = picture.times.text(cursor_us)
+    half = QFontMetricsF(style.bold).horizontalAdvance(text) / 2 + 7 * style.unit
+    wide = 21 * style.unit if grip else 0.0
+    middle = min(max(x, half + 1), scale.width - half - wide - 1)
+    top, high = picture.lanes.foot + 3, style.axis - 4
+    box = QRectF(middle - half, top, 2 * half, high)
+    return Plate(text, box, QRectF(box.right() + 1, top, wide - 1, high) if grip else None)
+
+
+def _paint_grip(painter: QPainter, grip: QRectF, style: Style) -> None:
+    """Paint the fork symbol, from which the user can drag a new branch."""
+    painter.drawRoundedRect(grip, 4, 4)
+    left, right = grip.left() + 5 * style.unit, grip.right() - 4 * style.unit
+    high, low = grip.center().y() - 3 * style.unit, grip.center().y() + 4 * style.unit
+    path = QPainterPath(QPointF(left + 1, high))
+    path.cubicTo(left + 6, high, left + 3, low, right, low)
+    colored(painter, pen(style.theme.on_accent, 1.6 * style.unit)).drawPath(path)
+    painter.drawLine(QLineF(left, high, right, high))
+
+
+def paint_cursor(painter: QPainter, picture: OverTime, style: Style, cursor_us: int) -> None:
+    """Paint the vertical line that marks the current time, and the handle at the top of the line."""
+    x, theme, top = round(picture.scale.x(cursor_us)), style.theme, picture.lanes.top
+    if not -1 <= x <= picture.scale.width + 1:
+        return
+    for color, width in ((theme.surface, 4.0), (theme.accent, 2.0)):
+        painter.setPen(pen(color, width * style.unit))
+        painter.drawLine(QLineF(x, top, x, picture.lanes.foot))
+    handle = [(-6.5, -8), (6.5, -8), (6.5, -2), (0, 5), (-6.5, -2)]
+    colored(painter, pen(theme.surface, 1.2), theme.accent)
+    painter.drawPolygon([QPointF(x + dx * style.unit, top + dy * style.unit) for dx, dy in handle])
+
+
+def paint_names(
+    painter: QPainter, picture: "TimelinePicture", style: Style, naming: Naming, *, clients: bool
+) -> None:
+    """Paint the servers' names beside their lines."""
+    lanes, theme, right = picture.lanes, style.theme, style.gutter - 10 * style.unit
+    high = lanes.foot - lanes.top + style.axis
+    painter.fillRect(QRectF(0, lanes.top - 1, style.gutter, high), QColor(theme.surface))
+    height = QFontMetricsF(style.bold).height()
+    for name in server_names(lanes, style, naming):
+        if name.is_shown:
+            box = name.box.adjusted(-2, -height, 0, height)
+            write(painter, box, name.text, name.font, theme.text, RIGHT)
+    unit = QRectF(0, lanes.foot + 4, right, style.axis - 5)
+    write(painter, unit, picture.times.unit, style.small, theme.muted, RIGHT)
+    if clients:
+        box = QRectF(0, lanes.y(0) - height / 2, right, height)
+        write(painter, box, "clients", style.small, theme.muted, RIGHT)
+
+
+# Other branches below the timeline, and bookmarks above it
+
+
+def paint_strips(painter: QPainter, picture: "TimelinePicture", style: Style) -> None:
+    """Paint the lines of other branches, and a vertical line at each time when two branches begin to differ.
+
+    If the shown branch begins at this time, the vertical line is dashed. If another branch begins,
+    the line is dotted.
+    """
+    theme, lanes, wide = style.theme, picture.lanes, picture.scale.width
+    for fork in picture.forks:
+        dashes = (4.0, 3.0) if fork.own else (1.0, 3.0)
+        colored(painter, pen(theme.branch(fork.color), 1.5 * style.unit, *dashes))
+        painter.drawLine(QLineF(fork.x, lanes.top, fork.x, lanes.bottom))
+    turn = _TURN_PX * style.unit
+    for track in picture.tracks.tracks:
+        if 0 <= track.x0 <= wide:
+            path = QPainterPath(QPointF(track.x0, lanes.bottom))
+            path.lineTo(track.x0, track.y - turn)
+            path.quadTo(track.x0, track.y, track.x0 + min(turn, track.x1 - track.x0), track.y)
+            colored(
+                painter, pen(theme.branch(track.branch.label.color), 2.0 * style.unit)
+            ).drawPath(path)
+    for track in picture.tracks.tracks:
+        start = max(track.x0 + turn, -10.0)
+        if track.x1 > start:
+            painter.setPen(pen(theme.branch(track.branch.label.color), 2.4 * style.unit))
+            painter.drawLine(QLineF(start, track.y, track.x1, track.y))
+            painter.drawLine(QLineF(track.x1, track.y - 3, track.x1, track.y + 3))
+    if lanes.rows:
+        painter.setPen(pen(theme.edge))
+        painter.drawLine(QLineF(0, lanes.bottom, wide, lanes.bottom))
+
+
+def paint_labels(
+    painter: QPainter, picture: "TimelinePicture", style: Style, hovered: object = None
+) -> None:
+    """Paint the bookmarks, and the names beside the lines of other branches."""
+    theme, lanes, unit = style.theme, picture.lanes, style.unit
+    faint = QColor(theme.accent)
+    faint.setAlpha(90)
+    for flag in picture.flags.flags:
+        painter.setPen(pen(faint, 1.0, 2.0, 3.0))
+        painter.drawLine(QLineF(flag.x, lanes.flag_line, flag.x, lanes.bottom))
+        several = len(flag.marked) > 1
+        paint_flag(painter, theme, flag.x, lanes.flag_line, 0.76 * lanes.flags, several=several)
+        if flag.label is not None:
+            _paint_name(painter, style, QRectF(*flag.label), flag.text, theme.accent)
+    for track in picture.tracks.tracks:
+        box = QRectF(*track.label)
+        painter.fillRect(box, QColor(theme.accent_soft if track == hovered else theme.surface))
+        paint_shape(
+            painter, theme, track.branch.label.color, box.left() + 5 * unit, track.y, 3.6 * unit
+        )
+        box.setLeft(box.left() + 12 * unit)
+        _paint_name(painter, style, box, track.branch.name, theme.text, fill=False)
+    for begin in picture.flags.begins:
+        _paint_name(painter, style, QRectF(*begin.label), begin.text, theme.branch(begin.color))
+
+
+def _paint_name(
+    painter: QPainter, style: Style, box: QRectF, text: str, color: str, *, fill: bool = True
+) -> None:
+    if fill:
+        painter.fillRect(box, QColor(style.theme.surface))
+    middle, metrics = Qt.TextElideMode.ElideMiddle, QFontMetricsF(style.small)
+    write(painter, box, metrics.elidedText(text, middle, box.width() + 1), style.small, color, LEFT)
+
+
+def paint_beside(painter: QPainter, picture: "TimelinePicture", style: Style) -> None:
+    """Write “branches” beside the lines of other branches, and how many branches are not shown."""
+    rows, high = picture.lanes.track_rows, picture.lanes.row
+    words = ["branches"] + [""] * (len(rows) - 1)
+    if picture.tracks.more:
+        words[-1] = f"+{picture.tracks.more} more"
+    for y, text in zip(rows, words, strict=False):
+        box = QRectF(0, y - high / 2, style.gutter - 10 * style.unit, high)
+        write(painter, box, text, style.small, style.theme.muted, RIGHT)
+
+
+def paint_pull(painter: QPainter, picture: "TimelinePicture", style: Style, pull: Pull) -> None:
+    """Paint a preview of the new branch, and the time at which the branch begins."""
+    theme, lanes, unit = style.theme, picture.lanes, style.unit
+    x, bottom, low = picture.scale.x(pull.time_us), lanes.bottom - 10 * unit, lanes.foot - 2 * unit
+    painter.setPen(pen(theme.accent, 2.0 * unit, 3.0, 2.0))
+    painter.drawLine(QLineF(x, lanes.top, x, bottom))
+    if not pull.ready:
+        return
+    path = QPainterPath(QPointF(x, bottom))
+    path.lineTo(x, low - 8 * unit)
+    path.quadTo(x, low, x + 8 * unit, low)
+    path.lineTo(x + 46 * unit, low)
+    colored(painter, pen(theme.accent, 3.0 * unit)).drawPath(path)
+    words, metrics = (
+        f"New branch{picture.times.when('at', pull.time_us)}",
+        QFontMetricsF(style.bold),
+    )
+    wide = metrics.horizontalAdvance(words) + 14 * unit
+    high = metrics.height() + 4 * unit
+    left = min(max(x + 12 * unit, 2.0), picture.scale.width - wide - 2)
+    box = QRectF(left, low - high - 6 * unit, wide, high)
+    colored(painter, pen(theme.accent, 1.0), theme.surface).drawRoundedRect(box, 5, 5)
+    write(painter, box, words, style.bold, theme.accent)

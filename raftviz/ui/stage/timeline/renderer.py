@@ -1,0 +1,401 @@
+"""Paints the timeline of a branch. Parts that do not change are painted only once."""
+
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from math import inf
+
+import attrs
+import numpy as np
+from PySide6.QtCore import QLineF, QPointF, QRectF
+from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter
+
+from raftviz.core.session.bookmarks import bookmarks_text
+from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.common.chart_style import Style, colored, paint_selection, pen
+from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
+from raftviz.ui.stage.timeline import branches_and_bookmarks, hit_test, labels, marker_painter
+from raftviz.ui.stage.timeline.branch_drag import BRANCH_HINT, HINT, Control, Pull, Spot
+from raftviz.ui.stage.timeline.chart_cache import EDGE_PX, Chart
+from raftviz.ui.stage.timeline.index import TimelineIndex
+from raftviz.ui.stage.timeline.lane_painter import crowd, paint_chart
+from raftviz.ui.stage.timeline.scene import (
+    Band,
+    Mark,
+    TimelinePicture,
+    arrows,
+    legs_in,
+    timeline_picture,
+)
+from raftviz.ui.stage.timeline.server_names import server_names
+
+Found = (
+    hit_test.Hit
+    | Control
+    | branches_and_bookmarks.FlagSign
+    | branches_and_bookmarks.SideTrack
+    | hit_test.EarlierAction
+)
+"""An item that the user can click: a message, an action, a change of a server's state, a bookmark's
+flag, another branch, or the label of an earlier action.
+"""
+
+PaintMarks = Callable[[QPainter, TimeScale, Lanes, Style], None]
+"""A function that paints additional symbols, such as the differences between two branches."""
+
+
+def picture_of(
+    index: TimelineIndex,
+    scale: TimeScale,
+    lanes: Lanes,
+    head_us: int,
+    style: Style,
+    context: branches_and_bookmarks.TimelineContext,
+    ratio: float = 1.0,
+    fresh_us: float = -inf,
+) -> TimelinePicture:
+    """Return the result of ``timeline_picture`` for the fonts of a style and a device pixel ratio."""
+    return timeline_picture(
+        index,
+        scale,
+        lanes,
+        head_us,
+        tick_px=84 * style.unit,
+        column_px=1 / ratio,
+        fresh_us=fresh_us,
+        context=context,
+        measure=QFontMetricsF(style.small).horizontalAdvance,
+    )
+
+
+def crashes_in(index: TimelineIndex, picture: TimelinePicture) -> frozenset[int]:
+    """Return the numbers of the visible events in which an action crashed a server."""
+    events = {mark.event: index.branch[mark.event].event for mark in picture.marks}
+    return frozenset(
+        number
+        for number, event in events.items()
+        if isinstance(event, Acted) and isinstance(event.act, Crash) and not event.note
+    )
+
+
+def placed_labels(
+    index: TimelineIndex,
+    picture: TimelinePicture,
+    style: Style,
+    violations: Sequence[labels.Violation],
+    earlier: hit_test.EarlierAction | None = None,
+) -> tuple[tuple[labels.Pill, ...], tuple[labels.Word, ...]]:
+    """Return the labels of terms and roles, and the labels of actions and violations."""
+    lanes, scale = picture.lanes, picture.scale
+    acted = frozenset(mark.event for mark in picture.marks)
+    pills = labels.pills(picture.bands, acted, lanes, scale.width, _label_sizes(style.small, style))
+    if earlier is not None:
+        pills += (earlier.pill,)
+    # If a server has the label “crashed”, the action needs no second label.
+    told = crashes_in(index, picture) & {pill.event for pill in pills}
+    told |= {earlier.event} if earlier else set()
+    marks = [mark for mark in picture.marks if mark.event not in told]
+    said = [labels.Saying.of_violation(one, scale) for one in violations]
+    said += [labels.Saying(mark.x, mark.lane, hit_test.mark_words(index, mark)) for mark in marks]
+    sizes = _label_sizes(style.bold, style)
+    flags = picture.flags.boxes(lanes)
+    return pills, labels.placed_words(said, lanes, scale.width, sizes, pills, flags)
+
+
+def _label_sizes(font: QFont, style: Style) -> labels.LabelSizes:
+    metrics = QFontMetricsF(font)
+    return labels.LabelSizes(metrics.horizontalAdvance, metrics.height(), style.unit)
+
+
+@attrs.define(eq=False)
+class TimelineRenderer:
+    """Paints the timeline of one branch up to the time ``head_us``.
+
+    The zoom, the colors and the size of this object are fixed. If one of them changes, create a new
+    object.
+    """
+
+    index: TimelineIndex
+    head_us: int
+    scale: TimeScale
+    style: Style
+    height: int
+    ratio: float
+    _chart: Chart
+    _kept: PixmapCache
+    _violations: Sequence[labels.Violation]
+    context: branches_and_bookmarks.TimelineContext
+    _marks: PaintMarks | None = None
+    read: int = attrs.field(init=False)
+    picture: TimelinePicture = attrs.field(init=False)
+    earlier: hit_test.EarlierAction | None = attrs.field(init=False)
+    pills: tuple[labels.Pill, ...] = attrs.field(init=False)
+    words: tuple[labels.Word, ...] = attrs.field(init=False)
+
+    def __attrs_post_init__(self) -> None:
+        self.read = len(self.index)
+        self._violations = labels.merged_violations(self._violations, self.scale.us_per_px)
+        self.picture = picture = self._painted_chart()
+        sizes = _label_sizes(self.style.small, self.style)
+        earlier = hit_test.earlier_action(self.index, self.scale, picture.lanes, sizes)
+        flags = picture.flags.boxes(picture.lanes)
+        self.earlier = None if earlier and any(map(earlier.pill.box.touches, flags)) else earlier
+        self.pills, self.words = placed_labels(
+            self.index, picture, self.style, self._violations, self.earlier
+        )
+
+    def _painted_chart(self) -> TimelinePicture:
+        """Paint what has changed in the chart, and return the positions of everything in it."""
+        index, scale, style, context = self.index, self.scale, self.style, self.context
+        lanes = style.lanes(
+            index.servers,
+            self.height,
+            flags=bool(context.marked or context.beginnings),
+            others=len(context.others),
+        )
+        legs = len(legs_in(index, scale.start_us, scale.end_us, self.head_us))
+        of = (index, style, lanes, scale.us_per_px, crowd(legs), self._violations)
+        x = self._chart.carry_on(of, scale, self.height, self.ratio)
+        fresh_us = scale.time_us(x - EDGE_PX)
+        picture = picture_of(
+            index, scale, lanes, self.head_us, style, context, self.ratio, fresh_us
+        )
+        crashes = crashes_in(index, picture)
+        with self._chart.painter(x, QColor(style.theme.surface)) as painter:
+            paint_chart(painter, picture, style)
+            marker_painter.paint_signs(painter, picture, style, crashes, self._violations)
+        # If there are many messages, the darkest color stands for their highest density. A new
+        # message can increase this density, and then all colors change. So the chart must be
+        # painted again after each new message.
+        self._chart.settle(index.settled_us if picture.density is None else -inf)
+        return picture
+
+    def paint(
+        self, painter: QPainter, moment: Moment, hovered: Found | None, pull: Pull | None = None
+    ) -> None:
+        """Paint the whole timeline.
+
+        ``hovered`` is the item under the mouse pointer. ``pull`` is the branch that the user is
+        creating by dragging.
+        """
+        style, picture, cursor_us = self.style, self.picture, moment.time_us
+        painter.save()
+        self._enter_chart(painter)
+        painter.drawPixmap(0, 0, self._chart.pixmap)
+        marker_painter.paint_end_note(painter, picture, self.words, style)
+        if isinstance(hovered, int):
+            self._paint_leg(painter, hovered)
+        # Paint the labels after the marks, so that no mark covers a label.
+        if self._marks is not None:
+            self._marks(painter, picture.scale, picture.lanes, style)
+        marker_painter.paint_strips(painter, picture, style)
+        pills, words = list(self.pills), list(self.words)
+        if moment.known_us < self.head_us:
+            x = self.scale.x(moment.known_us)
+            later = QRectF(x, 0, self.scale.width - x, picture.lanes.foot)
+            painter.fillRect(later, QColor(style.theme.raised))
+            pills, words = self._labels_until(x)
+        if moment.secrecy.hides_terms:
+            pills = [pill for pill in pills if pill.plain]
+        begins_us = self.index.branch.begins_us
+        marker_painter.paint_axis(
+            painter, picture, style, cursor_us, begins_us=begins_us, grip=self._can_fork
+        )
+        marker_painter.paint_cursor(painter, picture, style, cursor_us)
+        marker_painter.paint_terms(painter, pills, style, self._kept)
+        marker_painter.paint_labels(painter, picture, style, hovered)
+        marker_painter.paint_words(painter, words, style)
+        if pull is not None:
+            marker_painter.paint_pull(painter, picture, style, pull)
+        painter.restore()
+        clients, lanes = self.index.has_clients, picture.lanes
+        box = QRectF(0, lanes.top - 1, style.gutter, lanes.foot - lanes.top + style.axis)
+
+        def paint_names_in(p: QPainter, room: QRectF) -> None:
+            p.translate(room.topLeft() - box.topLeft())
+            marker_painter.paint_names(
+                p, picture, style, self.index.history.naming, clients=clients
+            )
+
+        names = tuple(map(self.index.history.naming.name, range(1, lanes.servers + 1)))
+        self._kept.paint(painter, box, (lanes, clients, names), paint_names_in)
+        marker_painter.paint_beside(painter, picture, style)
+
+    def _labels_until(self, x: float) -> tuple[list[labels.Pill], list[labels.Word]]:
+        """Return the labels to the left of ``x``. Their places do not reveal the events after it."""
+        bands = (attrs.evolve(band, x1=min(band.x1, x)) for band in self.picture.bands)
+        marks = (mark for mark in self.picture.marks if mark.x <= x)
+        known = attrs.evolve(self.picture, bands=tuple(bands), marks=tuple(marks))
+        pills, words = placed_labels(self.index, known, self.style, self._violations, self.earlier)
+        return (
+            [pill for pill in pills if pill.box.x + pill.box.w <= x],
+            [word for word in words if word.box.x + word.box.w <= x],
+        )
+
+    def _enter_chart(self, painter: QPainter) -> None:
+        """Let the painter paint only on the right of the names, with x = 0 at the left edge."""
+        painter.translate(self.style.gutter, 0)
+        painter.setClipRect(QRectF(0, 0, self.scale.width, self.height))
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+
+    def still_shows(
+        self, head_us: int, read: int, context: branches_and_bookmarks.TimelineContext
+    ) -> bool:
+        """Return whether the painted timeline is still valid after new events."""
+        if context is not self.context:
+            return False
+        if self.picture.density is not None:
+            return int(self.scale.x(head_us)) == int(self.scale.x(self.head_us))
+        return head_us == self.head_us and read == self.read
+
+    def paint_lit(self, painter: QPainter, events: Sequence[int]) -> None:
+        """Paint circles around the event that the *Why* panel explains, and around its causes.
+
+        ``events`` contains the numbers of these events. The explained event is first.
+        """
+        style, picture = self.style, self.picture
+        painter.save()
+        self._enter_chart(painter)
+        for at, number in enumerate(events):
+            if number >= len(self.index):
+                continue
+            record = self.index.branch[number]
+            x, y = picture.scale.x(record.time_us), picture.lanes.y(max(0, record.part))
+            radius = (7.0 if at == 0 else 4.5) * style.unit
+            fill = style.theme.accent if at == 0 else style.theme.surface
+            circle = colored(painter, pen(style.theme.accent, 2.2 * style.unit), fill)
+            circle.drawEllipse(QPointF(x, y), radius, radius)
+        painter.restore()
+
+    def paint_selected(self, painter: QPainter, server: int) -> None:
+        """Paint a frame around the name of the selected server."""
+        names = server_names(self.picture.lanes, self.style, self.index.history.naming)
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
+        for name in names[server - 1 : server]:
+            frame = name.box.adjusted(-3, 0, 3, 0)
+            paint_selection(painter, frame, self.style.theme, round_ends=False)
+
+    @property
+    def hint(self) -> str:
+        """The tooltip for empty parts of the timeline."""
+        hint = f"{HINT}\n{BRANCH_HINT}" if self._can_fork else HINT
+        if self.picture.density is None:
+            return hint
+        count = f"{self.picture.density.legs:,}"
+        return f"{count} messages. Darker areas contain more messages. Zoom in to see single messages.\n{hint}"
+
+    def hit(self, x: float, y: float, moment: Moment) -> Found | None:
+        """Return the item at a position in the widget, or None. ``moment`` is the displayed one."""
+        found = self._item_at(x, y, moment.time_us)
+        return None if self._is_hidden(found, moment) else found
+
+    def _is_hidden(self, found: Found | None, moment: Moment) -> bool:
+        """Return whether the description of an item would reveal a hidden event."""
+        match found:
+            case Mark(event=number) | Band(event=number):
+                return number >= moment.known_count
+            case int(row):
+                return self.index.legs.value(row, "ended") >= moment.known_count or (
+                    self.index.legs.value(row, "event") >= moment.known_count
+                )
+        return False
+
+    def _item_at(self, x: float, y: float, cursor_us: int) -> Found | None:
+        picture, pointer, lanes = self.picture, self._pointer(x, y), self.picture.lanes
+        if pointer.x < 0:
+            is_beside = lanes.rows and lanes.bottom <= y <= lanes.foot
+            return Control.ALL_BRANCHES if is_beside else None
+        plate = marker_painter.cursor_plate(picture, self.style, cursor_us, grip=self._can_fork)
+        if plate is not None and plate.grip is not None and plate.grip.contains(pointer.x, y):
+            return Control.FORK
+        flag = branches_and_bookmarks.flag_at(picture.flags, picture.lanes, pointer.x, y)
+        if flag is not None:
+            return flag
+        if self.earlier is not None and self.earlier.pill.box.contains(pointer.x, y):
+            return self.earlier
+        if y < picture.lanes.bottom:
+            return hit_test.hit(self.index, picture, self.head_us, pointer)
+        return branches_and_bookmarks.track_at(picture.tracks, pointer.x, y, pointer.reach)
+
+    @property
+    def _can_fork(self) -> bool:
+        """Whether the user can create a branch. In a recording, this is not possible."""
+        return not self.index.history.is_recording
+
+    def spot(self, found: Found | None, time_us: int) -> Spot:
+        """Return the event, branch or bookmarks that belong to an item.
+
+        For a message, this is the event that sent it. ``time_us`` is the time of the mouse position.
+        """
+        event = flight = None
+        match found:
+            case branches_and_bookmarks.FlagSign(marked=marked):
+                return Spot(time_us, marked=marked)
+            case branches_and_bookmarks.SideTrack(branch=branch):
+                return Spot(time_us, branch=branch)
+            case Mark(event=number) | Band(event=number) if number >= 0:
+                event = number
+            case int(row):
+                event, flight = (self.index.legs.value(row, key) for key in ("event", "id"))
+        if event is None:
+            return Spot(time_us)
+        return Spot(self.index.branch[event].time_us, event, flight=flight)
+
+    def accessible_items(self, moment: Moment) -> Iterator[tuple[Hashable, str, Box, Found]]:
+        """Yield everything that a screen reader can select.
+
+        Each result has a key, a description, a rectangle and the item.
+        """
+        lanes, earlier = self.picture.lanes, self.earlier
+        if earlier is not None:
+            yield "earlier action", earlier.tip, earlier.pill.box, earlier
+        for mark in self.picture.marks:
+            if self._is_hidden(mark, moment):
+                continue
+            box = Box(mark.x - 6, lanes.y(mark.lane) - 6, 12, 12)
+            yield ("event", mark.event), hit_test.mark_tip(self.index, mark), box, mark
+        for flag in self.picture.flags.flags:
+            for one in flag.marked:
+                alone = attrs.evolve(flag, marked=(one,))
+                words = f"Bookmark {bookmarks_text([one], self.picture.times)}"
+                yield ("bookmark", one.name), words, flag.box(lanes), alone
+        for track in self.picture.tracks.tracks:
+            words = branches_and_bookmarks.track_words(track.other)
+            yield ("branch", track.branch.number), words, track.label, track
+
+    def words_at(self, x: float, y: float, moment: Moment) -> str:
+        """Return the tooltip for a position. The tooltip describes the item or the server at this position.
+
+        In an empty area, return an empty text.
+        """
+        found = self.hit(x, y, moment)
+        if found is None and x >= self.style.gutter and y < self.picture.lanes.bottom:
+            found = hit_test.band_at(self.picture, self._pointer(x, y))
+        match None if self._is_hidden(found, moment) else found:
+            case branches_and_bookmarks.FlagSign(marked=marked):
+                words = bookmarks_text(marked, self.picture.times)
+            case branches_and_bookmarks.SideTrack() as track:
+                words = branches_and_bookmarks.track_words(track.other)
+            case Mark() as mark:
+                words = hit_test.mark_tip(self.index, mark)
+            case Band() as band:
+                words = hit_test.band_words(self.index, band)
+            case int(row):
+                words = hit_test.leg_words(self.index, row, self.head_us)
+            case hit_test.EarlierAction(tip=words) | Control(value=words):
+                pass
+            case _:
+                words = ""
+        return words
+
+    def _pointer(self, x: float, y: float) -> hit_test.Pointer:
+        return hit_test.Pointer(x - self.style.gutter, y, 5.0 * self.style.unit)
+
+    def _paint_leg(self, painter: QPainter, row: int) -> None:
+        picture = self.picture
+        leg = arrows(self.index, np.array([row]), picture.scale, picture.lanes, self.head_us)
+        line = QLineF(*(float(ends[0]) for ends in (leg.x0, leg.y0, leg.x1, leg.y1)))
+        painter.setPen(pen(self.style.theme.text, 2.6 * self.style.unit))
+        painter.drawLine(line)

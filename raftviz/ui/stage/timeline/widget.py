@@ -1,0 +1,480 @@
+"""The timeline widget. It emits signals for the user's clicks and does not change the session."""
+
+from collections.abc import Sequence
+from functools import partial
+from typing import TYPE_CHECKING
+
+import attrs
+from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, QTimer, Signal
+from PySide6.QtGui import QColor, QMouseEvent, QPainter, QResizeEvent
+
+from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.reference.panel_titles import panel_title
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.session.branch_index import SLICE, Indexes
+from raftviz.core.sim.history import History, Moment
+from raftviz.ui.base.common.accessibility import Thing
+from raftviz.ui.base.common.hover import show_clickable
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.time_axis import TimeScale
+from raftviz.ui.base.common.time_chart import TimeChart
+from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
+from raftviz.ui.stage.timeline.branch_drag import HINT, BranchDrag, Control, Spot
+from raftviz.ui.stage.timeline.branches_and_bookmarks import (
+    FlagSign,
+    SideTrack,
+    TimelineContext,
+    context_key,
+    context_of,
+)
+from raftviz.ui.stage.timeline.chart_cache import Chart
+from raftviz.ui.stage.timeline.numpy_import import NumpyImport
+
+if TYPE_CHECKING:
+    from raftviz.ui.stage.timeline.index import TimelineIndex
+    from raftviz.ui.stage.timeline.labels import Violation
+    from raftviz.ui.stage.timeline.renderer import Found, PaintMarks, TimelineRenderer
+
+# Importing numpy takes as long as importing the rest of raftviz. The first frame shows no events,
+# so it does not need numpy. Import the modules that need numpy only after this frame.
+# ruff: noqa: PLC0415
+
+_FIRST_US_PER_PX = 420.0
+"""The initial zoom in µs per pixel. It shows one election and the first heartbeats."""
+
+
+class TimelineView(TimeChart):
+    """The diagram of the servers and messages of one branch over time.
+
+    A line marks the current time.
+    """
+
+    SIZE, LEAST_SIZE = (900, 220), (200, 84)  # five servers
+
+    message_picked = Signal("qlonglong")  # type: ignore[arg-type]  # IDs can exceed 32 bits
+    """Emitted when the user clicks a message. The argument is the id of the message."""
+    event_picked = Signal(int)
+    """Emitted when the user clicks an action or a change of a server's state, such as an election.
+
+    The argument is the number of the event.
+    """
+    branch_picked = Signal(object)
+    """Emitted when the user clicks another branch. The argument is this ``Branch``."""
+    bookmark_picked = Signal(object)
+    """Emitted when the user clicks a bookmark. The argument is this ``Bookmark``."""
+    branch_wanted = Signal(object)
+    """Emitted when the user wants to create a branch at a position of the timeline.
+
+    The argument is the ``Spot`` at this position. If the argument is None, the branch begins at the
+    current time.
+    """
+    all_branches_wanted = Signal()
+    """Emitted when the user clicks the text beside the other branches, such as “branches” or “+3
+    more”.
+    """
+    pull_started = Signal()
+    """Emitted when the user starts to drag an event or the fork symbol, to create a branch."""
+    looked = Signal(object)
+    """Emitted when the user zooms or scrolls. The argument is the new visible time range."""
+
+    _first_painted = Signal()
+
+    def __init__(self) -> None:
+        super().__init__(_FIRST_US_PER_PX)
+        self._chart, self._kept = Chart(), PixmapCache()
+        self._history: History | None = None
+        self._indexes: Indexes[TimelineIndex] | None = None
+        self._index: TimelineIndex | None = None
+        """The index of the shown branch, or None while events must still be read."""
+        self._progress_text = ""
+        """How many events have been read. If all events have been read, this text is empty."""
+        self._next_slice = QTimer(self, singleShot=True)
+        self._next_slice.timeout.connect(self._read_on)
+        self._moment: Moment | None = None
+        self._ready = False
+        self._first: Moment | None = None
+        """What the timeline shows first, as soon as the modules for painting have been imported."""
+        self._numpy = NumpyImport(self)
+        self._first_painted.connect(self._get_ready, Qt.ConnectionType.QueuedConnection)
+        self._numpy.finished.connect(self._show_first)
+        self._violations: tuple[Violation, ...] = ()
+        self._marked: Sequence[Bookmark] = ()
+        self._context = TimelineContext()
+        self._company_of: tuple[object, ...] = ()
+        self._lit: tuple[int, ...] = ()
+        self._selected = 0
+        self._marks: PaintMarks | None = None
+        self._sheet: TimelineRenderer | None = None
+        self._hovered: Found | None = None
+        self._drag: BranchDrag | None = None
+        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.setAccessibleName(panel_title("timeline"))
+        self.setAccessibleDescription(HINT)
+
+    # Update the displayed data
+
+    def show_moment(self, moment: Moment) -> None:
+        """Show the branch of ``moment``, with a vertical line at the time of ``moment``."""
+        if moment.history is not self._history:
+            self._history, self._indexes = moment.history, None
+            self._moment = self._index = None
+            self._reset_window()
+        if not self._ready and not len(moment.branch):
+            self._first = moment
+            self.viewport().update()
+            return
+        from raftviz.ui.stage.timeline.index import timeline_indexes
+
+        self._ready, self._first = True, None
+        before, self._moment = self._moment, moment
+        if self._indexes is None:
+            self._indexes = timeline_indexes(moment.history)
+        if not self._next_slice.isActive():  # otherwise, ``_read_on`` reads the next events soon
+            self._index, self._progress_text = self._indexes.read_on(moment.branch, SLICE), ""
+            if self._index is None:
+                self._progress_text = self._indexes.progress_text(moment.branch)
+                self._next_slice.start(0)
+        same = before is not None and before.branch is moment.branch
+        at_end = moment.count >= len(moment.branch)
+        end_us = max(moment.branch.forked_us, moment.branch.time_at(len(moment.branch)))
+        head = max(end_us, moment.time_us if at_end else 0, self.head_us if same else 0)
+        self._window.begins_us = moment.branch.begins_us
+        self._window.show(moment.time_us, head, self._grain())
+        key = context_key(moment.history, moment.branch, self._marked)
+        if key != self._company_of:  # Other branches or bookmarks have changed.
+            self._company_of = key
+            self._context = context_of(moment.history, moment.branch, self._marked)
+        sheet = self._sheet
+        if (
+            sheet is None
+            or not same
+            or sheet.index is not self._index
+            or sheet.scale is not self.scale
+            or not sheet.still_shows(head, len(sheet.index), self._context)
+        ):
+            self._forget()
+        self.viewport().update()
+
+    @guarded
+    def _read_on(self) -> None:
+        if self._moment is not None:
+            self.show_moment(self._moment)
+
+    @guarded
+    def _get_ready(self) -> None:
+        """After the first frame of the window, import NumPy, and then paint the timeline."""
+        if self._first is not None:
+            self._numpy.begin()
+
+    @guarded
+    def _show_first(self) -> None:
+        if self._first is not None:
+            self._ready = True
+            self.show_moment(self._first)
+
+    def _restyle(self) -> None:
+        super()._restyle()
+        self._kept = PixmapCache()
+        self._forget()
+
+    def set_violations(self, violations: "Sequence[Violation]") -> None:
+        """Mark the times at which properties of Raft are violated.
+
+        Each violation has a time in µs, the ids of the servers that violate the property,
+        and the name of the property.
+        """
+        if tuple(violations) != self._violations:
+            self._violations = tuple(violations)
+            self._forget()
+
+    def set_marks(self, marks: "PaintMarks") -> None:
+        """Set a function that paints additional symbols on the timeline in each frame."""
+        self._marks = marks
+        self._forget()
+
+    def set_bookmarks(self, marked: Sequence[Bookmark]) -> None:
+        """Set the bookmarks to show."""
+        self._marked = marked
+
+    def set_lit(self, events: Sequence[int]) -> None:
+        """Paint circles around the events with these numbers.
+
+        The first event is the one that the *Why* panel explains. The other events are its causes.
+        """
+        if tuple(events) != self._lit:
+            self._lit = tuple(events)
+            self.viewport().update()
+
+    def set_selected(self, server: int) -> None:
+        """Mark the name of the selected server. If ``server`` is 0, mark no server."""
+        if server != self._selected:
+            self._selected = server
+            self.viewport().update()
+
+    @property
+    def scale(self) -> TimeScale:
+        """The visible time range."""
+        return self._window.scale
+
+    @property
+    def head_us(self) -> int:
+        """The end of the simulated time in µs."""
+        return self._window.head_us
+
+    def look_like(self, scale: TimeScale) -> None:
+        """Show the same time range as another timeline."""
+        if scale != self.scale:
+            self._window.look(scale)
+            self._forget()
+
+    @property
+    def known(self) -> "tuple[History | None, Indexes[TimelineIndex] | None]":
+        """The data that another timeline can reuse: a history, and the events of its branches."""
+        return self._history, self._indexes
+
+    def read_with(self, known: "tuple[History | None, Indexes[TimelineIndex] | None]") -> None:
+        """Reuse the data of another timeline, so that each branch is read only once."""
+        if known[0] is not None and known[1] is not self._indexes:
+            self._history, self._indexes = known
+            self._moment = self._index = None
+
+    def _grain(self) -> int:
+        """Return the smallest distance by which the timeline can scroll without becoming blurred.
+
+        If the scale factor of the screen is 1.5, for example, this distance is 2 pixels.
+        """
+        ratio = self.devicePixelRatioF()
+        return next((grain for grain in (1, 2, 4) if (grain * ratio).is_integer()), 1)
+
+    def _window_changed(self) -> None:
+        """Paint the new time range, and emit a signal, so that a linked timeline can show it."""
+        self._forget()
+        self.looked.emit(self.scale)
+
+    def _forget(self) -> None:
+        self._sheet = None
+        self._hovered = None
+        self.viewport().update()
+
+    def _shown(self) -> "TimelineRenderer | None":
+        """Return the object that paints the timeline.
+
+        If nothing has been shown yet, or if events must still be read, return None.
+        """
+        ratio = self.devicePixelRatioF()
+        if self._moment is None or self._index is None:
+            return None
+        if self._sheet is None or self._sheet.ratio != ratio:
+            from raftviz.ui.stage.timeline.renderer import TimelineRenderer
+
+            index, height = self._index, self.viewport().height()
+            look = (self.scale, self._style, height, ratio, self._chart, self._kept)
+            marks = (self._violations, self._context, self._marks)
+            self._sheet = TimelineRenderer(index, self.head_us, *look, *marks)
+            self.setToolTip(self._sheet.hint)
+        return self._sheet
+
+    # Handle Qt events
+
+    def _paint(self, painter: QPainter, area: QRectF) -> None:
+        if self._progress_text:
+            painter.setPen(QColor(self._style.theme.muted))
+            painter.drawText(area, Qt.AlignmentFlag.AlignCenter, self._progress_text)
+            return
+        sheet = self._shown()
+        if sheet is None or self._moment is None:
+            self._first_painted.emit()
+            return
+        pull = self._drag.pull if self._drag is not None else None
+        sheet.paint(painter, self._moment, self._hovered, pull)
+        sheet.paint_lit(painter, self._lit)
+        if self._selected:
+            sheet.paint_selected(painter, self._selected)
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Paint the timeline in its new size."""
+        super().resizeEvent(event)
+        self._forget()
+
+    # Handle mouse and keyboard input
+
+    @guarded
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """If the mouse is pressed on an event or the fork symbol, start to drag a new branch."""
+        if event.button() == Qt.MouseButton.LeftButton:
+            self._drag = self._drag_from(event.position())
+        super().mousePressEvent(event)
+
+    @guarded
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        """While the user drags a new branch, show where the branch would begin.
+
+        Otherwise, change the current time or scroll the timeline.
+        """
+        drag, at, was_pulling = self._drag, event.position(), self.is_pulling
+        if drag is None or self._panned is not None or self._window.is_dragged:
+            super().mouseMoveEvent(event)
+        elif drag.move(at, self._time_at(at)):
+            if not was_pulling:
+                self.pull_started.emit()
+            self.viewport().setCursor(Qt.CursorShape.ClosedHandCursor)
+            self.viewport().update()
+        elif drag.event is not None:
+            super().mouseMoveEvent(event)
+
+    @guarded
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """If the user has dragged a new branch far enough, create the branch. Otherwise, handle a click."""
+        drag = self._drag
+        pulled = drag is not None and (drag.pull is not None or drag.event is None)
+        if drag is None or not pulled or event.button() != Qt.MouseButton.LeftButton:
+            super().mouseReleaseEvent(event)
+            return
+        self.cancel_drag()
+        if drag.pull is None:
+            self.branch_wanted.emit(None)
+        elif drag.pull.ready:
+            self.branch_wanted.emit(Spot(drag.pull.time_us, drag.pull.event))
+
+    @property
+    def is_pulling(self) -> bool:
+        """Whether the user is creating a branch by dragging."""
+        return self._drag is not None and self._drag.pull is not None
+
+    def cancel_drag(self) -> None:
+        """Cancel the drag without creating a branch."""
+        self._release()
+
+    def _release(self) -> None:
+        super()._release()
+        self._drag = None
+        self.viewport().unsetCursor()
+        self.viewport().update()
+
+    def _drag_from(self, at: QPointF) -> BranchDrag | None:
+        """Return a drag that can create a branch.
+
+        Return None if neither the fork symbol nor an event is at this position, or if a recording is
+        open.
+        """
+        sheet, moment = self._shown(), self._moment
+        if sheet is None or moment is None:
+            return None
+        bottom, found = sheet.picture.lanes.bottom, self._found(at)
+        if found is Control.FORK:
+            return BranchDrag(at, bottom)
+        if moment.history.is_recording:
+            return None
+        spot = sheet.spot(found, 0)
+        return None if spot.event is None else BranchDrag(at, bottom, spot.event, spot.time_us)
+
+    def _context_at(self, at: QPointF | None) -> tuple[object, QPointF]:
+        """Return the ``Spot`` at a position, or at the current time if ``at`` is None."""
+        sheet, moment = self._shown(), self._moment
+        if sheet is None or moment is None or (at is not None and at.x() < self._style.gutter):
+            return None, QPointF()
+        if at is None:
+            x = self._style.gutter + min(max(self.scale.x(moment.time_us), 0), self.scale.width)
+            return Spot(moment.time_us), QPointF(x, sheet.picture.lanes.bottom)
+        spot = sheet.spot(self._found(at), self._time_at(at))
+        if spot.event is not None:
+            spot = attrs.evolve(spot, words=self.words_at(at).partition("\n")[0])
+        return spot, at
+
+    @guarded
+    def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """If the user double-clicks an empty area, zoom out to show the whole branch."""
+        found = self._found(event.position())
+        taken = isinstance(found, FlagSign | SideTrack) or found is Control.FORK
+        if event.button() == Qt.MouseButton.LeftButton and not taken:
+            self.fit_all()
+
+    @guarded
+    def leaveEvent(self, event: QEvent) -> None:  # noqa: ARG002
+        """When the mouse leaves the timeline, highlight nothing."""
+        self._hovered = None
+        self.viewport().update()
+
+    def accessible_things(self) -> list[Thing]:
+        """Return the visible actions, bookmarks and other branches for screen readers."""
+        sheet = self._shown()
+        if sheet is None or self._moment is None:
+            return []
+        plain = partial(text_without_terms, moment=self._moment)
+        return [
+            Thing(
+                key,
+                plain(words),
+                box.moved(self._style.gutter, 0),
+                partial(self._pick, sheet, found),
+            )
+            for key, words, box, found in sheet.accessible_items(self._moment)
+        ]
+
+    def words_at(self, position: QPointF) -> str:
+        """Return the tooltip for a position in the widget. In an empty area, return an empty text."""
+        sheet = self._shown()
+        if sheet is None or self._moment is None:
+            return ""
+        words = sheet.words_at(position.x(), position.y(), self._moment)
+        return text_without_terms(words, self._moment)
+
+    def _is_free(self, at: QPointF) -> bool:
+        """Return whether there is nothing to select at a position.
+
+        A click then only changes the current time.
+        """
+        return self._found(at) is None
+
+    def _found(self, position: QPointF) -> "Found | None":
+        sheet = self._shown()
+        if sheet is None or self._moment is None:
+            return None
+        return sheet.hit(position.x(), position.y(), self._moment)
+
+    def _point_at(self, at: QPointF) -> None:
+        found = self._found(at)
+        if found is Control.FORK:
+            self.viewport().setCursor(Qt.CursorShape.OpenHandCursor)
+        else:
+            show_clickable(self.viewport(), found is not None)
+        if found != self._hovered:
+            self._hovered = found
+            self.viewport().update()
+
+    def _scrub_to(self, at: QPointF) -> None:
+        """Go to the time at a position of the timeline.
+
+        If the user has clicked the name of a server, do nothing.
+        """
+        begins_on_name = not self._window.is_dragged and at.x() < self._style.gutter - 20
+        if self._shown() is not None and not begins_on_name:
+            super()._scrub_to(at)
+
+    def _click(self, at: QPointF) -> None:
+        sheet, found = self._shown(), self._found(at)
+        if found is Control.ALL_BRANCHES:
+            self.all_branches_wanted.emit()
+        elif sheet is not None and found is not None:
+            self._pick(sheet, found)
+
+    def _pick(self, sheet: "TimelineRenderer", found: "Found") -> None:
+        if found is sheet.earlier and sheet.earlier is not None:
+            self._window.bring(sheet.earlier.time_us)
+            self._window_changed()
+            # Several events can have the time of the action. Keep those that happened before it.
+            if sheet.earlier.event:
+                self.event_picked.emit(sheet.earlier.event - 1)
+            else:
+                self.seek_wanted.emit(sheet.earlier.time_us - 1)
+            return
+        spot = sheet.spot(found, 0)
+        if spot.flight is not None:
+            self.message_picked.emit(spot.flight)
+        elif spot.branch is not None:
+            self.branch_picked.emit(spot.branch)
+        elif spot.marked:
+            self.bookmark_picked.emit(spot.marked[0])
+        elif spot.event is not None:
+            self.event_picked.emit(spot.event)

@@ -1,0 +1,1 @@
+"""The windows for lessons, classes, homework, help and sharing."""

@@ -1,0 +1,296 @@
+"""The dialog in which a teacher sets homework, and saves it as one file."""
+
+import secrets
+from collections.abc import Callable, Generator
+from functools import partial
+from pathlib import Path
+
+import attrs
+from PySide6.QtWidgets import (
+    QDialog,
+    QFileDialog,
+    QHeaderView,
+    QLineEdit,
+    QTreeWidget,
+    QTreeWidgetItem,
+)
+
+from raftviz.files.scenario_files import file_name_for
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.plurals import counted
+from raftviz.teaching.homework.assignment import read_assignment
+from raftviz.teaching.homework.own_question import WrittenQuestion, question_lesson, question_of
+from raftviz.teaching.homework.packing import packed
+from raftviz.teaching.lessons.slides.class_plan import (
+    ENDING,
+    MAX_POINTS,
+    ClassPlan,
+    Slide,
+    points_text,
+    read_plan,
+    read_plan_bytes,
+)
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.files.controller import nothing
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.buttons import push_button
+from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
+from raftviz.ui.base.widgets.labels import field_label, text_label
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.number_input import SpinBox
+from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.teaching.classes.homework_choices import HomeworkChoices, target_of
+from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
+from raftviz.ui.teaching.classes.step_preview import StepPreview
+from raftviz.ui.teaching.lessons.controller import LessonController
+
+_KINDS = f"Assignments and class plans (*{ENDING})"
+_NEW = ClassPlan("Homework", ())
+
+
+class AssignmentDialog(Dialog):
+    """Shows what students can do at the left, and the assignment with its points at the right."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__("Set homework", context.window, width=920, height=660)
+        self._context, self._opened = context, _NEW
+        self._path: Path | None = None
+        self.slides: list[Slide] = []
+        self.title = QLineEdit(_NEW.title, maxLength=200)
+        self.choices = HomeworkChoices(context.get(LessonController).known_lessons())
+        self.choices.ticked.connect(self._tick)
+        self.preview = StepPreview(getattr(context.window, "theme", LIGHT))
+        self.choices.currentItemChanged.connect(self._show_preview)
+        self.list = QTreeWidget()
+        self.list.setRootIsDecorated(False)
+        self.list.setHeaderLabels(["Item", "Points"])
+        self.list.header().setStretchLastSection(False)
+        self.list.header().setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
+        self.list.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
+        self.list.currentItemChanged.connect(self._show_state)
+        self.list.itemDoubleClicked.connect(self.edit_question)
+        self.total, self.fault = text_label(tone="muted"), text_label(tone="broken")
+        self._edit = push_button("Edit…", self.edit_question, tip="Edit your own question.")
+        self._up = push_button("Move up", self.move_up)
+        self._remove = push_button("Remove", self.remove)
+        self._save = push_button("Save…", self.ask_to_save)
+        self._save.setProperty("primary", "true")
+        write = push_button("Write a question…", self.write_question)
+        opening = push_button("Open…", self.ask_to_open, tip="Edit an assignment or a class plan.")
+        left = column_layout(
+            None,
+            field_label("Tick what students must do", self.choices),
+            (self.choices, 3),
+            (self.preview, 2),
+            row_layout(None, write, None),
+        )
+        right = column_layout(
+            None,
+            field_label("Set the points", self.list),
+            (self.list, 1),
+            row_layout(None, self._edit, self._up, self._remove, None),
+        )
+        column_layout(
+            self,
+            row_layout(None, field_label("Title", self.title), (self.title, 1)),
+            (row_layout(None, (left, 1), (right, 1), spacing=14), 1),
+            self.fault,
+            row_layout(
+                None, opening, (self.total, 1), push_button("Cancel", self.reject), self._save
+            ),
+            margins=18,
+            spacing=10,
+        )
+        for button in (write, opening, self._edit, self._up, self._remove):
+            button.setAutoDefault(False)
+        self._save.setDefault(True)
+        self._show_slides(-1)
+        self.title.selectAll()
+        self.title.setFocus()
+
+    # Show and change the items
+
+    @property
+    def _row(self) -> int:
+        return self.list.currentIndex().row()
+
+    def _show_preview(self, entry: QTreeWidgetItem) -> None:
+        if contents := self.choices.contents.get(entry):
+            self.preview.show_steps(*contents)
+        else:
+            self.preview.clear()
+
+    def _show_slides(self, current: int) -> None:
+        self.list.clear()
+        for number, slide in enumerate(self.slides):
+            entry = QTreeWidgetItem(self.list, [slide.title])
+            if slide.points or target_of(slide) or question_of(slide):
+                points = SpinBox(0, MAX_POINTS, slide.points, "With 0 points, this is no homework.")
+                points.setAccessibleName(f"Points for {slide.title}")
+                points.valueChanged.connect(partial(self._set_points, number))
+                self.list.setItemWidget(entry, 1, points)
+                entry.setSizeHint(1, points.sizeHint())
+            if number == current:
+                self.list.setCurrentItem(entry)
+        self.choices.show_ticks({*map(target_of, self.slides)})
+        self.fault.hide()
+        self._show_state()
+
+    def _show_state(self) -> None:
+        given = [slide.points for slide in self.slides if slide.points]
+        self.total.setText(f"{counted(len(given), 'item')}, {points_text(sum(given))}")
+        slide = self.slides[self._row] if 0 <= self._row < len(self.slides) else None
+        self._edit.setEnabled(slide is not None and WrittenQuestion.of(slide) is not None)
+        self._up.setEnabled(self._row > 0)
+        self._remove.setEnabled(slide is not None)
+        self._save.setEnabled(bool(given))
+
+    def _set_points(self, number: int, points: int) -> None:
+        self.slides[number] = attrs.evolve(self.slides[number], points=points, source="")
+        self._show_state()
+
+    def _put(self, number: int, slide: Slide) -> None:
+        self.slides[number : number + 1] = [slide]
+        self._show_slides(number)
+
+    def _tick(self, slide: Slide, is_ticked: bool) -> None:  # noqa: FBT001 - a slot
+        if is_ticked:
+            self._put(len(self.slides), slide)
+        else:
+            self.slides = [one for one in self.slides if target_of(one) != target_of(slide)]
+            self._show_slides(-1)
+
+    def move_up(self) -> None:
+        """Move the selected item before the previous one."""
+        row = self._row
+        self.slides.insert(row - 1, self.slides.pop(row))
+        self._show_slides(row - 1)
+
+    def remove(self) -> None:
+        """Remove the selected item."""
+        row = self._row
+        del self.slides[row]
+        self._show_slides(min(row, len(self.slides) - 1))
+
+    def write_question(self) -> None:
+        """Ask for a new question."""
+        self._ask_for_question(len(self.slides), Slide(0, "", points=1), WrittenQuestion())
+
+    def edit_question(self) -> None:
+        """If the selected item is a question without a moment, let the teacher change it."""
+        if self._row >= 0 and (old := WrittenQuestion.of(self.slides[self._row])):
+            self._ask_for_question(self._row, self.slides[self._row], old)
+
+    def _ask_for_question(self, number: int, slide: Slide, old: WrittenQuestion) -> None:
+        self._context.open_dialog(OwnQuestionDialog(self, slide, old, partial(self._put, number)))
+
+    # Open and save
+
+    def ask_to_open(self) -> None:
+        """Ask for an assignment or a class plan, and show its slides."""
+
+        def ask() -> None:
+            dialog = self._file_dialog("Open assignment or class plan")
+            dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
+            dialog.fileSelected.connect(lambda name: self.load(Path(name)))
+            self._context.open_dialog(dialog)
+
+        self._after_discarding(ask)
+
+    def ask_to_save(self) -> None:
+        """Ask for the name of the file, and save the assignment."""
+        dialog = self._file_dialog("Save assignment")
+        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
+        name = file_name_for(self._title) + ("-homework" if self._is_from_lecture else "") + ENDING
+        is_same = self._opened.has_points and self._title == self._opened.title
+        dialog.selectFile(self._path.name if self._path and is_same else name)
+        dialog.fileSelected.connect(lambda name: self.save(Path(name)))
+        self._context.open_dialog(dialog)
+
+    def _file_dialog(self, title: str) -> QFileDialog:
+        folder = self._path.parent if self._path else self._context.preferences.lesson_folder
+        return QFileDialog(self, title, str(folder or Path.cwd()), _KINDS)
+
+    @property
+    def _title(self) -> str:
+        return self.title.text().strip() or _NEW.title
+
+    @property
+    def _is_from_lecture(self) -> bool:
+        return self._path is not None and not self._opened.has_points
+
+    def load(self, path: Path) -> None:
+        """Show the slides of an assignment or a class plan. If the file has an error, say so."""
+        try:
+            plan = read_plan(read_plan_bytes(path))
+        except (OSError, ScriptError) as error:
+            self._fail(f"{path.name} was not opened: {getattr(error, 'strerror', None) or error}")
+            return
+        self._opened, self._path, self.slides = plan, path.absolute(), [*plan.slides]
+        self.title.setText(plan.title)
+        self._show_slides(0)
+
+    def save(self, path: Path) -> None:
+        """Check the assignment, write it and close the dialog. If this fails, say why."""
+        if not path.name.lower().endswith(ENDING):
+            path = path.with_name(path.name.removesuffix(".md").removesuffix(".plan") + ENDING)
+            if path.exists():  # The file dialog has not asked about this name.
+                self._fail(f"{path.name} already exists; to replace it, choose its whole name")
+                return
+
+        def done() -> None:
+            self.accept()
+            self._context.session.show_status(
+                f"The assignment was saved in {path}. Give this one file to your students."
+            )
+
+        def failed(error: Exception) -> None:
+            reason = getattr(error, "strerror", None) or getattr(error, "message", error)
+            self._fail(f"The assignment was not saved: {reason}")
+
+        self._context.run_task(
+            "Saving the assignment …",
+            self._writing(path),
+            done=done,
+            failed=failed,
+            failures=(OSError, ScriptError),
+        )
+
+    def _writing(self, path: Path) -> Generator[None, None, None]:
+        old = self._opened
+        # With another title in another file, an old assignment is only the model for a new one.
+        is_same = old.has_points and (self._title == old.title or path.absolute() == self._path)
+        own_id = old.assignment_id if is_same else secrets.token_hex(6)
+        plan = ClassPlan(self._title, tuple(self.slides), id=own_id)
+        folder = self._path.parent if self._path else None
+        folders = self._context.preferences.lesson_folders
+        plan = packed(plan, folder, folders, old.slides if is_same else ())
+        data = plan.text.encode()
+        read_assignment(data)
+        for slide in plan.slides:
+            yield
+            if slide.points and not target_of(slide):
+                try:
+                    question_lesson(slide)
+                except ScriptError as error:
+                    raise ScriptError(f"“{slide.title}”: {error.message}") from error
+        write_atomically(path, data)
+        self._context.preferences.add_recent(str(path))
+
+    def _fail(self, words: str) -> None:
+        self.fault.setText(with_full_stop(words))
+        self.fault.show()
+
+    @guarded
+    def reject(self) -> None:
+        """Close the dialog. If the assignment has unsaved changes, ask first."""
+        self._after_discarding(partial(self.done, QDialog.DialogCode.Rejected))
+
+    def _after_discarding(self, go_on: Callable[[], object]) -> None:
+        if (self._title, tuple(self.slides)) == (self._opened.title, self._opened.slides):
+            go_on()
+            return
+        answers = ("discard", "Discard changes", go_on), ("keep", "Keep editing", nothing)
+        ConfirmDialog("Discard your changes?", "The assignment is not saved.", answers, self).open()

@@ -1,0 +1,52 @@
+"""The commands with which a teacher prepares and shows a class."""
+
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.teaching.classes.plans import ClassPlans
+
+
+def _add_moment(context: AppContext) -> None:
+    from raftviz.ui.teaching.classes.slide_dialog import add_moment  # noqa: PLC0415 - rarely needed
+
+    add_moment(context, context.get(ClassPlans))
+
+
+def _set_homework(context: AppContext) -> None:
+    from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog  # noqa: PLC0415 - rarely needed
+
+    context.open_dialog(AssignmentDialog(context))
+
+
+def list_slides(context: AppContext) -> None:
+    """Show the slides of the plan that was just opened."""
+    from raftviz.ui.teaching.classes.slide_list import SlideList  # noqa: PLC0415 - rarely needed
+
+    plans = context.get(ClassPlans)
+    assert plans.show is not None
+    SlideList(context, plans, plans.show)
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "add-slide", "Add this moment as a slide…", "Lessons", ("S", "Insert"),
+        "Add what the window shows to the class plan, with a title, a note and a question.",
+        _add_moment,
+    ),
+    Command(
+        "class-plans", "Class plans", "Lessons", ("Ctrl+Alt+C",),
+        "Open a class plan, which is a list of slides: lessons, and moments of your own.",
+        lambda c: c.get(ClassPlans).show_menu(),
+    ),
+    Command(
+        "set-homework", "Set homework…", "Lessons", ("Ctrl+8",),
+        "Choose lessons, exercises, a test and your own questions, give them points, and save them as one file.",
+        _set_homework,
+    ),
+    Command(
+        "next-part", "Next slide", "Lessons", ("F12",),
+        "Show the next slide of the class plan, such as the next lesson.",
+        lambda c: c.get(ClassPlans).next_slide(),
+        requires("Choose a class plan first.")(lambda c: c.get(ClassPlans).plan is not None),
+        formerly=("Next part of the class",),
+    ),
+)  # fmt: skip

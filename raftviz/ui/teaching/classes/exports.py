@@ -1,0 +1,103 @@
+"""Saves a whole class plan as a handout, a web page, or a PDF of its stops."""
+
+from collections.abc import Callable, Generator
+
+import attrs
+
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.lessons.slides.slides import PreparedSlide, SharedSlides, SlideError
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.plain_text import as_sentence
+from raftviz.ui.teaching.classes.plans import ClassPlans
+
+# Imports inside functions make a class plan open faster.
+# ruff: noqa: PLC0415
+
+
+def _with_slides(
+    context: AppContext,
+    plans: ClassPlans,
+    take: Callable[[Slide, PreparedSlide | None], Generator[None, None, None] | None],
+    done: Callable[[str], object],
+    row: int | None = None,
+) -> None:
+    """Call ``take`` for each slide, and then ``done`` with the plan's title. If a slide has an error, stop.
+
+    If ``take`` returns a generator, run its steps. With ``row``, take only the slide with this index.
+    """
+    show, plan = plans.show, plans.plan
+    assert show is not None
+    assert plan is not None
+
+    def working() -> Generator[None, None, None]:
+        for number, slide in enumerate(plan.slides, 1):
+            if row not in (None, number - 1):
+                continue
+            try:
+                yield from take(slide, (yield from show.fresh(slide))) or ()
+            except (SlideError, ScriptError) as error:
+                raise SlideError(
+                    f"nothing was saved, because of slide {number}: {error}"
+                ) from error
+            yield
+
+    context.run_task(
+        "Reading the slides …",
+        working(),
+        done=lambda: done(plan.title),
+        failed=lambda error: context.session.show_status(as_sentence(str(error))),
+        failures=(SlideError,),
+    )
+
+
+def ask_for_handout(context: AppContext, plans: ClassPlans) -> None:
+    """Ask for a file name, and save the slides as one handout."""
+    from raftviz.ui.teaching.lessons.handouts.handout import HandoutPart, ask_for_class_handout
+
+    parts: list[HandoutPart] = []
+
+    def take(slide: Slide, prepared: PreparedSlide | None) -> None:
+        part = HandoutPart(slide.title, None, slide.note)
+        if prepared is not None and prepared.moment is not None:
+            part = attrs.evolve(part, content=prepared.shared_runs(slide.title)[0])
+        elif prepared is not None and prepared.run is not None:
+            part = attrs.evolve(part, content=(prepared.run.lesson, prepared.steps))
+        parts.append(part)
+
+    _with_slides(context, plans, take, lambda title: ask_for_class_handout(context, title, parts))
+
+
+def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None) -> None:
+    """Ask for a file name. Save a PDF page for each stop of the slide in ``row``, or of all slides."""
+    from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, stop_pages
+    from raftviz.ui.teaching.share.dialog import ask_to_save_pages
+
+    pages: list[PicturePage] = []
+
+    def take(_: Slide, prepared: PreparedSlide | None) -> Generator[None, None, None]:
+        if prepared is not None:
+            pages.extend((yield from stop_pages(prepared)))
+
+    def done(title: str) -> None:
+        if pages:
+            ask_to_save_pages(context, "Export stops", pages, title, (".pdf",))
+        else:
+            context.session.show_status("Only a slide with a cluster has stops to export.")
+
+    _with_slides(context, plans, take, done, row)
+
+
+def ask_for_class_page(context: AppContext, plans: ClassPlans) -> None:
+    """Ask for a file name, and save the slides as one page. It contains no notes for teachers."""
+    from raftviz.ui.teaching.share.page_dialog import save_page
+
+    shared = SharedSlides()
+
+    def done(title: str) -> None:
+        if shared.runs:
+            save_page(context, title, shared.runs)
+        else:
+            context.session.show_status("A page needs at least one slide with a cluster.")
+
+    _with_slides(context, plans, shared.add, done)

@@ -1,0 +1,124 @@
+"""The tree in which a teacher ticks the lessons, steps, exercises and the test of an assignment."""
+
+from collections.abc import Collection, Iterable, Sequence
+
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QSignalBlocker, QSize, Qt, Signal
+from PySide6.QtGui import QPainter
+from PySide6.QtWidgets import (
+    QStyle,
+    QStyledItemDelegate,
+    QStyleOptionViewItem,
+    QTreeWidget,
+    QTreeWidgetItem,
+)
+
+from raftviz.teaching.homework.assignment import PERSONAL_TEST
+from raftviz.teaching.lessons.final_test.numbers import MINUTES, QUESTIONS
+from raftviz.teaching.lessons.model import Lesson, LessonStep
+from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.write_raft.exercises import EXERCISES
+from raftviz.ui.base.common.qt_guard import guarded
+
+_POINTS = 3
+"""The points that a lesson or an exercise gives, until the teacher changes them."""
+
+
+def target_of(slide: Slide) -> str:
+    """Return the lesson, exercise or test of a slide. For other slides, return an empty text."""
+    return slide.lesson or slide.activity
+
+
+class _OutlinedTicks(QStyledItemDelegate):
+    """Draws an outline around each check box, because Qt's own outline is invisible in dark themes."""
+
+    @guarded(default=QSize())
+    def sizeHint(
+        self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> QSize:
+        """Return a size at which the check boxes of two rows do not touch."""
+        return super().sizeHint(option, index).expandedTo(QSize(0, option.fontMetrics.height() + 6))
+
+    @guarded
+    def paint(
+        self,
+        painter: QPainter,
+        option: QStyleOptionViewItem,
+        index: QModelIndex | QPersistentModelIndex,
+    ) -> None:
+        super().paint(painter, option, index)
+        if index.data(Qt.ItemDataRole.CheckStateRole) is not None:
+            filled, view = QStyleOptionViewItem(option), option.widget
+            self.initStyleOption(filled, index)
+            part = QStyle.SubElement.SE_ItemViewItemCheckIndicator
+            painter.save()
+            painter.setPen(view.palette().placeholderText().color())
+            painter.drawRect(view.style().subElementRect(part, filled, view).adjusted(0, 0, -1, -1))
+            painter.restore()
+
+
+class HomeworkChoices(QTreeWidget):
+    """Lists everything that can give points. The steps of a lesson are below the lesson."""
+
+    ticked = Signal(Slide, bool)
+    """Emitted when the teacher sets or removes a tick."""
+
+    def __init__(self, lessons: Iterable[Lesson]) -> None:
+        super().__init__()
+        self.setHeaderHidden(True)
+        self.setItemDelegate(_OutlinedTicks(self))
+        self.setAccessibleName("What students can do")
+        self.entries: dict[str, QTreeWidgetItem] = {}
+        self._slides: dict[QTreeWidgetItem, Slide] = {}
+        self.contents: dict[QTreeWidgetItem, tuple[Lesson, Sequence[LessonStep]]] = {}
+        """The lesson and the steps for which an entry stands."""
+        test = Slide(MINUTES, "Test", points=QUESTIONS, activity=PERSONAL_TEST)
+        self._offer(
+            self.invisibleRootItem(), test, "A test with different questions for each student"
+        )
+        exercises = self._heading("Exercises of Write Raft")
+        parts: dict[str, QTreeWidgetItem] = {}
+        for lesson in lessons:
+            if any(step.has_work for step in lesson.steps):
+                if lesson.part not in parts:
+                    parts[lesson.part] = self._heading(lesson.part)
+                self._offer_lesson(parts[lesson.part], lesson)
+        for rule, exercise in EXERCISES.items():
+            slide = Slide(0, exercise.title, points=_POINTS, activity=f"exercise:{rule}")
+            self._offer(exercises, slide)
+        # With only the first part open, the challenges are visible without scrolling.
+        next(iter(parts.values()), exercises).setExpanded(True)
+        self.itemChanged.connect(self._report)
+
+    def _heading(self, title: str) -> QTreeWidgetItem:
+        heading, font = QTreeWidgetItem(self, [title]), self.font()
+        font.setBold(True)
+        heading.setFont(0, font)
+        return heading
+
+    def _offer_lesson(self, part: QTreeWidgetItem, lesson: Lesson) -> None:
+        whole = Slide(lesson.minutes, lesson.title, lesson=lesson.name, points=_POINTS)
+        entry = self._offer(part, whole, f"{lesson.title} ({lesson.minutes} min)")
+        self.contents[entry] = lesson, lesson.steps
+        separator = " " if lesson.title.endswith(("?", "!", ".", ":")) else ": "
+        for step in () if lesson.is_challenge else lesson.steps:
+            if step.has_work:
+                title, link = lesson.title + separator + step.title, f"{lesson.name}#{step.id}"
+                below = self._offer(entry, Slide(0, title, lesson=link, points=1), step.title)
+                self.contents[below] = lesson, [step]
+
+    def _offer(self, parent: QTreeWidgetItem, slide: Slide, text: str = "") -> QTreeWidgetItem:
+        entry = self.entries[target_of(slide)] = QTreeWidgetItem(parent, [text or slide.title])
+        entry.setCheckState(0, Qt.CheckState.Unchecked)
+        self._slides[entry] = slide
+        return entry
+
+    def _report(self, entry: QTreeWidgetItem) -> None:
+        self.setCurrentItem(entry)
+        self.ticked.emit(self._slides[entry], entry.checkState(0) == Qt.CheckState.Checked)
+
+    def show_ticks(self, targets: Collection[str]) -> None:
+        """Tick exactly the entries with these targets."""
+        with QSignalBlocker(self):
+            for target, entry in self.entries.items():
+                state = Qt.CheckState.Checked if target in targets else Qt.CheckState.Unchecked
+                entry.setCheckState(0, state)

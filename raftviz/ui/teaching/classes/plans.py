@@ -1,0 +1,282 @@
+"""Opens class plans, changes their slides, and saves each change at once."""
+
+from collections.abc import Iterator, Sequence
+from itertools import count
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import attrs
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QMenu
+
+from raftviz.files.scenario_files import file_name_for, path_exists
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_errors import ScriptError
+from raftviz.ui.base.common.file_watcher import FileWatcher
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.files.controller import DocumentController, nothing
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.plain_text import literal, with_full_stop
+from raftviz.ui.teaching.classes.slide_history import PlanVersion, SlideHistory
+
+if TYPE_CHECKING:
+    from raftviz.teaching.lessons.authoring.needed_files import FileCopy
+    from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide
+    from raftviz.ui.teaching.classes.slide_show import SlideShow
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+_NEW_TITLE = "My class"
+
+
+class ClassPlans(QObject):
+    """Stores the open class plan and its file. ``menu`` lists all class plans."""
+
+    changed = Signal()
+    """Emitted when the slides or the current slide have changed, or the plan was opened or closed."""
+    opened = Signal()
+    """Emitted when a plan was opened or begun, so that the window lists its slides."""
+    slide_shown = Signal()
+    """Emitted when the window must show the title and the panels of another slide."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__(context.window)
+        self._context = context
+        self.plan: ClassPlan | None = None
+        self.path: Path | None = None
+        self.show: SlideShow | None = None
+        """Shows the slides. It is None if no plan is open."""
+        self.spare_folder: Path | None = None
+        """The folder in which a plan is saved if the teacher's folder cannot be written."""
+        self.is_presenting = False
+        self.history = SlideHistory(context.session, self._restore)
+        self.changed.connect(lambda: context.update_actions())  # noqa: PLW0108 - set later
+        self._data = b""
+        """The contents of the file when it was last read or written."""
+        self._watcher = FileWatcher(self)
+        self._watcher.changed.connect(self._reread)
+        self.menu = QMenu("Class plans", context.window)
+        self.menu.aboutToShow.connect(self._fill)
+
+    def _fill(self) -> None:
+        from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
+        from raftviz.teaching.lessons.slides.class_plan import read_plan, read_plan_bytes
+
+        self.menu.clear()
+        for folder in (shipped_folder(), *self._context.preferences.lesson_folders):
+            for path in plans_in(folder):
+                try:
+                    title = read_plan(read_plan_bytes(path)).title
+                except (OSError, ScriptError):
+                    title = path.name  # The window shows the reason when the user opens this plan.
+                action = self.menu.addAction(literal(title))
+                action.setToolTip(str(path))
+                action.triggered.connect(lambda _=False, path=path: self.open(str(path)))
+
+    def show_menu(self) -> None:
+        """Show the list of class plans in the middle of the window."""
+        window = self._context.window
+        self.menu.popup(window.mapToGlobal(window.rect().center()))
+
+    def open(self, name: str) -> None:
+        """Open the class plan in this file, and show its first slide. If the file has an error, say so."""
+        from raftviz.teaching.lessons.slides.class_plan import read_plan, read_plan_bytes
+
+        try:
+            data = read_plan_bytes(Path(name))
+            plan = read_plan(data)
+        except (OSError, ScriptError) as error:
+            self._say(f"The class plan {name} was not opened: {_reason(error)}")
+            return
+        self.close()
+        self._remember(Path(name).absolute(), data)
+        self._take(plan, 0).open(0)
+
+    def close(self) -> None:
+        """Close the class plan. The cluster or the lesson of the current slide stays open."""
+        if self.show is not None:
+            self.show.end()
+            self.plan = self.path = self.show = None
+            self._watcher.watch(None)
+            self.history.clear()
+            self.changed.emit()
+            self.slide_shown.emit()
+
+    def next_slide(self) -> None:
+        """Show the next slide. After the last slide, close the class plan."""
+        if self.show is not None and self.show.number + 1 < len(self.show.slides):
+            self.show.has_begun = True
+            self.show.open(self.show.number + 1)
+        else:
+            self.close()
+
+    def _take(self, plan: "ClassPlan", number: int) -> "SlideShow":
+        from raftviz.ui.teaching.classes.slide_show import SlideShow
+
+        self.plan = plan
+        if self.show is None:
+            self.show = SlideShow(self._context, lambda: self.path and self.path.parent, self)
+            self.show.changed.connect(self.changed)
+            self.show.slide_shown.connect(self.slide_shown)
+            self.opened.emit()
+        self.show.take(plan.slides, number)
+        return self.show
+
+    def _remember(self, path: Path, data: bytes) -> None:
+        self.path, self._data = path, data
+        self._watcher.watch(path)
+
+    @guarded
+    def _reread(self) -> None:
+        """If another program has changed the file, take its slides. After an error, keep the old slides."""
+        from raftviz.teaching.lessons.slides.class_plan import read_plan, read_plan_bytes
+
+        if self.path is None or self.show is None:
+            return
+        try:
+            if (data := read_plan_bytes(self.path)) != self._data:
+                plan, self._data = read_plan(data), data
+                self.history.clear()  # An older version would delete the changes by hand.
+                self._take(plan, min(self.show.number, len(plan.slides) - 1))
+        except (OSError, ScriptError) as error:
+            self._say(f"The slides stay as they are. {self.path.name}: {_reason(error)}")
+
+    # Change the plan
+
+    def add(self, slide: "Slide") -> None:
+        """Insert a slide after the current one. If no plan is open, begin a new plan."""
+        slides, at = (self.show.slides, self.show.number + 1) if self.show else ((), 0)
+        self.change((*slides[:at], slide, *slides[at:]), max(0, at - self.is_presenting))
+
+    def change(self, slides: Sequence["Slide"], number: int, title: str = "") -> None:
+        """Replace the slides or the title, and save the plan. ``number`` is the new current slide."""
+        old, old_number = self.plan, self.show.number if self.show else 0
+        self._replace(slides, number, title)
+        if old is not None and (new := self.plan) is not None:
+            # The copy of an included plan keeps its own title.
+            before = PlanVersion(old.slides, old_number, old.title if title else new.title)
+            self.history.add(before, PlanVersion(new.slides, number, new.title))
+            self._context.update_actions()
+
+    def _restore(self, version: PlanVersion) -> None:
+        is_renamed = self.plan is not None and self.plan.title != version.title
+        self._replace(version.slides, version.number, version.title if is_renamed else "")
+
+    def _replace(self, slides: Sequence["Slide"], number: int, title: str) -> None:
+        from raftviz.teaching.lessons.slides.class_plan import ClassPlan, read_plan
+
+        old = self.plan or ClassPlan(_NEW_TITLE, ())
+        is_shipped = self.path is not None and self.path not in self._own_path()
+        title = title or (f"{old.title[:60]} (my copy)" if is_shipped else "")
+        plan = old.renamed(title) if title else old
+        plan = attrs.evolve(plan, slides=tuple(slides))
+        data = plan.text.encode()
+        try:
+            plan = read_plan(data)
+        except ScriptError as error:
+            self._say(f"The class plan was not changed: {error.message}")
+            return
+        self._take(plan, number)
+        self._save(plan.title, data)
+
+    def save_as(self, path: Path) -> None:
+        """Save the plan to another file, and continue with this file. Copy the files that the plan needs."""
+        from raftviz.ui.teaching.lessons.writing.copy_question import confirm_copies, copied_text
+
+        assert self.plan is not None
+        data, filing = self.plan.text.encode(), self._context.get(DocumentController)
+
+        def save(copies: Sequence["FileCopy"]) -> None:
+            written: list[FileCopy] = []
+
+            def write() -> None:
+                self._write(path, data, copies)
+                written.extend(copies)
+
+            self._context.save_file(path, write)
+            if written:
+                self._say(f"The class plan was saved in {path}. {copied_text(written)}")
+
+        needed = self._copies_for(path.absolute().parent, self._context.preferences.lesson_folders)
+        confirm_copies(
+            needed, lambda *parts: filing.ask(*parts, ("cancel", "Cancel", nothing)), save
+        )
+
+    def _copies_for(self, target: Path, lesson_folders: Sequence[Path] = ()) -> list["FileCopy"]:
+        """Return the files that the plan needs and that the folder ``target`` lacks."""
+        from raftviz.teaching.lessons.authoring.needed_files import copies_for_plan
+
+        assert self.plan is not None
+        folders = [*(path.parent for path in self._own_path()), *lesson_folders]
+        return copies_for_plan(self.plan, [*dict.fromkeys(folders)], target)
+
+    def _write_new(self, folder: Path, title: str, data: bytes) -> str:
+        """Write the plan to a new file. Return sentences about the files that it needs. Raises OSError."""
+        from raftviz.teaching.lessons.authoring.needed_files import names_text
+        from raftviz.ui.teaching.lessons.writing.copy_question import copied_text
+
+        needed = self._copies_for(folder)
+        copies = [one for one in needed if not one.replaces]
+        others = names_text(one for one in needed if one not in copies)
+        self._write(next(_free_paths(folder, title)), data, copies)
+        kept = others and f"The plan now shows other files with the same names: {others}."
+        return f"{copied_text(copies)} {kept}".strip()
+
+    def _write(self, path: Path, data: bytes, copies: Sequence["FileCopy"] = ()) -> None:
+        for copy in copies:
+            copy.write()
+        write_atomically(path, data)
+        self._remember(path, data)
+        self._context.preferences.add_recent(str(path))
+
+    def _own_path(self) -> list[Path]:
+        from raftviz.teaching.lessons.catalog import is_bundled
+
+        return [] if self.path is None or is_bundled(self.path) else [self.path]
+
+    def _save(self, title: str, data: bytes) -> None:
+        """Write the plan to its file. If this fails, or would delete changes by hand, write a new file."""
+        from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
+
+        def spare_folder() -> Path:
+            assert self.spare_folder is not None
+            self.spare_folder.mkdir(parents=True, exist_ok=True)
+            return self.spare_folder
+
+        fault = ""
+        try:
+            for path in self._own_path():
+                if not path_exists(str(path)) or read_plan_bytes(path) == self._data:
+                    self._write(path, data)
+                    self._say(f"The class plan was saved in {path}")
+                    return
+                fault = f"Another program has changed {path.name}. "
+        except OSError as error:
+            fault = f"{self.path} cannot be written: {_reason(error)}. "
+        folders = self._context.preferences.folder_for_own_files, spare_folder
+        for folder in folders[: 2 if self.spare_folder else 1]:
+            try:
+                about = self._write_new(folder(), title, data)
+            except OSError as error:
+                fault = fault or f"Your lessons folder cannot be written: {_reason(error)}. "
+            else:
+                self._say(f"{fault}The class plan was saved in {self.path}. {about}".rstrip())
+                return
+        self._say(f"{fault}To keep the slides, click More below them, and choose “Save as…”")
+
+    def _say(self, words: str) -> None:
+        self._context.session.show_status(with_full_stop(words))
+
+
+def _reason(error: Exception) -> str:
+    return str(getattr(error, "strerror", None) or error)
+
+
+def _free_paths(folder: Path, title: str) -> Iterator[Path]:
+    from raftviz.teaching.lessons.slides.class_plan import ENDING
+
+    for number in count(1):
+        path = folder / f"{file_name_for(title)}{f'-{number}' * (number > 1)}{ENDING}"
+        if not path_exists(str(path)):
+            yield path

@@ -1,0 +1,215 @@
+"""The list of slides at the left side of the window."""
+
+from functools import partial
+
+from PySide6.QtCore import QModelIndex, QSize, Qt, QTimer
+from PySide6.QtGui import QIcon, QPixmap
+from PySide6.QtWidgets import QListWidget, QListWidgetItem, QMenu, QPushButton, QToolBar, QWidget
+
+from raftviz.files.scenario_files import file_name_for
+from raftviz.system.platforms.keyboard import native_keys
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.slides.class_plan import ENDING, Slide
+from raftviz.teaching.lessons.slides.slides import lesson_slide
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.buttons import push_button
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.teaching.classes.exports import ask_for_class_page, ask_for_handout, ask_for_stops
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.classes.slide_dialog import SlideDialog, TitleDialog, edit_slide
+from raftviz.ui.teaching.classes.slide_show import PREVIEW, SlideShow
+from raftviz.ui.teaching.classes.step_preview import StepDialog
+from raftviz.ui.teaching.lessons.controller import LessonController
+
+_WIDTH = 226
+_THUMBNAIL = QSize(80, 50)
+
+
+class SlideList(QToolBar):
+    """Lists the slides while a class plan is open. A click shows a slide, and dragging moves it.
+
+    It is a toolbar and not a panel, so that it stays in its place when a slide changes the panels.
+    """
+
+    def __init__(self, context: AppContext, plans: ClassPlans, show: SlideShow) -> None:
+        super().__init__("Slides", context.window, movable=False)
+        self.setObjectName("slides")
+        self.setStyleSheet("QToolBar { border: none; }")
+        self._context, self._plans, self._show = context, plans, show
+        self._listed: tuple[object, ...] = ()
+        self._title, self.time = text_label(bold=True), text_label(tone="muted")
+        self.list = slides = QListWidget()
+        slides.setWordWrap(True)
+        slides.setIconSize(_THUMBNAIL)
+        slides.setSpacing(2)
+        slides.setAccessibleName("Slides")
+        slides.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        slides.setDragDropMode(QListWidget.DragDropMode.InternalMove)
+        slides.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
+        slides.itemClicked.connect(lambda item: show.open(slides.row(item)))
+        slides.itemActivated.connect(lambda item: self._edit(slides.row(item)))
+        slides.model().rowsMoved.connect(self._dropped)
+        self.more = self._more_menu()
+        slides.customContextMenuRequested.connect(
+            lambda at: self.more.popup(slides.mapToGlobal(at))
+        )
+        self.adding = QMenu(self)
+        self.adding.aboutToShow.connect(self._fill_adding)
+        add, more = QPushButton("Add"), QPushButton("More")
+        add.setMenu(self.adding)
+        more.setMenu(self.more)
+        present = push_button(
+            native_keys("Show the class   F11"), context.actions["present"].trigger
+        )
+        present.setProperty("primary", "true")
+        about = text_label("Drag a slide to move it. Double-click it to edit it.", tone="muted")
+        page = QWidget()
+        page.setFixedWidth(_WIDTH)
+        buttons = row_layout(None, add, more, margins=0)
+        column_layout(page, self._title, self.time, (slides, 1), about, buttons, present, margins=6)
+        self.addWidget(page)
+        context.window.addToolBar(Qt.ToolBarArea.LeftToolBarArea, self)
+        plans.changed.connect(self.refresh)
+        show.ticked.connect(self.refresh)
+        show.ended.connect(self._remove)
+
+    def _remove(self) -> None:
+        self._plans.changed.disconnect(self.refresh)
+        self._context.window.removeToolBar(self)
+        self.deleteLater()
+
+    @guarded
+    def setVisible(self, visible: bool) -> None:  # noqa: ARG002, FBT001 - a method of Qt
+        """Ignore saved layouts. They must not show the list to a class, or hide it from the teacher."""
+        super().setVisible(self._plans.show is self._show and not self._plans.is_presenting)
+
+    def refresh(self) -> None:
+        """Show the slides, their previews and the remaining time."""
+        show, plan = self._show, self._plans.plan
+        if plan is None or not show.slides:
+            return
+        self.show()
+        minutes = counted(sum(slide.minutes for slide in show.slides), "minute")
+        self._title.setText(plan.title)
+        self.time.setText(show.progress_text if show.has_begun else f"{minutes} in all")
+        listed = (*show.slides, show.number, len(show.previews), *show.faults)
+        if listed == self._listed:
+            return
+        self._listed, scrolled = listed, self.list.verticalScrollBar().value()
+        self.list.clear()
+        blank = QPixmap(PREVIEW)
+        blank.fill(Qt.GlobalColor.white)
+        for number, slide in enumerate(show.slides, 1):
+            fault, preview = show.faults.get(slide.content), show.previews.get(slide.content, blank)
+            about = "⚠ cannot be shown" if fault else f"{slide.minutes} min"
+            small = preview.scaled(_THUMBNAIL * 2, mode=Qt.TransformationMode.SmoothTransformation)
+            icon = QIcon(small)
+            icon.addPixmap(small, QIcon.Mode.Selected)
+            item = QListWidgetItem(icon, f"{number} · {about}\n{slide.title[:70]}", self.list)
+            item.setToolTip(fault or slide.title)
+        self.list.verticalScrollBar().setValue(scrolled)
+        self.list.setCurrentRow(show.number)
+
+    def _fill_adding(self) -> None:
+        menu, context = self.adding, self._context
+        menu.clear()
+        for old in menu.findChildren(QMenu):
+            old.deleteLater()
+        menu.addAction(context.actions["add-slide"])
+        menu.addAction("Text only…", self._add_text)
+        menu.addAction("Question…", partial(self._add_text, asks=True))
+        menu.addAction("Start a cluster for new moments…", context.actions["new"].trigger)
+        parts: dict[str, QMenu] = {}
+        menu.addSeparator()
+        for lesson in context.get(LessonController).known_lessons():
+            if lesson.part not in parts:
+                parts[lesson.part] = menu.addMenu(literal(lesson.part))
+            self._offer(lesson, parts[lesson.part])
+
+    def _offer(self, lesson: Lesson, menu: QMenu) -> None:
+        """Add an entry for a lesson. If the lesson has several steps, the entry also offers a single step."""
+        whole = partial(self._plans.add, lesson_slide(lesson))
+        if len(lesson.steps) == 1:
+            menu.addAction(literal(lesson.title), whole)
+            return
+        steps = menu.addMenu(literal(lesson.title))
+        steps.addAction("The whole lesson", whole)
+        steps.addAction("One step…", partial(self._add_step, lesson))
+
+    def _add_step(self, lesson: Lesson) -> None:
+        context = self._context
+        context.open_dialog(
+            StepDialog(
+                context.window, lesson, getattr(context.window, "theme", LIGHT), self._plans.add
+            )
+        )
+
+    def _add_text(self, *, asks: bool = False) -> None:
+        dialog = SlideDialog(self._context, Slide(2, ""), self._plans.add)
+        if asks:
+            dialog.question.choose_own_answers()
+        self._context.open_dialog(dialog)
+
+    def _more_menu(self) -> QMenu:
+        context, plans, show, menu = self._context, self._plans, self._show, QMenu(self)
+        row = self.list.currentRow
+        menu.addAction("Edit slide…", lambda: self._edit(row()))
+        up = menu.addAction("Move up", lambda: self.move_slide(row(), row() - 1))
+        down = menu.addAction("Move down", lambda: self.move_slide(row(), row() + 1))
+        remove = menu.addAction("Remove slide", lambda: self.remove_slide(row()))
+        undo = menu.addAction("Undo", plans.history.undo)
+        redo = menu.addAction("Redo", plans.history.redo)
+        menu.addSeparator()
+        menu.addAction("Save as handout…", lambda: ask_for_handout(context, plans))
+        menu.addAction("Share as page…", lambda: ask_for_class_page(context, plans))
+        menu.addAction("Export stops of this slide…", lambda: ask_for_stops(context, plans, row()))
+        menu.addAction("Export stops of all slides…", lambda: ask_for_stops(context, plans))
+        menu.addSeparator()
+        menu.addAction("Rename class…", lambda: context.open_dialog(TitleDialog(context, plans)))
+        menu.addAction("Save as…", self._save_as)
+        menu.addAction("Close class plan", plans.close)
+
+        def update() -> None:
+            up.setEnabled(row() > 0)
+            down.setEnabled(row() + 1 < len(show.slides))
+            remove.setEnabled(len(show.slides) > 1)
+            history = plans.history
+            for action, verb, text in (
+                (undo, "Undo", history.undo_text),
+                (redo, "Redo", history.redo_text),
+            ):
+                action.setText(f"{verb} {text}".strip())
+                action.setEnabled(bool(text))
+
+        menu.aboutToShow.connect(update)
+        return menu
+
+    def _save_as(self) -> None:
+        name = f"{file_name_for(self._title.text())}{ENDING}"
+        kinds = f"Class plans (*{ENDING})"
+        self._context.ask_for_new_file("Save class plan", kinds, name, self._plans.save_as)
+
+    def _edit(self, number: int) -> None:
+        edit_slide(self._context, self._plans, number)
+
+    def _dropped(
+        self, _parent: QModelIndex, start: int, _end: int, _to: QModelIndex, row: int
+    ) -> None:
+        # Qt still uses the items, so change the list later.
+        QTimer.singleShot(0, self, lambda: self.move_slide(start, row - (row > start)))
+
+    def move_slide(self, number: int, to: int) -> None:
+        """Move a slide, so that it gets the index ``to``."""
+        slides = [*self._show.slides]
+        slides.insert(to, slides.pop(number))
+        self._plans.change(slides, to)
+
+    def remove_slide(self, number: int) -> None:
+        """Remove the slide with this index."""
+        slides = self._show.slides
+        self._plans.change((*slides[:number], *slides[number + 1 :]), max(0, number - 1))

@@ -1,0 +1,398 @@
+"""Shows the slides of a class plan, moves between their stops, and measures the time."""
+
+from collections.abc import Callable, Generator, Sequence
+from pathlib import Path
+
+import attrs
+from PySide6.QtCore import QObject, QSize, Qt, QTimer, Signal
+from PySide6.QtGui import QPixmap
+
+from raftviz.core.session.undo import Cursor
+from raftviz.files.session_file import SessionFile
+from raftviz.teaching.lessons.running.step_progress import Poll
+from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.lessons.slides.slides import PreparedSlide, SlideError, Stop, preparing
+from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.plain_text import as_sentence
+from raftviz.ui.panels.compare.controller import CompareController
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.share.animation import AnimationPicture
+
+PREVIEW = QSize(640, 400)
+
+_LAST = -1
+"""Stands for the index of a slide's last stop."""
+
+Content = tuple[str, ...]
+
+
+class SlideShow(QObject):
+    """The slides of the open plan. ``number`` is the index of the current one.
+
+    The slides are prepared in the background, so that they open at once. If a teacher changes the run of
+    a slide, the slide is prepared again.
+    """
+
+    ticked = Signal()
+    """Emitted each second, and when a preview is ready."""
+    ended = Signal()
+    changed = Signal()
+    """Emitted when the slides or the current slide have changed."""
+    slide_shown = Signal()
+
+    def __init__(
+        self, context: AppContext, folder: Callable[[], Path | None], parent: QObject
+    ) -> None:
+        """Create the object. ``folder`` returns the folder that contains the plan's file."""
+        super().__init__(parent)
+        self._context, self._folder, self._session = context, folder, context.session
+        self._lessons, self._filing = context.get(LessonController), context.get(DocumentController)
+        self.slides: Sequence[Slide] = ()
+        self.number = 0
+        self.previews: dict[Content, QPixmap] = {}
+        self.faults: dict[Content, str] = {}
+        """For each slide that cannot be shown, a sentence that says why."""
+        self.shown: PreparedSlide | None = None
+        self._prepared: dict[Content, PreparedSlide | None] = {}
+        self._polls: dict[Content, dict[tuple[int, int], Poll]] = {}
+        self._opened: Content | None = None
+        self._index = 0
+        """The index of the last stop that the class has seen."""
+        self._target: int | None = None
+        """The index of the stop to which the run is playing."""
+        self._started_s = self._session.clock()
+        self.has_begun = False
+        """Whether the teacher has begun the class, and no longer only prepares it."""
+        self._background = BackgroundSteps(self, self._session.clock, lambda _: None, ())
+        self._seconds = QTimer(self, interval=1000)
+        self._seconds.timeout.connect(self.ticked)
+        self._seconds.start()
+        session = self._session
+        self._connections = [
+            *(one.connect(self._follow) for one in (session.state_changed, session.time_advanced)),
+            session.playback_changed.connect(self._follow),
+            session.edited.connect(self._forget_edited),
+            self._lessons.steps.answered_on_slide.connect(self.forward),
+        ]
+
+    def take(self, slides: Sequence[Slide], number: int) -> None:
+        """Replace the slides. The window still shows the same cluster."""
+        self.slides, self.number = slides, number
+        contents = {slide.content for slide in slides}
+        self._prepared = {key: one for key, one in self._prepared.items() if key in contents}
+        self._background.begin(self._preparing_all())
+        self._retitle()
+        self.changed.emit()
+
+    def _retitle(self) -> None:
+        """Give the question about a moment the slide's title. Slides with other titles can share a run."""
+        shown = self.shown
+        if shown and shown.moment and shown.run and self._opened == self.slide.content:
+            shown.run.lesson = attrs.evolve(shown.run.lesson, title=self.slide.title)
+            self._lessons.changed.emit()
+
+    def end(self) -> None:
+        """Stop showing slides."""
+        self._stop_playing()
+        self._background.stop()
+        self._seconds.stop()
+        for connection in self._connections:
+            QObject.disconnect(connection)
+        if self.shown is not None:
+            self.shown.session.spoilers.is_slide = False
+            self._session.refresh()
+        self.ended.emit()
+        self.deleteLater()
+
+    @property
+    def slide(self) -> Slide:
+        """The current slide."""
+        return self.slides[self.number]
+
+    @property
+    def is_only_title(self) -> bool:
+        """Whether the current slide is open, but has no cluster."""
+        return self.shown is None and self._opened == self.slide.content
+
+    @property
+    def is_visible(self) -> bool:
+        """Whether the window shows the cluster of the current slide."""
+        is_open = self.shown is not None and self.shown.session is self._filing.session
+        return is_open and self._opened == self.slide.content
+
+    # The clock
+
+    def begin_class(self) -> None:
+        """When the class is first presented, set the clock to the planned start of the current slide."""
+        if not self.has_begun:
+            self.restart_clock()
+        self.has_begun = True
+        moment = self.shown.moment if self.shown else None
+        if not self.is_visible or (moment and moment.comparison[0]):
+            self._reopen()
+
+    def _reopen(self, then: Callable[[], object] = lambda: None) -> None:
+        self.open(self.number, self._index if self._opened == self.slide.content else 0, then)
+
+    def restart_clock(self) -> None:
+        """Set the clock to the planned start of the current slide."""
+        before = sum(slide.minutes for slide in self.slides[: self.number])
+        self._started_s = self._session.clock() - 60 * before
+        self.ticked.emit()
+
+    @property
+    def left_s(self) -> int:
+        """The seconds until the slide should end. If it takes too long, the next slide is shorter."""
+        minutes = sum(slide.minutes for slide in self.slides[: self.number + 1])
+        return round(60 * minutes - (self._session.clock() - self._started_s))
+
+    @property
+    def progress_text(self) -> str:
+        """A text such as “Slide 2 of 9 · 4:30 left”."""
+        minutes, seconds = divmod(abs(self.left_s), 60)
+        words = f"{minutes}:{seconds:02} {'left' if self.left_s >= 0 else 'over time'}"
+        return f"Slide {self.number + 1} of {len(self.slides)} · {words}"
+
+    # Prepare slides
+
+    def fresh(self, slide: Slide) -> Generator[None, None, PreparedSlide | None]:
+        """Prepare a slide that no window shows. Raises SlideError."""
+        return preparing(slide, self._folder(), self._context.preferences.lesson_folders)
+
+    def _preparing(self, slide: Slide) -> Generator[None, None, None]:
+        key = slide.content
+        known = self._prepared.get(key)
+        if key in self._prepared and key not in self.faults and not (known and known.is_outdated):
+            return
+        try:
+            prepared = yield from self.fresh(slide)
+        except SlideError as error:
+            self._prepared[key], self.faults[key] = None, as_sentence(str(error))
+            return
+        if self._prepared.get(key) is known:  # Otherwise, the teacher has opened it meanwhile.
+            self._prepared[key] = prepared
+        self.faults.pop(key, None)
+        if prepared is not None and prepared.run is not None:
+            prepared.run.progress.polls = self._polls.setdefault(key, {})
+
+    def _preparing_all(self) -> Generator[None, None, None]:
+        for slide in (*self.slides[self.number :], *self.slides[: self.number]):
+            yield from self._preparing(slide)
+            yield
+            prepared = self._prepared.get(slide.content)
+            if prepared is not None and slide.content not in self.previews:
+                self.previews[slide.content] = _preview(prepared)
+                if prepared.session.compared is not None:
+                    self._context.get(CompareController).prepared_view()
+            self.ticked.emit()
+
+    def _forget_edited(self) -> None:
+        shown = self.shown
+        is_edited = shown is not None and shown.session is self._filing.session
+        if is_edited and self._opened is not None and self._prepared.get(self._opened) is shown:
+            self._stop_playing()
+            del self._prepared[self._opened]
+            self._background.begin(self._preparing_all())
+
+    # Move between slides and stops
+
+    def open(self, number: int, index: int = 0, then: Callable[[], object] = lambda: None) -> None:
+        """Show a slide at the stop with this index. If the slide cannot be shown, say why."""
+        self._stop_playing()
+        slide, filing = self.slides[number], self._filing
+
+        def show() -> None:
+            self.number, self._opened = number, slide.content
+            self.shown = self._prepared.get(slide.content)
+            self._retitle()
+            if self.shown is not None:
+                self._enter(self.shown, index)
+            self.slide_shown.emit()
+            self.changed.emit()
+            if fault := self.faults.get(slide.content):
+                self._session.show_status(f"Slide {number + 1} cannot be shown. {fault}")
+            then()
+
+        # In front of a class, no dialog asks about the actions with which a teacher answered a question.
+        if (
+            self._context.window.isFullScreen()
+            and filing.is_modified
+            and not filing.autosave.save_now()
+        ):
+            filing.let_go()
+        steps = self._preparing(slide)
+        self._context.run_task("Opening the slide …", steps, done=lambda: filing.keep_before(show))
+
+    def _enter(self, prepared: PreparedSlide, index: int) -> None:
+        self._session.comparing.stop()
+        if prepared.moment is not None:
+            prepared.session.compared, prepared.session.is_right = prepared.moment.comparison
+        while index == _LAST and self._has_stop(prepared, len(prepared.stops)):
+            pass
+        self._has_stop(prepared, index)
+        self._index = (
+            len(prepared.stops) - 1 if index == _LAST else min(index, len(prepared.stops) - 1)
+        )
+        prepared.session.spoilers.is_slide = True
+        prepared.restore(prepared.stops[self._index])
+        if prepared.session is not self._filing.session and prepared.run is None:
+            self._filing.take(SessionFile(prepared.session))
+        self._refresh(prepared)
+        self._session.comparing.show_saved()
+        self._session.select(prepared.selected)
+
+    def _refresh(self, prepared: PreparedSlide) -> None:
+        self._session.suggest_speed(prepared.speed)
+        if prepared.run is not None:
+            self._lessons.active.show_slide(prepared.run, prepared.text)
+        self._session.pause()
+        self._session.refresh()
+
+    def _has_stop(self, prepared: PreparedSlide, index: int) -> bool:
+        try:
+            return prepared.has_stop(index)
+        except SlideError as error:
+            self._session.show_status(as_sentence(str(error)))
+            return False
+
+    @property
+    def forward_text(self) -> str:
+        """What ``forward`` does now, such as “show the next slide”."""
+        shown = self.shown
+        if self._target is not None:
+            return "skip the playback"
+        if not self.is_only_title and (not self.is_visible or self._is_edited):
+            return "return to the slide"
+        run = shown.run if shown else None
+        if run is not None and run.current.question is not None:
+            return "show what happens"
+        if shown is not None and shown.text is not None and run is not None:
+            if not run.current.is_done:
+                return "play on"
+            return "show the next slide" if run.number == shown.steps[-1] else "show the next step"
+        is_last = shown is None or self._index + 1 == len(shown.stops)
+        return "show the next slide" if is_last else "play on"
+
+    @property
+    def _is_edited(self) -> bool:
+        return self._prepared.get(self.slide.content) is not self.shown
+
+    def forward(self) -> None:
+        """Play to the next stop. After the last stop, show the next slide."""
+        if self._target is not None and self.shown is not None:
+            self._arrive(self.shown, self._target)
+        else:
+            self._move(1)
+
+    def back(self) -> None:
+        """Go to the previous stop. At the first stop, show the end of the previous slide."""
+        self._stop_playing()
+        self._move(-1)
+
+    def _move(self, by: int) -> None:
+        shown = self.shown
+        if not self.is_visible and not self.is_only_title:
+            self._reopen()
+            return
+        if shown is not None:
+            here, stop = _position(shown), shown.stops[self._index]
+            has_progressed = here[0] != _position(shown, stop)[0]
+            if self._is_edited or (
+                shown.session.branch is not stop.cursor.branch and not has_progressed
+            ):
+                # The teacher has left the slide, for example to answer a question of a student.
+                then = (lambda: self._leave_from(here, by)) if has_progressed else (lambda: None)
+                self._reopen(then)
+                return
+            if self._leave_from(here, by):
+                return
+        if 0 <= self.number + by < len(self.slides):
+            self.open(self.number + by, 0 if by > 0 else _LAST)
+        elif by > 0:
+            self._session.show_status("This was the last slide.")
+
+    def _leave_from(self, here: tuple[tuple[int, ...], int, float], by: int) -> bool:
+        """Go to the next or previous stop from a position. Return False if the slide has no such stop."""
+        shown = self.shown
+        if shown is None:
+            return False
+        before = Stop(shown.session.cursor, shown.run.state if shown.run else None)
+        is_at_stop = here == _position(shown, shown.stops[self._index])
+        index = self._index + by
+        if not is_at_stop:
+            index = 0
+            while self._has_stop(shown, index) and _position(shown, shown.stops[index]) <= here:
+                index += 1
+            if by < 0:
+                index -= 1 + (index > 0 and _position(shown, shown.stops[index - 1]) == here)
+        exists = self._has_stop(shown, index)
+        shown.restore(before)
+        if exists and by > 0 and _leads_to(before, shown.stops[index]):
+            self._play(shown, index)
+        elif exists:
+            self._arrive(shown, index)
+        return exists
+
+    def _play(self, shown: PreparedSlide, index: int) -> None:
+        stop, start = shown.stops[index], shown.session.cursor
+        shown.restore(Stop(Cursor(stop.cursor.branch, start.count, start.time_us), stop.approach))
+        self._lessons.follower.is_paused = True
+        self._refresh(shown)
+        self._session.play()
+        self._target = index
+
+    def _follow(self) -> None:
+        """Pause when the run has reached the next stop."""
+        shown, target = self.shown, self._target
+        if shown is None or target is None:
+            return
+        if shown.session.time_us >= int(shown.stops[target].cursor.time_us):
+            self._arrive(shown, target)
+        elif not shown.session.playback.playing:
+            self._stop_playing()
+
+    def _stop_playing(self) -> None:
+        self._target, self._lessons.follower.is_paused = None, False
+
+    def _arrive(self, shown: PreparedSlide, index: int) -> None:
+        self._stop_playing()
+        self._index = index
+        selected = shown.selected
+        shown.restore(shown.stops[index])
+        self._refresh(shown)
+        if shown.selected != selected:
+            self._session.select(shown.selected)
+
+
+def _position(
+    prepared: PreparedSlide, stop: Stop | None = None
+) -> tuple[tuple[int, ...], int, float]:
+    """Return a value that increases from stop to stop. Without a stop, return it for what the window shows."""
+    stop = stop or Stop(prepared.session.cursor, prepared.run.state if prepared.run else None)
+    return stop.state.place if stop.state else (), stop.cursor.count, stop.cursor.time_us
+
+
+def _leads_to(start: Stop, end: Stop) -> bool:
+    """Return whether playing the run leads from one stop to the other one, in the same step of a lesson."""
+    here, there = start.cursor, end.cursor
+    is_same_step = (
+        start.state is None or end.state is None or start.state.number == end.state.number
+    )
+    is_ahead = here.time_us < there.time_us and here.branch.shared_with(there.branch) >= here.count
+    return is_same_step and is_ahead
+
+
+def _preview(prepared: PreparedSlide) -> QPixmap:
+    """Return a picture of the cluster at the start of a slide."""
+    cursor = prepared.session.second_cursor()
+    cursor.restore_cursor(prepared.stops[0].cursor)
+    picture = AnimationPicture((3 * PREVIEW.width() // 2, 3 * PREVIEW.height() // 2 + 70), LIGHT)
+    picture.show_moment(cursor.moment, cursor.told_moment, cursor.violations)
+    preview = picture.grab().scaledToWidth(
+        PREVIEW.width(), Qt.TransformationMode.SmoothTransformation
+    )
+    picture.deleteLater()
+    return preview.copy(0, 0, PREVIEW.width(), PREVIEW.height())

@@ -1,0 +1,119 @@
+"""The dialog that shows the guides that come with raftviz."""
+
+import re
+from collections.abc import Callable
+
+from PySide6.QtCore import QEvent, QUrl
+from PySide6.QtGui import QTextCursor
+from PySide6.QtWidgets import QListWidget, QWidget
+
+from raftviz.resources import asset_path
+from raftviz.ui.base.common.default_program import open_in_default_program
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.widgets.dialog import Dialog
+from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.base.widgets.markdown import rich_text
+from raftviz.ui.base.widgets.safe_html import PageBrowser
+
+_FIRST = (
+    "teaching", "homework", "sharing", "writing-lessons", "lesson-reference", "write-raft", "python", "real-clusters", "debug-your-raft",
+    "check-your-raft", "sessions-and-recordings", "recording-reference", "scenario-language", "scenario-reference", "counterexample-search",
+    "what-if", "election-timeouts", "commands",
+)  # fmt: skip
+"""The guides for users, in the order of the list. All other files in the folder follow by name."""
+
+_LINK = re.compile(r"((?P<guide>[\w-]+)\.md)?(#(?P<heading>[\w-]+))?")
+
+
+def guide_names() -> list[str]:
+    """Return the file names of the guides without the ending, in the order of the list."""
+    names = {path.stem for path in asset_path("guides").glob("*.md")}
+    return [*(name for name in _FIRST if name in names), *sorted(names.difference(_FIRST))]
+
+
+class GuidesDialog(Dialog):
+    """Lists the guides and shows the selected one."""
+
+    def __init__(self, theme: Callable[[], Theme], parent: QWidget | None = None) -> None:
+        """Create the dialog. The function ``theme`` returns the current theme of the window."""
+        super().__init__("Guides", parent, width=1000, height=680)
+        self._theme = theme
+        self._shown: tuple[str, Theme] | None = None
+        self._guides = guide_names()
+        texts = [asset_path("guides", f"{guide}.md").read_text("utf-8") for guide in self._guides]
+        self._texts = dict(zip(self._guides, texts, strict=True))
+        self.list = QListWidget()
+        self.list.setAccessibleName("Guides")
+        self.list.addItems([text.splitlines()[0].removeprefix("# ") for text in texts])
+        self.list.setSpacing(3)
+        self.list.setFixedWidth(self.list.sizeHintForColumn(0) + 40)
+        self.page = PageBrowser("Guide")
+        row_layout(self, self.list, (self.page, 1))
+        self.list.currentRowChanged.connect(lambda at: self._show(self._guides[at]))
+        self.page.anchorClicked.connect(self._follow)
+        self.list.setCurrentRow(0)
+
+    @property
+    def guide(self) -> str:
+        """The file name of the shown guide, without the ending."""
+        return self._guides[self.list.currentRow()]
+
+    def _show(self, guide: str) -> None:
+        theme = self._theme()
+        self._shown = guide, theme
+        self.page.setHtml(rich_text(self._texts[guide], theme, {}, is_link=self._is_link))
+
+    def _is_link(self, href: str) -> bool:
+        """Return whether a link leads to a guide or a website. Links to other files become text."""
+        link = _LINK.fullmatch(href)
+        return link["guide"] in (None, *self._guides) if link else href.startswith("https://")
+
+    @guarded
+    def changeEvent(self, event: QEvent) -> None:
+        super().changeEvent(event)
+        if event.type() == QEvent.Type.StyleChange and self.isVisible() and self._shown:
+            guide, theme = self._shown
+            if theme is not self._theme():
+                at = self.page.verticalScrollBar().value()
+                self._show(guide)
+                self.page.verticalScrollBar().setValue(at)
+
+    def _follow(self, url: QUrl) -> None:
+        href = url.toString()
+        if not self._is_link(href):
+            return
+        link = _LINK.fullmatch(href)
+        if link is None:
+            open_in_default_program(url)
+            return
+        self.list.setCurrentRow(self._guides.index(link["guide"] or self.guide))
+        self.page.moveCursor(QTextCursor.MoveOperation.Start)
+        heading = link["heading"]
+        if heading and not self._scroll_to(heading):
+            # A guide links to each section of its reference, so a link can name either page.
+            moved = re.search(rf"\]\(([\w-]+)\.md#{heading}\)", self._texts[self.guide])
+            if moved and moved[1] in self._guides:
+                self.list.setCurrentRow(self._guides.index(moved[1]))
+                self._scroll_to(heading)
+
+    def _scroll_to(self, heading: str) -> bool:
+        """Scroll to a heading, and return whether it exists.
+
+        ``heading`` is its name in links, such as ``exit-codes``.
+        """
+        block = self.page.document().begin()
+        while block.isValid():
+            if block.blockFormat().headingLevel() and anchor(block.text()) == heading:
+                # Qt scrolls no further than necessary. So scroll to the end of the page first. When
+                # Qt then scrolls back to the heading, the heading is at the top.
+                self.page.moveCursor(QTextCursor.MoveOperation.End)
+                self.page.setTextCursor(QTextCursor(block))
+                return True
+            block = block.next()
+        return False
+
+
+def anchor(heading: str) -> str:
+    """Return the name of a heading in links, such as ``exit-codes``."""
+    return re.sub(r"[^\w-]", "", heading.strip().lower().replace(" ", "-"))

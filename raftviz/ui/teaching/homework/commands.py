@@ -1,0 +1,29 @@
+"""The commands with which students do homework and teachers grade it."""
+
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.teaching.homework.controller import HomeworkController
+
+
+@requires("Open an assignment first.")
+def _has_homework(context: AppContext) -> bool:
+    return bool(context.preferences.homework)
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "homework", "Homework…", "Lessons", ("Alt+7",),
+        "Show what is left to do in your homework, or open the file of an assignment.",
+        lambda c: c.get(HomeworkController).show_list(),
+    ),
+    Command(
+        "hand-in", "Hand in…", "Lessons", ("Alt+9",),
+        "Save your homework as a file that you can give to your teacher.",
+        lambda c: c.get(HomeworkController).hand_in(), _has_homework,
+    ),
+    Command(
+        "grade-homework", "Grade homework…", "Lessons", ("Ctrl+Alt+U",),
+        "Compute the points for the files that students have handed in, and save them as a table.",
+        lambda c: c.get(HomeworkController).grade(),
+    ),
+)  # fmt: skip

@@ -1,0 +1,286 @@
+"""Stores the open assignment, and opens its items, its list and the dialogs for handing in and grading."""
+
+from collections.abc import Callable, Generator, Sequence
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, QTimer
+from PySide6.QtWidgets import QFileDialog
+
+from raftviz.files.scenario_files import path_exists
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.plurals import counted
+from raftviz.ui.base.files.controller import DocumentController, nothing
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.dialog import ConfirmDialog
+from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.step_controller import Loss
+
+if TYPE_CHECKING:
+    from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
+    from raftviz.ui.teaching.homework.bar import HomeworkBar
+    from raftviz.ui.teaching.homework.model import ItemState
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+_LOSSES: dict[Loss, tuple[str, str, tuple[str, str]]] = {
+    "solution": (
+        "Show the solution of this step?",
+        "this step",
+        ("show-solution", "Show solution"),
+    ),
+    "skip": ("Skip to a later step?", "the skipped steps", ("skip", "Skip")),
+    "back": ("Go back and see the solutions of skipped steps?", "these steps", ("back", "Go back")),
+    "vote": ("Answer with the vote of a class?", "this step", ("vote", "Use the vote")),
+}
+"""For each way to lose points: the question, the affected steps, and the id and text of the button."""
+
+
+class HomeworkController(QObject):
+    """The setting ``homework`` names the open assignment. Each command reads this file again."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__(context.window)
+        self._context, self._preferences = context, context.preferences
+        self._lessons, self._filing = context.get(LessonController), context.get(DocumentController)
+        self.assignment: Assignment | None = None
+        self.bar: HomeworkBar | None = None
+        self._lessons.homework_steps = self._counted_steps
+        self._lessons.steps.confirm_loss = self._confirm_loss
+        self._lessons.steps.steps_at_stake = self._steps_at_stake
+        if self._preferences.homework and path_exists(self._preferences.homework):
+            self._show_bar(_title_of(Path(self._preferences.homework)))
+        elif self._preferences.homework:
+            self._preferences.homework = ""
+
+    # Open and close an assignment
+
+    def open_plan(self, name: str) -> None:
+        """Open a class plan as homework if it has points. Otherwise, show its slides."""
+        from raftviz.teaching.lessons.slides.class_plan import read_plan, read_plan_bytes
+
+        try:
+            has_points = read_plan(read_plan_bytes(Path(name))).has_points
+        except (OSError, ScriptError):
+            has_points = False  # ``ClassPlans`` reports the error
+        (self.open if has_points else self._context.get(ClassPlans).open)(name)
+
+    def open(self, name: str) -> None:
+        """Open an assignment, and show its list."""
+        if self._read(Path(name).absolute()):
+            self._preferences.add_recent(self._preferences.homework)
+            if self._context.window.isVisible():
+                self._list_items()
+            else:  # At startup, the window would cover the list.
+                QTimer.singleShot(0, self, self._list_items)
+
+    def _read(self, path: Path) -> bool:
+        """Make this file the open assignment. If it has an error, say so and return False."""
+        from raftviz.teaching.homework.assignment import read_assignment
+        from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
+
+        try:
+            data = read_plan_bytes(path)
+            if self.assignment is None or data != self.assignment.data:
+                self.assignment = read_assignment(data)
+        except (OSError, ScriptError) as error:
+            edit = (
+                "edit",
+                "Show the slides",
+                partial(self._context.get(ClassPlans).open, str(path)),
+            )
+            self._filing.ask(
+                f"“{path.name}” cannot be opened as homework.",
+                as_sentence(str(getattr(error, "strerror", None) or error)),
+                *([edit] if isinstance(error, ScriptError) else []),
+                ("close", "Close", nothing),
+            )
+            return False
+        self._preferences.homework = str(path)
+        self._show_bar(self.assignment.title)
+        self._lessons.changed.emit()
+        return True
+
+    def _show_bar(self, title: str) -> None:
+        from raftviz.ui.teaching.homework.bar import HomeworkBar
+
+        self.bar = self.bar or HomeworkBar(self._context, self.close)
+        self._lessons.homework_title = title
+        self.bar.title.show_text(title)
+        self.bar.show()
+
+    def close(self) -> None:
+        """Stop offering the assignment. The student's work stays stored."""
+        if self._lessons.hides_solutions:
+            self._lessons.close()  # Otherwise, the lesson would no longer ask before it costs points.
+        self.assignment, self._preferences.homework = None, ""
+        self._lessons.opened_item = None
+        self._lessons.changed.emit()
+        if self.bar is not None:
+            self.bar.hide()
+
+    # Show the list, and open its items
+
+    def show_list(self) -> None:
+        """Show the items of the open assignment. If none is open, ask for its file."""
+        if not self._preferences.homework:
+            kinds = "Assignments (*.md);;All files (*)"
+            dialog = QFileDialog(
+                self._context.window, "Open assignment", self._filing.folder, kinds
+            )
+            dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
+            dialog.fileSelected.connect(self.open)
+            self._context.open_dialog(dialog)
+        elif self._read(Path(self._preferences.homework)):
+            self._list_items()
+
+    def _list_items(self) -> None:
+        from raftviz.ui.teaching.homework.item_list import ItemList
+
+        create = partial(ItemList, self._context, self.open_item, self.hand_in)
+        self._compute(lambda *parts: self._context.open_dialog(create(*parts)))
+
+    def _compute(self, then: "Callable[[Assignment, list[ItemState]], object]") -> None:
+        """Replay the student's work in the same way as the teacher's raftviz. Then call ``then``."""
+        from raftviz.teaching.lessons.source import LessonNotFoundError
+        from raftviz.ui.teaching.homework.model import item_state
+
+        assignment, states = self.assignment, []
+        assert assignment is not None
+
+        def steps() -> Generator[None, None, None]:
+            for item in assignment.items:
+                states.append(item_state(self._lessons.progress.store, item))
+                yield
+
+        self._context.session.pause()
+        self._context.run_task(
+            "Computing your points …",
+            steps(),
+            done=lambda: then(assignment, states),
+            failed=self._show_error,
+            failures=(LessonNotFoundError,),
+            progress=lambda: len(states) / len(assignment.items),
+        )
+
+    def open_item(self, item: "AssignmentItem") -> None:
+        """Open an item where the student has stopped. Before a test, ask for the student's name and id."""
+        from raftviz.teaching.homework.assignment import ItemKind
+        from raftviz.teaching.lessons.final_test.generator import prepare_questions
+        from raftviz.ui.teaching.homework.identity_dialog import ask_before_test
+
+        student_id = self._lessons.progress.store.student_id()
+        start = partial(self._filing.keep_before, partial(self._start_lesson, item))
+        if item.kind is ItemKind.EXERCISE:
+            self._lessons.close()
+            if (lab := self._lessons.lab).path is None and lab.last_file is not None:
+                lab.open_file(lab.last_file)
+            self._context.show_in_panel("write-raft", item.rule)
+        elif item.kind is not ItemKind.TEST:
+            start()
+        elif student_id:
+            preparing = prepare_questions(item.test_number(student_id))
+            self._context.run_task("Preparing the questions …", preparing, done=start)
+        else:
+            ask_before_test(self._context, partial(self.open_item, item))
+
+    def _start_lesson(self, item: "AssignmentItem") -> None:
+        from raftviz.teaching.homework.assignment import ItemKind
+        from raftviz.teaching.lessons.source import LessonNotFoundError
+        from raftviz.ui.teaching.homework.model import next_step, text_of
+        from raftviz.ui.teaching.lessons.homework_step import OpenedItem
+
+        lessons, store = self._lessons, self._lessons.progress.store
+        assert self.assignment is not None
+        number = self.assignment.items.index(item) + 1
+        caption = f"Homework item {number} · {counted(item.points, 'point')}"
+        self._context.get(ClassPlans).close()
+        try:
+            text = text_of(store, item)
+            steps = item.steps_of(lesson := text.parse())
+            is_question = item.kind is ItemKind.QUESTION
+            lessons.opened_item = OpenedItem(
+                text, item.title, caption, steps, is_question, not (is_question or item.step)
+            )
+            lessons.active.start(text, next_step(store, lesson, steps))
+        except LessonNotFoundError as error:
+            self._show_error(error)
+        else:
+            self._context.open_panel("lessons").focus_step()
+
+    # Ask before the student loses points
+
+    def _counted_steps(self) -> set[int]:
+        """Return the indexes of the steps of the open lesson that give points."""
+        lessons, path = self._lessons, self._preferences.homework
+        if not path or lessons.run is None or lessons.active.text is None or lessons.run.is_slide:
+            return set()
+        from raftviz.teaching.homework.assignment import read_assignment
+        from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
+        from raftviz.ui.teaching.homework.model import counted_steps
+
+        try:  # After a restart, no command has read the file yet.
+            self.assignment = self.assignment or read_assignment(read_plan_bytes(Path(path)))
+        except (OSError, ScriptError):
+            return set()  # The list of the homework reports the error.
+        student_id = lessons.progress.store.student_id()
+        return counted_steps(self.assignment, lessons.run.lesson, student_id)
+
+    def _steps_at_stake(self) -> set[int]:
+        from raftviz.ui.teaching.lessons.homework_step import open_steps
+
+        run, counted_steps = self._lessons.run, self._counted_steps()
+        if run is None or not counted_steps:
+            return set()
+        return counted_steps & open_steps(self._lessons.progress.store, run.lesson)
+
+    def _confirm_loss(self, loss: Loss, steps: set[int], go_on: Callable[[], None]) -> None:
+        """Call ``go_on``. If one of these steps can still give points, ask first."""
+        if steps.isdisjoint(self._steps_at_stake()):
+            go_on()
+            return
+        self._context.session.pause()
+        question, which, button = _LOSSES[loss]
+        asking = ConfirmDialog(
+            question,
+            f"The open questions and tasks of {which} then give no points in your homework. "
+            "You cannot undo this.",
+            ((*button, go_on), ("cancel", "Cancel", nothing)),
+            self._context.window,
+        )
+        asking.buttons[-1].setDefault(True)
+        asking.buttons[-1].setFocus()
+        asking.open()
+
+    def _show_error(self, error: Exception) -> None:
+        self._context.session.show_status(with_full_stop(f"The assignment has an error: {error}"))
+
+    # Hand in and grade
+
+    def hand_in(self) -> None:
+        """Ask for the student's name and id, and then for the name of the file to write."""
+        from raftviz.ui.teaching.homework.identity_dialog import ask_to_hand_in
+
+        if self._read(Path(self._preferences.homework)):
+            self._compute(partial(ask_to_hand_in, self._context))
+
+    def grade(self, files: Sequence[str] = ()) -> None:
+        """Ask which assignment and which files to grade. ``files`` is a suggestion."""
+        from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
+
+        self._context.session.pause()
+        self._context.open_dialog(GradingDialog(self._context, files))
+
+
+def _title_of(path: Path) -> str:
+    """Return the title of an assignment. If its file has an error, return the name of the file."""
+    from raftviz.teaching.lessons.slides.class_plan import read_plan, read_plan_bytes
+
+    try:
+        return read_plan(read_plan_bytes(path)).title or path.name
+    except (OSError, ScriptError):
+        return path.name

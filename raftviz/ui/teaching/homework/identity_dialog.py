@@ -1,0 +1,124 @@
+"""Asks for a student's name and id, before a test and before the student hands in the homework."""
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+from PySide6.QtWidgets import QFormLayout, QLineEdit
+
+from raftviz.system.text_rules import LONGEST_NAME
+from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.hand_in import submission_of, write_submission
+from raftviz.teaching.homework.submission import SUFFIX, SubmissionError
+from raftviz.teaching.lessons.progress.student_progress import StudentNameError
+from raftviz.ui.base.files.controller import DocumentController, nothing
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.buttons import CheckBox, push_button
+from raftviz.ui.base.widgets.dialog import ScrollingDialog
+from raftviz.ui.base.widgets.labels import field_label, text_label
+from raftviz.ui.base.widgets.plain_text import as_sentence
+from raftviz.ui.teaching.homework.model import ItemState, summary
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.students import Students
+
+_OWN_WORK = (
+    "Count my answers so far",
+    (
+        "Turn this off only if another student has given these answers on this computer. Your file then tells "
+        "your teacher how many wrong answers were left out."
+    ),
+)
+_OTHER_WORK = (
+    "Also count the other answers on this computer",
+    "These answers were given before a name was entered. Turn this on only if they are yours.",
+)
+
+
+class IdentityDialog(ScrollingDialog):
+    """Stores the name and the id with the student's progress, and then calls ``then``."""
+
+    def __init__(
+        self, context: AppContext, title: str, about: str, word: str, then: Callable[[], object]
+    ) -> None:
+        super().__init__(title, context.window, width=480)
+        self._context, self._then = context, then
+        self._store = store = context.get(LessonController).progress.store
+        self.name = QLineEdit(store.student, maxLength=LONGEST_NAME)
+        self.student_id = QLineEdit(store.student_id(), maxLength=LONGEST_NAME)
+        form = QFormLayout()
+        form.addRow(field_label("Name", self.name), self.name)
+        form.addRow(field_label("Student id", self.student_id), self.student_id)
+        offer, advice = _OTHER_WORK if store.student else _OWN_WORK
+        self.takes_over, explanation = CheckBox(offer), text_label(advice, tone="muted")
+        # On a shared computer, the work without a name can be that of another student.
+        self.takes_over.setChecked(not store.student)
+        self.error = text_label(tone="broken")
+        self.go_on = push_button(word, self._identify)
+        self.go_on.setProperty("primary", "true")
+        self.go_on.setDefault(True)
+        self.fill(
+            text_label(about),
+            form,
+            self.takes_over,
+            explanation,
+            self.error,
+            foot=(None, push_button("Cancel", self.reject), self.go_on),
+        )
+        for widget in (self.takes_over, explanation):
+            widget.setVisible("" in store.students())
+        (self.student_id if store.student else self.name).setFocus()
+
+    def _identify(self) -> None:
+        takes_over = self.takes_over.isChecked()
+        try:
+            name = self._store.identify(
+                self.name.text(), self.student_id.text(), takes_unnamed_work=takes_over
+            )
+        except StudentNameError as error:
+            self.error.setText(as_sentence(str(error)))
+            return
+        self.accept()
+        self._context.get(Students).choose(name)
+        self._then()
+
+
+def ask_before_test(context: AppContext, then: Callable[[], object]) -> None:
+    """Ask for the name and the id. Then call ``then``."""
+    about = "Your student id determines your questions. Check it, because another id gives another test."
+    context.open_dialog(IdentityDialog(context, "Test", about, "Start the test", then))
+
+
+def ask_to_hand_in(
+    context: AppContext, assignment: Assignment, states: Sequence[ItemState]
+) -> None:
+    """Ask for the name, the id and a file. Then write the student's work to this file."""
+    about = summary(states)
+    if any(one.item.source is None and one.score.answers for one in states):
+        about += (
+            " Your answers in the test count only with the student id that you had in the test."
+        )
+    dialog = IdentityDialog(
+        context, "Hand in", about, "Save file…", lambda: _ask_for_file(context, assignment)
+    )
+    context.open_dialog(dialog)
+
+
+def _ask_for_file(context: AppContext, assignment: Assignment) -> None:
+    store, ask = context.get(LessonController).progress.store, context.get(DocumentController).ask
+    submission = submission_of(store, assignment, store.student, store.student_id())
+
+    def save(path: Path) -> None:
+        try:
+            write_submission(submission, path)
+        except (OSError, SubmissionError) as error:
+            ask(
+                f"“{path.name}” could not be saved.",
+                as_sentence(str(getattr(error, "strerror", None) or error)),
+                ("save-elsewhere", "Save as…", lambda: _ask_for_file(context, assignment)),
+                ("close", "Close", nothing),
+            )
+            return
+        context.session.show_saved_file(path)
+        details = f"raftviz sends nothing. Upload this file to your course, or send it to your teacher:\n\n{path}"
+        ask("Your homework was saved.", details, ("close", "Close", nothing))
+
+    context.ask_for_new_file("Hand in", f"Homework (*{SUFFIX})", submission.file_name, save)

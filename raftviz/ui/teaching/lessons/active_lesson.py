@@ -1,0 +1,165 @@
+"""Holds the open lesson, and keeps the window and the stored progress up to date with it."""
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.teaching.write_raft.exercises import SURVIVED
+from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.teaching.lessons.interruption import Interruption
+from raftviz.ui.teaching.lessons.own_cluster import OwnCluster
+from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
+from raftviz.ui.teaching.lessons.view_director import ViewDirector
+from raftviz.ui.teaching.write_raft.controller import LabController
+
+if TYPE_CHECKING:
+    from raftviz.teaching.lessons.running.runner import LessonRun
+    from raftviz.teaching.lessons.source import LessonText
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+
+class ActiveLesson(QObject):
+    """The lesson whose session the window shows. Call ``update`` after each change of ``run``."""
+
+    changed = Signal()
+    """Emitted when the panel must show the lesson again."""
+    opened = Signal()
+    """Emitted when a lesson was opened."""
+    closed = Signal()
+    """Emitted when the lesson was closed."""
+
+    def __init__(self, context: AppContext, progress: ProgressRecorder, parent: QObject) -> None:
+        super().__init__(parent)
+        self._controller, self._progress = context.session, progress
+        self._filing, self._lab = context.get(DocumentController), context.get(LabController)
+        self.run: LessonRun | None = None
+        self.text: LessonText | None = None
+        """The text of the lesson. The question of a slide has a ``run``, but no text."""
+        self.own_cluster = OwnCluster(self._filing)
+        self.view = ViewDirector(context.session, self)
+        self._interruption = Interruption(context, self)
+        self._lab.changed.connect(self._rules_changed)
+        self._lab.counterexample_opens.connect(self.interrupt)
+        self._controller.session_changed.connect(self._session_changed)
+
+    # Show and close a lesson
+
+    def start(self, text: "LessonText", step: int = 0) -> None:
+        """Run a lesson from the step with this index. Raises LessonNotFoundError if it has an error."""
+        from raftviz.teaching.lessons.running.runner import LessonRun
+        from raftviz.teaching.lessons.source import errors_of
+
+        with errors_of(text.source):
+            run = LessonRun(text.parse_with_pictures())
+            if step:
+                run.go(min(step, len(run.lesson.steps) - 1))
+        self._show(run, text)
+
+    def show_slide(self, run: "LessonRun", text: "LessonText | None") -> None:
+        """Show a lesson at a stop of a slide. The slide has done the tasks, so store no progress."""
+        with self._progress.paused():
+            if run is not self.run:
+                self._show(run, text)
+                return
+            if text is not None:  # The panels of a moment stay the same at all its stops.
+                self.view.forget(run)
+            self.update()
+
+    def _show(self, run: "LessonRun", text: "LessonText | None") -> None:
+        # The student returns to the lesson from a run that explained an answer. This run is not the
+        # student's own cluster.
+        returns = self._interruption.resume is not None
+        self._interruption.forget()
+        self.run, self.text = run, text
+        self._filing.lesson_session = run.session
+        run.session.stops_at = run.questions.stops_at
+        run.session.spoilers.of_lesson = lambda: run.secrecy
+        self.own_cluster.open_lesson(lambda: self._controller.open(run.session), keeps=not returns)
+        self.opened.emit()
+        self.view.forget(run)
+        self.update()
+
+    def close(self) -> None:
+        """Close the lesson, but keep its cluster open."""
+        run, self.run, self.text = self.run, None, None
+        self._filing.lesson_session = None
+        self.view.clear()
+        self.closed.emit()
+        self.changed.emit()
+        if run is not None:
+            run.session.stops_at = lambda _: True
+            run.session.spoilers.of_lesson = None
+            self._hide_variants(run, closes=True)
+            if self._controller.session is run.session:
+                self._controller.suggest_speed(None)
+
+    def _session_changed(self) -> None:
+        session = self._controller.session
+        if self.run is not None and session is not self.run.session:
+            self._interruption.watched = session
+            self.close()
+        elif session is not self._interruption.watched:
+            self._interruption.forget()
+
+    def interrupt(self) -> None:
+        """Before a comparison replaces the lesson, arrange that the lesson continues afterwards."""
+        run, text = self.run, self.text
+        if run is None or text is None:
+            return
+
+        def resume() -> None:
+            run.blocks.repeat_view_directive()
+            self._filing.keep_before(lambda: self._show(run, text))
+
+        self._interruption.resume = resume
+
+    # Update the window
+
+    def update(self) -> None:
+        """Update the window and the stored progress after a change in the lesson.
+
+        Before a question and at the end of a step, pause the playback. The diagram then matches the
+        text of the lesson.
+        """
+        run = self.run
+        assert run is not None
+        self.view.follow(run)
+        run.progress.accept_rules(self._correct_rules())
+        if run.current.question is not None or run.current.is_done:
+            self._controller.pause()
+        if self.text is not None:
+            self._progress.save(run)
+        self.changed.emit()
+        self._hide_variants(run)
+
+    def _hide_variants(self, run: "LessonRun", *, closes: bool = False) -> None:
+        """Until the lesson is closed, hide the names and causes of bugs that it has not explained yet.
+
+        A bug that the student must find stays hidden until the student has found it.
+        """
+        from raftviz.teaching.lessons.hidden_variants import hidden_variants
+
+        history, lesson = run.session.history, run.lesson
+        shows_all = closes and not lesson.candidates
+        hidden = frozenset[str]() if shows_all else hidden_variants(lesson, run.steps)
+        if lesson.candidates and history.hidden_variants and not hidden:
+            self._progress.save_found_bug(lesson)
+        history.is_bug_hunt = bool(hidden)
+        if hidden != history.hidden_variants or self._controller.is_outdated:
+            history.hidden_variants = hidden
+            self._controller.refresh()
+
+    # Let the student write rules
+
+    def _correct_rules(self) -> set[str]:
+        """Return the names of the student's rules that have passed all tests."""
+        return {rule for rule, result in self._lab.results.items() if result.verdict == SURVIVED}
+
+    def _rules_changed(self) -> None:
+        self._progress.save_code(self._correct_rules(), self._lab.text)
+        if self.run is not None and self.run.progress.accept_rules(self._correct_rules()):
+            self._progress.save(self.run)
+            self.changed.emit()

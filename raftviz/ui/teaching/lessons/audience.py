@@ -1,0 +1,55 @@
+"""Who follows the lesson: a single student, or a class that votes and reads a projector."""
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Signal
+
+if TYPE_CHECKING:
+    from raftviz.teaching.lessons.running.runner import LessonRun
+    from raftviz.teaching.lessons.running.step_progress import Poll
+
+
+class Audience(QObject):
+    """The settings with which the panel shows a lesson to a class."""
+
+    changed = Signal()
+    """Emitted when a setting has changed, or when a second vote begins."""
+    poll_wanted = Signal()
+    """Emitted when the teacher wants to type the numbers of a poll."""
+
+    def __init__(self, parent: QObject) -> None:
+        super().__init__(parent)
+        self.polling: bool = False
+        """Whether a whole class answers the questions in a poll, instead of a single student."""
+        self.is_enlarged: bool = False
+        """Whether the text of the lesson is enlarged for a projector."""
+        self.votes_elsewhere = False
+        """Whether the teacher enters the votes on another screen."""
+
+    def set_polling(self, *, polling: bool, enlarged: bool | None = None) -> None:
+        """Set whether a whole class answers the questions in a poll, instead of one student.
+
+        ``enlarged`` says whether the text is enlarged for a projector. If it is None, the size stays the same.
+        """
+        before = self.polling, self.is_enlarged
+        self.polling = polling
+        self.is_enlarged = self.is_enlarged if enlarged is None else enlarged
+        if before != (self.polling, self.is_enlarged):
+            self.changed.emit()
+
+    def set_votes_elsewhere(self, *, elsewhere: bool) -> None:
+        """Set whether the teacher enters the votes on another screen."""
+        self.votes_elsewhere = elsewhere
+        self.changed.emit()
+
+    def ask_for_votes(self) -> None:
+        """Let the teacher type the numbers of the poll."""
+        self.poll_wanted.emit()
+
+    def vote_again(self, run: "LessonRun", first_vote: "Poll") -> None:
+        """Store the first vote of a class on a question, and show the form for the second vote."""
+        from raftviz.teaching.lessons.running.step_progress import Poll  # noqa: PLC0415 - slow to import
+
+        run.progress.poll = Poll((0,) * len(first_vote.hands), first_vote)
+        self.changed.emit()
+        self.ask_for_votes()

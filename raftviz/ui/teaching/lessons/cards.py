@@ -1,0 +1,299 @@
+"""The boxes in a lesson step, except for questions: tasks, code, and the rules of a challenge."""
+
+from collections.abc import Mapping
+from functools import partial
+
+from PySide6.QtCore import QPointF, QRectF, Qt
+from PySide6.QtGui import QColor, QIcon, QPainter, QPen, QPixmap, QResizeEvent
+from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
+
+from raftviz.core.properties.properties import PROPERTIES
+from raftviz.system.platforms.keyboard import native_keys
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.model import Bugfix, ChallengeRules, Task, WritingTask
+from raftviz.teaching.lessons.running.challenge import ActionCount, action_names
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import Departure
+from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, exercise_of
+from raftviz.teaching.write_raft.starting_code import signature_of
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.widgets.buttons import push_button
+from raftviz.ui.base.widgets.code_comparison import comparison_html, fits_side_by_side
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import (
+    Item,
+    StretchedItem,
+    add_items,
+    column_layout,
+    row_layout,
+)
+from raftviz.ui.base.widgets.plain_text import set_html, with_full_stop
+from raftviz.ui.teaching.lessons.controller import LessonController
+
+MARK = "mark"
+"""The name of the labels that show whether a task is done."""
+
+_MARK_PX = 20
+
+_PROPERTY_TITLES = {one.name: one.title for one in PROPERTIES}
+
+REPAIR = "The code that you receive contains a bug. Find and repair it."
+"""The text for tasks in which students repair a rule."""
+
+
+def mark_icon(theme: Theme, *, right: bool | None) -> QIcon:
+    """Return the icon of a correct or a wrong answer. For None, return the icon of an unfinished task.
+
+    The icon keeps its colors on disabled buttons.
+    """
+    pixmap = QPixmap(2 * _MARK_PX, 2 * _MARK_PX)
+    pixmap.setDevicePixelRatio(2)
+    pixmap.fill(Qt.GlobalColor.transparent)
+    with QPainter(pixmap) as p:
+        p.setRenderHint(QPainter.RenderHint.Antialiasing)
+        p.scale(_MARK_PX, _MARK_PX)
+        if right is None:
+            p.setPen(QPen(QColor(theme.muted), 0.08))
+        else:
+            p.setPen(Qt.PenStyle.NoPen)
+            p.setBrush(QColor(theme.good if right else theme.broken))
+        p.drawEllipse(QRectF(0.1, 0.1, 0.8, 0.8))
+        p.setPen(QPen(QColor(theme.surface), 0.1))
+        if right:
+            p.drawPolyline([QPointF(0.32, 0.52), QPointF(0.45, 0.64), QPointF(0.68, 0.37)])
+        elif right is not None:
+            p.drawLine(QPointF(0.36, 0.36), QPointF(0.64, 0.64))
+            p.drawLine(QPointF(0.64, 0.36), QPointF(0.36, 0.64))
+    icon = QIcon(pixmap)
+    icon.addPixmap(pixmap, QIcon.Mode.Disabled)
+    return icon
+
+
+def linked_label(lessons: LessonController, *, scale: float = 1.0) -> QLabel:
+    """Return a label for HTML with links to other parts of raftviz."""
+    label = text_label(scale=scale)
+    label.setTextInteractionFlags(Qt.TextInteractionFlag.TextBrowserInteraction)
+    label.linkActivated.connect(lessons.follow_link)
+    return label
+
+
+class StepCard(QFrame):
+    """A box with a title and other widgets in a lesson step."""
+
+    def __init__(self, title: str, *parts: Item | StretchedItem, asks: bool = False) -> None:
+        super().__init__()
+        self.setProperty("block", "question" if asks else "plain")
+        self.setAccessibleName(title)
+        self.column = column_layout(self, margins=(14, 10, 14, 12), spacing=8)
+        self.add(text_label(title, tone="accent" if asks else "muted", wraps=False), *parts)
+
+    def add(self, *parts: Item | StretchedItem) -> None:
+        """Add widgets or layouts at the bottom of the box."""
+        add_items(self.column, *parts)
+
+
+class DepartureCard(StepCard):
+    """Says that the cluster is not the one that the text describes, and offers to restart the step."""
+
+    def __init__(self, departure: Departure, lessons: LessonController) -> None:
+        self.restart = restart_button(lessons)
+        text = text_label(f"{departure.sentence} So the text may not fit your cluster.")
+        button = self.restart, 0, Qt.AlignmentFlag.AlignLeft
+        super().__init__("Your cluster differs from the lesson", text, button)
+
+
+def restart_button(lessons: LessonController) -> QPushButton:
+    """Return a button that restarts the step with the cluster that its text describes."""
+    tip = "Begin this step again with the cluster that the lesson describes."
+    return push_button("Restart step", lessons.steps.reset, tip=tip)
+
+
+class TaskCard(StepCard):
+    """Shows tasks for the student. Finished tasks have a check mark."""
+
+    def __init__(self, theme: Theme) -> None:
+        super().__init__("Try it")
+        self._theme = theme
+        self.is_finished = True
+
+    def add_task(self, task: Task, *, done: bool) -> None:
+        """Add a task at the bottom."""
+        self.is_finished &= done
+        mark = QLabel()
+        mark.setObjectName(MARK)
+        mark.setAccessibleName("done" if done else "to do")
+        mark.setPixmap(mark_icon(self._theme, right=done or None).pixmap(_MARK_PX))
+        mark.setFixedSize(_MARK_PX, _MARK_PX)
+        words = text_label(native_keys(task.sentence), tone="muted" if done else "")
+        self.add(row_layout(None, (mark, 0, Qt.AlignmentFlag.AlignTop), (words, 1), spacing=10))
+
+
+class CodeComparison(QLabel):
+    """Shows code with a bug and the correct code, side by side if the panel is wide enough."""
+
+    def __init__(self, code: Bugfix, theme: Theme) -> None:
+        super().__init__()
+        self._code, self._theme = code, theme
+        self.setWordWrap(True)
+        self.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
+        # Ignore the height that Qt suggests, because the panel calculates the height from the
+        # width.
+        policy = self.sizePolicy()
+        policy.setVerticalPolicy(QSizePolicy.Policy.Ignored)
+        self.setSizePolicy(policy)
+        self._show(wide=False)
+
+    def _show(self, *, wide: bool) -> None:
+        self.is_wide = wide
+        set_html(self, comparison_html(self._code.bug, self._code.correct, self._theme, wide=wide))
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Arrange the code for the new width."""
+        super().resizeEvent(event)
+        wide = fits_side_by_side(self._code.bug, self._code.correct, self.width())
+        if wide is not self.is_wide:
+            self._show(wide=wide)
+
+
+class BeliefCard(StepCard):
+    """Explains the bug that Raft would have if a wrong answer were true.
+
+    ``beliefs`` contains the names of such bugs, each with a sentence about the student's belief. If
+    a simulation shows the effect of the bug, the card has a button that opens the simulation.
+    """
+
+    def __init__(self, beliefs: Mapping[str, str], lessons: LessonController) -> None:
+        super().__init__("Test this answer")
+        self._beliefs, self._runs = beliefs, lessons.beliefs
+        self.rows: dict[str, tuple[QLabel, QPushButton]] = {}
+        for variant in beliefs:
+            button = push_button(
+                "Watch this run",
+                partial(lessons.beliefs.watch, variant),
+                tip="Compare this run with the correct algorithm. When you close the comparison, the lesson "
+                "continues.",
+            )
+            self.rows[variant] = text_label(), button
+            self.add(self.rows[variant][0], (button, 0, Qt.AlignmentFlag.AlignLeft))
+            self._runs.search(variant)
+        self._runs.changed.connect(self.refresh)
+        self.refresh()
+
+    def refresh(self) -> None:
+        """Show a button for each simulation that has been found."""
+        for variant, (label, button) in self.rows.items():
+            finding = self._runs.findings.get(variant)
+            result = ""
+            if finding is not None:
+                title = _PROPERTY_TITLES[finding.property]
+                result = f" In such a cluster, {title} is violated after {counted(finding.acts, 'action')}."
+            elif variant not in self._runs.findings:
+                result = " raftviz is searching for a short run that shows the effect."
+            label.setText(f"{self._beliefs[variant]}{result}")
+            button.setVisible(finding is not None)
+
+
+class RulesCard(StepCard):
+    """Shows the rules of a challenge."""
+
+    def __init__(self, rules: ChallengeRules) -> None:
+        about = (
+            "Reach the goal with as few actions as possible. Waiting does not count as an action."
+        )
+        for word, actions in (("Allowed", rules.allowed), ("Forbidden", rules.forbidden)):
+            about += f" {word} actions: {', '.join(action_names(actions))}." if actions else ""
+        about += " You can go back in time and try again. Only actions on the current branch count."
+        super().__init__("Rules", text_label(native_keys(about)))
+
+
+class ActionCounter(QWidget):
+    """Shows the number of actions in a challenge. It stays visible when the page scrolls."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.count = text_label(tone="strong")
+        self.hindrance = text_label(tone="accent")
+        column_layout(self, self.count, self.hindrance, margins=0, spacing=2)
+
+    def show_account(self, account: ActionCount, rules: ChallengeRules, best: int) -> None:
+        """Show how many actions the student has performed so far, and in the best solution."""
+        of = f" of at most {rules.most}" if rules.most else ""
+        record = f" Your best solution: {counted(best, 'action')}." if best else ""
+        self.count.setText(f"Actions: {account.acts}{of}.{record}")
+        hindrance = account.obstacle(rules)
+        self.hindrance.setText(hindrance)
+        self.hindrance.setVisible(bool(hindrance))
+
+
+class MetCard(StepCard):
+    """Shows that the student reached the goal of a challenge, and how many actions were needed."""
+
+    def __init__(self, run: LessonRun, best: int, lessons: LessonController) -> None:
+        result = run.observer.challenge_result
+        assert result is not None
+        actions = counted(result.acts, "action")
+        if result.by_lesson:
+            words = f"The lesson's solution reached the goal with {actions}. Now find your own solution."
+        else:
+            words = f"You reached the goal with {actions}."
+            if best >= result.acts:
+                words += " This is your best solution."
+            elif best:
+                words += f" Your best solution has {counted(best, 'action')}."
+        super().__init__("Goal reached", asks=True)
+        self.words = text_label(native_keys(words))
+        again = push_button("Try again", lessons.steps.reset)
+        replay = partial(lessons.progress.replay, run.lesson)
+        self.replay = push_button("Replay my best solution", replay)
+        self.add(self.words, row_layout(None, again, self.replay, None))
+        self.replay.setVisible(best > 0)
+
+
+class WritingCard(StepCard):
+    """Shows what a rule of Raft must do, and whether the rule that the student wrote is correct."""
+
+    def __init__(self, task: WritingTask, theme: Theme, lessons: LessonController) -> None:
+        from raftviz.ui.base.widgets.python_code import code_block  # noqa: PLC0415 - few lessons need it
+
+        exercise, signature = exercise_of(task.rule), text_label()
+        set_html(signature, code_block(signature_of(task.rule), theme))
+        texts = map(text_label, exercise.task.split("\n\n"))
+        super().__init__("Write Raft", text_label(exercise.title, bold=True), *texts, signature)
+        if task.variant:
+            self.add(text_label(REPAIR))
+        self._rule, self._lab = task.rule, lessons.lab
+        self.write = push_button(
+            f"{'Repair' if task.variant else 'Write'} this rule",
+            partial(self._lab.write_rule, task.rule, task.variant),
+            tip="Add this function to your Python file, and open the file in your editor. raftviz tries the "
+            "rule each time you save the file.",
+        )
+        self.watch = push_button(
+            "Watch this run",
+            partial(self._lab.watch, task.rule),
+            tip="Compare your rule with the correct rule. When you close the comparison, the lesson continues.",
+        )
+        self.result = text_label()
+        self.add(self.result, row_layout(None, self.write, self.watch, None, spacing=8))
+        self._lab.changed.connect(self.refresh)
+        self.refresh()
+
+    def refresh(self) -> None:
+        """Show whether the student's rule is correct."""
+        lab, result = self._lab, self._lab.results.get(self._rule)
+        self.watch.setVisible(result is not None and bool(result.session))
+        if lab.fault:
+            text = f"✗  {with_full_stop(lab.fault)}"
+        elif result is None:
+            is_tried = self._rule in lab.rules
+            text = "raftviz is trying your rule…" if is_tried else "This task is optional."
+        elif result.message == NOT_WRITTEN:
+            file = lab.path.name if lab.path else "your file"
+            text = f"Write your code in {file}, and save the file."
+        else:
+            mark = "✓" if result.verdict == SURVIVED else "✗"
+            line = f"Line {result.line}: " if result.verdict == ERROR else ""
+            text = f"{mark}  {line}{with_full_stop(result.message)}"
+        self.result.setText(text)

@@ -1,0 +1,198 @@
+"""Opens lessons in the window, and creates the objects that work with the open lesson."""
+
+from itertools import pairwise
+from typing import TYPE_CHECKING
+from uuid import uuid4
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
+from raftviz.ui.teaching.lessons.audience import Audience
+from raftviz.ui.teaching.lessons.belief_runs import BeliefRuns
+from raftviz.ui.teaching.lessons.file_reloader import FileReloader
+from raftviz.ui.teaching.lessons.links import follow_link
+from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
+from raftviz.ui.teaching.lessons.session_follower import SessionFollower
+from raftviz.ui.teaching.lessons.step_controller import StepController
+from raftviz.ui.teaching.write_raft.controller import LabController
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from pathlib import Path
+
+    from raftviz.teaching.lessons.model import Lesson
+    from raftviz.teaching.lessons.running.runner import LessonRun
+    from raftviz.teaching.lessons.source import LessonSource
+    from raftviz.ui.teaching.lessons.homework_step import OpenedItem
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+
+class LessonController(QObject):
+    """Finds and opens lessons. ``active`` holds the open lesson, and ``steps`` has the student's commands."""
+
+    changed = Signal()
+    """Emitted when the window must update the lesson or the list of lessons."""
+    plan_wanted = Signal(str)
+    """Emitted when the user opens a class plan. The argument is the name of its file."""
+
+    def __init__(self, context: AppContext, progress: ProgressStore) -> None:
+        super().__init__(context.window)
+        self._context, self._controller = context, context.session
+        self._filing = context.get(DocumentController)
+        self.lab = context.get(LabController)
+        """The controller of the exercises in which the student writes rules of Raft in Python."""
+        self.progress = ProgressRecorder(progress, context)
+        self.active = active = ActiveLesson(context, self.progress, self)
+        self.follower = SessionFollower(context.session, active)
+        self.reloader = FileReloader(active)
+        self.beliefs = BeliefRuns(context, active)
+        self.steps = steps = StepController(context, active, self.progress, self.beliefs)
+        self.audience = Audience(self)
+        self.stand_in_name = uuid4().hex
+        """Determines the order of the answers to a teacher's questions if the student has no name."""
+        self.homework_title = ""
+        """The title of the assignment that was opened last."""
+        self.opened_item: OpenedItem | None = None
+        """The item that was opened last from the list of the homework."""
+        self.homework_steps: Callable[[], set[int]] = set
+        """Returns the indexes of the open lesson's steps that give points, however the lesson was opened."""
+        for signal in (
+            active.changed,
+            steps.hint_shown,
+            self.reloader.failed,
+            self.audience.changed,
+        ):
+            signal.connect(self.changed)
+
+    @property
+    def run(self) -> "LessonRun | None":
+        """The run of the open lesson, or None."""
+        return self.active.run
+
+    @property
+    def source(self) -> "LessonSource | None":
+        """Where the open lesson comes from. The question of a slide has no source."""
+        return self.active.text.source if self.active.text else None
+
+    @property
+    def path(self) -> "Path | None":
+        """The file of the open lesson. Generated lessons have no file."""
+        return self.active.text.path if self.active.text else None
+
+    @property
+    def homework_item(self) -> "OpenedItem | None":
+        """The item of the homework as which the open lesson was opened, or None."""
+        item = self.opened_item
+        return item if item is not None and item.text is self.active.text else None
+
+    @property
+    def is_homework(self) -> bool:
+        """Whether the current step gives points in the open homework."""
+        return self.run is not None and self.run.number in self.homework_steps()
+
+    @property
+    def hides_solutions(self) -> bool:
+        """Whether the open lesson can still give points. Then no export and no note shows its solutions."""
+        return bool(self.steps.steps_at_stake())
+
+    @property
+    def ends_homework(self) -> bool:
+        """Whether the current step is the last one of an item of the homework."""
+        run, item = self.run, self.homework_item
+        return run is not None and item is not None and run.number == item.steps[-1]
+
+    # Open and close lessons
+
+    def open(self, name: str, step: str = "") -> bool:
+        """Open a lesson by its name or file. If this fails, show an error and return False."""
+        from raftviz.teaching.lessons.source import LessonNotFoundError
+
+        try:
+            self.load(name, step)
+        except LessonNotFoundError as error:
+            self._controller.show_status(with_full_stop(f"The lesson was not opened: {error}"))
+            return False
+        return True
+
+    def resume(self, name: str) -> None:
+        """Open a lesson at the first step that the student has not finished."""
+        if self.open(name) and self.run is not None:
+            first = self.progress.first_unfinished_step(self.run.lesson)
+            if first:
+                self.steps.begin_at(first)
+
+    def load(self, name: str, step: str = "") -> None:
+        """Open a lesson or a class plan. ``name`` is a lesson's name or the path of a file.
+
+        If the lesson was split, open the part that has the step with the id ``step``.
+        Raises LessonNotFoundError if there is no such lesson.
+        """
+        if kind_of_file(name) is DocumentKind.CLASS_PLAN:
+            self.plan_wanted.emit(name)
+            return
+        from raftviz.teaching.lessons.catalog import find_lesson, own_file
+        from raftviz.teaching.lessons.source import LessonText
+
+        preferences = self._context.preferences
+        source = find_lesson(name, preferences.lesson_folders, step)
+        self.active.start(LessonText.read(source).with_draw(self.progress.draw_number))
+        if path := own_file(source):
+            preferences.add_recent(str(path.absolute()))
+        else:
+            preferences.last_opened = str(source)
+
+    def ask_to_open(self, name: str, step: str = "") -> None:
+        """Open a lesson at the step with the id ``step``, or at its first step.
+
+        If the open session has unsaved changes, first save them in an automatic copy.
+        """
+
+        def open_step() -> None:
+            if self.open(name, step) and self.run and step in (ids := self.run.lesson.ids.steps):
+                self.steps.begin_at(ids.index(step))
+
+        self._filing.keep_before(open_step)
+
+    def follow_link(self, link: str) -> None:
+        """Open what a link in a lesson leads to, such as an entry of the glossary."""
+        follow_link(self._context, self.ask_to_open, link)
+
+    def close(self) -> None:
+        """Close the lesson, but keep its cluster open."""
+        self.active.close()
+
+    # List lessons
+
+    def known_lessons(self) -> "list[Lesson]":
+        """Return all lessons that come with raftviz or are in the user's folder, in order."""
+        from raftviz.teaching.lessons.catalog import all_lessons
+
+        found = all_lessons(self._context.preferences.lesson_folders)
+        return [one.lesson for one in found if one.lesson is not None]
+
+    def choose_folder(self, folder: str) -> None:
+        """Add the lessons in a folder to the list of lessons.
+
+        If ``folder`` is an empty text, remove the user's own lessons from the list.
+        """
+        self._context.preferences.lesson_folder = folder
+        self.changed.emit()
+        change = (
+            f"now includes the lessons in {folder}"
+            if folder
+            else "no longer includes your own lessons"
+        )
+        self._controller.show_status(f"The list of lessons {change}.")
+
+    def following(self) -> "Lesson | None":
+        """Return the lesson that follows the open lesson. After the last lesson, return None."""
+        name = "" if self.run is None else self.run.lesson.name
+        lessons = (lesson for lesson in self.known_lessons() if not lesson.is_challenge)
+        return next((after for lesson, after in pairwise(lessons) if lesson.name == name), None)

@@ -1,0 +1,1 @@
+"""Saves lessons and class plans as documents to print."""

@@ -1,0 +1,216 @@
+"""Saves a lesson or a class plan as a handout, in a PDF or HTML file."""
+
+from collections.abc import Generator, Sequence
+from html import escape
+from pathlib import Path
+
+from PySide6.QtCore import QBuffer, QIODevice, QMarginsF, QRectF, QSizeF, Qt
+from PySide6.QtGui import QPageSize, QPainter, QPdfWriter
+
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons import model
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.base.widgets.safe_html import PageDocument
+from raftviz.ui.teaching.lessons.handouts.handout_content import (
+    HandoutPart,
+    HandoutSection,
+    composing,
+)
+from raftviz.ui.teaching.lessons.handouts.handout_picture import PAGE_WIDTH
+
+__all__ = [
+    "HandoutPart",
+    "ask_for_class_handout",
+    "ask_for_handout",
+    "handout",
+    "write_class_handout",
+    "write_handout",
+]
+
+_PDF, _PAGE = ".pdf", ".html"
+_FILE_TYPES = {
+    f"PDF (*{_PDF})": (_PDF, False),
+    f"PDF with answers, for teachers (*{_PDF})": (_PDF, True),
+    f"HTML (*{_PAGE})": (_PAGE, False),
+    f"HTML with answers, for teachers (*{_PAGE})": (_PAGE, True),
+}
+"""For each file type in the dialog: the file extension, and whether the handout includes answers.
+"""
+_LONG = "Long PDF with a page for each question"
+_LONG_FILE_TYPES = {
+    f"{_LONG} (*{_PDF})": (_PDF, False),
+    f"{_LONG}, and answers (*{_PDF})": (_PDF, True),
+}
+"""The additional file types for a class plan, whose other handouts are brief."""
+_DPI = 96
+_MARGIN, _GAP = 56, 14
+"""The page margin and the space between two sections, in pixels."""
+
+_STYLE = """
+body { font-family: sans-serif; font-size: 14px; color: #14181f; }
+p { margin-top: 7px; margin-bottom: 7px; }
+pre { font-family: monospace; font-size: 12px; white-space: pre-wrap; }
+.option { margin-left: 18px; }
+.line { margin-left: 18px; margin-top: 16px; }
+"""
+_BROWSER_STYLE = f"""
+body {{ max-width: {PAGE_WIDTH}px; margin: 24px auto; background: white; }}
+img {{ max-width: 100%; height: auto; }}
+section {{ break-inside: avoid; }}
+.page {{ break-before: page; }}
+@media screen {{ .page {{ margin-top: 50vh; border-top: 1px solid; }} }}
+"""
+
+
+def write_handout(lesson: model.Lesson, path: Path, *, answers: bool) -> None:
+    """Write the handout of a lesson. See ``write_class_handout``."""
+    write_class_handout(lesson.title, _parts_of(lesson), path, answers=answers, is_brief=False)
+
+
+def write_class_handout(
+    title: str, parts: Sequence[HandoutPart], path: Path, *, answers: bool, is_brief: bool = True
+) -> None:
+    """Write a handout as PDF or HTML, depending on the file name.
+
+    With ``answers``, the solutions follow the students' sheets. With ``is_brief``, only the first
+    question of each lesson has its text and picture. Raises OSError, or ScriptError if a lesson has an error.
+    """
+    steps = _exporting(title, parts, path.suffix, answers=answers, is_brief=is_brief)
+    write_atomically(path, _finish(steps))
+
+
+def handout(lesson: model.Lesson, *, answers: bool = False) -> str:
+    """Return the handout of a lesson as HTML. Raises ScriptError."""
+    return _finish(_exporting(lesson.title, _parts_of(lesson), _PAGE, answers=answers)).decode()
+
+
+def ask_for_handout(context: AppContext, lesson: model.Lesson) -> None:
+    """Ask for a file name, and save the handout of a lesson."""
+    _ask(context, lesson.title, _parts_of(lesson), lesson.name)
+
+
+def ask_for_class_handout(context: AppContext, title: str, parts: Sequence[HandoutPart]) -> None:
+    """Ask for a file name, and save a handout with these parts."""
+    _ask(context, title, parts, "handout", is_class=True)
+
+
+def _parts_of(lesson: model.Lesson) -> list[HandoutPart]:
+    return [HandoutPart(lesson.title, (lesson, range(len(lesson.steps))))]
+
+
+def _ask(
+    context: AppContext,
+    title: str,
+    parts: Sequence[HandoutPart],
+    name: str,
+    *,
+    is_class: bool = False,
+) -> None:
+    kinds = _FILE_TYPES | (_LONG_FILE_TYPES if is_class else {})
+
+    def saving(path: Path, *, answers: bool, is_brief: bool) -> Generator[None, None, None]:
+        data = yield from _exporting(title, parts, path.suffix, answers=answers, is_brief=is_brief)
+        context.save_file(path, lambda: write_atomically(path, data))
+
+    def report(error: Exception) -> None:
+        message = f"The handout could not be created. The lesson has an error: {error}"
+        context.session.show_status(with_full_stop(message))
+
+    def save(path: Path) -> None:
+        kind = dialog.selectedNameFilter()
+        suffix, answers = kinds[kind]
+        if path.suffix.lower() not in (_PDF, _PAGE):
+            path = path.with_name(f"{path.name}{suffix}")
+        steps = saving(path, answers=answers, is_brief=is_class and kind in _FILE_TYPES)
+        context.run_task(
+            "Saving the handout …", steps, done=lambda: None, failures=(ScriptError,), failed=report
+        )
+
+    dialog = context.ask_for_new_file("Save handout", ";;".join(kinds), f"{name}{_PDF}", save)
+    dialog.setDefaultSuffix("")  # ``save`` adds the suffix of the chosen file type
+
+
+def _finish(steps: Generator[None, None, bytes]) -> bytes:
+    """Run all steps of an export, and return its result."""
+    try:
+        while True:
+            next(steps)
+    except StopIteration as end:
+        return bytes(end.value)
+
+
+def _exporting(
+    title: str, parts: Sequence[HandoutPart], suffix: str, *, answers: bool, is_brief: bool = False
+) -> Generator[None, None, bytes]:
+    """Return the contents of a file with this suffix. Yield often, so that the window can respond."""
+    sections = yield from composing(title, parts, answers=answers, is_brief=is_brief)
+    if suffix.lower() in (_PAGE, ".htm"):
+        return _html(title, sections).encode()
+    return (yield from _printing(title, sections))
+
+
+def _html(title: str, sections: Sequence[HandoutSection]) -> str:
+    body = "".join(
+        ('<section class="page">' if section.begins_page else "<section>")
+        + f"{section.html}</section>"
+        for section in sections
+    )
+    return (
+        f'<!DOCTYPE html><html><head><meta charset="utf-8"><title>{escape(title)}</title>'
+        f"<style>{_STYLE}{_BROWSER_STYLE}</style></head><body>{body}</body></html>"
+    )
+
+
+def _printing(title: str, sections: Sequence[HandoutSection]) -> Generator[None, None, bytes]:
+    """Return a PDF file. Each section is a separate document, because Qt ignores ``break-inside``."""
+    buffer = QBuffer()
+    buffer.open(QIODevice.OpenModeFlag.WriteOnly)
+    writer = QPdfWriter(buffer)
+    writer.setTitle(title)
+    writer.setResolution(_DPI)
+    writer.setPageSize(QPageSize(QPageSize.PageSizeId.A4))
+    writer.setPageMargins(QMarginsF())
+    height, used, page = writer.height() - 2 * _MARGIN, 0.0, 1
+    with QPainter(writer) as painter:
+        painter.setRenderHint(QPainter.RenderHint.LosslessImageRendering)
+        _paint_page_number(painter, page)
+        for section in sections:
+            document, needed = _document(section, writer, height)
+            for at in range(document.pageCount()):
+                if used and (at or section.begins_page or used + needed > height):
+                    writer.newPage()
+                    used, page = 0.0, page + 1
+                    _paint_page_number(painter, page)
+                painter.translate(_MARGIN, _MARGIN + used - at * height)
+                document.drawContents(painter, QRectF(0, at * height, PAGE_WIDTH, height))
+                painter.resetTransform()
+                used += min(needed, height) + _GAP
+            yield
+    return bytes(buffer.data().data())
+
+
+def _document(
+    section: HandoutSection, writer: QPdfWriter, height: int
+) -> tuple[PageDocument, float]:
+    """Return a section on pages of this height, and the height that it needs without page breaks."""
+    document = PageDocument()
+    document.documentLayout().setPaintDevice(writer)
+    document.setDocumentMargin(0)
+    document.setDefaultStyleSheet(_STYLE)
+    document.setHtml(f"<body>{section.html}</body>")
+    document.setTextWidth(PAGE_WIDTH)
+    needed = document.size().height()
+    document.setPageSize(QSizeF(PAGE_WIDTH, height))
+    return document, needed
+
+
+def _paint_page_number(painter: QPainter, number: int) -> None:
+    font = painter.font()
+    font.setPixelSize(12)
+    painter.setFont(font)
+    footer = QRectF(_MARGIN, painter.device().height() - _MARGIN, PAGE_WIDTH, _MARGIN / 2)
+    painter.drawText(
+        footer, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignBottom, str(number)
+    )

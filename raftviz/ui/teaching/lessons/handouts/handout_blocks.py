@@ -1,0 +1,128 @@
+"""Writes the texts, tasks, questions and solutions of a handout as HTML."""
+
+import re
+from collections.abc import Mapping
+from html import escape
+from itertools import islice
+
+import attrs
+
+from raftviz.core.reference.source_code import source_of, without_docstring
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.scenario.syntax_tree import ActionStatement
+from raftviz.core.session.selection import PickedMessage
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.raft.rules import RULES
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.sharing.paper_text import on_paper
+from raftviz.teaching.write_raft.exercises import exercise_of
+from raftviz.teaching.write_raft.starting_code import starting_code_of
+from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.widgets.code_comparison import comparison_html
+from raftviz.ui.base.widgets.markdown import rich_text
+from raftviz.ui.base.widgets.python_code import code_block
+from raftviz.ui.panels.inspector.model import inspect
+from raftviz.ui.stage.ring.commands import COMMANDS, DISK_COMMANDS, MESSAGE_COMMANDS
+
+LINE = "_" * 76
+CODE_LINES = 6
+"""The number of empty lines in which students write a rule by hand."""
+_MOST_MESSAGES = 4
+
+
+def messages_html(moment: Moment) -> str:
+    """Return the contents of the messages in flight, which students otherwise read in the *Inspector*."""
+    moment = attrs.evolve(moment, secrecy=OPEN_QUESTION)
+    messages = (inspect(moment, PickedMessage(number), ()) for number in moment.state.flights)
+    return "".join(
+        f"<p><b>{escape(one.title)}</b>: "
+        + escape("; ".join(f"{row.title}: {row.text}" for row in one.rows))
+        + "</p>"
+        for one in islice(messages, _MOST_MESSAGES)
+    )
+
+
+def without_keys(text: str) -> str:
+    """Return a text without instructions that need the window, such as keys to press."""
+    titles = {
+        key: one.title for one in (*COMMANDS, *DISK_COMMANDS, *MESSAGE_COMMANDS) for key in one.keys
+    }
+    return on_paper(
+        text,
+        {key: re.sub(r" (to )?the selected \w+|…", "", title) for key, title in titles.items()},
+    )
+
+
+def text_html(markdown: str, pictures: Mapping[str, str] | None = None) -> str:
+    """Return Markdown as HTML without links, which are useless on paper."""
+    return re.sub(r"</?a\b[^>]*>", "", rich_text(markdown, LIGHT, pictures or {}))
+
+
+def block_html(block: model.Block, lesson: model.Lesson) -> str:
+    """Return the HTML of a text or a task. For all other blocks, return an empty text."""
+    match block:
+        case model.Prose():
+            return text_html(without_keys(block.text), lesson.pictures)
+        case model.GraphTask():
+            return f"<p>☐ &nbsp;In raftviz, measure the election timeouts: “{escape(block.graph)}”.</p>"
+        case model.Task():
+            sentence = without_keys(block.sentence)
+            return f"<p>☐ &nbsp;{escape(sentence)}</p>" if sentence else ""
+        case model.WritingTask():
+            code = starting_code_of(block.rule, block.variant)
+            code = code.partition("    raise NotImplementedError")[0]
+            word, title = "Repair" if block.variant else "Write", exercise_of(block.rule).title
+            return f"<p>☐ &nbsp;{word} this rule: {escape(title)}</p>{code_block(code, LIGHT)}"
+    return ""
+
+
+def solution_html(block: model.Block) -> str:
+    """Return what only the solutions say about a block, or an empty text."""
+    match block:
+        case model.Bugfix():
+            return comparison_html(block.bug, block.correct, LIGHT, wide=True)
+        case model.WritingTask():
+            solution = without_docstring(source_of(getattr(RULES, block.rule))).text
+            return f"<p><i>Solution:</i></p>{code_block(solution, LIGHT)}"
+        case model.Notes():
+            return text_html(f"*Notes:* {block.text}")
+        case model.Solution():
+            statements = (placed.statement for placed in block.statements)
+            acts = [act_to_text(one.act) for one in statements if isinstance(one, ActionStatement)]
+            return f"<p><i>Solution:</i> {escape('; '.join(acts))}.</p>" if acts else ""
+    return ""
+
+
+def answer_form(question: model.Question, servers: int, *, is_brief: bool = False) -> str:
+    """Return the options of a question, and lines for the answer. A brief form asks for no reason."""
+    if question.about_bug == "code":
+        # Do not print the versions of the code from which students choose. They would reveal the
+        # answer to another question: which rule contains the bug.
+        return empty_lines(CODE_LINES, "Correct code: ")
+    options = [f"☐ &nbsp;{escape(text)}" for text in question.choices(servers).values()]
+    if question.kind == "point":
+        options = [" &nbsp; ".join(options)]
+    form = "".join(f'<p class="option">{option}</p>' for option in options)
+    form += f'<p class="line">Your answer: {LINE[:12]}</p>' if question.kind == "number" else ""
+    if is_brief:
+        return form
+    return (
+        form
+        + empty_lines(2, "Why? ")
+        + ("" if question.about_bug else empty_lines(1, "What happened? "))
+    )
+
+
+def answer_html(question: model.Question, answer: str | None) -> str:
+    """Return the correct answer to a question, and its explanation."""
+    because = escape(question.because)
+    if question.about_bug == "code" and answer:
+        return f"<p>Correct answer:</p>{code_block(answer, LIGHT)}<p>{because}</p>"
+    return f"<p>Correct answer: {escape(answer or 'it depends on earlier actions')}. {because}</p>"
+
+
+def empty_lines(count: int, label: str = "") -> str:
+    """Return lines for handwriting. The first line begins with ``label``."""
+    lines = [label + LINE[len(label) :], *[LINE] * (count - 1)]
+    return "".join(f'<p class="line">{line}</p>' for line in lines)

@@ -1,0 +1,324 @@
+"""Divides lessons and runs between the students' sheets and the solutions of a handout.
+
+A lesson continues from the result of each question, so its later texts often state earlier answers.
+Later questions need these texts, so whatever follows a question begins on the next page. Only the
+solutions contain the text that follows the last question of a step, and the summary of the lesson.
+
+A brief handout accompanies a class. Of each lesson, it prints the first question with its text and picture.
+The later questions follow without texts and pictures after the last slide, because the class sees these on the
+screen. They can reveal each other's answers, so students uncover them one by one.
+"""
+
+from collections.abc import Generator, Sequence
+from html import escape
+from math import inf
+
+import attrs
+
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.raft.variants import VARIANTS
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.answers import SolvedLesson, answer_words, solving_lesson
+from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_moments
+from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
+from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
+    CODE_LINES,
+    LINE,
+    answer_form,
+    answer_html,
+    block_html,
+    empty_lines,
+    messages_html,
+    solution_html,
+    text_html,
+    without_keys,
+)
+from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html
+
+_PAPER_LINES = 4
+"""The number of empty lines below a part that is only a title."""
+
+_Cluster = tuple[int, int] | None
+"""The number of servers and the seed. Runs that share them can have the same events, such as the first leader.
+
+None stands for a part with texts, which can state the answer to a question about any cluster.
+"""
+
+
+@attrs.frozen
+class HandoutPart:
+    """A part of a handout.
+
+    ``content`` is a lesson with the indexes of its steps, or a run. If it is None, the title is a
+    question with lines for an answer. ``note`` is Markdown that only the solutions contain.
+    """
+
+    title: str
+    content: tuple[model.Lesson, range] | SharedRun | None
+    note: str = ""
+
+
+@attrs.frozen
+class HandoutSection:
+    """HTML that stays together on one page if it fits."""
+
+    html: str
+    begins_page: bool = False
+
+
+def composing(
+    title: str, parts: Sequence[HandoutPart], *, answers: bool, is_brief: bool = False
+) -> Generator[None, None, list[HandoutSection]]:
+    """Return the sections of a handout, and yield between small pieces of work. Raises ScriptError."""
+    composer = _Composer(title, is_brief=is_brief)
+    for at, part in enumerate(parts):
+        composer.later = parts[at + 1 :]
+        yield from composer.add_part(part, has_heading=len(parts) > 1 or part.title != title)
+    composer.add_later_questions()
+    sheets, solutions = composer.sheets.finish(), composer.solutions.finish()
+    return sheets + solutions if answers else sheets
+
+
+class _Pages:
+    """Collects sections. A heading stays with the section that follows it."""
+
+    def __init__(self, title: str, *, begins_page: bool) -> None:
+        self.title, self.heading, self.begins_page = title, "", begins_page
+        self._sections: list[HandoutSection] = []
+
+    def add(self, html: str) -> None:
+        if html:
+            self._sections.append(
+                HandoutSection(self.title + self.heading + html, self.begins_page)
+            )
+            self.title, self.heading, self.begins_page = "", "", False
+
+    def end_page(self, html: str) -> None:
+        """Append HTML to the previous section, and let the next section begin a page."""
+        previous = self._sections.pop()
+        self._sections.append(attrs.evolve(previous, html=previous.html + html))
+        self.begins_page = True
+
+    def finish(self) -> list[HandoutSection]:
+        return self._sections or [HandoutSection(self.title, self.begins_page)]
+
+
+class _Composer:
+    """Writes the sheets and the solutions together, so that their questions have the same numbers."""
+
+    def __init__(self, title: str, *, is_brief: bool) -> None:
+        self._is_brief = is_brief
+        self.later: Sequence[HandoutPart] = ()
+        """The parts after the current one."""
+        heading = f"<h1>{escape(title)}</h1><p>Name: {LINE[:40]}</p>"
+        self.sheets = _Pages(heading, begins_page=False)
+        self.solutions = _Pages(f"<h1>Solutions: {escape(title)}</h1>", begins_page=True)
+        self._questions = 0
+        self._asked: set[str] = set()
+        """The names of the lessons from which the sheets already contain a question."""
+        self._picture = ""
+        self._cluster: _Cluster = None
+        """The cluster of the current part."""
+        self._open: set[_Cluster] = set()
+        """The clusters about which the current page asks a question."""
+        self._omits = False
+        """Whether the sheets omit the rest of the current lesson, except for its questions."""
+        self._later_questions: list[str] = []
+        self._later_heading = ""
+        """The heading for the later questions of the current part, until the first of them has it."""
+
+    def add_part(self, part: HandoutPart, *, has_heading: bool) -> Generator[None, None, None]:
+        is_headed = has_heading and part.content is not None
+        heading = f"<h2>{escape(part.title)}</h2>" if is_headed else ""
+        self.sheets.heading = self.solutions.heading = heading
+        self._cluster, self._omits = _cluster_of(part), False
+        self._later_heading = f"<h3>{escape(part.title)}</h3>"
+        if part.content is None:
+            question = self._numbered(part.title)
+            self.sheets.add(question + empty_lines(_PAPER_LINES))
+            self.solutions.add(question + text_html(part.note))
+            return
+        if isinstance(part.content, SharedRun):
+            yield from self._add_run(part.content)
+        else:
+            yield from self._add_lesson(*part.content)
+        self.solutions.add(text_html(part.note))
+
+    def _add_lesson(self, lesson: model.Lesson, numbers: range) -> Generator[None, None, None]:
+        solved = yield from solving_lesson(lesson, max(numbers, default=-1) + 1)
+        if len(numbers) == len(lesson.steps):
+            about = f"{escape(lesson.part)} · {counted(lesson.minutes, 'minute')}"
+            self.solutions.heading += f"<p>{about}</p>"
+        if lesson.hidden_variant:
+            bug = escape(VARIANTS[lesson.hidden_variant].title)
+            self.solutions.add(
+                f"<p>Students can have different bugs. These answers are for this bug: {bug}.</p>"
+            )
+        for number in numbers:
+            yield from self._add_step(lesson, lesson.steps[number], solved, numbers)
+
+    def _add_step(
+        self, lesson: model.Lesson, step: model.LessonStep, solved: SolvedLesson, numbers: range
+    ) -> Generator[None, None, None]:
+        title, earlier = f"<h3>{escape(step.title)}</h3>", self.solutions.heading
+        self.solutions.heading += title
+        has_asked = lesson.name in self._asked
+        public = _for_students(lesson, step, numbers)
+        # The title of a step can be the answer to its own question.
+        sheet = title if public and not has_asked and not step.predictions else ""
+        moment = solved.moments.get(step.line)
+        for block in step.blocks:
+            if self._omits:
+                self._add_omitted(block, lesson, solved)
+            elif isinstance(block, model.Question):
+                # Students have different bugs, and a picture would show the effect of only one.
+                asked = None if block.about_bug else solved.moments.get(block.line)
+                sheet += self._new_picture([asked] if asked else [])
+                sheet += messages_html(asked) if asked and _needs_inspector(step) else ""
+                answer = solved.answers.get(block.line)
+                self._add_question(sheet, block, lesson.settings.servers, answer)
+                self._asked.add(lesson.name)
+                sheet, self._omits = "", self._is_brief
+            elif block not in public:
+                self.solutions.add(block_html(block, lesson) + solution_html(block))
+            else:
+                if isinstance(block, model.Task) and moment is not None:
+                    sheet, moment = sheet + self._new_picture([moment]), None
+                sheet += block_html(block, lesson)
+                sheet += empty_lines(CODE_LINES) if isinstance(block, model.WritingTask) else ""
+                self.solutions.add(solution_html(block))
+            yield
+        self._add_to_sheets(sheet)
+        if self.solutions.heading:  # The step has added nothing to the solutions.
+            self.solutions.heading = earlier
+
+    def _add_omitted(self, block: model.Block, lesson: model.Lesson, solved: SolvedLesson) -> None:
+        """Add a block to the solutions. Keep a question for the end of the sheets."""
+        if isinstance(block, model.Question):
+            head = self._numbered(block.question)
+            self.solutions.add(head + answer_html(block, solved.answers.get(block.line)))
+            if self._later_heading:
+                self.sheets.add("<p><i>More questions of this lesson are at the end.</i></p>")
+            form = answer_form(block, lesson.settings.servers, is_brief=True)
+            self._later_questions.append(self._later_heading + head + form)
+            self._later_heading = ""
+        else:
+            self.solutions.add(block_html(block, lesson) + solution_html(block))
+
+    def add_later_questions(self) -> None:
+        """Add the questions that a brief handout has kept for its end."""
+        if self._later_questions:
+            self.sheets.begins_page = True
+            self.sheets.heading = (
+                "<h2>More questions</h2><p><i>A question can reveal earlier answers. Cover this page, "
+                "and uncover each question when the class reaches it.</i></p>"
+            )
+            for question in self._later_questions:
+                self.sheets.add(question)
+
+    def _add_run(self, run: SharedRun) -> Generator[None, None, None]:
+        sheet, has_asked = "", False
+        asked = [at for at, one in enumerate(run.passages) if isinstance(one, Prediction)]
+        for at, passage in enumerate(run.passages):
+            if isinstance(passage, Prediction):
+                moments = [_moment_of(stretch, passage) for stretch in run.stretches]
+                question, correct = passage.question, passage.correct
+                answer = None if correct is None else answer_words(question, correct)
+                servers = len(moments[0].state.hosts)
+                self._add_question(sheet + self._new_picture(moments), question, servers, answer)
+                sheet, has_asked = "", True
+            elif has_asked and at > asked[-1]:
+                self.solutions.add(text_html(passage, run.pictures))
+            else:
+                sheet += text_html(without_keys(passage), run.pictures)
+            yield
+        if not has_asked:
+            # What happens during this slide can be the answer to a later question about its cluster.
+            is_secret = any(_cluster_of(one) == self._cluster and _asks(one) for one in self.later)
+            moments = (start_moments if is_secret else key_moments)(run.stretches)
+            self._add_to_sheets(sheet + self._new_picture(moments))
+            yield
+
+    def _new_picture(self, moments: Sequence[Moment]) -> str:
+        """Return a picture of each branch, or a sentence if the previous picture is the same.
+
+        Students can turn back to each picture, so it must not answer a later question either.
+        """
+        picture = "".join(
+            (f"<p><i>Branch: {escape(moment.branch.name)}</i></p>" if len(moments) > 1 else "")
+            + f"<p>{picture_html(attrs.evolve(moment, secrecy=OPEN_QUESTION))}</p>"
+            for moment in moments
+        )
+        if picture and picture == self._picture:
+            return "<p><i>The cluster is the same as in the previous picture.</i></p>"
+        self._picture = picture or self._picture
+        return picture
+
+    def _numbered(self, question: str) -> str:
+        self._questions += 1
+        return f"<p><b>Question {self._questions}. {escape(question)}</b></p>"
+
+    def _add_question(
+        self, introduction: str, question: model.Question, servers: int, answer: str | None
+    ) -> None:
+        head = self._numbered(question.question)
+        if question.about_bug == "code":
+            # This question has only empty lines, which cannot reveal the previous answer.
+            self._open.clear()
+        self._add_to_sheets(introduction + head + answer_form(question, servers))
+        self._open.add(self._cluster)
+        self.solutions.add(head + answer_html(question, answer))
+
+    def _add_to_sheets(self, html: str) -> None:
+        """Add a section. If the section can show the answer to a question, begin the next page."""
+        if html and self._open and (self._cluster is None or self._open & {None, self._cluster}):
+            self.sheets.end_page("<p><i>Write your answer before you turn the page.</i></p>")
+            self._open.clear()
+        self.sheets.add(html)
+
+
+def _cluster_of(part: HandoutPart) -> _Cluster:
+    if not isinstance(part.content, SharedRun) or any(
+        isinstance(passage, str) for passage in part.content.passages
+    ):
+        return None
+    settings = part.content.stretches[0].history.settings
+    return settings.servers, settings.seed
+
+
+def _asks(part: HandoutPart) -> bool:
+    passages = part.content.passages if isinstance(part.content, SharedRun) else ()
+    return any(isinstance(passage, Prediction) for passage in passages)
+
+
+def _moment_of(stretch: Stretch, prediction: Prediction) -> Moment:
+    """Return the state of a stretch at the time of a question."""
+    asked, branch = prediction.asked, stretch.branch
+    count = asked.count if branch is asked.branch else branch.count_at(asked.time_us)
+    return Moment(stretch.history, branch, count, int(asked.time_us))
+
+
+def _for_students(
+    lesson: model.Lesson, step: model.LessonStep, numbers: range
+) -> list[model.Block]:
+    """Return the texts and tasks of a step that belong on sheets with the steps ``numbers``."""
+    # The code of a hidden bug would reveal which rule contains the bug.
+    kinds = model.Task if lesson.hidden_variant else (model.Task, model.WritingTask)
+    end = step.predictions[-1].line if step.predictions else inf
+    before = [block for block in step.blocks if block.line < end]
+    tasks: list[model.Block] = [block for block in before if isinstance(block, kinds)]
+    if any(question.about_bug == "code" for question in step.predictions):
+        return tasks  # The text describes versions of the code, which the sheets omit.
+    questions = [one.line for number in numbers for one in lesson.steps[number].predictions]
+    is_summary = questions and max(questions) < step.line
+    # In a challenge or a search for a bug, the text says what the tasks allow.
+    if is_summary and not (tasks and (lesson.is_challenge or lesson.hidden_variant)):
+        return tasks
+    return tasks + [block for block in before if isinstance(block, model.Prose)]
+
+
+def _needs_inspector(step: model.LessonStep) -> bool:
+    return any("(view:inspector)" in block.text for block in step.all(model.Prose))

@@ -1,0 +1,56 @@
+"""Paints the stage for a handout, with the painters of the window."""
+
+from base64 import b64encode
+from html import escape
+
+from PySide6.QtCore import QBuffer, QIODevice, QSize
+from PySide6.QtGui import QImage, QPainter
+
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.stage.drawing import paint_stage
+from raftviz.ui.stage.layout import StageLayout, stage_layout
+from raftviz.ui.stage.logs.model import table_at
+from raftviz.ui.stage.ring.screen_reader_text import summary
+
+PAGE_WIDTH = 680
+"""The width of the text and of the pictures in a handout, in pixels of 1/96 inch."""
+
+_WIDTH, _HEIGHT = 900, 380
+"""The size of the stage before it is scaled to the page."""
+_MOST_BESIDE = 8
+"""The number of entries that fit beside the ring."""
+_PIXEL_RATIO = 2.5
+"""This ratio results in more than 300 dots per inch on paper."""
+
+
+def picture_html(moment: Moment) -> str:
+    """Return an HTML image of the cluster and its logs in the light theme. The HTML contains the pixels."""
+    image, buffer = _image(moment), QBuffer()
+    buffer.open(QIODevice.OpenModeFlag.WriteOnly)
+    image.save(buffer, "PNG")  # type: ignore[call-overload]
+    source = f"data:image/png;base64,{b64encode(buffer.data().data()).decode()}"
+    size = f'width="{PAGE_WIDTH}" height="{round(PAGE_WIDTH * image.height() / image.width())}"'
+    return f'<img src="{source}" {size} alt="{escape(summary(moment))}">'
+
+
+def _image(moment: Moment) -> QImage:
+    """Paint the stage. Omit the logs if all are empty."""
+    areas = _areas(table_at(moment).last_index)
+    logs = areas.logs
+    size = QSize(_WIDTH, round(logs.y + logs.h))
+    image = QImage(size * _PIXEL_RATIO, QImage.Format.Format_RGB32)
+    image.setDevicePixelRatio(_PIXEL_RATIO)
+    image.fill(LIGHT.surface)
+    with QPainter(image) as painter:
+        paint_stage(painter, moment, areas, LIGHT)
+    return image
+
+
+def _areas(last_index: int) -> StageLayout:
+    """Return the areas of the ring and the logs. Paper cannot scroll, so long logs get the full width."""
+    if 0 < last_index <= _MOST_BESIDE:
+        return stage_layout((_WIDTH, _HEIGHT))
+    logs = Box(0, _HEIGHT, _WIDTH, _HEIGHT if last_index else 0)
+    return StageLayout(Box(0, 0, _WIDTH, _HEIGHT), logs)

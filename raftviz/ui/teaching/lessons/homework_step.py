@@ -1,0 +1,75 @@
+"""What the Lessons panel says about a step of the homework: its item, and the work that already counts."""
+
+from typing import TYPE_CHECKING
+
+from raftviz.system.immutable import value
+from raftviz.teaching.lessons.progress.evidence import step_ids, task_id
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+
+if TYPE_CHECKING:
+    from raftviz.teaching.lessons.model import Lesson
+    from raftviz.teaching.lessons.progress.evidence_store import FirstTry
+    from raftviz.teaching.lessons.running.runner import LessonRun
+    from raftviz.teaching.lessons.source import LessonText
+
+_SEEN = "You have seen the correct answer, so this question gives no points."
+_STILL_OPEN = "To get the point for this question, restart the step and answer again."
+
+
+@value
+class OpenedItem:
+    """The item that the student has opened from the list of the homework."""
+
+    text: "LessonText"
+    title: str
+    caption: str
+    """The place and the points of the item, such as “Homework item 2 · 3 points”."""
+    steps: range
+    """The indexes of the steps that give points."""
+    is_question: bool
+    """Whether the item is a single question of the teacher."""
+    is_whole_lesson: bool
+
+
+def first_tries(store: ProgressStore, lesson: "Lesson") -> "dict[str, FirstTry]":
+    """Return the questions and tasks whose points can no longer change, by their ids."""
+    from raftviz.teaching.lessons.editions import work_keys  # noqa: PLC0415 - slow to import
+
+    return store.evidence.stored(work_keys(lesson))
+
+
+def open_steps(store: ProgressStore, lesson: "Lesson") -> set[int]:
+    """Return the indexes of the steps in which a question or a task can still give points."""
+    finished = first_tries(store, lesson).keys()
+    return {at for at, step in enumerate(lesson.steps) if not {*step_ids(step)} <= finished}
+
+
+def question_note(first: "FirstTry | None", shown: str) -> str:
+    """Say what counts for a question, unless it is ``shown``, the student's answer on the screen."""
+    if first is None:
+        return _STILL_OPEN if shown else ""
+    if first.forfeit:
+        return _SEEN
+    if first.chosen == shown:
+        return ""
+    return (
+        f"You have already answered: “{first.chosen.rstrip('.')}”. This answer is "
+        f"{'correct' if first.is_right else 'wrong'}, and it is saved. "
+        "Another answer does not change your points."
+    )
+
+
+def tasks_note(store: ProgressStore, run: "LessonRun") -> str:
+    """Say which tasks of the current step the student has finished in an earlier attempt."""
+    step, stored = run.current, first_tries(store, run.lesson)
+    ids = {task_id(step.step.id, number) for number in range(len(step.step.tasks))}
+    earned = {id_ for id_ in ids if id_ in stored and stored[id_].is_right}
+    if not earned or (earned <= {*step.done_task_ids} and not step.is_solved_by_lesson):
+        return ""
+    if run.lesson.is_challenge:
+        work = "solved this challenge"
+    elif earned == ids:
+        work = f"finished the {'tasks' if len(ids) > 1 else 'task'} of this step"
+    else:
+        work = f"finished {len(earned)} of the {len(ids)} tasks of this step"
+    return f"You have already {work}. Your points are saved."

@@ -1,0 +1,24 @@
+"""Opens what a link in the text of a lesson leads to."""
+
+from collections.abc import Callable
+
+from raftviz.core.reference.panel_titles import panel_id
+from raftviz.core.session.selection import PickedServer
+from raftviz.ui.base.session.app_context import AppContext
+
+_PANELS = {"word": "glossary", "rule": "rules", "variant": "variants"}
+"""The kinds of links that lead to an entry of a panel, and the ids of these panels."""
+
+
+def follow_link(context: AppContext, open_lesson: Callable[[str, str], object], link: str) -> None:
+    """Follow a link such as ``word:majority``. ``open_lesson`` takes a lesson's name and a step's id."""
+    kind, _, target = link.partition(":")
+    if kind in _PANELS:
+        context.show_in_panel(_PANELS[kind], target)
+    elif kind == "server" and target[1:].isdigit():
+        context.session.select(PickedServer(int(target[1:])))
+    elif kind == "view" and (panel := panel_id(target)) is not None:
+        context.show_panel(panel)
+    elif kind == "lesson":
+        name, _, step = target.partition("#")
+        open_lesson(name, step)

@@ -1,0 +1,379 @@
+"""The Lessons panel: the current step of a lesson, or the list of all lessons."""
+
+from collections.abc import Iterator
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
+
+from raftviz.core.session.session import Session
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.answers import result_of_test
+from raftviz.teaching.lessons.parsing.outline import lesson_numbers
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.common.panel import View
+from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.buttons import link_button, push_button
+from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.markdown import rich_text
+from raftviz.ui.base.widgets.plain_text import set_html
+from raftviz.ui.teaching.lessons import cards
+from raftviz.ui.teaching.lessons.catalog_page import LessonCatalog
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.homework_step import first_tries, open_steps, tasks_note
+from raftviz.ui.teaching.lessons.question_card import PollForm, PredictCard
+from raftviz.ui.teaching.lessons.scrolling import (
+    StepArea,
+    next_to_do,
+    scroll_past,
+    scroll_to_question,
+)
+from raftviz.ui.teaching.lessons.step_navigation import StepButtons, StepIndicator
+
+_TEXT_SCALE = 1.12
+"""The size of a lesson's text, relative to other text in the window."""
+
+_PROJECTOR_SCALE = 1.3
+"""The size of a lesson's text on a projector, relative to the normal size."""
+
+
+class LessonPanel(View):
+    """Shows the current step of a lesson with its texts, tasks and questions, or the list of all lessons."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self.lessons = lessons = context.get(LessonController)
+        self._session = context.session
+        self._show_homework = context.actions["homework"].trigger
+        self._theme: Theme = LIGHT
+        self._shown: tuple[object, ...] = ()
+        self.counter = cards.ActionCounter()
+        self._hint: QWidget | None = None
+        """The card with the latest hint, or None."""
+        self._counts = (0, 0)
+        """How many hints are visible, and how many boxes with tasks or questions are finished."""
+        self._lists_all = False
+        """Whether the list of all lessons is visible while a lesson is open."""
+        self.all_lessons = link_button("‹ All lessons", self._toggle_list)
+        self.all_lessons.setObjectName("all-lessons")
+        self.leave = link_button("‹ Back to your cluster", lessons.active.own_cluster.reopen)
+        self._part = ElidedLabel()
+        self._part.setProperty("tone", "accent")
+        self._title = text_label(scale=1.3, bold=True)
+        self._fault = text_label(tone="broken")
+        for label in (self._title, self._fault):
+            label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
+        self._segments = StepIndicator(lessons.steps.go)
+        self._page = StepArea()
+        self._page.setAccessibleName("Current step")
+        self.map = LessonCatalog(context)
+        self.buttons = StepButtons(context.actions, self._go_on)
+        back = self.all_lessons, 0, Qt.AlignmentFlag.AlignLeft
+        top = row_layout(None, back, (self._part, 1), margins=0, spacing=12)
+        head = top, self._title, self._segments, self._fault
+        leave = self.leave, 0, Qt.AlignmentFlag.AlignLeft
+        rest = (self._page, 1), self.counter, leave, self.buttons, (self.map, 1)
+        column_layout(self, *head, *rest, margins=(18, 8, 10, 10), spacing=6)
+        lessons.changed.connect(self.refresh)
+        lessons.active.opened.connect(self._show_lesson)
+        lessons.audience.poll_wanted.connect(self._focus_poll)
+        context.session.selection_changed.connect(self._suggest_selected)
+        context.session.session_changed.connect(self._show_leave)
+        self.refresh()
+
+    def _suggest_selected(self) -> None:
+        """Suggest the selected server or log entry as the answer to the current question."""
+        for card in self._page.findChildren(PredictCard):
+            card.point(self._session.selected)
+
+    def focus_step(self) -> None:
+        """Give the keyboard focus to the page with the current step."""
+        self._page.setFocus()
+
+    def _focus_poll(self) -> None:
+        for form in self._page.findChildren(PollForm):
+            if form.isEnabled():
+                self._page.ensureWidgetVisible(form)
+                form.setFocus(Qt.FocusReason.TabFocusReason)
+
+    def _go_on(self) -> None:
+        """Go to the next step. After the last step, go to the next lesson or to the homework."""
+        run = self.lessons.run
+        if self.lessons.ends_homework:
+            self.lessons.steps.skip_rules()
+            self._show_homework()
+            return
+        if run is None or not run.is_finished:
+            self.lessons.steps.next()
+            return
+        self.lessons.steps.skip_rules()
+        following = self.lessons.following()
+        if following is None:
+            self._toggle_list()
+        else:
+            self.lessons.ask_to_open(following.name)
+
+    def _toggle_list(self) -> None:
+        """Switch between the list of all lessons and the open lesson."""
+        self._lists_all = not self._lists_all
+        self.refresh()
+
+    def _show_lesson(self) -> None:
+        self._lists_all = False
+        self.refresh()
+
+    def let_go(self) -> None:
+        """When the window closes, stop the search for simulations that show why an answer is wrong."""
+        self.lessons.beliefs.stop()
+
+    # Update the panel
+
+    def show_session(self, session: Session) -> None:  # noqa: ARG002 - the lesson knows its session
+        """If the open lesson is a challenge, update the number of the student's actions."""
+        self._show_counter()
+
+    def _show_counter(self) -> None:
+        run = self.lessons.run
+        rules = run.lesson.rules if run and not (run.is_finished or self._lists_all) else None
+        self.counter.setVisible(rules is not None)
+        if run is not None and rules is not None:
+            best = self.lessons.progress.store.standing(run.lesson.ids).best
+            self.counter.show_account(run.observer.count_actions(), rules, best)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Use the colors of ``theme``."""
+        self._theme = theme
+        self._segments.set_theme(theme)
+        self._shown = ()
+        # The list of lessons gets its new colors from the style sheet. So only an open lesson must
+        # be shown again.
+        if self.lessons.run is not None:
+            self.refresh()
+
+    def refresh(self) -> None:
+        """Show the current step of the open lesson. If no lesson is open, show the list of lessons."""
+        run = self.lessons.run
+        lists_all = run is None or self._lists_all
+        # The question of a slide has no other steps, and a class needs no buttons on its projector.
+        is_bare = self.lessons.source is None or self.lessons.audience.votes_elsewhere
+        for widget in (self._title, self._page):
+            widget.setHidden(lists_all)
+        for control in (self._part, self._segments, self.buttons):
+            control.setHidden(lists_all or is_bare)
+        self.map.setVisible(lists_all)
+        self.all_lessons.setVisible(run is not None and not is_bare)
+        self._show_leave()
+        self._show_counter()
+        self.all_lessons.setText("‹ Back to the lesson" if lists_all else "‹ All lessons")
+        self._fault.setVisible(bool(self.lessons.reloader.fault))
+        self._fault.setText(self.lessons.reloader.fault)
+        if run is None or lists_all:
+            self._shown, self._lists_all = (), run is not None
+            self.map.refresh()
+            return
+        self._show_head(run)
+        had_focus, before = self._page_has_focus, self._shown
+        self._show_page(run)
+        self._show_buttons(run)
+        if had_focus and self._shown != before:
+            # The new page has replaced the widget with the focus.
+            if run.current.is_done:
+                self.buttons.on.setFocus()
+            elif not self._page_has_focus:
+                self._page.setFocus()
+
+    @property
+    def _page_has_focus(self) -> bool:
+        """Whether the page with the current step, or a widget in this page, has the keyboard focus."""
+        focus: QWidget | None = self.window().focusWidget()
+        return focus is not None and (focus is self._page or self._page.isAncestorOf(focus))
+
+    def _show_leave(self) -> None:
+        """After a lesson, and beside the list of all lessons, offer to return to the own cluster."""
+        run = self.lessons.run
+        is_over = run is None or self._lists_all or run.is_finished
+        can_leave = (
+            self.lessons.active.own_cluster.can_reopen and not self.lessons.audience.is_enlarged
+        )
+        self.leave.setVisible(is_over and can_leave)
+
+    def _show_head(self, run: LessonRun) -> None:
+        lesson = run.lesson
+        numbers = lesson_numbers()
+        number = numbers.get(lesson.name)
+        caption = f"Lesson {number} of {len(numbers)}" if number else lesson.part
+        done = {number for number, step in run.steps.items() if step.is_complete}
+        if item := self.lessons.homework_item:
+            caption = item.caption if run.number in item.steps else "Not in this homework item"
+            left = open_steps(self.lessons.progress.store, lesson)
+            done = (done | {at for at in item.steps if lesson.steps[at].has_work}) - left
+            self._segments.setHidden(item.is_question or self._segments.isHidden())
+        self._part.show_text(caption)
+        self._part.setToolTip(self.lessons.homework_title if item else lesson.part)
+        self._title.setText(item.title if item and run.number in item.steps else lesson.title)
+        self._segments.show_steps([step.title for step in lesson.steps], run.number, done)
+
+    def _show_buttons(self, run: LessonRun) -> None:
+        following = self.lessons.following() if run.is_finished else None
+        if self.buttons.on.hasFocus() and not run.current.is_done:
+            # The button for the next step will be disabled. Qt would then move the focus to an
+            # arbitrary widget, so move the focus to the page first.
+            self._page.setFocus()
+        # In homework, “Show me” costs points, so Qt must not move the focus there. It has a shortcut.
+        self.buttons.show_me.setFocusPolicy(
+            Qt.FocusPolicy.NoFocus if self.lessons.is_homework else self.buttons.back.focusPolicy()
+        )
+        ends = self.lessons.ends_homework
+        self.buttons.show_step(run, following.title if following else "", ends_homework=ends)
+        if ends and run.number not in open_steps(self.lessons.progress.store, run.lesson):
+            self.buttons.on.setEnabled(True)
+
+    def _show_page(self, run: LessonRun) -> None:
+        """If the current step has changed, replace the widgets that show the step."""
+        step = run.current
+        state = (
+            (run.number, id(step.start)),  # Python can reuse the id for another step
+            step.block_index,
+            frozenset(step.done_tasks),
+            step.hints,
+            step.question_departure,
+            run.progress.poll.first,
+            self.lessons.audience.votes_elsewhere,
+            self.lessons.audience.polling,
+            self.lessons.audience.is_enlarged,
+            self.lessons.progress.store.student,
+            self.lessons.is_homework and first_tries(self.lessons.progress.store, run.lesson),
+            tuple((at, a.value, a.is_revealed) for at, a in step.answers.items()),
+        )
+        if state == self._shown:
+            return
+        same_step = bool(self._shown) and self._shown[0] == state[0]
+        self._shown = state
+        at = self._page.verticalScrollBar().value()
+        page = QWidget()
+        widgets = self._widgets(run)
+        title = text_label(step.step.title, scale=1.15, bold=True)
+        column_layout(page, title, *widgets, None, margins=(0, 2, 12, 4), spacing=10)
+        item = self.lessons.homework_item
+        title.setVisible(bool(step.step.title) and not (item and item.is_question))
+        if self.lessons.audience.is_enlarged:
+            _enlarge(page)
+        self._page.show_page(page)
+        if same_step:
+            page.adjustSize()
+            self._page.verticalScrollBar().setValue(at)
+        finished = [
+            at
+            for at, widget in enumerate(widgets)
+            if isinstance(widget, cards.TaskCard | PredictCard) and widget.is_finished
+        ]
+        asked = [widget for widget in widgets if isinstance(widget, PredictCard)]
+        before, self._counts = self._counts, (step.hints, len(finished))
+        if same_step and step.hints > before[0] and self._hint is not None:
+            self._page.ensureWidgetVisible(self._hint)
+        elif asked and (self.lessons.audience.is_enlarged or (same_step and asked[-1].departure)):
+            # A class cannot scroll, so show the end of the latest question. The offer to restart
+            # the step is also there.
+            scroll_to_question(self._page, asked[-1])
+        elif same_step and len(finished) > before[1]:
+            scroll_past(self._page, widgets[finished[-1]], widgets[finished[-1] + 1 :])
+        elif not same_step:
+            self._page.keep_in_view(next_to_do(widgets))
+
+    def _widgets(self, run: LessonRun) -> list[QWidget]:
+        """Return the widgets of the current step.
+
+        Stop after the first question whose correct answer is still hidden, or after an
+        unfinished task for futures, because the text after it can name their result.
+        """
+        step, widgets = run.current, list[QWidget]()
+        for at, block in enumerate(step.step.blocks):
+            if isinstance(block, model.Task):
+                card = widgets[-1] if widgets else None
+                if not isinstance(card, cards.TaskCard):
+                    card = cards.TaskCard(self._theme)
+                    widgets.append(card)
+                card.add_task(block, done=at in step.done_tasks)
+            else:
+                widgets += self._cards(block, at, run)
+            if isinstance(block, model.Question) and not step.is_revealed(at):
+                break
+            if isinstance(block, model.FuturesTask) and at not in step.done_tasks:
+                break
+        for hint in step.step.hints[: step.hints]:
+            self._hint = cards.StepCard("Hint", self._prose(hint.text, run))
+            widgets.append(self._hint)
+        is_said = any(isinstance(one, PredictCard) and one.departure for one in widgets)
+        if step.start_departure is not None and not is_said:
+            widgets.insert(0, cards.DepartureCard(step.start_departure, self.lessons))
+        if self.lessons.is_homework and (note := tasks_note(self.lessons.progress.store, run)):
+            widgets.insert(0, text_label(note, tone="accent"))
+        return [*widgets, *self._at_the_end(run)]
+
+    def _cards(self, block: model.Block, at: int, run: LessonRun) -> Iterator[QWidget]:
+        """Yield the widgets for the block with the index ``at``. Most blocks have one widget or none."""
+        match block:
+            case model.Prose():
+                yield self._prose(block.text, run)
+            case model.Bugfix():
+                yield cards.CodeComparison(block, self._theme)
+            case model.WritingTask():
+                yield cards.WritingCard(block, self._theme, self.lessons)
+            case model.RunComparison() if run.current.compared_runs is not None:
+                text = text_label("raftviz has repeated your actions without the bug.")
+                button = push_button("Compare both runs", self.lessons.steps.compare_runs)
+                button.setObjectName("compare-runs")
+                yield cards.StepCard("Compare", text, button)
+            case model.Question():
+                card = PredictCard(block, at, run, self.lessons, self._theme)
+                yield card
+                answer = run.current.answers[at] if card.is_finished else None
+                if answer and (beliefs := self.lessons.beliefs.implied_by(answer)):
+                    yield cards.BeliefCard(beliefs, self.lessons)
+
+    def _at_the_end(self, run: LessonRun) -> list[QWidget]:
+        """Return the last card of a step: the rules or result of a challenge, or a summary."""
+        if run.lesson.rules is not None:
+            best = self.lessons.progress.store.standing(run.lesson.ids).best
+            if run.is_finished:
+                return [cards.MetCard(run, best, self.lessons)]
+            return [cards.RulesCard(run.lesson.rules)]
+        item = self.lessons.homework_item
+        is_lesson = item.is_whole_lesson if item else self.lessons.source is not None
+        return [self._recap(run)] if run.is_finished and is_lesson else []
+
+    def _recap(self, run: LessonRun) -> QWidget:
+        """Return a card with the number of correct predictions and the topics of the lesson."""
+        answers = self.lessons.progress.answers(run)
+        if answers and (result := result_of_test(run.lesson, answers)):
+            return cards.StepCard("Your result", self._prose(result, run))
+        result = f"Correct predictions at the first try: {sum(answers.values())} of {len(answers)}."
+        texts = [result if answers else "You have completed all steps."]
+        if run.lesson.goals:
+            links = (f"[{goal}](word:{goal})" for goal in run.lesson.goals)
+            texts.append(f"This lesson was about: {', '.join(links)}.")
+        contents: list[QWidget] = [self._prose(text, run) for text in texts]
+        if len(run.lesson.candidates) > 1:
+            again = push_button(
+                "Find another bug", lambda: self.lessons.ask_to_open(str(self.lessons.source))
+            )
+            again.setObjectName("find-another-bug")
+            contents.append(again)
+        return cards.StepCard("You have finished this lesson", *contents)
+
+    def _prose(self, text: str, run: LessonRun) -> QLabel:
+        label = cards.linked_label(self.lessons, scale=_TEXT_SCALE)
+        set_html(label, rich_text(text, self._theme, run.lesson.pictures))
+        return label
+
+
+def _enlarge(page: QWidget) -> None:
+    """Enlarge the text of a page so that a class can read it on a projector."""
+    fonts = [(widget, widget.font()) for widget in page.findChildren(QWidget)]
+    for widget, font in fonts:
+        if font.pointSizeF() > 0:
+            font.setPointSizeF(font.pointSizeF() * _PROJECTOR_SCALE)
+            widget.setFont(font)
+    for mark in page.findChildren(QLabel, cards.MARK):
+        mark.setFixedSize(mark.size() * _PROJECTOR_SCALE)

@@ -1,0 +1,385 @@
+"""The card with a question: the possible answers, the votes of a class, and the correct answer."""
+
+from collections.abc import Callable, Mapping
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QGridLayout, QLabel, QProgressBar, QPushButton, QWidget
+
+from raftviz.core.session.selection import PickedEntry, PickedServer
+from raftviz.raft.addresses import name
+from raftviz.system.platforms.keyboard import native_keys
+from raftviz.system.plurals import counted
+from raftviz.teaching.homework.assignment import OWN_LESSON
+from raftviz.teaching.lessons.answers import answer_words
+from raftviz.teaching.lessons.model import Question
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import MOST_HANDS, Answer, Poll
+from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.widgets.buttons import CodeButton, OptionButton, WrappingButton
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.base.widgets.number_input import DigitsInput, NumberInput
+from raftviz.ui.teaching.lessons.cards import StepCard, mark_icon, restart_button
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.homework_step import first_tries, question_note
+
+YOUR_ANSWER = "your answer"
+
+_LARGEST_NUMBER = 1_000_000
+
+_SERVERS_IN_A_ROW = 5
+
+_SHORT_ANSWER = 8
+
+TASK_FIRST = "Finish the task above first. Then you can answer."
+NO_MISTAKE = "So the explanation does not apply, and your answer does not count as a mistake."
+STILL_COUNTS = "So the explanation does not apply. Your answer still counts."
+RESTART_FIRST = "The question is about another cluster. Restart the step before you answer."
+
+_TITLES = {
+    "": "Predict",
+    "rules": "Find the bug",
+    "repairs": "Repair the rule",
+    "code": "Repair the rule",
+}
+"""The titles of the cards with questions. The keys are the values of ``Question.about_bug``."""
+
+
+def _title(question: Question, lessons: LessonController) -> str:
+    item = lessons.homework_item
+    return "Question" if item and item.is_question else _TITLES[question.about_bug]
+
+
+def _name_for_order(run: LessonRun, lessons: LessonController) -> str:
+    """Return the name that determines the order of the answers."""
+    stand_in = lessons.stand_in_name if run.lesson.name.startswith(OWN_LESSON) else ""
+    return lessons.progress.store.student or stand_in
+
+
+def _option(text: str, run: Callable[[], object], name: str = "") -> OptionButton:
+    """Return a button that calls ``run``. ``name`` is the text for screen readers."""
+    button = OptionButton(text)
+    button.setAccessibleName(name or text)
+    button.clicked.connect(lambda _=False: run())
+    return button
+
+
+class PredictCard(StepCard):
+    """Shows a question, the student's answer and the correct answer.
+
+    ``at`` is the index of the question in the current step.
+    """
+
+    def __init__(
+        self, question: Question, at: int, run: LessonRun, lessons: LessonController, theme: Theme
+    ) -> None:
+        super().__init__(
+            _title(question, lessons),
+            text_label(native_keys(question.question), bold=True),
+            asks=True,
+        )
+        step, self._is_test = run.current, run.lesson.is_test
+        self._answer = answer = step.answers.get(at)
+        self._lessons, self._theme, self._question = lessons, theme, question
+        self.is_finished = answer is not None and answer.is_revealed
+        self._is_open = answer is None and at == step.block_index
+        """Whether the student can answer now."""
+        self._waits = answer is None and not self._is_open
+        """Whether the student must finish a task before the answer."""
+        open_departure = step.question_departure if self._is_open else None
+        self.departure = open_departure if answer is None else answer.departure
+        self._is_open &= not lessons.steps.needs_restart
+        self.note = self._add_note(run)
+        """What counts in the homework, if this is not the answer on the screen."""
+        self.marked: list[QWidget] = []
+        """The widgets that show the student's answer and the correct answer."""
+        self.choices: list[OptionButton] = []
+        self.number: NumberInput | None = None
+        self.pointed: OptionButton | None = None
+        self._server = 0
+        self.poll: PollForm | None = None
+        self.result: PollResult | None = None
+        of_class = lessons.audience.polling if answer is None else answer.poll is not None
+        student = "" if of_class else _name_for_order(run, lessons)
+        answers = question.choices(run.lesson.settings.servers, student) or _numbers(answer)
+        if answer is not None and answer.poll is not None:
+            truth = answer.correct.value if _is_judged(answer) else None
+            self.result = PollResult(answers, answer.poll, theme, truth)
+            self.marked.append(self.result)
+            self.add(self.result)
+        elif of_class and answers and not lessons.audience.votes_elsewhere:
+            self.poll = PollForm(answers, lessons)
+            self.poll.setEnabled(self._is_open)
+            self.add(self.poll)
+        elif question.kind == "point":
+            self._ask_for_server(answers)
+        elif answers:
+            kind = CodeButton if question.about_bug == "code" else WrappingButton
+            self.add(*(self._choice(kind(text), value) for value, text in answers.items()))
+        else:
+            self._ask_for_number()
+        if question.about_bug == "code":  # Code needs every pixel of a narrow panel.
+            self.column.setContentsMargins(6, 8, 6, 8)
+            self.column.setSpacing(5)
+        is_muted = answer is None and self.departure is None
+        self.verdict = text_label(self._verdict(), tone="muted" if is_muted else "")
+        self.add(self.verdict)
+        self.restart = self._add_restart_button()
+
+    def _add_restart_button(self) -> QPushButton | None:
+        if self.departure is None or self._lessons.audience.votes_elsewhere:
+            return None
+        button = restart_button(self._lessons)
+        self.add((button, 0, Qt.AlignmentFlag.AlignLeft))
+        return button
+
+    def _add_note(self, run: LessonRun) -> str:
+        """In homework, say which earlier answer counts. Return this text."""
+        if not self._lessons.is_homework:
+            return ""
+        answer, question = self._answer, self._question
+        shown = answer_words(question, answer.value) if answer and answer.is_own else ""
+        first = first_tries(self._lessons.progress.store, run.lesson).get(question.id)
+        if note := question_note(first, shown):
+            self.add(text_label(note, tone="accent"))
+        return note
+
+    def hide_other_choices(self) -> None:
+        """To save space, show only the student's answer and the correct answer."""
+        for button in self.choices:
+            button.setVisible(button in self.marked)
+        self.column.activate()
+
+    def _ask_for_server(self, servers: Mapping[float, str]) -> None:
+        """Add a button for each server, and a button such as “S3 is my answer” for the selected server."""
+        grid = QGridLayout()
+        for at, (value, text) in enumerate(servers.items()):
+            button = self._choice(OptionButton(text), value)
+            grid.addWidget(button, *divmod(at, _SERVERS_IN_A_ROW))
+        grid.setColumnStretch(_SERVERS_IN_A_ROW, 1)
+        self.pointed = _option("", lambda: self._lessons.steps.answer(float(self._server)))
+        self.pointed.setProperty("primary", "true")
+        self.pointed.hide()
+        self.add(grid, self.pointed)
+
+    def point(self, picked: object) -> None:
+        """If the student selects a server or a log entry, suggest the selected item as the answer."""
+        if not self._is_open:
+            return
+        if self.pointed is not None and isinstance(picked, PickedServer | None):
+            self._server = picked.id if picked else 0
+            self.pointed.setText(f"{name(self._server)} is my answer")
+            self.pointed.setVisible(picked is not None)
+        elif isinstance(picked, PickedEntry) and self.number and self._question.asks_for_entry:
+            self.number.setValue(picked.index)
+
+    def _choice(self, button: OptionButton, value: float) -> OptionButton:
+        """Set up the button of an answer. Mark the student's choice and the correct answer."""
+        button.setProperty("choice", "true")
+        button.setProperty("waits", self._waits)
+        button.setEnabled(self._is_open)
+        if self._answer is not None:
+            self._mark(button, value, self._answer)
+        button.clicked.connect(lambda: self._lessons.steps.answer(value))
+        self.choices.append(button)
+        return button
+
+    def _mark(self, button: OptionButton, value: float, answer: Answer) -> None:
+        """Mark the student's answer, and the correct answer when it is visible."""
+        is_students = value == answer.value and not answer.by_lesson
+        is_right = _is_judged(answer) and value == answer.correct.value
+        if is_students or is_right:
+            self.marked.append(button)
+        if is_students:
+            button.setProperty("chosen", "true")
+            between = "\n\n" if isinstance(button, CodeButton) else " · "
+            button.setText(f"{button.text()}{between}{YOUR_ANSWER}")
+        if is_right or (_is_judged(answer) and is_students):
+            word = "right" if is_right else "wrong"
+            button.setProperty(word, "true")
+            button.setIcon(mark_icon(self._theme, right=is_right))
+            button.setAccessibleName(f"{button.text()}, {word}")
+
+    def _ask_for_number(self) -> None:
+        number = self.number = NumberInput(_LARGEST_NUMBER)
+        number.setAccessibleName("Your answer as a number")
+        less = _option("−", lambda: number.step(-1), "Decrease by 1")
+        more = _option("+", lambda: number.step(1), "Increase by 1")
+        go = _option("Answer", lambda: self._lessons.steps.answer(float(number.value())))
+        number.returnPressed.connect(go.click)
+        for widget in (less, number, more, go):
+            widget.setEnabled(self._is_open)
+        self.choices.append(go)
+        self.add(row_layout(None, less, number, more, go, None))
+
+    def _instruction(self) -> str:
+        """Return how the student or the class answers the open question."""
+        question = self._question
+        then = " Then the simulation shows what happens." if question.is_simulated else ""
+        if self.poll is not None:
+            return f"{self.poll.task}{then}"
+        if self._lessons.audience.votes_elsewhere:
+            run = self._lessons.run
+            again = "Convince your neighbor. Then vote again."
+            return again if run and run.progress.poll.first else "Raise your hand for your answer."
+        if self.note:
+            return "You can answer again for practice."
+        target = "an entry in the logs" if question.asks_for_entry else ""
+        target = "a server in the diagram" if question.kind == "point" else target
+        hint = f" You can also click {target}." if target else ""
+        return f"Answer the question.{hint}{then}"
+
+    def _verdict(self) -> str:
+        """Return what the student must do now, or the correct answer with its explanation."""
+        question, answer = self._question, self._answer
+        if self.departure is not None:
+            result = STILL_COUNTS if self._is_test or self.departure.is_after_answer else NO_MISTAKE
+            return f"{self.departure.sentence} {RESTART_FIRST if answer is None else result}"
+        if answer is None:
+            return TASK_FIRST if self._waits else self._instruction()
+        if not answer.is_revealed:
+            return "Watch the simulation. The correct answer will appear here."
+        truth = answer.correct.value
+        if truth is None:
+            return "None of the answers is correct in this run."
+        correct = f"Correct answer: {answer_words(question, truth)}."
+        if answer.poll is not None:
+            place = question.order().index(int(truth)) if question.options else int(truth) - 1
+            correct = f"{answer.poll.words(place)} {correct}"
+        elif answer.is_right and not answer.by_lesson:
+            correct = "Correct."
+        elif question.about_bug:
+            correct = "The answer with the check mark is correct."
+        wrong = "" if answer.is_right or answer.by_lesson else question.why_wrong(answer.value)
+        return "\n\n".join(filter(None, (wrong, f"{correct} {question.because}")))
+
+
+def _is_judged(answer: Answer) -> bool:
+    """Return whether the card marks answers as right or wrong."""
+    return answer.is_revealed and answer.departure is None
+
+
+def _numbers(answer: Answer | None) -> dict[float, str]:
+    """Return the number that the student has entered and, when the correct number is visible, this number."""
+    if answer is None:
+        return {}
+    numbers = [] if answer.by_lesson else [answer.value]
+    if _is_judged(answer) and answer.correct.value is not None:
+        numbers.append(answer.correct.value)
+    return {number: f"{number:g}" for number in numbers}
+
+
+class PollForm(QWidget):
+    """A form in which a teacher enters how many students chose each answer to the current question.
+
+    The lesson stores each number at once, so that no number is lost.
+    """
+
+    def __init__(self, answers: Mapping[float, str], lessons: LessonController) -> None:
+        super().__init__()
+        run = lessons.run
+        assert run is not None
+        first = run.progress.poll.first
+        self.task = (
+            "After the students have discussed the question, enter how many students choose each answer."
+            if first
+            else "Enter how many students chose each answer."
+        )
+        """A sentence that tells the teacher what to do."""
+        grid = _grid(self, 1)
+        self.hands: list[NumberInput] = []
+
+        def store() -> Poll:
+            run.progress.poll = Poll(tuple(hands.value() for hands in self.hands), first)
+            return run.progress.poll
+
+        def submit() -> None:
+            """Answer the question with the answer that most students chose."""
+            most = store().favourite
+            lessons.steps.answer(-1.0 if most is None else [*answers][most], run.progress.poll)
+
+        for row, answer in enumerate(answers.values()):
+            words = text_label(answer)
+            hands = DigitsInput(MOST_HANDS)
+            hands.setValue(sum(run.progress.poll.hands[row : row + 1]))
+            hands.setAccessibleName(f"Number of students for: {answer}")
+            words.setBuddy(hands)
+            hands.returnPressed.connect(self.focusNextChild)
+            hands.textChanged.connect(store)
+            grid.addWidget(words, row, 0)
+            if first is not None:
+                before = text_label(f"first vote: {first.hands[row]}", tone="muted", wraps=False)
+                grid.addWidget(before, row, 1)
+            grid.addWidget(hands, row, 2)
+            self.hands.append(hands)
+        self.setFocusProxy(self.hands[0])
+        self.done = _option("Show what happens", submit)
+        self.again = _option("Vote again", lambda: lessons.audience.vote_again(run, store()))
+        self.again.setToolTip(
+            "Keep these numbers, and let the students vote a second time after a discussion."
+        )
+        self.again.setHidden(first is not None)
+        for row, button in enumerate((self.done, self.again), len(answers)):
+            grid.addWidget(button, row, 0, 1, 3)
+
+
+def _grid(widget: QWidget, stretch: int) -> QGridLayout:
+    """Give a widget a layout whose first column contains the answers."""
+    grid = QGridLayout(widget)
+    grid.setContentsMargins(0, 0, 0, 0)
+    grid.setColumnStretch(0, stretch)
+    return grid
+
+
+class PollResult(QWidget):
+    """Shows how many students chose each answer. If the correct answer is known, mark this answer.
+
+    If the class voted twice, the results of both votes are side by side.
+    """
+
+    def __init__(
+        self, answers: Mapping[float, str], poll: Poll, theme: Theme, truth: float | None
+    ) -> None:
+        super().__init__()
+        # A long answer gets a line of its own, above its bars.
+        is_long = any(len(answer) > _SHORT_ANSWER for answer in answers.values())
+        grid = _grid(self, 0 if is_long else 1)
+        grid.setVerticalSpacing(2)
+        grid.setHorizontalSpacing(12)
+        votes = (
+            {"": poll} if poll.first is None else {"First vote": poll.first, "Second vote": poll}
+        )
+        for column, title in enumerate(votes):
+            grid.setColumnStretch(1 + 2 * column, 2)
+            if title:
+                grid.addWidget(text_label(title, tone="muted"), 0, 1 + 2 * column, 1, 2)
+        self.rows: list[str] = []
+        for row, (value, answer) in enumerate(answers.items()):
+            is_right = value == truth
+            self.rows.append(f"✓  {answer}" if is_right else answer)
+            words = text_label(self.rows[row], tone="strong" if is_right else "")
+            line = 2 * row + 1 + is_long
+            grid.addWidget(words, 2 * row + 1, 0, 1, -1 if is_long else 1)
+            for column, (title, vote) in enumerate(votes.items()):
+                bar = _bar(theme, vote.share(row), right=is_right)
+                grid.addWidget(bar, line, 1 + 2 * column)
+                count = QLabel(str(vote.hands[row]))
+                count.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+                students = f"{counted(vote.hands[row], 'student')} for: {answer}"
+                count.setAccessibleName(f"{title}: {students}" if title else students)
+                grid.addWidget(count, line, 2 + 2 * column)
+
+
+def _bar(theme: Theme, share: float, *, right: bool) -> QProgressBar:
+    """Return a bar whose length shows how many students chose an answer."""
+    bar = QProgressBar()
+    bar.setRange(0, 1000)
+    bar.setValue(round(1000 * share))
+    bar.setTextVisible(False)
+    bar.setFixedHeight(bar.fontMetrics().height() - 4)
+    rounded = "border: none; border-radius: 4px"
+    bar.setStyleSheet(
+        f"QProgressBar {{ background: {theme.edge}; {rounded} }}"
+        f"QProgressBar::chunk {{ background: {theme.good if right else theme.muted}; {rounded} }}"
+    )
+    return bar

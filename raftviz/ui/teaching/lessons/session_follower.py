@@ -1,0 +1,45 @@
+"""Passes the new events of the session to the open lesson."""
+
+from PySide6.QtCore import QObject
+
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
+
+ACTION_S = 0.8
+"""The pause in seconds before and after each action while raftviz plays the solution of a step."""
+
+
+class SessionFollower(QObject):
+    """Lets the lesson observe the session after each event and in each frame."""
+
+    def __init__(self, controller: SessionController, active: ActiveLesson) -> None:
+        super().__init__(active)
+        self._controller, self._active = controller, active
+        self.is_paused = False
+        """Whether events are ignored. While a slide plays, the slide sets the progress of the lesson."""
+        self._is_observing = False
+        controller.state_changed.connect(self._observe)
+        # Some answers appear at a certain time, not at an event. So also update the lesson between
+        # two events.
+        controller.time_advanced.connect(self._observe)
+
+    def _observe(self) -> None:
+        run = self._active.run
+        # An update of the window emits the same signals again.
+        is_busy = self._is_observing or self.is_paused
+        if run is None or is_busy or self._controller.session is not run.session:
+            return
+        self._is_observing = True
+        try:
+            moved, awaited = run.session.cursor, run.current.hidden_answer
+            changed = run.observe()
+            if awaited is not None and awaited.is_revealed and not awaited.by_lesson:
+                self._controller.pause()  # The stage shows the answer, even if tasks follow.
+            if changed:
+                self._active.update()
+            if run.session.cursor != moved:
+                self._controller.refresh()
+            if changed and run.shows_action:
+                self._controller.hold(ACTION_S)
+        finally:
+            self._is_observing = False

@@ -1,0 +1,218 @@
+"""Performs the student's commands in the open lesson: answer, go to another step, ask for help."""
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Literal
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.system.input_errors import ScriptError
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
+from raftviz.ui.teaching.lessons.belief_runs import BeliefRuns
+from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
+from raftviz.ui.teaching.lessons.session_follower import ACTION_S
+
+if TYPE_CHECKING:
+    from raftviz.core.sim.history import Moment
+    from raftviz.teaching.lessons.model import MeasurementTask
+    from raftviz.teaching.lessons.running.runner import LessonRun
+    from raftviz.teaching.lessons.running.step_progress import Poll
+    from raftviz.tools.futures.question import FuturesQuestion
+
+Loss = Literal["solution", "skip", "back", "vote"]
+"""How a student loses points: with “Show me”, by skipping steps or going back to them, or with a poll."""
+
+
+class StepController(QObject):
+    """Passes each command to the ``LessonRun``, and then plays or pauses the simulation."""
+
+    hint_shown = Signal()
+    """Emitted when another hint has become visible."""
+    answered_on_slide = Signal()
+    """Emitted when the user answers the question of a slide that is not a lesson."""
+    difference_wanted = Signal(int)
+    """Emitted when a comparison of two runs opens.
+
+    The argument is the index of the difference that the comparison must show.
+    """
+
+    def __init__(
+        self,
+        context: AppContext,
+        active: ActiveLesson,
+        progress: ProgressRecorder,
+        beliefs: BeliefRuns,
+    ) -> None:
+        super().__init__(active)
+        self._context, self._controller = context, context.session
+        self._active, self._progress, self._beliefs = active, progress, beliefs
+        self.confirm_loss: Callable[[Loss, set[int], Callable[[], None]], None] = (
+            lambda _loss, _steps, go_on: go_on()
+        )
+        """Receives a command after which the steps with these indexes give no points. Homework asks first."""
+        self.steps_at_stake: Callable[[], set[int]] = set
+        """Returns the indexes of the steps in which the student can still earn points of the homework."""
+
+    @property
+    def _run(self) -> "LessonRun | None":
+        return self._active.run
+
+    @property
+    def needs_restart(self) -> bool:
+        """Whether the open question gives points, and is about another cluster than the student's."""
+        run = self._run
+        return bool(run and run.current.question_departure and run.number in self.steps_at_stake())
+
+    def answer(self, value: float, poll: "Poll | None" = None) -> None:
+        """Answer the question. Then run the simulation until the correct answer is visible."""
+        if self._active.text is None:
+            self.answered_on_slide.emit()
+        elif poll is not None and self._run is not None:
+            self.confirm_loss("vote", {self._run.number}, lambda: self._answer(value, poll))
+        elif not self.needs_restart:
+            self._answer(value, None)
+
+    def _answer(self, value: float, poll: "Poll | None") -> None:
+        answer = None if self._run is None else self._run.questions.answer(value, poll)
+        if answer is None:
+            return
+        for variant in self._beliefs.implied_by(answer):
+            # Search for a run that shows why the student's belief is wrong. The run is then ready
+            # when the student sees the correct answer.
+            self._beliefs.search(variant)
+        self._active.update()
+        # The lesson may have performed actions after the answer, so update the window.
+        self._controller.refresh()
+        if not answer.is_revealed:
+            self._controller.play()
+
+    def skip_rules(self) -> None:
+        """Mark the current step as finished, even if the student has not written the optional rules."""
+        if self._run is not None and self._run.current.is_done:
+            self._run.current.open_rules.clear()
+            self._progress.save(self._run)
+
+    def next(self) -> None:
+        """Go to the next step if the current step is finished."""
+        self.skip_rules()
+        if self._run is not None and self._run.next():
+            self._controller.suggest_speed(None)
+            self._moved(self._run)
+
+    def go(self, number: int) -> None:
+        """Go to the step with this number. The first step has the number 0. Skipped steps earn nothing."""
+        if (run := self._run) is None or not 0 <= number < len(run.lesson.steps):
+            return
+
+        def go_on() -> None:
+            first = min(number, run.number)
+            self.begin_at(number)
+            if self._active.text is not None:
+                self._progress.save_skipped(run, first)
+                self._active.update()
+
+        loss: Loss = "skip" if number > run.number else "back"
+        self.confirm_loss(loss, run.solutions_seen_by_going(number), go_on)
+
+    def begin_at(self, number: int) -> None:
+        """Go to a step of a lesson that has just opened. Earlier steps count until the student goes back."""
+        if self._run is not None and 0 <= number < len(self._run.lesson.steps):
+            self._try(lambda run: run.go(number))
+
+    def back(self) -> None:
+        """Go to the previous step."""
+        if self._run is not None:
+            self.go(self._run.number - 1)
+
+    def reset(self) -> None:
+        """Restart the current step of the lesson."""
+        self._try(lambda run: run.reset())
+
+    def show_me(self) -> None:
+        """Restart the current step of the lesson, and play the solution of this step.
+
+        If the step waits for a measurement, start this measurement instead. A test shows no solutions.
+        """
+        if self._run is not None and self._run.lesson.is_test:
+            self._controller.show_status("A test does not show its solutions.")
+            return
+        if self._run is not None and (tasks := self._run.current.open_measurements):
+            self._measure(self._run, tasks[min(tasks)])
+            return
+        if self._run is not None:
+            self.confirm_loss("solution", {self._run.number}, self._show_solution)
+
+    def _show_solution(self) -> None:
+        self._try(lambda run: run.show_solution())
+        if self._run is not None and not self._run.current.is_done:
+            self._controller.play()
+            self._controller.hold(ACTION_S)
+
+    def _measure(self, run: "LessonRun", task: "MeasurementTask") -> None:
+        from raftviz.teaching.lessons.model import FuturesTask, GraphTask  # noqa: PLC0415 - slow to import
+
+        if isinstance(task, GraphTask):
+            self._context.open_panel("election-timeouts").measure(task.graph)
+        elif isinstance(task, FuturesTask):
+            position = run.current.position
+            self._controller.pause()
+            self._controller.go(position.branch, position.count, position.time_us)
+            self._context.open_panel("futures").ask(task.question)
+
+    def _try(self, move: "Callable[[LessonRun], None]") -> None:
+        if self._run is None:
+            return
+        # The next step can have its own speed, so remove the speed of the previous step.
+        self._controller.suggest_speed(None)
+        try:
+            move(self._run)
+        except ScriptError as error:
+            self._controller.show_status(with_full_stop(f"The step has an error: {error}"))
+        self._moved(self._run)
+
+    def _moved(self, run: "LessonRun") -> None:
+        self._controller.pause()
+        self._active.view.forget(run)
+        self._active.update()
+        self._controller.refresh()
+
+    def compare_runs(self) -> None:
+        """Show the student's actions with the bug and without the bug side by side."""
+        runs = None if self._run is None else self._run.current.compared_runs
+        if runs is not None:
+            end = runs.end
+            self._controller.go(end.branch, end.count, end.time_us)
+            self._controller.comparing.start(runs.repaired)
+            # The first difference between the runs is the action that enabled the bug. So show the
+            # second difference, which is the first effect of the bug.
+            self.difference_wanted.emit(1)
+
+    def hint(self) -> None:
+        """Show the next hint for the current step."""
+        if self._run is not None and self._run.progress.hint() is not None:
+            self.hint_shown.emit()
+
+    def accept_measurement(self, graph: str) -> None:
+        """Finish the tasks that wait for the graph of election timeouts with this title."""
+        from raftviz.teaching.lessons.model import GraphTask  # noqa: PLC0415 - slow to import
+
+        tasks = self._run.current.open_measurements if self._run else {}
+        self._accept(
+            [at for at, t in tasks.items() if isinstance(t, GraphTask) and t.graph == graph]
+        )
+
+    def accept_futures(self, moment: "Moment", question: "FuturesQuestion") -> None:
+        """Finish the tasks that wait for these futures. If the tasks wait for others, say why."""
+        from raftviz.teaching.lessons.parsing.futures_tasks import obstacles  # noqa: PLC0415 - slow to import
+
+        found = obstacles(self._run.current, moment, question) if self._run else {}
+        if found and all(found.values()):
+            self._controller.show_status(found[min(found)])
+        self._accept([at for at, obstacle in found.items() if not obstacle])
+
+    def _accept(self, tasks: list[int]) -> None:
+        if self._run is not None and tasks:
+            self._run.observer.accept_measurements(tasks)
+            self._active.update()
+            self._controller.refresh()

@@ -1,0 +1,80 @@
+"""Applies the directive ``{watch}`` of a step: its speed, its panels and its marked servers."""
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.ui.base.session.controller import SessionController
+
+if TYPE_CHECKING:
+    from raftviz.teaching.lessons.model import ViewDirective
+    from raftviz.teaching.lessons.running.runner import LessonRun
+
+
+class ViewDirector(QObject):
+    """Tells the window what the current step wants to show."""
+
+    directed = Signal(object, object)
+    """Emitted when a step of a lesson begins.
+
+    The arguments are the ids of the panels to show, and the servers to highlight.
+    """
+
+    def __init__(self, controller: SessionController, parent: QObject) -> None:
+        super().__init__(parent)
+        self._controller = controller
+        self._withheld: tuple[ViewDirective, frozenset[int]] | None = None
+        """The latest directive and the servers that must stay unmarked, if it highlights any of them."""
+        self._selected: int | None = None
+        """The server that a directive has selected."""
+
+    def follow(self, run: "LessonRun") -> None:
+        """Apply the directive that the lesson has just reached, if any."""
+        if run.blocks.view_directive is not None:
+            self._apply(run.blocks.view_directive)
+            run.blocks.view_directive = None
+        elif self._withheld and self._withheld[1] != run.secrecy.unmarked_servers:
+            self._highlight(self._withheld[0])
+
+    def forget(self, run: "LessonRun") -> None:
+        """Undo the directive of the previous step, unless the current step replaces it."""
+        if run.blocks.view_directive is None:
+            self.clear()
+
+    def clear(self) -> None:
+        """Close the panels that a step has opened, and remove its highlights."""
+        self._withheld = None
+        self._select(None)
+        self.directed.emit((), [])
+
+    def _select(self, server: int | None) -> None:
+        """Select a server. None ends the selection of a directive, but not one of the student."""
+        if server is not None:
+            self._controller.select(PickedServer(server))
+        elif self._selected is not None and self._controller.selected_server == self._selected:
+            self._controller.select(None)
+        self._selected = server
+
+    def _apply(self, watch: "ViewDirective") -> None:
+        if watch.speed is not None:
+            self._controller.suggest_speed(watch.speed)
+        if watch.pause:
+            self._controller.pause()
+        self._highlight(watch)
+
+    def _highlight(self, watch: "ViewDirective") -> None:
+        """Show the panels and servers of a directive. A server that can be an answer waits for the answer."""
+        hosts = self._controller.session.moment.state.hosts
+        leader = leader_of(hosts)
+        known = {f"S{number}": number for number in hosts}
+        if leader is not None:
+            known["leader"] = leader.id
+        unmarked = self._controller.session.spoilers.secrecy.unmarked_servers
+        named = [known[word] for word in watch.highlight if word in known]
+        selected = [known[word] for word in watch.select if word in known]
+        self._withheld = None if unmarked.isdisjoint(named + selected) else (watch, unmarked)
+        self._select(next((server for server in selected if server not in unmarked), None))
+        servers = [PickedServer(server) for server in named if server not in unmarked]
+        self.directed.emit(watch.panels, servers)

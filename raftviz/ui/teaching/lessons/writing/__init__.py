@@ -1,0 +1,1 @@
+"""The editor in which teachers write their own lessons."""

@@ -1,0 +1,52 @@
+"""The commands with which teachers write their own lessons."""
+
+from pathlib import Path
+
+from PySide6.QtWidgets import QFileDialog
+
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.writing.action_recorder import ActionRecorder
+
+
+def _ask_for_folder(context: AppContext) -> None:
+    folder = context.preferences.lesson_folder or str(Path.cwd())
+    dialog = QFileDialog(context.window, "Choose lessons folder", folder)
+    dialog.setFileMode(QFileDialog.FileMode.Directory)
+    dialog.fileSelected.connect(context.get(LessonController).choose_folder)
+    context.open_dialog(dialog)
+
+
+def _write_lesson(context: AppContext) -> None:
+    from raftviz.ui.teaching.lessons.writing.own_lessons import write_lesson  # noqa: PLC0415 - rarely needed
+
+    write_lesson(context)
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "write-lesson", "Write a lesson…", "Lessons", ("Alt+Shift+E",),
+        "Write a lesson that begins with the shown cluster, or edit the open lesson.",
+        _write_lesson,
+    ),
+    Command(
+        "record-acts", "Record actions", "Lessons", ("Alt+Shift+M", "Ctrl+Alt+R"),
+        "Record what you do to the cluster, such as crashing a server, so that your lesson can "
+        "repeat it.",
+        lambda c: c.get(ActionRecorder).toggle(), says=lambda c: c.get(ActionRecorder).title,
+        formerly=("Record acts",),
+    ),
+    Command(
+        "own-lessons", "Choose lessons folder…", "Lessons", ("Ctrl+Alt+O",),
+        "Choose a folder with your own lessons, and add them to the list of lessons.",
+        _ask_for_folder, formerly=("Folder of my lessons",),
+    ),
+    Command(
+        "no-own-lessons", "Remove my lessons folder", "Lessons", ("Ctrl+Alt+Shift+O",),
+        "Remove the lessons in your folder from the list of lessons. The files are not deleted.",
+        lambda c: c.get(LessonController).choose_folder(""),
+        requires("You have not chosen a folder with your own lessons.")(lambda c: bool(c.preferences.lesson_folder)),
+        formerly=("No lessons of my own",),
+    ),
+)  # fmt: skip

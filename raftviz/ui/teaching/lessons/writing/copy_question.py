@@ -1,0 +1,30 @@
+"""Asks before the files that a plan or a lesson needs replace other files."""
+
+from collections.abc import Callable, Sequence
+
+from raftviz.teaching.lessons.authoring.needed_files import FileCopy, names_text
+
+
+def confirm_copies(
+    copies: Sequence[FileCopy],
+    ask: Callable[..., object],
+    save: Callable[[Sequence[FileCopy]], object],
+) -> None:
+    """Call ``save`` with the copies to write. ``ask`` shows a question with answers, and adds *Cancel*."""
+    replacing = [one for one in copies if one.replaces]
+    if not replacing:
+        save(copies)
+        return
+    others = [one for one in copies if one not in replacing]
+    ask(
+        f"Replace {names_text(replacing)} in the chosen folder?",
+        "Your document needs files with these names, but the files in the folder have other contents. "
+        "If you keep them, the saved document shows them instead of yours.",
+        ("keep", "Keep the files", lambda: save(others)),
+        ("replace", "Replace", lambda: save(copies)),
+    )
+
+
+def copied_text(copies: Sequence[FileCopy]) -> str:
+    """Return a sentence that names the copied files, or an empty text."""
+    return f"raftviz also copied {names_text(copies)} into this folder." if copies else ""

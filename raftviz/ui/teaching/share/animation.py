@@ -1,0 +1,133 @@
+"""Paints the frames of an animation, and writes them to a GIF file."""
+
+from collections.abc import Generator
+from pathlib import Path
+
+import numpy as np
+from PySide6.QtCore import QPoint
+from PySide6.QtGui import QColor, QImage, QPalette
+from PySide6.QtWidgets import QWidget
+
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.held_event import HeldEvent
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Moment
+from raftviz.system.atomic_write import write_atomically
+from raftviz.ui.base.common.fonts import changed_font, word_scale
+from raftviz.ui.base.common.stylesheet import palette_of, sheet_of
+from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.panels.why.reason_band import ReasonBand
+from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.share.gif_encoder import GifEncoder, Pixels
+from raftviz.ui.teaching.share.model import FRAME_MS, LAST_FRAME_MS
+
+_MARGIN = 8
+
+
+class AnimationPicture(QWidget):
+    """Paints the stage and the explanation into an image. This widget is never visible.
+
+    The text size in the image depends only on the theme, not on the text size in the window.
+    """
+
+    def __init__(self, size: tuple[int, int], theme: Theme) -> None:
+        super().__init__()
+        palette = palette_of(theme)
+        palette.setColor(QPalette.ColorRole.Window, QColor(theme.surface))
+        self.setPalette(palette)
+        self.setStyleSheet(sheet_of(theme))
+        self._stage, self._why = Stage(), ReasonBand()
+        self._why.hide_link()
+        self._stage.set_theme(theme)
+        self._stage.set_text_scale(theme.text_scale)
+        self._stage.logs.setFont(changed_font(self.font(), theme.text_scale / word_scale()))
+        self._why.enlarge(theme.text_scale / word_scale())
+        column_layout(self, (self._stage, 1), self._why, margins=_MARGIN, spacing=_MARGIN)
+        self.resize(*size)
+        self.grab()  # This call makes Qt calculate the sizes and positions of the widgets.
+
+    def show_moment(self, moment: Moment, explained: Moment, violations: list[Violation]) -> None:
+        """Choose what the picture shows.
+
+        The stage shows the cluster at ``moment``. The sentence below the stage explains the
+        last event before the moment ``explained``.
+        """
+        self._stage.set_violations(violations)
+        self._stage.show_moment(moment)
+        self._why.show_moment(explained, violations)
+
+    def paint(self, moment: Moment, explained: Moment, violations: list[Violation]) -> Pixels:
+        """Return the pixels of a frame. The arguments are those of ``show_moment``."""
+        self.show_moment(moment, explained, violations)
+        image = QImage(self.size(), QImage.Format.Format_RGB32)
+        self.render(image, QPoint())
+        pixels = np.frombuffer(image.constBits(), np.uint32) & np.uint32(0xFFFFFF)
+        return pixels.reshape(image.height(), image.width())
+
+
+SIZE = (800, 500)
+"""The default width and height of an animation in pixels."""
+
+
+class AnimationExport:
+    """Exports an animation in small steps, so that the window stays responsive.
+
+    ``times`` contains the simulated time of each frame in µs, on the session's current branch.
+    """
+
+    def __init__(
+        self,
+        session: Session,
+        times: list[float],
+        path: Path,
+        theme: Theme,
+        size: tuple[int, int] = SIZE,
+    ) -> None:
+        self.progress = 0.0
+        """The finished part of the export, from 0 to 1."""
+        # Use a separate session, because the export would otherwise change the displayed time.
+        self._session = Session(session.history, session.checker)
+        self._branch = session.branch
+        self._times = times
+        self._path = path
+        self._theme = theme
+        self._size = size
+
+    def working(self) -> Generator[None, None, None]:
+        """Write the file. The generator pauses after each frame, so that the window can respond.
+
+        Raises OSError if the file cannot be written. An existing file is replaced only at the end,
+        so a canceled export does not change it.
+        """
+        encoder = GifEncoder()
+        yield from self._paint(encoder)
+        parts = []
+        for part in encoder.encode():
+            parts.append(part)
+            self._advance()
+            yield
+        write_atomically(self._path, b"".join(parts))
+
+    def _advance(self) -> None:
+        """Update the progress after a frame was painted or encoded."""
+        self.progress = min(1.0, self.progress + 0.5 / len(self._times))
+
+    def _paint(self, encoder: GifEncoder) -> Generator[None, None, None]:
+        session, branch, held_event = self._session, self._branch, HeldEvent()
+        # ``HeldEvent`` keeps each explanation visible for some time, but only during playback. So
+        # start playback.
+        session.playback.playing = True
+        picture = AnimationPicture(self._size, self._theme)
+        try:
+            for number, time_us in enumerate(self._times, start=1):
+                session.restore_cursor(Cursor(branch, branch.count_at(time_us), time_us))
+                held_event.follow(session, number * FRAME_MS / 1_000)
+                explained = held_event.moment(session)
+                pixels = picture.paint(session.moment, explained, session.violations)
+                encoder.add(pixels, FRAME_MS if number < len(self._times) else LAST_FRAME_MS)
+                self._advance()
+                yield
+        finally:
+            picture.deleteLater()

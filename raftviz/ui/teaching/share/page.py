@@ -1,0 +1,377 @@
+"""Writes a shared page: one HTML file that plays a run in a browser, without a network.
+
+The page contains no Raft. raftviz lists which symbols are where after each event, and the script in
+``assets/page`` only paints them and moves them between two events.
+"""
+
+import base64
+import hashlib
+from collections.abc import Generator, Iterator, Mapping, Sequence
+from html import escape
+from itertools import islice
+from pathlib import Path
+from string import Template
+from typing import Any
+
+import attrs
+from markdown_it.tree import SyntaxTreeNode
+from PySide6.QtGui import QFont
+
+from raftviz.core.explain.pages.page_builder import violation_page
+from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.properties.properties import FIGURE_3, Violation
+from raftviz.core.reference.variant_pages import story_of
+from raftviz.core.session.auto_speed import speed_changes
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.session.held_event import HOLD_S
+from raftviz.core.session.milestones import Weight
+from raftviz.core.session.notability import Notability
+from raftviz.core.session.playback import SPEEDS, speed_text
+from raftviz.core.session.selection import PickedEvent, PickedViolation
+from raftviz.core.session.session import Session
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import UNNAMED_VIOLATION, Secrecy
+from raftviz.files import page_file
+from raftviz.files.session_writer import UnwritableError
+from raftviz.raft.variants import VARIANTS
+from raftviz.resources import asset_path
+from raftviz.system.atomic_write import write_atomically
+from raftviz.teaching.lessons.parsing.markdown import markdown
+from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, ShareError
+from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.widgets.pixmap_cache import NoCache
+from raftviz.ui.stage.layout import stage_layout
+from raftviz.ui.stage.logs.model import LogsTable
+from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.timeline.scene import TimelinePicture
+from raftviz.ui.teaching.help import legend_samples
+from raftviz.ui.teaching.help.legend_model import LEGEND, Row
+from raftviz.ui.teaching.help.legend_panel import paint_chart_sample
+from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
+from raftviz.ui.teaching.share.diagram_symbols import DiagramSymbols
+from raftviz.ui.teaching.share.diagram_tracks import DiagramTracks
+from raftviz.ui.teaching.share.drawings import THEMES, Drawings, Table
+from raftviz.ui.teaching.share.log_tracks import LogTracks
+from raftviz.ui.teaching.share.sentence_tracks import SentenceTracks
+
+MAX_SYMBOLS = 100_000
+"""The maximum number of different symbols in a page. Each command needs about fifteen."""
+
+STAGE, COMPARED_STAGE = (900, 410), (760, 400)
+"""The size of the stage of one run, and of each side of a comparison. A page scales it to the screen."""
+
+TEXT_SCALE = 1.2
+"""The text size in the ring of one run. With it, the labels are still readable on a phone."""
+
+_AT_A_TIME = 100
+"""The number of events that the ring, the logs or the sentences read before the window can respond again.
+
+Each of them reads many events in a row, so that its code and its data stay in the processor's cache.
+"""
+
+_IN_EACH_LEGEND = (
+    "cell:",
+    "mark:",
+    "line:",
+    "band:follower",
+    "band:candidate",
+    "band:leader",
+    "act",
+)
+"""The beginnings of the ids of symbols that the legend explains even if a run does not show them."""
+
+
+class PageExport:
+    """Writes a page in small steps. The page has a slide for each run."""
+
+    def __init__(self, title: str, runs: Sequence[SharedRun], path: Path) -> None:
+        self.progress = 0.0
+        """The finished part of the export, from 0 to 1."""
+        self._title, self._runs, self._path = title, runs, path
+        self._share = 0.9 / sum(len(one) + 1 for run in runs for one in _stretches(run))
+        font = QFont()
+        font.setPixelSize(12)
+        self._drawings, self._texts, self._kinds = Drawings(), Table(""), set[str]()
+        self._family = font.family()
+        self._diagram = DiagramSymbols(self._drawings, self._family)
+        self._charts = ChartSymbols(self._drawings, font)
+
+    def working(self) -> Generator[None, None, None]:
+        """Write the file. Raises OSError or ShareError. If the export does not finish, no file changes."""
+        slides, first = [], self._runs[0]
+        for run in self._runs:
+            slides += [(yield from self._slide(run, _bookmarks(run)))]
+        try:
+            whole = page_file.whole_runs(first.stretches)
+            part = page_file.excerpts(first.stretches, first.title)
+            embedded = yield from whole if first.is_whole else part
+        except UnwritableError as error:
+            raise ShareError(str(error)) from error
+        data = {
+            "slides": slides,
+            "legend": [*self._legend()],
+            "texts": self._texts.rows,
+            "themes": [
+                attrs.asdict(theme, filter=lambda _, it: isinstance(it, str)) for theme in THEMES
+            ],
+            "speeds": [(speed_text(speed), float(speed)) for speed in SPEEDS],
+            "levels": {level.name: level.value for level in Notability},
+            "hold": HOLD_S,
+            "plainWeight": Weight.DETAIL,
+            **self._drawings.data,
+        }
+        runs = {"version": page_file.VERSION, "runs": embedded}
+        write_atomically(self._path, _html(self._title, data, runs))
+        self.progress = 1.0
+
+    def _slide(
+        self, run: SharedRun, bookmarks: Sequence[Sequence[Bookmark]]
+    ) -> Generator[None, None, dict[str, object]]:
+        """Return a slide. Each of its choices is a slide, too, which begins at its fork."""
+        stretches = (run.played.stretch,) if run.played else run.stretches
+        first, panes, forks = stretches[0], [], []
+        for fork in run.played.forks if run.played else ():
+            choices = []
+            for choice in fork.choices:
+                chosen = attrs.evolve(run, passages=(), played=choice)
+                choices.append((choice.label, (yield from self._slide(chosen, bookmarks))))
+            place = _place(first, fork.position)
+            forks.append({"at": place, "label": fork.label, "choices": choices})
+        for stretch, known in zip(stretches, bookmarks, strict=True):
+            marks = [one for one in known if _contains(stretch, one)]
+            pane = yield from self._pane(run, stretch, sorted(marks, key=lambda one: one.time_us))
+            label = stretch.branch.label
+            name = label.name if len(run.stretches) > 1 else ""
+            panes.append({**pane, "name": name, "note": label.note if run.shows_notes else ""})
+        start_us, end_us = int(first.start.time_us), int(first.end.time_us)
+        speeds, times = [], _session(run).history.times
+        for time_us, speed in speed_changes(stretches):
+            speeds += [round(time_us) - start_us, float(f"{speed:.3g}")]
+            yield
+        return {
+            "title": run.title,
+            "start": start_us + (times.start_us if times.day_us is None else times.day_us),
+            "clock": None if times.unit else len(times.number(0)),
+            "duration": end_us - start_us,
+            "auto": speeds,
+            "panes": panes,
+            "forks": forks,
+            "passages": [
+                _question(one, first)
+                if isinstance(one, Prediction)
+                else {"text": _tree(one, run.pictures)}
+                for one in run.passages
+            ],
+        }
+
+    def _pane(
+        self, run: SharedRun, stretch: Stretch, marks: Sequence[Bookmark]
+    ) -> Generator[None, None, dict[str, object]]:
+        """Return everything that the page shows about one branch."""
+        start = stretch.start
+        start_us, violations = int(start.time_us), stretch.violations
+        size, text_scale = (STAGE, TEXT_SCALE) if len(run.stretches) == 1 else (COMPARED_STAGE, 1.0)
+        stage = stage_layout(size)
+        diagram = DiagramTracks(self._diagram, start_us, stage.ring[2:], text_scale)
+        logs = LogTracks(self._drawings, self._family, next(run.moments(stretch)), stage.logs[2:])
+        sentences, broken = SentenceTracks(self._texts, stretch), dict[int, str]()
+        chapters: list[tuple[Any, ...]] = [
+            (*_place(stretch, one), one.name, one.note, "bookmark") for one in marks
+        ]
+        by_count: dict[int, list[Violation]] = {}
+        for one in violations:
+            by_count.setdefault(max(start.count, one.event + 1), []).append(one)
+        moments = enumerate(run.moments(stretch))
+        while batch := [*islice(moments, _AT_A_TIME)]:
+            leaderless = set()
+            for count, moment in batch:
+                for one in by_count.get(moment.count, ()):
+                    title = UNNAMED_VIOLATION if run.secrecy.hides_terms else one.property.title
+                    broken |= dict.fromkeys(one.servers, title)
+                diagram.note(count, moment, broken)
+                if diagram.lacks_leader:
+                    leaderless.add(count)
+            yield
+            for count, moment in batch:
+                logs.note(count, moment)
+            yield
+            for count, moment in batch:
+                violated = by_count.get(moment.count, ())
+                sentences.note(count, moment, violated, lacks_leader=count in leaderless)
+            self._check_size()
+            self.progress = min(0.9, self.progress + len(batch) * self._share)
+            yield
+        self._kinds |= diagram.kinds
+        for line in sentences.story(run.secrecy):
+            place = _place(stretch, stretch.moment(line.number + 1))
+            chapters.append((*place, line.text, line.note, "term" if line.is_heading else "event"))
+        cards = [*_violation_cards(stretch, run.secrecy)]
+        # A counterexample has a bookmark with the title of its violation.
+        titles = {card["title"] for card in cards}
+        chapters = [chapter for chapter in chapters if chapter[2] not in titles]
+        chapters += [
+            (*card["at"], card["title"], card["reasons"][0], "violation") for card in cards
+        ]
+        return {
+            **sentences.data,
+            "diagram": diagram.data,
+            "logs": logs.data,
+            "timelines": (yield from timelines(self._charts, stretch, marks, run.secrecy)),
+            "chapters": sorted(chapters, key=lambda chapter: chapter[:2]),
+            "violations": cards,
+            "bugs": [*_bugs(stretch.moment(stretch.end.count))],
+        }
+
+    def _check_size(self) -> None:
+        if len(self._drawings) > MAX_SYMBOLS:
+            raise ShareError(
+                "the run has too many different commands for a page; choose a shorter period"
+            )
+
+    def _legend(self) -> Iterator[object]:
+        """Yield the titles of groups, and the rows with their symbols."""
+        box = Box(0, 0, legend_samples.WIDTH, legend_samples.HEIGHT)
+        group = None
+        for row in LEGEND:
+            if not isinstance(row, Row):
+                group = row
+            elif self._kinds.intersection(row.kinds) or row.kinds[0].startswith(_IN_EACH_LEGEND):
+                yield from [group] if group else []
+                group, sample = None, row.sample
+                if isinstance(sample, ClusterPicture):
+                    spots = [*self._diagram.still(sample)]
+                else:
+                    spots = [(self._chart_sample(sample, box), 0, 0)]
+                yield row.title, row.words, spots, box[2:]
+
+    def _chart_sample(self, sample: LogsTable | TimelinePicture, box: Box) -> int:
+        return self._charts.number(
+            id(sample), box, lambda p, style: paint_chart_sample(p, sample, style, NoCache())
+        )
+
+
+def _session(run: SharedRun) -> Session:
+    return next(one.cursor for one in run.stretches if isinstance(one.cursor, Session))
+
+
+def _bookmarks(run: SharedRun) -> list[Sequence[Bookmark]]:
+    """Return the bookmarks that the page can show for each stretch."""
+    owners = (
+        one.cursor if isinstance(one.cursor, Session) else _session(run) for one in run.stretches
+    )
+    return [owner.bookmarks if run.shows_notes else () for owner in owners]
+
+
+def _stretches(run: SharedRun) -> Sequence[Stretch]:
+    """Return all stretches that the page can play."""
+    return [*run.played.all_stretches()] if run.played else run.stretches
+
+
+def _contains(stretch: Stretch, mark: Bookmark) -> bool:
+    start, end = stretch.start, stretch.end
+    is_inside = (
+        start.count <= mark.count <= end.count and start.time_us <= mark.time_us <= end.time_us
+    )
+    return is_inside and mark.is_on(stretch.branch)
+
+
+def _place(stretch: Stretch, position: Cursor | Bookmark | Moment) -> tuple[int, int]:
+    """Return the number of events and the time from the start of a stretch to a position."""
+    start = stretch.start
+    return max(0, position.count - start.count), max(0, round(position.time_us - start.time_us))
+
+
+def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, Any]]:
+    """Yield the explanation of the first violation of each property."""
+    first = {one.property.name: one for one in reversed(stretch.violations)}
+    firsts = sorted(first.values(), key=lambda one: one.event)
+    for violation in firsts:
+        moment = stretch.moment(violation.event + 1)
+        page = violation_page(moment, PickedViolation(0), violation)
+        causes = [
+            (link.words, *_place(stretch, stretch.moment(link.target.number + 1)))
+            if isinstance(link.target, PickedEvent) and link.target.number >= stretch.start.count
+            else (link.words,)
+            for link in page.causes
+            if link.target
+        ]
+        reasons = [
+            f"{one.sentence} ({', '.join(one.sections)})" if one.sections else one.sentence
+            for one in page.reasons[:2]
+        ]
+        title = page.title
+        if secrecy.hides_terms:
+            secret = stretch.moment(moment.count, secrecy)
+            title = title.replace(violation.property.title, secrecy.property_name(title))
+            reasons, causes = [text_without_terms(violation.explanation, secret)], []
+        yield {
+            "at": _place(stretch, moment),
+            "title": title,
+            "reasons": reasons,
+            "causes": causes,
+            # Other properties are often violated at once, as the first signs of a bug.
+            "stops": violation.property in FIGURE_3 or violation is firsts[-1],
+        }
+
+
+def _bugs(moment: Moment) -> Iterator[tuple[str, ...]]:
+    """Yield the title of each enabled bug that no lesson hides, the correct behavior, the mistake and its effect."""
+    for variant in filter(None, map(VARIANTS.get, moment.named_variants)):
+        yield variant.title, *story_of(variant)
+
+
+def _question(prediction: Prediction, stretch: Stretch) -> dict[str, object]:
+    question = prediction.question
+    choices = question.choices(len(stretch.history.start.hosts), naming=stretch.history.naming)
+    return {
+        "question": question.question,
+        "choices": [(value, text, question.why_wrong(value)) for value, text in choices.items()],
+        "isCode": question.about_bug == "code",
+        "correct": prediction.correct,
+        "because": question.because,
+        "asked": _place(stretch, prediction.asked),
+        "known": _place(stretch, prediction.known),
+    }
+
+
+def _tree(text: str, pictures: Mapping[str, str]) -> object:
+    """Return Markdown as nested lists of a tag and its contents. Texts stay texts, and links become texts."""
+
+    def convert(node: SyntaxTreeNode) -> object:
+        match node.type:
+            case "text":
+                return node.content
+            case "softbreak" | "hardbreak":
+                return " "
+            case "code_inline" | "fence" | "code_block":
+                return ["code" if node.type == "code_inline" else "pre", node.content]
+            case "image":
+                picture = pictures.get(str(node.attrs["src"]))
+                return (
+                    ["picture", picture.partition(",")[2], node.content]
+                    if picture
+                    else node.content
+                )
+        is_plain = node.type in ("root", "inline", "link")
+        return ["span" if is_plain else node.tag, *map(convert, node.children)]
+
+    return convert(SyntaxTreeNode(markdown().parse(text)))
+
+
+def _html(title: str, data: object, runs: object) -> bytes:
+    """Return the page in ASCII, so that it stays the same if a web server names another encoding."""
+    page, script, style = (
+        asset_path("page", name).read_text(encoding="utf-8")
+        for name in ("page.html", "page.js", "page.css")
+    )
+    text = Template(page).substitute(
+        title=escape(title),
+        hash=base64.b64encode(hashlib.sha256(script.encode()).digest()).decode(),
+        script=script,
+        style=style,
+        data=page_file.packed(data),
+        runs=page_file.packed(runs),
+    )
+    return text.encode("ascii", "xmlcharrefreplace")

@@ -1,0 +1,161 @@
+"""Paints the stage with its sentence, and writes it as SVG, PDF or PNG. SVG and PDF contain no pixels."""
+
+import re
+from collections.abc import Generator, Sequence
+from pathlib import Path
+
+import attrs
+import numpy as np
+from PySide6.QtCore import QBuffer, QIODevice, QMarginsF, QRect, QRectF, QSize, QSizeF, Qt
+from PySide6.QtGui import QColor, QFont, QFontMetricsF, QImage, QPageSize, QPainter, QPdfWriter
+from PySide6.QtSvg import QSvgGenerator
+
+from raftviz.system.atomic_write import write_atomically
+from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, PictureSide
+from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.stage.drawing import paint_stage
+from raftviz.ui.stage.layout import stage_layout
+
+PICTURE_SIZE = (900, 500)
+"""The default width and height of one stage with its sentence, in pixels of 1/96 inch."""
+
+_DPI, _POINTS_PER_INCH = 96, 72
+_MARGIN = 6
+_SENTENCE_PX, _SMALLEST_PX, _SENTENCE_LINES = 18, 9, 3
+_SHARPNESS, _MOST_PIXELS = 2, 8_000
+"""An image has this many pixels for each pixel of its layout, unless a side would exceed the maximum."""
+
+
+@attrs.frozen
+class PicturePainter:
+    """Paints pages in one theme. ``size`` is the room for each side of a page."""
+
+    theme: Theme
+    size: tuple[int, int] = PICTURE_SIZE
+
+    def whole(self, page: PicturePage) -> QRect:
+        """Return the area of a page before it is cropped."""
+        return QRect(0, 0, self.size[0] * len(page), self.size[1])
+
+    def content(self, page: PicturePage) -> QRect:
+        """Return the area in which a page differs from its background, with a small margin."""
+        image = self._image(page, self.whole(page), 1)
+        pixels = np.frombuffer(image.constBits(), np.uint32).reshape(image.height(), image.width())
+        is_ink = pixels != QColor(self.theme.surface).rgb()
+        xs, ys = (np.flatnonzero(is_ink.any(axis=axis)).tolist() for axis in (0, 1))
+        ink = QRect(xs[0], ys[0], xs[-1] - xs[0] + 1, ys[-1] - ys[0] + 1)
+        return ink.adjusted(-_MARGIN, -_MARGIN, _MARGIN, _MARGIN)
+
+    def image(self, page: PicturePage, area: QRect) -> QImage:
+        """Return an area of a page as an image that is sharp enough for a slide."""
+        longest = max(area.width(), area.height())
+        return self._image(page, area, min(_SHARPNESS, _MOST_PIXELS / longest))
+
+    def _image(self, page: PicturePage, area: QRect, ratio: float) -> QImage:
+        image = QImage(area.size() * ratio, QImage.Format.Format_RGB32)
+        image.setDevicePixelRatio(ratio)
+        image.fill(self.theme.surface)
+        with QPainter(image) as painter:
+            self.paint(painter, page, area)
+        return image
+
+    def paint(self, painter: QPainter, page: PicturePage, area: QRect) -> None:
+        """Paint an area of a page. Its top left corner is at the origin of the painter."""
+        width, height = self.size
+        band = round(_SENTENCE_LINES * 1.3 * _SENTENCE_PX * self.theme.text_scale)
+        areas = stage_layout((width, height - band), self.theme.text_scale)
+        painter.save()
+        painter.translate(-area.topLeft())
+        painter.fillRect(area, QColor(self.theme.surface))
+        for side in page:
+            paint_stage(painter, side.moment, areas, self.theme, side.violations)
+            box = QRectF(0, height - band, width, band).adjusted(16, _MARGIN, -16, 0)
+            self._paint_sentence(painter, side, box)
+            painter.translate(width, 0)
+        painter.restore()
+
+    def _paint_sentence(self, painter: QPainter, side: PictureSide, box: QRectF) -> None:
+        flags = Qt.TextFlag.TextWordWrap | Qt.AlignmentFlag.AlignHCenter | Qt.AlignmentFlag.AlignTop
+        font = QFont()
+        font.setBold(True)
+        for pixels in range(round(_SENTENCE_PX * self.theme.text_scale), _SMALLEST_PX - 1, -1):
+            font.setPixelSize(pixels)
+            if QFontMetricsF(font).boundingRect(box, flags, side.sentence).height() <= box.height():
+                break
+        painter.setFont(font)
+        painter.setPen(QColor(self.theme.broken if side.is_violation else self.theme.text))
+        painter.drawText(box, flags | Qt.TextFlag.TextDontClip, side.sentence)
+
+
+@attrs.define
+class PictureExport:
+    """Writes a picture in small steps. The suffix of ``path`` is the format; only a PDF has several pages.
+
+    All pages are cropped to the same area, so that nothing jumps from one page to the next.
+    """
+
+    pages: Sequence[PicturePage]
+    path: Path
+    painter: PicturePainter
+    title: str = ""
+    progress: float = attrs.field(default=0.0, init=False)
+
+    def working(self) -> Generator[None, None, None]:
+        """Write the file. Raises OSError. An existing file is replaced only at the end."""
+        areas: dict[int, QRect] = {}  # by the number of sides
+        for page in self.pages:
+            areas[len(page)] = areas.get(len(page), QRect()).united(self.painter.content(page))
+            self.progress += 0.5 / len(self.pages)
+            yield
+        buffer, first = QBuffer(), self.pages[0]
+        buffer.open(QIODevice.OpenModeFlag.WriteOnly)
+        suffix = self.path.suffix.lower()
+        if suffix == ".pdf":
+            yield from self._printing(buffer, areas)
+        elif suffix == ".svg":
+            buffer.write(self._svg(first, areas[len(first)]))
+        else:
+            self.painter.image(first, areas[len(first)]).save(buffer, "PNG")  # type: ignore[call-overload]
+        write_atomically(self.path, bytes(buffer.data().data()))
+
+    def _printing(self, buffer: QBuffer, areas: dict[int, QRect]) -> Generator[None, None, None]:
+        writer = QPdfWriter(buffer)
+        writer.setTitle(self.title)
+        writer.setResolution(_DPI)
+        writer.setPageMargins(QMarginsF())
+        writer.setPageSize(_page_size(areas[len(self.pages[0])].size()))
+        with QPainter(writer) as painter:
+            for number, page in enumerate(self.pages):
+                area = areas[len(page)]
+                if number:
+                    writer.setPageSize(_page_size(area.size()))
+                    writer.newPage()
+                # The size of a page is rounded to whole points, so the background must be larger.
+                self.painter.paint(painter, page, area.adjusted(0, 0, 2, 2))
+                self.progress += 0.5 / len(self.pages)
+                yield
+
+    def _svg(self, page: PicturePage, area: QRect) -> bytes:
+        buffer, generator = QBuffer(), QSvgGenerator()
+        generator.setOutputDevice(buffer)
+        generator.setResolution(_DPI)
+        generator.setSize(area.size())
+        generator.setViewBox(QRect(0, 0, area.width(), area.height()))
+        generator.setTitle(self.title)
+        generator.setDescription(" ".join(side.sentence for side in page))
+        with QPainter(generator) as painter:
+            self.painter.paint(painter, page, area)
+        return re.sub(
+            rb'(<g [^>]*font-family=")([^"]*)', _with_fallback, bytes(buffer.data().data())
+        )
+
+
+def _with_fallback(font: re.Match[bytes]) -> bytes:
+    """Add a generic font family, because another computer can lack the font of this one."""
+    generic = b"monospace" if b"mono" in font[2].lower() else b"sans-serif"
+    return font[1] + b", ".join(filter(None, (font[2], generic)))
+
+
+def _page_size(size: QSize) -> QPageSize:
+    points = QSizeF(size) * (_POINTS_PER_INCH / _DPI)
+    return QPageSize(points, QPageSize.Unit.Point, "", QPageSize.SizeMatchPolicy.ExactMatch)

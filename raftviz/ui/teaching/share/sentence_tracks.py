@@ -1,0 +1,143 @@
+"""Lists what a shared page says in words: the sentence below the stage, its steps, and the story."""
+
+from collections.abc import Iterator, Sequence
+
+import attrs
+
+from raftviz.core.explain.decision_steps import decision_line
+from raftviz.core.explain.outcomes import Headline, milestone_headline, moment_headline, silence
+from raftviz.core.explain.story import EARLIER, Story, StoryLine
+from raftviz.core.explain.termless_text import text_without_terms, without_terms
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.milestones import Topic
+from raftviz.core.session.notability import Notability, notability
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.secrecy import Secrecy
+from raftviz.raft.reasons import ALREADY_DURABLE, HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
+from raftviz.ui.teaching.share.drawings import Table, Track
+
+MOST_DECISIONS = 5_000
+"""In a page with more events, the events of background traffic have a sentence, but no steps.
+
+To find the steps, raftviz repeats the server's decision. This takes longer than the simulation.
+"""
+
+_MOST_LINES = 1_000
+"""The story of a page begins with the line before this number of lines."""
+
+_REPEATED = frozenset({SEND_HEARTBEAT.id, HEAR_HEARTBEAT.id, NOTHING_NEW.id, ALREADY_DURABLE.id})
+"""The ids of frequent reasons whose sentences name no entry."""
+
+_Texts = tuple[int, int, int, int, int]
+"""How notable an event is, and the numbers of its sentence, section, details and steps."""
+
+
+class SentenceTracks:
+    """Collects the texts about each event. Call ``note`` for each moment, in order."""
+
+    def __init__(self, texts: Table, stretch: Stretch) -> None:
+        self._texts, self._stretch = texts, stretch
+        self._milestones = milestones = stretch.cursor.milestones
+        period = stretch.branch, stretch.start.count, stretch.end.count
+        self._told = {one.number + 1: one for one in milestones.told_between(*period)}
+        between = milestones.between(*period)
+        self._stops = [
+            one.number + 1
+            for one in between
+            if one.weight and milestones.is_stop(stretch.branch, one.number)
+        ]
+        self._by_count = {one.number + 1: one for one in between}
+        self._detailed = {one.number + 1 for one in between if one.weight}
+        self._has_all_steps = len(stretch) <= MOST_DECISIONS
+        self._events: list[tuple[int, ...]] = []
+        self._repeated: dict[object, _Texts] = {}
+        self._silence = Track()
+        self._before_us = int(stretch.start.time_us)
+        self._secret: Moment | None = None
+        """The last moment that readers can see before they know the answer to a question."""
+
+    @property
+    def data(self) -> dict[str, object]:
+        """The tracks, as the script of the page reads them."""
+        start = self._stretch.start.count
+        told = [
+            (count - start, one.weight, one.is_urgent and one.kind is not Topic.RESPONSE)
+            for count, one in self._told.items()
+        ]
+        return {
+            "events": [*zip(*self._events, strict=True)],
+            "milestones": told,
+            "stops": [count - start for count in self._stops if count not in self._told],
+            "silence": self._silence,
+        }
+
+    def note(
+        self, count: int, moment: Moment, violated: Sequence[Violation], *, lacks_leader: bool
+    ) -> None:
+        """Add the texts after the first ``count`` events of the page. The last one ``violated`` properties."""
+        last = moment.last
+        if moment.secrecy.hides_conclusions:
+            self._secret = moment
+        if not count:
+            texts = self._about(self._milestones.told_moment(moment), violated, has_steps=True)
+        elif last and self._is_repeated(moment, last) and not violated:
+            key = last.because[0].reason.id, *last.because[0].values.items()
+            if key not in self._repeated:
+                self._repeated[key] = self._about(moment, (), has_steps=False)
+            texts = self._repeated[key]
+        else:
+            has_steps = self._has_all_steps or moment.count in self._detailed
+            texts = self._about(moment, violated, has_steps=has_steps)
+        self._events.append((moment.time_us - self._before_us, *texts))
+        self._before_us = moment.time_us
+        self._silence.note(count, self._texts.number(silence(moment)) if lacks_leader else 0)
+
+    def _is_repeated(self, moment: Moment, last: Record) -> bool:
+        """Return whether the last event is routine and has no steps, so that its reason decides its texts."""
+        because = last.because
+        is_routine = not self._has_all_steps and moment.count not in self._by_count
+        return is_routine and len(because) == 1 and because[0].reason.id in _REPEATED
+
+    def _about(self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool) -> _Texts:
+        last, number = moment.last, self._texts.number
+        if last is None or has_steps or violated:
+            told = moment_headline(moment, violated)
+        else:
+            told = milestone_headline(moment, self._by_count.get(moment.count))
+        details = " ".join([one.sentence for one in last.because]) if last else ""
+        if moment.secrecy.hides_terms:
+            told, details = without_terms(told, moment), text_without_terms(details, moment)
+        level = notability(last) if last else Notability.ROUTINE
+        return (
+            Notability.VIOLATION if told.is_violation else level,
+            number(told.sentence),
+            number(told.section),
+            number(details),
+            number(decision_line(moment)) if has_steps else 0,
+        )
+
+    def story(self, secrecy: Secrecy) -> Iterator[StoryLine]:
+        """Yield the lines of the story that are about events of the page, with the headings of their terms."""
+        stretch, secret, heading = self._stretch, self._secret, None
+        lines = self._lines(stretch.moment(stretch.end.count))
+        if secret is not None:
+            lines = [*self._lines(secret), *(one for one in lines if one.number >= secret.count)]
+        for line in lines:
+            if line.is_heading:
+                heading = None if secrecy.hides_terms else line
+            elif line.number >= stretch.start.count and not line.is_violation:
+                moment = stretch.moment(line.number + 1, secrecy)
+                text = without_terms(Headline(line.text, ""), moment).sentence
+                yield from (heading,) if heading else ()
+                yield attrs.evolve(line, text=text)
+                heading = None
+
+    def _lines(self, moment: Moment) -> list[StoryLine]:
+        story = Story(self._milestones, moment.branch)
+        lines = story.lines(moment)
+        while lines and lines[0].text == EARLIER and len(lines) < _MOST_LINES:
+            earlier = story.lines(moment_after(moment, lines[0].number + 1))
+            lines = [*dict.fromkeys((*earlier, *lines[1:]))]
+        return lines

@@ -1,0 +1,414 @@
+"""Opens the file in which a student writes rules, and tries the rules each time the file is saved.
+
+raftviz runs only code from files that the user has confirmed as their own.
+"""
+
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, QStandardPaths, Signal
+from PySide6.QtWidgets import QFileDialog
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.units import ms
+from raftviz.ui.base.common.file_watcher import FileWatcher, version_of
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.files.controller import DocumentController, nothing
+from raftviz.ui.base.files.editor import edit_file
+from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.files.trust import ask_to_run
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.teaching.write_raft.cluster import OwnCluster
+from raftviz.ui.teaching.write_raft.duel_controller import DuelController
+
+if TYPE_CHECKING:
+    from raftviz.core.session.session import Session
+    from raftviz.teaching.write_raft.rule_file import WrittenRule
+    from raftviz.teaching.write_raft.rule_search import RuleResult
+    from raftviz.ui.base.widgets.dialog import Answer
+    from raftviz.ui.teaching.write_raft.trials import RuleTrials
+    from raftviz.ui.tools.check.controller import CheckController
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+Then = Callable[[], object]
+
+_NAME = "my_raft.py"
+"""The suggested name of a new file."""
+
+
+class LabController(QObject):
+    """Follows the file with the student's rules, and stores their results."""
+
+    changed = Signal()
+    """Emitted when the file or the result of a rule has changed."""
+    counterexample_opens = Signal()
+    """Emitted before a counterexample replaces the open session."""
+
+    def __init__(
+        self, context: AppContext, filing: DocumentController, opener: SessionOpener
+    ) -> None:
+        super().__init__(context.window)
+        self._context = context
+        self._controller = context.session
+        self._filing = filing
+        self._opener = opener
+        self.path: Path | None = None
+        """The student's file, or None. The user has confirmed that raftviz can run it."""
+        self.rules: dict[str, WrittenRule] = {}
+        """The rules that the student's file defines, by the name of the rule."""
+        self.fault = ""
+        """The reason why the file cannot be read, or an empty text."""
+        self.editor_note = ""
+        """How to open the file without raftviz, from a click on *Edit* until the file is saved."""
+        self.cluster = OwnCluster(context.session, filing, self)
+        self.duels = DuelController(context.session, filing, self.cluster, self)
+        for cluster in (self.cluster, self.duels.cluster):
+            cluster.changed.connect(self.changed)
+            cluster.opened.connect(self._raise_panel)
+        self.checks: CheckController | None = None
+        """Checks the user's own implementation. It is None until the user asks for a check."""
+        self._watched: Session | None = None
+        self._last_verdict: RuleResult | None = None
+        """The last result of the watched rule that the user has seen."""
+        self.changed.connect(self._tell_verdict)
+        self._is_in_lesson = False
+        """Whether the user has opened the last counterexample during a lesson."""
+        self._trials: RuleTrials | None = None
+        self._preferred = ""
+        self._text = ""
+        self._version: object = None
+        self._file_watcher = FileWatcher(self)
+        self._file_watcher.changed.connect(self._read_if_saved)
+
+    @property
+    def results(self) -> "Mapping[str, RuleResult]":
+        """The latest result of each rule in the student's file, by the name of the rule."""
+        return {} if self._trials is None else self._trials.results
+
+    @property
+    def text(self) -> str:
+        """The text of the student's file to which ``results`` belong."""
+        return self._text
+
+    @property
+    def runs(self) -> "Mapping[str, int]":
+        """The number of runs so far for each rule that is being tried, by the name of the rule."""
+        return {} if self._trials is None else self._trials.runs
+
+    @property
+    def last_file(self) -> Path | None:
+        """The file that the user opened last, if it still exists."""
+        known = (Path(name) for name in self._context.preferences.own_code)
+        return next((path for path in known if path.is_file()), None)
+
+    def _raise_panel(self) -> None:
+        """Show the panel, because the end of a lesson or of a comparison can have changed the layout."""
+        self.close_check()
+        dock = self._context.docks["write-raft"]
+        dock.show()
+        dock.raise_()
+
+    def ask_for_check(self) -> None:
+        """Ask which implementation of Raft to check."""
+        from raftviz.ui.tools.check.controller import CheckController
+
+        if self.checks is None:
+            self.checks = CheckController(self._context, self)
+            self.checks.runs.target_changed.connect(self.changed)
+        self.checks.ask_for_target()
+
+    def close_check(self) -> None:
+        """Stop checking an implementation, so that the panel shows the exercises."""
+        if self.checks is not None:
+            self.checks.close()
+
+    # Choose the file
+
+    # The argument ``then`` of these methods is a function to call when the file is open. By default,
+    # the window then shows the student's cluster.
+
+    def ask_new_file(self, then: Then | None = None) -> None:
+        """Ask for a file name, and create a file with all exercises."""
+        dialog = self._file_dialog("New file", lambda name: self.create_file(Path(name), then))
+        dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
+        dialog.setDefaultSuffix("py")
+        dialog.selectFile(_NAME)
+
+    def create_file(self, path: Path, then: Then | None = None) -> None:
+        """Create a file with all exercises, and open the file."""
+        from raftviz.teaching.write_raft.starting_code import starting_file
+
+        if self._write(path, starting_file(path.name).encode()):
+            self._take(path, then)
+
+    def ask_file(self, then: Then | None = None) -> None:
+        """Ask for a Python file, and open the file."""
+        dialog = self._file_dialog("Open file", lambda name: self.open_file(Path(name), then))
+        dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
+
+    def _file_dialog(self, title: str, chosen: Callable[[str], None]) -> QFileDialog:
+        known = self._context.preferences.own_code
+        documents = QStandardPaths.StandardLocation.DocumentsLocation
+        folder = Path(known[0]).parent if known else QStandardPaths.writableLocation(documents)
+        dialog = QFileDialog(self._context.window, title, str(folder), "Python files (*.py)")
+        dialog.fileSelected.connect(chosen)
+        self._context.open_dialog(dialog)
+        return dialog
+
+    def open_file(self, path: Path, then: Then | None = None) -> None:
+        """Open a Python file.
+
+        If the user has not confirmed this file yet, first ask whether raftviz can run the file. For a
+        duel, always ask, because another student may have changed the file.
+        """
+        from raftviz.teaching.write_raft.duel import read_duel
+        from raftviz.teaching.write_raft.rule_file import RuleFileError, read_rules
+
+        path, duel, window = path.resolve(), None, self._context.window
+        with suppress(RuleFileError):  # ``_take`` reports the error
+            duel = read_duel(read_rules(path)) if path.is_file() else None
+        if duel is not None:
+            what = "the code in this duel, which can do anything on your computer"
+            ask_to_run(
+                window, path.name, path, what, lambda: self.duels.begin(duel), "Run the code"
+            )
+        elif str(path) in self._context.preferences.own_code:
+            self._take(path, then)
+        else:
+            what = "this file now and each time it is saved"
+            ask_to_run(window, path.name, path, what, lambda: self._take(path, then))
+
+    def _take(self, path: Path, then: Then | None) -> None:
+        """Open a file that the user has confirmed, and run its code."""
+        self.close_check()
+        self.path = path = path.resolve()
+        self._context.preferences.add_own_code(str(path))
+        self._text, self._version = "", None
+        self._read_if_saved()
+        if then is not None:
+            then()
+        elif self._filing.lesson_session is None:  # otherwise, keep the lesson open
+            self.cluster.show()
+
+    # Write and edit rules
+
+    def write_rule(self, rule: str, variant: str = "") -> None:
+        """Add the starting code of a rule to the student's file, and open the file in the editor.
+
+        With a variant, the starting code contains the bug of this variant. If the file already contains
+        the code, only open the editor. If there is no file yet, first ask for one.
+        """
+
+        def add() -> None:
+            self._add_rule(rule, variant)
+
+        if self.path is not None:
+            add()
+        elif self.last_file is not None:
+            self._take(self.last_file, add)
+        else:
+            self._ask(
+                "In which file do you want to write your code?",
+                "You implement the rules of Raft in a Python file, with your own editor.",
+                ("new-file", "New file…", lambda: self.ask_new_file(add)),
+                ("open-file", "Open file…", lambda: self.ask_file(add)),
+                ("cancel", "Cancel", nothing),
+            )
+
+    def _add_rule(self, rule: str, variant: str) -> None:
+        from raftviz.teaching.write_raft.rule_file import RuleFileError, read_rules
+        from raftviz.teaching.write_raft.starting_code import with_starting_code
+
+        assert self.path is not None
+        try:
+            before = read_rules(self.path)
+        except RuleFileError as error:
+            self._controller.show_status(f"The rule was not added: {error}.")
+            return
+        after = with_starting_code(before, rule, variant)
+        if after == before or self._write(self.path, after.encode()):
+            self._read_if_saved()
+            self.edit()
+
+    def edit(self) -> None:
+        """Open the student's file in the user's editor."""
+        if self.path is not None:
+            self.editor_note = edit_file(self.path)
+            self._controller.show_status(self.editor_note)
+            self.changed.emit()
+
+    def _write(self, path: Path, data: bytes) -> bool:
+        from raftviz.system.atomic_write import write_atomically
+
+        try:
+            write_atomically(path, data)
+        except OSError as error:
+            self._controller.show_status(
+                f"{path.name} cannot be written: {error.strerror or error}."
+            )
+            return False
+        return True
+
+    # Read the file again after the user has saved it
+
+    @guarded
+    def _read_if_saved(self) -> None:
+        """If the file was saved since it was last read, read it and try its rules."""
+        from raftviz.teaching.write_raft.rule_file import RuleFileError, find_rules, read_rules
+
+        path = self.path
+        if path is None:
+            return
+        self._file_watcher.watch(path)
+        version = version_of(path)
+        if version == self._version and version is not None:
+            return
+        self._version, self.editor_note = version, ""
+        try:
+            text = read_rules(path)
+            rules = find_rules(text, path.name)
+        except RuleFileError as error:
+            self.fault = str(error)
+            self._stop_trials()
+            self.changed.emit()
+            return
+        self.fault = ""
+        self.rules = {rule.name: rule for rule in rules}
+        self._try_rules(text)
+
+    def _try_rules(self, text: str) -> None:
+        """Test the rules in the student's file that have changed, or whose test has not ended."""
+        from raftviz.teaching.write_raft.rule_file import changed_rules
+        from raftviz.ui.teaching.write_raft.trials import RuleTrials
+
+        if self._trials is None:
+            self._trials = RuleTrials(self)
+            self._trials.changed.connect(self.changed)
+        unchanged = self.rules.keys() - changed_rules(self._text, text, self.rules)
+        self._text = text
+        assert self.path is not None
+        rules = tuple(self.rules.values())
+        self.cluster.set_rules(text, self.path.name, rules)
+        self._trials.prefer(self._preferred)
+        self._trials.begin(text, self.path.name, rules, unchanged)
+
+    def prefer(self, rule: str) -> None:
+        """Test this rule before the other rules, because the user has selected it."""
+        self._preferred = rule
+        if self._trials is not None:
+            self._trials.prefer(rule)
+
+    def _stop_trials(self) -> None:
+        if self._trials is not None:
+            self._trials.stop()
+
+    def let_go(self) -> None:
+        """Stop all processes, because the window closes."""
+        self._file_watcher.watch(None)
+        self._stop_trials()
+        self.cluster.stop()
+        self.duels.cluster.stop()
+        if self.checks is not None:
+            self.checks.let_go()
+
+    def offer_duel(self, rule: str) -> None:
+        """Begin a duel with a rule of the student's file."""
+        self.duels.offer(self._text, rule)
+
+    # Watch a counterexample
+
+    def watch(self, rule: str) -> None:
+        """Play the run in which a rule violates a property, beside the same run with the correct rule."""
+        result = self.results.get(rule)
+        if result is not None and result.session:
+            self.watch_result(result)
+
+    def watch_result(self, result: "RuleResult") -> None:
+        """Play the run of a result in the same way as ``watch``."""
+        from raftviz.files.trace_files import RecordingOpening
+
+        self._last_verdict = result
+        opening = RecordingOpening(result.name, result.session)
+        self._filing.keep_before(
+            lambda: self._opener.read(
+                opening,
+                "the counterexample",
+                lambda: self._show_counterexample(opening.session),
+            )
+        )
+
+    def _show_counterexample(self, session: "Session") -> None:
+        from raftviz.files.session_file import SessionFile
+
+        _compare_before_divergence(session)
+        self._is_in_lesson = self._filing.lesson_session is not None
+        self.counterexample_opens.emit()
+        self._watched = session
+        # The first Esc closes the comparison, and the next Esc closes the run.
+        mode = Mode(self.way_back_title, lambda: self.is_watching, self.go_back)
+        self._context.modes.enter(mode, has_hint=True)
+        self._filing.take(SessionFile(session))
+        self._context.update_actions()
+        self._controller.play_to_violation()
+
+    def _tell_verdict(self) -> None:
+        """If the watched rule has a new result, show it, because a comparison hides the panel."""
+        last = self._last_verdict
+        if last is None or not self.is_watching or last.name in self.runs:
+            return
+        result = self.results.get(last.name, last)
+        if (result.verdict, result.message) != (last.verdict, last.message):
+            self._last_verdict = result
+            self._controller.show_status(f"New result of {result.name}: {result.message}")
+
+    @property
+    def is_watching(self) -> bool:
+        """Whether the window shows a counterexample."""
+        return self._watched is not None and self._controller.session is self._watched
+
+    @property
+    def way_back_title(self) -> str:
+        """The title of the command that leaves the counterexample."""
+        return "Return to the lesson" if self._is_in_lesson else "Return to your cluster"
+
+    def go_back(self) -> None:
+        """Leave the counterexample, and show the lesson or the student's cluster."""
+        if self._is_in_lesson:
+            # When the comparison closes, the lesson continues automatically.
+            self._controller.comparing.stop()
+        else:
+            self.cluster.show()
+
+    def _ask(self, question: str, details: str, *answers: "Answer") -> None:
+        from raftviz.ui.base.widgets.dialog import ConfirmDialog
+
+        ConfirmDialog(question, details, answers, self._context.window).open()
+
+
+_BEFORE_US = ms(10)
+"""The time in µs between the displayed time and the first difference, so that users see what leads to it."""
+
+
+def _compare_before_divergence(session: "Session") -> None:
+    """Compare the run with the student's rule with the same run with the correct rule.
+
+    Show the time shortly before the first difference between the two runs. ``session`` is the
+    recording of a ``RuleResult``.
+    """
+    from raftviz.core.compare.event_differences import ComparedBranch, Comparison
+    from raftviz.tools.search.counterexample_session import CORRECT, OWN
+
+    branches = {branch.name: branch for branch in session.history.visible}
+    own, correct = branches[OWN], branches[CORRECT]
+    session.branch, history = own, session.history
+    comparison = Comparison(ComparedBranch(history, own), ComparedBranch(history, correct))
+    comparison.read(max(branch.time_at(len(branch)) for branch in (own, correct)))
+    first_us = comparison.time_us(0) if len(comparison) else 0
+    session.seek(max(0, first_us - _BEFORE_US))
+    session.compared = session.second_cursor()
+    session.compared.switch_to_branch(correct)

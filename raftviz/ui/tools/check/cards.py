@@ -1,0 +1,117 @@
+"""The parts of a report in the panel: its findings and its problems."""
+
+from collections.abc import Callable, Sequence
+
+from PySide6.QtGui import Qt
+from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy, QWidget
+
+from raftviz.tools.check.report import Finding, Problem, Severity
+from raftviz.tools.check.report_text import plain, plain_lines, rule_section, rule_text
+from raftviz.ui.base.common.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.widgets.buttons import link_button, small_button
+from raftviz.ui.base.widgets.flow_row import FlowRow
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.safe_html import PageBrowser
+from raftviz.ui.base.widgets.whole_contents import WholeContents
+from raftviz.ui.tools.check.controller import CheckController
+
+_SEVERITY_TIPS = {
+    Severity.SAFETY: "With this mistake, a cluster can lose data or give wrong results.",
+    Severity.LIVENESS: "With this mistake, a cluster can stop making progress.",
+    Severity.NOTE: "This deviation from the paper is usually harmless.",
+}
+
+
+def paragraph(text: str = "", tone: str = "") -> QLabel:
+    """Return a label whose text the user can copy. A long path in it does not widen the panel."""
+    label = text_label(text, tone=tone)
+    label.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
+    policy = label.sizePolicy()
+    policy.setHorizontalPolicy(QSizePolicy.Policy.Ignored)
+    label.setSizePolicy(policy)
+    return label
+
+
+def _last_lines(lines: Sequence[str]) -> list[QWidget]:
+    if not lines:
+        return []
+    page = PageBrowser("The last lines of the program")
+    page.setFont(mono_font(CODE_POINTS))
+    WholeContents(page)
+    page.setPlainText("\n".join(plain_lines(lines)))
+    return [page]
+
+
+class _Card(QFrame):
+    def _fill(self, *parts: QWidget) -> None:
+        self.setProperty("card", "true")
+        column_layout(self, *parts, margins=(10, 8, 10, 8), spacing=6)
+
+
+class ProblemCard(_Card):
+    """Shows what kept raftviz from judging the program."""
+
+    def __init__(self, problem: Problem) -> None:
+        super().__init__()
+        self._fill(paragraph(plain(problem.sentence)), *_last_lines(problem.lines))
+
+
+class FindingCard(_Card):
+    """Shows a finding with its rule. ``show_rule`` opens a rule in the rule book."""
+
+    def __init__(
+        self, finding: Finding, checks: CheckController, show_rule: Callable[[str], object]
+    ) -> None:
+        super().__init__()
+        self.finding, self._checks = finding, checks
+        tone = "strong" if finding.severity is Severity.NOTE else "broken"
+        title = paragraph(f"{finding.severity.capitalize()}: {finding.title}", tone)
+        title.setToolTip(_SEVERITY_TIPS[finding.severity])
+        self.setAccessibleName(title.text())
+        watch = small_button(
+            "watch-finding",
+            "Watch",
+            lambda: checks.watch(finding),
+            "Play the messages that show this finding.",
+        )
+        self._cause = small_button(
+            "show-effect",
+            "",
+            self._ask_for_effect,
+            "Play a run in which raftviz's own servers make the same mistake.",
+        )
+        book = link_button(
+            "Show the rule", lambda: show_rule(finding.rule), tip="Open the rule book."
+        )
+        book.setObjectName("show-rule")
+        self.effect = paragraph()
+        self._fill(
+            title,
+            paragraph(f"{plain(finding.sentence)} {finding.remark}".strip()),
+            *_last_lines(finding.lines),
+            FlowRow(watch, self._cause),
+            self.effect,
+            paragraph(f"Rule ({rule_section(finding)}): {rule_text(finding)}", "muted"),
+            FlowRow(book),
+        )
+        self.refresh()
+
+    def refresh(self) -> None:
+        """Show whether a search for a counterexample runs, and what the mistake can cause."""
+        variant = self.finding.variant
+        self._cause.setVisible(bool(variant))
+        self._cause.setText("Stop the search" if self._is_searched else "What can this cause?")
+        effect = self._checks.effects.get(variant, "")
+        self.effect.setVisible(bool(effect))
+        self.effect.setText(f"{effect} Searching for such a run…" if self._is_searched else effect)
+
+    @property
+    def _is_searched(self) -> bool:
+        return bool(self.finding.variant) and self._checks.searched == self.finding.variant
+
+    def _ask_for_effect(self) -> None:
+        if self._is_searched:
+            self._checks.stop_search()
+        else:
+            self._checks.show_effect(self.finding.variant)

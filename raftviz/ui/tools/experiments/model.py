@@ -1,0 +1,140 @@
+"""Calculates the curves of the election chart, and what the user clicked.
+
+The horizontal axis shows the logarithm of the time in ms, and the vertical axis shows a percentage.
+"""
+
+from collections.abc import Iterable
+from math import log10
+
+import numpy as np
+
+from raftviz.core.session.int_columns import Floats
+from raftviz.system.immutable import value
+from raftviz.tools.experiments.failover import PUBLISHED, Elections, Graph
+from raftviz.tools.experiments.failover_trial import LIMIT_US, TimeoutRange, Trial, downtime_text
+
+_TICKS_MS = tuple(digit * 10**power for power in range(1, 5) for digit in (1, 3))
+
+_HEIGHTS = {"median": 50.0, "longest": 100.0, "mean": 0.0, "shortest": 0.0}
+"""For each kind of result in the Raft paper: its position on the vertical axis, in percent."""
+
+
+@value
+class Mark:
+    """A result in the Raft paper, and its position in the chart."""
+
+    timeouts: TimeoutRange
+    statistic: str
+    x: float
+    y: float
+    text: str
+
+
+@value(eq=False)
+class Curve:
+    """A curve that shows which percentage of elections took at most a given time.
+
+    ``trials`` are the finished elections. ``trials[i]`` is at the point ``i + 1`` of the curve.
+    """
+
+    timeouts: TimeoutRange
+    x: Floats
+    y: Floats
+    trials: tuple[Trial, ...]
+
+
+def axis_range(graph: Graph) -> tuple[float, float]:
+    """Return the start and the end of the horizontal axis."""
+    first, last = graph.axis_ms
+    return log10(first), log10(last)
+
+
+def axis_ticks(graph: Graph) -> list[tuple[float, str]]:
+    """Return the positions and the labels of the ticks of the time axis."""
+    first, last = graph.axis_ms
+    return [(log10(tick), f"{tick:,}") for tick in _TICKS_MS if first <= tick <= last]
+
+
+def marks_of(graph: Graph) -> list[Mark]:
+    """Return the results in the Raft paper, with their positions in the chart."""
+    return [
+        Mark(
+            timeouts,
+            number.statistic,
+            log10(number.time_ms),
+            _HEIGHTS[number.statistic],
+            f"Result in the Raft paper for timeouts of {timeouts.title}: {number.text}",
+        )
+        for timeouts in graph.ranges
+        for number in PUBLISHED.get(timeouts, ())
+    ]
+
+
+def curve_of(elections: Elections, graph: Graph) -> Curve:
+    """Return the curve of the elections that have been simulated so far."""
+    finished = tuple(trial for trial in elections.trials if trial.downtime_us is not None)
+    count = len(elections.trials)
+    times = [log10((trial.downtime_us or 1) / 1000) for trial in finished]
+    x = [times[0] if times else log10(graph.axis_ms[0]), *times]
+    y = [100.0 * number / max(count, 1) for number in range(len(finished) + 1)]
+    if len(finished) < count:  # in some trials, no leader was elected before the time limit
+        x.append(log10(LIMIT_US / 1000))
+        y.append(y[-1])
+    return Curve(elections.timeouts, np.array(x), np.array(y), finished)
+
+
+def trial_near(
+    curves: Iterable[Curve], x: float, y: float, reach: tuple[float, float]
+) -> Trial | None:
+    """Return the simulated election whose point is nearest to a position.
+
+    ``reach`` is the maximum horizontal and vertical distance. If no point is near enough, return
+    None.
+    """
+    best, found = 1.0, None
+    for curve in curves:
+        count = len(curve.trials)
+        if not count:
+            continue
+        far = np.hypot(
+            (curve.x[1 : count + 1] - x) / reach[0], (curve.y[1 : count + 1] - y) / reach[1]
+        )
+        nearest = int(far.argmin())
+        if far[nearest] < best:
+            best, found = float(far[nearest]), curve.trials[nearest]
+    return found
+
+
+def cell_text(one: Elections, statistic: str) -> str:
+    """Return the text of a cell in the table in ms, such as “300 (287)”.
+
+    The number in parentheses is the result in the paper, if there is one.
+    """
+    if not one.trials:
+        measured = "–"
+    elif (time_us := _time_of(one, statistic)) is None:
+        measured = "unknown" if statistic == "mean" else f"> {LIMIT_US / 1000:,.0f}"
+    else:
+        measured = f"{time_us / 1000:,.0f}"
+    published = (n for n in PUBLISHED.get(one.timeouts, ()) if n.statistic == statistic)
+    return measured + "".join(f" ({number.time_ms})" for number in published)
+
+
+def _time_of(one: Elections, statistic: str) -> float | None:
+    if statistic == "mean":
+        return one.mean_us
+    trial = one.median if statistic == "median" else one.longest
+    return trial.downtime_us if trial is not None else None
+
+
+def summary(results: Iterable[Elections]) -> str:
+    """Describe each curve in one sentence, for screen readers."""
+    return " ".join(
+        f"With election timeouts of {one.timeouts.title}, half of the elections took at most "
+        f"{one.median.downtime_text}."
+        if one.median.downtime_us is not None
+        else f"With election timeouts of {one.timeouts.title}, most elections took "
+        f"{downtime_text(None)}."
+        for one in results
+        if one.median is not None
+    )

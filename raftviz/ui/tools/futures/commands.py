@@ -1,0 +1,43 @@
+"""The commands that ask how likely the continuations of a run are."""
+
+from raftviz.core.explain.election_start import leader_at, win_of
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command, requires
+
+
+def _leader(context: AppContext) -> int | None:
+    return leader_at(context.session.session.moment, context.session.selected_server)
+
+
+def _ask_how_likely(context: AppContext) -> None:
+    leader = _leader(context)
+    win = None if leader is None else win_of(context.session.session.moment, leader)
+    context.open_panel("futures").ask_how_likely(win)
+
+
+@requires("No server is the leader now. Go to a time after an election.")
+def _has_leader(context: AppContext) -> bool:
+    return _leader(context) is not None
+
+
+@requires("Compare two branches first.")
+def _comparing(context: AppContext) -> bool:
+    return context.session.comparing.beside is not None
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command.for_panel(
+        "futures", "Branch", ("Shift+F8",),
+        "Simulate many continuations from the displayed time, and see how likely each outcome is.",
+    ),
+    Command(
+        "how-likely", "How likely was this leader?", "Branch", ("Shift+F9",),
+        "Simulate the leader's election many times. This shows whether the result was luck.",
+        _ask_how_likely, _has_leader, short="How likely was this?",
+    ),
+    Command(
+        "compare-futures", "Compare futures", "Branch", ("Shift+F12",),
+        "Simulate many continuations of both compared branches, and show the results side by side.",
+        lambda c: c.open_panel("futures").compare_sides(), _comparing,
+    ),
+)  # fmt: skip

@@ -1,0 +1,191 @@
+"""Calculates the groups that the panel shows: a section for each question, and a bar for each branch."""
+
+from collections.abc import Iterator, Sequence
+from enum import Enum, auto
+
+from raftviz.core.properties.properties import PROPERTIES
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.units import US_PER_MS, ms_words
+from raftviz.system.immutable import value
+from raftviz.system.plurals import counted
+from raftviz.tools.futures.outcome import Fate, Outcome
+from raftviz.tools.futures.question import FollowedCommand, FollowedEntry
+from raftviz.tools.futures.share import Share
+from raftviz.tools.futures.summary import FutureGroup, HistogramBin, Summary
+
+NO_NEW_LEADER = "None"
+WON = "won"
+"""The mark of the server that has really won the election."""
+
+_TERMS = 4
+"""The futures whose election takes at least this number of terms are one group."""
+
+_BINS = 24
+"""The highest number of bars that a branch has in the histogram."""
+
+_FATES = {Fate.COMMITTED: "Committed", Fate.UNDECIDED: "Undecided", Fate.LOST: "Lost"}
+
+
+class Topic(Enum):
+    """What a section is about. The panel shows the sections in this order."""
+
+    CONDITION = auto()
+    FATE = auto()
+    VIOLATIONS = auto()
+    OLD_LEADER = auto()
+    LEADERS = auto()
+    TERMS = auto()
+    TIME = auto()
+
+
+@value
+class TypicalRun:
+    """The run that a click opens. ``side`` is the index of its origin, and ``name`` that of its branch.
+
+    ``sought`` is the name of a violated property, or a condition that becomes true, or "".
+    """
+
+    side: int
+    outcome: Outcome
+    name: str
+    topic: Topic
+    sought: str = ""
+
+
+@value
+class Bar:
+    """A group of the futures of one branch. If the group is empty, it has no ``run``."""
+
+    share: Share
+    run: TypicalRun | None
+    is_violation: bool = False
+
+
+@value
+class Group:
+    """A row of a section, with one bar for each branch."""
+
+    title: str
+    bars: tuple[Bar, ...]
+    is_marked: bool = False
+
+
+@value
+class Section:
+    """A question, and the groups of futures that have the same answer."""
+
+    title: str
+    groups: tuple[Group, ...]
+
+
+def hides_violations(moment: Moment) -> bool:
+    """Return whether the violations in futures would reveal a bug that a lesson hides."""
+    return moment.history.is_bug_hunt or bool(moment.history.hidden_variants)
+
+
+def followed_words(followed: FollowedEntry | FollowedCommand) -> str:
+    """Return the name of a followed entry or command."""
+    if isinstance(followed, FollowedCommand):
+        return f"the command {followed.text}"
+    return f"entry {followed.index} of term {followed.term}"
+
+
+def sections_of(
+    summaries: Sequence[Summary], moment: Moment, winner: int | None = None
+) -> dict[Topic, Section]:
+    """Return the sections that have something to show, except the histogram."""
+    question = summaries[0].question
+    titles = {
+        Topic.CONDITION: f"Is “{question.condition.strip()}” true?",
+        Topic.FATE: question.followed and f"Does {followed_words(question.followed)} survive?",
+        Topic.VIOLATIONS: "Which property is violated?",
+        Topic.OLD_LEADER: "Is the present leader lost?",
+        Topic.LEADERS: "Which server is elected next?",
+        Topic.TERMS: "How many terms does it take?",
+    }
+    groups: dict[Topic, list[Group]] = {}
+    for row in (*_asked_rows(summaries, moment), *_leader_rows(summaries, moment, winner)):
+        bars = tuple(
+            _bar(side, group or FutureGroup(Share(0, one.runs), None), row)
+            for side, (one, group) in enumerate(zip(summaries, row.groups, strict=True))
+        )
+        groups.setdefault(row.topic, []).append(Group(row.title, bars, row.is_marked))
+    return {topic: Section(titles[topic] or "", tuple(rows)) for topic, rows in groups.items()}
+
+
+def histograms_of(summaries: Sequence[Summary]) -> list[tuple[HistogramBin, ...]]:
+    """Return the histogram of each branch. They have the same bins, which begin at 0 ms."""
+    longest_us = max(one.outcomes[-1].without_leader_us for one in summaries)
+    return [one.histogram_over(0, longest_us, _BINS) for one in summaries]
+
+
+def histogram_bars(side: int, bins: Sequence[HistogramBin]) -> tuple[Bar, ...]:
+    """Return the bars of one branch in the histogram."""
+    names = (f"no leader for {one.from_us // US_PER_MS:,}–{ms_words(one.to_us)}" for one in bins)
+    rows = (_Row(Topic.TIME, "", name, ()) for name in names)
+    return tuple(_bar(side, one.group, row) for one, row in zip(bins, rows, strict=True))
+
+
+@value
+class _Row:
+    """A group of futures in each branch. ``name`` is for the branch that shows its typical run."""
+
+    topic: Topic
+    title: str
+    name: str
+    groups: Sequence[FutureGroup | None]
+    sought: str = ""
+    is_marked: bool = False
+
+
+def _bar(side: int, group: FutureGroup, row: _Row) -> Bar:
+    typical = group.typical
+    run = TypicalRun(side, typical, row.name, row.topic, row.sought) if typical else None
+    return Bar(group.share, run, row.topic is Topic.VIOLATIONS)
+
+
+def _asked_rows(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Row]:
+    question = summaries[0].question
+    if text := question.condition.strip():
+        if not all(one.is_condition_true for one in summaries):
+            ever = [one.condition_ever for one in summaries]
+            yield _Row(Topic.CONDITION, "At some time", text, ever, text)
+        at_end = [one.condition_at_end for one in summaries]
+        yield _Row(Topic.CONDITION, "At the end", f"{text} at the end", at_end)
+    if question.followed:
+        for fate, title in _FATES.items():
+            name = f"{followed_words(question.followed)} is {fate.value}"
+            yield _Row(Topic.FATE, title, name, [one.fates[fate] for one in summaries])
+    for checked in () if hides_violations(moment) else PROPERTIES:
+        found = [one.violations.get(checked.name) for one in summaries]
+        if any(found):
+            title = moment.secrecy.property_name(checked.title)
+            yield _Row(Topic.VIOLATIONS, title, f"{title} is violated", found, checked.name)
+
+
+def _leader_rows(
+    summaries: Sequence[Summary], moment: Moment, winner: int | None
+) -> Iterator[_Row]:
+    losses = [one.loses_leader for one in summaries]
+    if winner is None and all(losses):
+        yield _Row(Topic.OLD_LEADER, "Lost", "the leader is lost", losses)
+    for server in sorted({n for one in summaries for n in (*one.leaders, winner) if n}):
+        name, has_won = moment.naming.name(server), server == winner
+        title = f"{name} ({WON})" if has_won else name
+        wins = [one.leaders.get(server) for one in summaries]
+        yield _Row(Topic.LEADERS, title, f"{name} wins", wins, is_marked=has_won)
+    without = [one.leaders[None] for one in summaries]
+    if any(group.share.count for group in without):
+        yield _Row(Topic.LEADERS, NO_NEW_LEADER, "no new leader", without)
+    for terms in sorted({min(terms, _TERMS) for one in summaries for terms in one.terms}):
+        title = counted(terms, "term") if terms < _TERMS else f"{terms}+ terms"
+        groups = [_with_terms(one, terms) for one in summaries]
+        yield _Row(Topic.TERMS, title, f"an election of {title}", groups)
+
+
+def _with_terms(summary: Summary, terms: int) -> FutureGroup | None:
+    groups = [group for taken, group in summary.terms.items() if min(taken, _TERMS) == terms]
+    if not groups:
+        return None
+    largest = max(groups, key=lambda group: group.share.count)
+    return FutureGroup(Share(sum(one.share.count for one in groups), summary.runs), largest.typical)

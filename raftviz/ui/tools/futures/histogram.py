@@ -1,0 +1,91 @@
+"""The histogram of the time without a leader."""
+
+from collections.abc import Sequence
+from math import ceil
+
+import pyqtgraph as pg
+from PySide6.QtCore import QPointF, QSize
+from PySide6.QtWidgets import QSizePolicy
+
+from raftviz.tools.futures.summary import HistogramBin
+from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.widgets.run_chart import RunChart
+from raftviz.ui.tools.futures.bars import bar_color
+from raftviz.ui.tools.futures.groups import Bar, TypicalRun, histogram_bars
+
+_LINES = 7
+"""The height of the chart, in lines of text."""
+
+_FILLED = 0.9
+"""The part of a bin's width that its bars cover."""
+
+
+class HistogramChart(RunChart):
+    """Shows how many futures are how long without a leader. Two branches have their bars side by side."""
+
+    def __init__(self) -> None:
+        super().__init__("Histogram of the time without a leader")
+        self.sides: list[tuple[Bar, ...]] = []
+        self._bin_ms = 1.0
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        self._bars = [pg.BarGraphItem(x0=[0], width=0, height=[0], pen=None) for _ in range(2)]
+        for item in self._bars:
+            self.box.addItem(item)
+
+    def show_histograms(self, histograms: Sequence[Sequence[HistogramBin]]) -> None:
+        """Show the histogram of each branch. They have the same bins, which begin at 0 ms."""
+        self.sides = [histogram_bars(side, bins) for side, bins in enumerate(histograms)]
+        self._bin_ms = histograms[0][0].to_us / 1000
+        self._draw()
+
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        """Return a height that follows the text size. By default, pyqtgraph requests 640 × 480 pixels."""
+        return QSize(200, _LINES * self.fontMetrics().lineSpacing())
+
+    def _draw(self) -> None:
+        sides, width = self.sides, self._bin_ms
+        metrics = self.fontMetrics()
+        if not sides:
+            return
+        part, bins = width * _FILLED / len(sides), len(sides[0])
+        for side, item in enumerate(self._bars):
+            item.setVisible(side < len(sides))
+            if side < len(sides):
+                item.setOpts(
+                    x0=[(at + (1 - _FILLED) / 2) * width + side * part for at in range(bins)],
+                    width=part,
+                    height=[bar.share.count for bar in sides[side]],
+                    brush=bar_color(self._theme, side),
+                    pen=pg.mkPen(None),
+                )
+        most = max(1, *(bar.share.count for bars in sides for bar in bars))
+        self.box.setRange(xRange=(0, bins * width), yRange=(0, most * 1.15), padding=0)
+        self._heights.setTicks([[(most, f"{most:,}")]])
+        self._heights.setWidth(metrics.horizontalAdvance(f"{most:,}") + 12)
+        room = metrics.horizontalAdvance(f"{bins * width:,g} ms  ")
+        self.ci.setContentsMargins(0, 0, room / 2, 0)  # The last number is centered on the end.
+        every = ceil(bins / max(1, (self.width() - 30 - room // 2) // room))
+        times = [at * width for at in range(0, bins + 1, every)]
+        self._times.setTicks([[(time, f"{time:,g} ms" if time else "0") for time in times]])
+
+    def _bar_at(self, at: QPointF) -> Bar | None:
+        sides, place = self.sides, self._point(at).x() / self._bin_ms
+        if not sides or not 0 <= place < len(sides[0]):
+            return None
+        return sides[int(place % 1 * len(sides))][int(place)]
+
+    def run_at(self, at: QPointF) -> TypicalRun | None:
+        """Return a typical run of the bar at this position, or None."""
+        bar = self._bar_at(at)
+        return None if bar is None else bar.run
+
+    def words_at(self, at: QPointF) -> str:
+        """Return the tooltip of the bar at this position."""
+        bar = self._bar_at(at)
+        if bar is None or bar.run is None:
+            return ""
+        return (
+            f"{bar.share.words} runs have {bar.run.name} (uncertainty: {bar.share.interval_words}).\n"
+            "Click to open a typical run as a branch."
+        )

@@ -1,0 +1,180 @@
+"""The sentences of the panel: the answer, the comparison of two branches, and where the futures begin."""
+
+from collections.abc import Iterator, Sequence
+
+from raftviz.core.properties.properties import PROPERTIES
+from raftviz.core.reference.option_texts import SWITCHES
+from raftviz.core.sim.actions.types import SetOption
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.units import ms_words
+from raftviz.tools.futures.outcome import Fate
+from raftviz.tools.futures.report import NO_VIOLATION, omitted_sentence
+from raftviz.tools.futures.share import Share
+from raftviz.tools.futures.summary import HistogramBin, Summary
+from raftviz.ui.tools.futures.groups import followed_words, hides_violations, histograms_of
+from raftviz.ui.tools.futures.inquiry import Inquiry, Origin
+
+WITHIN_UNCERTAINTY = "The difference is within the uncertainty."
+BEYOND_UNCERTAINTY = "The difference is larger than the uncertainty."
+SAME_PAST = "Both branches are still the same at this time. Go to a time after they differ."
+HIDDEN_VIOLATIONS = "This lesson does not show which properties the futures violate."
+ALWAYS_A_LEADER = "These futures always have a leader."
+TO_FOLLOW = "To see whether an entry or a command survives, select it or its client first."
+
+_Measure = tuple[str, list[Share]]
+"""What runs can do, such as “lose the leader”, and how many runs of each branch do this."""
+
+
+def answer_of(inquiry: Inquiry, summaries: Sequence[Summary]) -> tuple[str, str]:
+    """Return the most important result in one sentence, and a sentence about its uncertainty."""
+    if len(summaries) > 1:
+        return _comparison(inquiry, summaries)
+    words, share = _result(summaries[0], inquiry.origins[0].moment, inquiry.winner)
+    return words, f"The true probability is {share.interval_words}, with 95 % confidence."
+
+
+def _result(summary: Summary, moment: Moment, winner: int | None) -> tuple[str, Share]:
+    asked = None if winner else next(_asked([summary], moment), None)
+    if asked is not None:
+        verb, (share,) = asked
+        return f"{share.words} futures {verb}.", share
+    leaders = summary.leaders
+    winner = winner or max(leaders, key=lambda server: leaders[server].share.count)
+    share = leaders[winner].share if winner in leaders else Share(0, summary.runs)
+    if winner is not None:
+        return f"{moment.naming.name(winner)} wins {share.words} futures.", share
+    if summary.old_leader and summary.loses_leader and not summary.median_us:
+        share = Share(summary.runs - summary.loses_leader.share.count, summary.runs)
+        name = moment.naming.name(summary.old_leader)
+        return f"{name} stays the leader in {share.words} futures.", share
+    return f"No leader is elected in {share.words} futures.", share
+
+
+def origin_sentence(inquiry: Inquiry) -> str:
+    """Say where the futures begin, how long they last, and what happens to the running timers."""
+    question, origins = inquiry.question, inquiry.origins
+    names = " and ".join(f"“{origin.branch.name}”" for origin in origins)
+    before = ", before the election" if inquiry.winner else ""
+    length = (
+        "until a new leader"
+        if question.until_leader
+        else f"for {seconds_words(question.duration_us)}"
+    )
+    timers = "drawn again" if question.fresh_timers else "kept"
+    return (
+        f"From {ms_words(origins[0].moment.time_us)} in {names}{before}, {length}, timers {timers}."
+    )
+
+
+def seconds_words(duration_us: int) -> str:
+    """Return a duration in seconds, such as “0.5 s”."""
+    return f"{duration_us / 1e6:g} s"
+
+
+def time_sentence(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
+    """Say how long the futures have no leader."""
+    if not any(one.outcomes[-1].without_leader_us for one in summaries):
+        return ALWAYS_A_LEADER
+    sentences = []
+    for origin, one in zip(inquiry.origins, summaries, strict=True):
+        name = f"“{origin.branch.name}”: " if len(summaries) > 1 else ""
+        median, p95 = (ms_words(round(time_us, -3)) for time_us in (one.median_us, one.p95_us))
+        sentences.append(f"{name}The median is {median}. In 95 % of the runs, it is at most {p95}.")
+    return "\n".join(sentences)
+
+
+def notes_of(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
+    """Return what else the user should know about the results."""
+    notes = []
+    if hides_violations(inquiry.origins[0].moment):
+        notes.append(HIDDEN_VIOLATIONS)
+    elif not any(one.violations for one in summaries):
+        notes.append(NO_VIOLATION)
+    notes.append(omitted_sentence(max(one.omitted_actions for one in summaries)))
+    if inquiry.question.followed is None:
+        notes.append(TO_FOLLOW)
+    return " ".join(filter(None, notes))
+
+
+def _asked(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Measure]:
+    """Yield what the user has asked for, and then the violations."""
+    question = summaries[0].question
+    if text := question.condition.strip():
+        at_end = any(one.is_condition_true for one in summaries)
+        groups = (one.condition_at_end if at_end else one.condition_ever for one in summaries)
+        verb = "end with" if at_end else "reach"
+        yield f"{verb} “{text}”", [group.share for group in groups if group]
+    if question.followed:
+        shares = [one.fates[Fate.COMMITTED].share for one in summaries]
+        yield f"commit {followed_words(question.followed)}", shares
+    for checked in () if hides_violations(moment) else PROPERTIES:
+        found = [one.violations.get(checked.name) for one in summaries]
+        if any(found):
+            title = "a guarantee" if moment.secrecy.hides_terms else checked.title
+            pairs = zip(found, summaries, strict=True)
+            yield f"violate {title}", [g.share if g else Share(0, one.runs) for g, one in pairs]
+
+
+def _comparison(inquiry: Inquiry, summaries: Sequence[Summary]) -> tuple[str, str]:
+    first, second = inquiry.origins
+    measure = next(_asked(summaries, first.moment), None)
+    losses = [one.loses_leader.share for one in summaries if one.loses_leader]
+    if measure is None and len(losses) == len(summaries):
+        measure = "lose the leader", losses
+    verb, shares = measure or _long_waits(histograms_of(summaries))
+    sides = list(zip(_side_names(first, second), shares, strict=True))
+    (one, a), (other, b) = sides[::-1] if sides[0][0] == "without it" else sides
+    count = f"{b.count:,}" if a.total == b.total else b.words
+    words = f"{one[0].upper()}{one[1:]}, {a.words} runs {verb}; {other}, {count}."
+    if first.session is second.session and not any(_own_actions(first, second)):
+        return words, SAME_PAST
+    overlap = a.interval[0] <= b.interval[1] and b.interval[0] <= a.interval[1]
+    return words, WITHIN_UNCERTAINTY if overlap else BEYOND_UNCERTAINTY
+
+
+def _long_waits(histograms: Sequence[Sequence[HistogramBin]]) -> _Measure:
+    """Count the runs whose time without a leader is above the median of both branches together."""
+
+    def shares(first: int) -> list[Share]:
+        return [
+            Share(sum(one.group.share.count for one in bins[first:]), bins[0].group.share.total)
+            for bins in histograms
+        ]
+
+    edges = range(1, len(histograms[0])) or range(1)
+    first = min(edges[::-1], key=lambda at: abs(sum(share.fraction for share in shares(at)) - 1))
+    return f"have no leader for {ms_words(histograms[0][first].from_us)} or more", shares(first)
+
+
+def _own_actions(first: Origin, second: Origin) -> list[list[tuple[int, object]]]:
+    """Return for both origins the times and actions that are not part of their common past."""
+    moments = first.moment, second.moment
+    shared = moments[0].branch.shared_with(moments[1].branch)
+    shared = min(shared, *(moment.count for moment in moments))
+    return [
+        [
+            (record.time_us, record.event.act)
+            for record in moment.branch.acts(shared, moment.count)
+            if isinstance(record.event, Acted)
+        ]
+        for moment in moments
+    ]
+
+
+def _side_names(first: Origin, second: Origin) -> list[str]:
+    """Name two branches by an option such as PreVote if nothing else differs, or else by their names."""
+    if first.session is second.session:
+        ours, theirs = _own_actions(first, second)
+        different = [one[1] for one in (*ours, *theirs) if (one in ours) != (one in theirs)]
+        for option in SWITCHES:
+            switches = [SetOption(option.value, on) for on in (True, False)]
+            is_on = [_is_on(origin.moment, option.value) for origin in (first, second)]
+            if is_on[0] != is_on[1] and all(action in switches for action in different):
+                return [f"with {option.title}" if on else "without it" for on in is_on]
+    return [f"in “{origin.branch.name}”" for origin in (first, second)]
+
+
+def _is_on(moment: Moment, option: str) -> bool:
+    options = moment.state.network.current_options(moment.history.settings.options)
+    return bool(getattr(options, option))

@@ -1,0 +1,90 @@
+"""The rows of the panel “What happened”: the statements of a report, and the lines that support them."""
+
+from collections.abc import Iterator
+
+import attrs
+
+from raftviz.core.sim.history import Branch
+from raftviz.files.log_files import MAX_SHOWN
+from raftviz.tools.log_files.conclusions.evidence import Evidence, Statement
+from raftviz.tools.log_files.log_recording import quote_start
+from raftviz.tools.log_files.log_report import SUSPICIONS, LogReport, marked
+
+TOO_LONG = (
+    f"These logs contain more than {MAX_SHOWN:,} lines about Raft, so the window shows only this report. To see "
+    "the events, open a shorter part of the logs."
+)
+
+
+@attrs.frozen
+class ReportRow:
+    """A row of a list. ``event`` is the number of the event to which it leads, or None."""
+
+    text: str
+    caption: str = ""
+    """A short text above the row, such as its time."""
+    sentence: Statement | None = None
+    event: int | None = None
+    is_strong: bool = False
+    is_history: bool = False
+    is_quote: bool = False
+
+    @property
+    def leads_somewhere(self) -> bool:
+        """Whether a click shows lines or goes to an event."""
+        return self.sentence is not None or self.event is not None
+
+
+class ReportRows:
+    """Creates the rows for a report and the branch that shows its logs."""
+
+    def __init__(self, report: LogReport, branch: Branch) -> None:
+        self._report, self._branch = report, branch
+        self._events = {
+            f"{record.because[0].sentence.partition(': “')[0]}: ": number
+            for number, record in enumerate(branch.records(0, len(branch)))
+            if record.because
+        }
+        """The numbers of the events, by the beginning of their quotations."""
+
+    def statements(self) -> Iterator[ReportRow | str]:
+        """Yield the state at the end, and then the other parts of the report with their titles."""
+        report = self._report
+        yield from (self._row(one, is_strong=True) for one in report.headlines())
+        about = [*report.summary(), *report.caveats(), *[TOO_LONG] * (not len(self._branch))]
+        for title, rows in (
+            (SUSPICIONS, [self._row(one) for one in report.suspicions()]),
+            ("Problems", [self._row(one) for one in report.problems()]),
+            ("History", [self._row(one, is_history=True) for one in report.sentences()]),
+            ("What to fetch next", [*map(ReportRow, report.advice())]),
+        ):
+            if rows:
+                yield title
+                yield from rows
+        for other in reversed(report.earlier):
+            yield f"Another cluster or test ({other.story.log.title})"
+            for one in (*other.headlines(), *other.suspicions(), *other.problems()):
+                yield ReportRow(marked(one), sentence=one)
+        yield "About the logs"
+        yield from map(ReportRow, about)
+
+    def _row(
+        self, one: Statement, *, is_strong: bool = False, is_history: bool = False
+    ) -> ReportRow:
+        time = self._report.time_of(one) if is_history else ""
+        # A line that is not about Raft has no event.
+        event = next((found for found in map(self._event, one.lines) if found is not None), None)
+        return ReportRow(marked(one), time, one, event, is_strong, is_history)
+
+    def lines(self, one: Statement) -> Iterator[ReportRow]:
+        """Yield the lines that support a statement."""
+        for line in sorted(one.lines, key=lambda line: (line.time_us, line.line)):
+            start, event = quote_start(line.file, line.line), self._event(line)
+            if event is None:
+                yield ReportRow(start.removesuffix(": "))
+            else:
+                quote = self._branch[event].because[0].sentence.removeprefix(start)
+                yield ReportRow(quote, start.removesuffix(": "), event=event, is_quote=True)
+
+    def _event(self, line: Evidence) -> int | None:
+        return self._events.get(quote_start(line.file, line.line))

@@ -1,0 +1,342 @@
+"""Tests of the comparison of two branches: their point of divergence, differences and causes."""
+
+import pytest
+from hypothesis import example, given
+from hypothesis import strategies as st
+
+from raftviz.core.compare.event_differences import ComparedBranch, Comparison, Side
+from raftviz.core.compare.root_cause import CauseKind, cause, cause_chain, cause_of_field
+from raftviz.core.compare.state_differences import (
+    RULES,
+    StateField,
+    differing_entries,
+    differing_fields,
+    parts_at,
+    value_of,
+)
+from raftviz.core.sim.events import Acted, Delivered, Lost, TimedOut
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.world import World
+from raftviz.raft.addresses import Address
+from raftviz.raft.log import Entry
+from raftviz.raft.messages import AppendEntriesResponse
+from tests.core.compare.branch_pairs import (
+    busy_world,
+    common_subsequence_length,
+    compare_with_actions,
+    compare_worlds,
+    content,
+    random_branch_pair,
+)
+from tests.core.sim.worlds import a_world, do, led_by, run
+
+
+def moments(comparison: Comparison, time_us: int) -> tuple[Moment, Moment]:
+    """Return the state of both branches at the same time."""
+    left, right = (
+        Moment(line.history, line.branch, line.branch.count_at(time_us), time_us)
+        for line in (comparison.left, comparison.right)
+    )
+    return left, right
+
+
+def indexes(comparison: Comparison, kind: type, part: Address, side: Side) -> list[int]:
+    """Return the differences with an event of this type, at this server or client, on this side."""
+    found = []
+    for index in range(len(comparison)):
+        record = comparison.records(index)[0 if side is Side.LEFT else 1]
+        if record is not None and isinstance(record.event, kind) and record.part == part:
+            found.append(index)
+    return found
+
+
+# Point of divergence
+
+
+def test_two_branches_diverge_at_the_action() -> None:
+    world = led_by(1)
+    _, comparison = compare_with_actions(world, "crash S2")
+    first = comparison[0]
+    assert first.kind is Side.RIGHT
+    assert first.right == comparison.shared
+    assert comparison.records(0)[1] == comparison.right.branch[comparison.shared]
+
+
+def test_a_branch_without_actions_has_no_differences() -> None:
+    world = busy_world(every_ms=30)
+    other, comparison = compare_with_actions(world)
+    assert not len(comparison)
+    do(other, "crash S3")
+    run(other, 100)
+    run(world, 100)
+    comparison.read(world.time_us)
+    assert isinstance((comparison.records(0)[1] or comparison.records(0)[0]).event, Acted)
+    assert comparison[0].left > comparison.shared
+
+
+def test_the_same_action_in_both_branches_is_not_a_difference() -> None:
+    world = led_by(1)
+    other = World.at(world.history, world.branch, new_branch="same actions")
+    for each in (world, other):
+        run(each, 20)
+        do(each, "crash S2", "drop Heartbeat * -> *")
+        run(each, 500)
+    assert not len(compare_worlds(world, other))
+
+
+def test_clusters_with_different_seeds_diverge_at_the_first_event() -> None:
+    worlds = [a_world(seed=seed) for seed in (4, 5)]
+    for world in worlds:
+        run(world, 1_000)
+    comparison = compare_worlds(*worlds)
+    assert comparison.settings_differ
+    assert (comparison[0].left, comparison[0].right) == (0, 0)
+    assert all(
+        list(cause_chain(comparison, index))[-1][1].why is CauseKind.START
+        for index in range(len(comparison))
+    )
+
+
+def test_two_simulations_of_the_same_cluster_have_no_differences() -> None:
+    worlds = [a_world(seed=4, requests_us=30_000) for _ in range(2)]
+    for world in worlds:
+        run(world, 1_000)
+    comparison = compare_worlds(*worlds)
+    assert comparison.shared == 0
+    assert not comparison.settings_differ
+    assert not len(comparison)
+
+
+# Causes
+
+
+def acknowledging(world: World) -> list[Flight]:
+    """Return the acknowledgements of entry 2 that are in flight."""
+    return [
+        flight
+        for flight in world.flights.values()
+        if isinstance(flight.message, AppendEntriesResponse) and flight.message.match_index == 2
+    ]
+
+
+def test_a_dropped_acknowledgement_is_the_cause_of_a_lower_commit_index() -> None:
+    world = led_by(1, servers=3)
+    do(world, "cut S1 -> S3", "request x=1")
+    while not acknowledging(world):
+        world.step()
+    _, comparison = compare_with_actions(world, "drop AppendEntriesResponse S2 -> S1", later_ms=25)
+    left, right = moments(comparison, world.time_us)
+    fields = {
+        (part, field.name): (value_of(a, field), value_of(b, field))
+        for part, a, b in parts_at(left, right)
+        for field in differing_fields(a, b)
+    }
+    assert fields[1, "commit_index"] == (2, 1)
+    link = cause_of_field(comparison, len(comparison), 1, StateField("commit_index"))
+    assert link.to is not None
+    path = list(cause_chain(comparison, link.to))
+    records = [comparison.records(index) for index, _ in path]
+    assert [why.why for _, why in path] == [CauseKind.FATE, CauseKind.ACT]
+    assert isinstance(records[0][0].event, Delivered)
+    assert isinstance(records[1][1].event, Acted)
+
+
+def test_the_cause_of_a_missing_message_is_the_missing_event_that_sends_it() -> None:
+    world = led_by(1)
+    _, comparison = compare_with_actions(world, "crash S1", later_ms=200)
+    index = indexes(comparison, Delivered, 3, Side.LEFT)[0]
+    link = cause(comparison, index)
+    assert link.why is CauseKind.SENT
+    assert link.to is not None
+    sender, _ = comparison.records(link.to)
+    assert sender is not None
+    assert isinstance(sender.event, TimedOut)
+    assert sender.part == 1
+    assert cause(comparison, link.to).field == StateField("status")
+
+
+def test_a_missing_heartbeat_is_the_cause_of_an_election() -> None:
+    world = led_by(1)
+    _, comparison = compare_with_actions(world, "crash S1", later_ms=600)
+    elections = [
+        index
+        for server in (2, 3, 4, 5)
+        for index in indexes(comparison, TimedOut, server, Side.RIGHT)
+    ]
+    link = cause(comparison, min(elections))
+    assert link.field == StateField("timer")
+    assert list(cause_chain(comparison, min(elections)))[-1][0] == 0
+
+
+def test_a_message_delivered_in_only_one_branch_is_a_single_difference() -> None:
+    world = led_by(1)
+    _, comparison = compare_with_actions(world, "crash S4", later_ms=200)
+    pairs = [
+        comparison.records(index)
+        for index in range(len(comparison))
+        if comparison[index].kind is Side.BOTH
+    ]
+    assert pairs
+    for left, right in pairs:
+        assert left is not None
+        assert right is not None
+        assert isinstance(left.event, Delivered)
+        assert isinstance(right.event, Lost)
+        assert left.event.flight.message == right.event.flight.message
+
+
+def test_the_action_that_sets_message_loss_is_the_cause_of_lost_messages() -> None:
+    world = led_by(1)
+    _, comparison = compare_with_actions(world, "loss 60%", later_ms=200)
+    lost = [
+        index
+        for index in range(len(comparison))
+        if (record := comparison.records(index)[1]) is not None and isinstance(record.event, Lost)
+    ]
+    assert lost
+    link = cause(comparison, lost[0])
+    assert link.why is CauseKind.LINK
+    assert link.to == 0
+    assert link.field == StateField("quality")
+
+
+def test_enabling_a_variant_is_the_cause_of_the_differences_after_it() -> None:
+    world = led_by(1)
+    do(world, "request x=1")
+    _, comparison = compare_with_actions(world, "variant-on ack_before_commit", later_ms=40)
+    link = cause(comparison, 1)
+    assert (link.to, link.field) == (0, RULES)
+
+
+def test_differing_log_entries_are_reported_by_index() -> None:
+    world = led_by(1)
+    other = World.at(world.history, world.branch, new_branch="other")
+    do(world, "request x=1")
+    do(other, "request y=2")
+    for each in (world, other):
+        run(each, 300)
+    comparison = compare_worlds(world, other)
+    pair = [moment.state.hosts[1].server.log for moment in moments(comparison, world.time_us)]
+    assert list(differing_entries(pair[0], pair[1], 1, 9)) == [2]
+    link = cause_of_field(comparison, len(comparison), 3, StateField("entry", 2))
+    assert link.to is not None
+    assert list(cause_chain(comparison, link.to))[-1][1].why is CauseKind.ACT
+
+
+def test_an_entry_in_a_snapshot_equals_the_same_entry_in_the_log() -> None:
+    world = led_by(1)
+    do(world, "request x=1")
+    run(world, 300)
+    _, comparison = compare_with_actions(world, "compact S1", later_ms=10)
+    pair = [moment.state.hosts[1].server.log for moment in moments(comparison, world.time_us)]
+    assert isinstance(pair[0][1], Entry)
+    assert list(differing_entries(pair[0], pair[1], 1, 9)) == []
+
+
+# Incremental comparison
+
+
+@pytest.mark.parametrize("act", ["crash leader", "drop message * -> *", "request z=9"])
+def test_comparing_during_the_simulation_gives_the_same_differences_as_comparing_afterwards(
+    act: str,
+) -> None:
+    world = busy_world(every_ms=25)
+    other, comparison = compare_with_actions(world, act, later_ms=0)
+    for _ in range(120):
+        for each in (world, other):
+            run(each, 4)
+        comparison.read(world.time_us)
+    at_once = compare_worlds(world, other)
+    assert list(_all(comparison)) == list(_all(at_once))
+    assert len(comparison) > 1
+
+
+def test_a_long_comparison_can_be_split_into_short_steps() -> None:
+    world = busy_world(every_ms=10)
+    other, _ = compare_with_actions(world, "crash leader", later_ms=20_000)
+    comparison = Comparison(
+        ComparedBranch(world.history, world.branch), ComparedBranch(other.history, other.branch)
+    )
+    turns = 1
+    while not comparison.read(world.time_us, 1_000):
+        turns += 1
+    assert turns > 5
+    assert list(_all(comparison)) == list(_all(compare_worlds(world, other)))
+
+
+def test_an_action_at_a_time_that_was_already_compared_is_included() -> None:
+    world = led_by(1)
+    other, comparison = compare_with_actions(world, later_ms=100)
+    do(other, "crash S2")
+    assert comparison.read(world.time_us)
+    assert len(comparison) == 1
+    do(world, "crash S2")
+    assert comparison.read(world.time_us)
+    assert not len(comparison)
+
+
+def test_events_after_the_end_of_the_shorter_branch_are_not_differences() -> None:
+    world = led_by(1)
+    other = World.at(world.history, world.branch, new_branch="shorter")
+    run(world, 1_000)
+    run(other, 300)
+    assert len(world.branch) > len(other.branch)
+    assert not len(compare_worlds(world, other))
+
+
+def test_swapping_the_branches_swaps_the_sides_of_all_differences() -> None:
+    world = busy_world(every_ms=30)
+    other, comparison = compare_with_actions(world, "crash S3", later_ms=500)
+    swapped = compare_worlds(other, world)
+    assert sorted(_all(comparison)) == sorted(
+        ({1: 2, 2: 1, 3: 3}[kind], right, left) for kind, left, right in _all(swapped)
+    )
+
+
+def _all(comparison: Comparison) -> list[tuple[int, int, int]]:
+    found = (comparison[index] for index in range(len(comparison)))
+    return [(int(each.kind), each.left, each.right) for each in found]
+
+
+@example(6, 6, 0, 6).via("One of two equal copies is held.")
+@example(4915, 8, 3, 6).via("One of two equal responses is held.")
+@example(9897, 4, 3, 6).via("The leaders have different followers.")
+@example(9913, 3, 6, 4).via("The leaders have different responses for their leases.")
+@given(st.integers(0, 10_000), st.integers(0, 8), st.integers(0, 6), st.integers(0, 6))
+def test_random_branches_are_aligned_and_all_differences_have_causes(
+    seed: int, before: int, left: int, right: int
+) -> None:
+    world, other = random_branch_pair(seed, before, left, right)
+    comparison = compare_worlds(world, other)
+    assert _same(comparison) == _most(comparison, min(world.time_us, other.time_us))
+    for index in range(len(comparison)):
+        link = cause(comparison, index)
+        if link.to is None:
+            assert link.why is CauseKind.ACT, comparison.records(index)
+        else:
+            assert link.to < index
+            assert link.why is not CauseKind.STATE or link.field is not None
+
+
+def _same(comparison: Comparison) -> int:
+    """Return the number of events that the comparison aligns, and check that they are equal."""
+    left, right = comparison.left.branch, comparison.right.branch
+    same = 0
+    for number in range(comparison.shared, len(left)):
+        there = comparison.partner(Side.LEFT, number)
+        if there is None or comparison.of_event(Side.LEFT, number) is not None:
+            continue
+        assert comparison.partner(Side.RIGHT, there) == number
+        assert content(left[number]) == content(right[there])
+        same += 1
+    return same
+
+
+def _most(comparison: Comparison, until_us: int) -> int:
+    """Return the highest possible number of equal events with equal times."""
+    instants: dict[int, tuple[list[object], list[object]]] = {}
+    for side, line in enumerate((comparison.left, comparison.right)):
+        for record in line.branch.records(comparison.shared, line.branch.count_at(until_us)):
+            instants.setdefault(record.time_us, ([], []))[side].append(content(record))
+    return sum(common_subsequence_length(*pair) for pair in instants.values())

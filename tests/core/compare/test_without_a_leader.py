@@ -1,0 +1,59 @@
+"""All measurements of the time without a leader agree, whatever blocks the messages."""
+
+import pytest
+
+from raftviz.core.compare.leaderless_time import LeaderlessTime
+from raftviz.core.explain.story import Story
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
+from raftviz.core.sim.units import ms
+from raftviz.tools.futures.question import FuturesQuestion
+from raftviz.tools.futures.start import FutureStart
+from raftviz.ui.panels.network_timers.effects import Effects
+
+BLOCKED = [
+    "partition S1 | S2 | S3",
+    "loss 100%",
+    "loss 100% on S1 <-> S2\nloss 100% on S1 <-> S3\nloss 100% on S2 <-> S3",
+    "loss 100% for S1\ncut S2 -> S3",
+]
+
+
+def after(actions: str) -> Session:
+    text = f"raft 1\ncluster 3\ntimeout S1\nrun 200ms\n{actions}\n"
+    session = Session.of_scenario(parse_scenario(text))
+    session.go_to_end()
+    return session
+
+
+@pytest.mark.parametrize("actions", BLOCKED)
+def test_a_future_has_no_leader(actions):
+    session, question = after(actions), FuturesQuestion(duration_us=ms(500))
+    outcome = FutureStart(session.moment, session.checker, question).outcome(1)
+    assert outcome.without_leader_us == ms(500)
+
+
+@pytest.mark.parametrize("actions", BLOCKED)
+def test_a_branch_has_no_leader(actions):
+    session = after(f"{actions}\nrun 500ms")
+    assert LeaderlessTime(session.history, session.branch).between(ms(200), ms(700)) == ms(500)
+
+
+@pytest.mark.parametrize("actions", BLOCKED)
+def test_the_popover_counts_no_leader(actions):
+    effects = Effects()
+    effects.follow(after(f"{actions}\nrun 500ms").moment)
+    assert effects.leader_share(ms(700)) == 0
+
+
+def test_a_single_server_needs_no_messages():
+    session = after(
+        "crash S3\nmembers S1 S2\nrun 200ms\nmembers S1\nrun 200ms\nloss 100%\nrun 100ms"
+    )
+    assert LeaderlessTime(session.history, session.branch).between(ms(600), ms(700)) == 0
+
+
+def test_the_story_counts_the_time_with_an_isolated_leader():
+    session = after("partition S1\nrun 600ms")
+    lines = Story(session.milestones, session.branch).lines(session.moment)
+    assert any("without a leader" in line.note for line in lines)

@@ -1,0 +1,76 @@
+"""A page of the *Why* panel says each sentence once."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+
+import pytest
+
+from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.pages.page import ExplanationPage, PageLink, ReasonText
+from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.explain.pages.repetitions import without_repetitions
+from raftviz.core.session.selection import PickedEvent, PickedMessage
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Moment
+from raftviz.files.scenario_files import read_scenario
+
+
+@pytest.fixture(scope="module", params=["leader-crashes", "lost-entry"])
+def pages(request: pytest.FixtureRequest) -> list[ExplanationPage]:
+    session = Session.of_scenario(read_scenario(request.param))
+    history, branch = session.history, session.branch
+    causality = CausalityIndex(history, branch)
+    found = []
+    for number in range(min(len(branch), 250)):
+        moment = Moment(history, branch, number + 1, branch[number].time_us)
+        subjects = [PickedEvent(number), PickedEvent(number, server=1)]
+        subjects += [PickedMessage(one.id) for one in branch[number].flights[:1]]
+        found += [build_page(causality, moment, subject) for subject in subjects]
+    assert len(found) > 100
+    return found
+
+
+def sentences(page: ExplanationPage) -> Iterator[str]:
+    links = (*page.role_causes, *page.causes, *page.effects)
+    texts = [page.answer, page.title, page.about, *(reason.sentence for reason in page.reasons)]
+    for text in (*texts, *(link.words for link in links), *(link.about for link in links)):
+        yield from filter(None, re.split(r"\. | · |\.$", text))
+
+
+def test_no_sentence_is_repeated(pages: list[ExplanationPage]) -> None:
+    for page in pages:
+        counts = Counter(sentences(without_repetitions(page)))
+        repeated = [text for text, count in counts.items() if count > 1]
+        assert not [text for text in repeated if not text.endswith(" ms")], page.subject
+
+
+def test_the_page_still_leads_to_all_events_and_rules(pages: list[ExplanationPage]) -> None:
+    for page in pages:
+        short = without_repetitions(page)
+        assert set(short.events) == set(page.events)
+        assert {one.rule for one in short.reasons} - {""} == {one.rule for one in page.reasons} - {
+            ""
+        }
+
+
+def test_the_clauses_of_a_title_are_not_repeated_in_the_reasons() -> None:
+    reasons = (
+        ReasonText("S3 moved to term 2. Its term was 1."),
+        ReasonText("S3 voted for S1."),
+        ReasonText("S3 voted."),
+    )
+    page = ExplanationPage(
+        PickedEvent(0), "S3 moved to term 2 and voted for S1", "", reasons, (), ()
+    )
+    assert [one.sentence for one in without_repetitions(page).reasons] == [
+        "Its term was 1.",
+        "S3 voted.",
+    ]
+
+
+def test_a_detail_that_begins_with_the_words_of_its_link_replaces_them() -> None:
+    link = PageLink("S4 waited", "Event 1 · S4 waited, because S2 led", PickedEvent(0))
+    page = ExplanationPage(PickedEvent(1), "S4 timed out", "", (), (link,), ())
+    (cause,) = without_repetitions(page).causes
+    assert (cause.words, cause.about) == ("S4 waited, because S2 led", "Event 1")

@@ -1,0 +1,223 @@
+"""Causes and effects of all events in random runs with every kind of fault."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from functools import lru_cache
+from typing import Any
+
+import pytest
+
+from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
+from raftviz.core.explain.causes.cause_lookup import Cause
+from raftviz.core.explain.causes.event_causes import causes_of
+from raftviz.core.sim.events import Acted, Delivered, TimedOut, Woke
+from raftviz.core.sim.history import Branch, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.world import World
+from raftviz.raft import reasons as why
+from raftviz.raft.messages import (
+    AppendEntriesResponse,
+    InstallSnapshotResponse,
+    Message,
+    RequestVoteResponse,
+)
+from raftviz.raft.quorum import is_quorum
+from raftviz.raft.server import Server
+from raftviz.tools.search.random.random_user import RandomUser
+from tests.random_runs import runs
+from tests.tools.search.random_run import run_random
+
+RUNS = range(runs(3, 100))
+ACTS = 60
+
+
+@lru_cache(maxsize=8)
+def causality_of_run(seed: int) -> CausalityIndex:
+    history = run_random(seed, ACTS).history
+    causality = CausalityIndex(history, history.root)
+    causality.extend()
+    return causality
+
+
+@lru_cache(maxsize=8)
+def events_with_causes(causality: CausalityIndex) -> list[tuple[int, Record, list[Cause]]]:
+    """Return every event with its number and its causes."""
+    branch = causality.branch
+    return [(n, r, causes_of(causality, n, r)) for n, r in enumerate(branch.records())]
+
+
+def holds(branch: Branch, server: int, count: int, index: int, term: int) -> bool:
+    """Return whether an entry was on a server's disk, or in its snapshot, after ``count`` events."""
+    number = branch.last_change(server, count)
+    assert number is not None
+    host = branch[number].after
+    assert isinstance(host, Host)
+    log = host.disk.durable.log
+    return index < log.snapshot_index or log.term_at(index) == term
+
+
+def server_after(record: Record) -> Server:
+    """Return the state of the server that an event changed."""
+    assert isinstance(record.after, Host)
+    return record.after.server
+
+
+def explanations(
+    causality: CausalityIndex, reason: why.Reason
+) -> list[tuple[int, Mapping[str, Any], list[Record]]]:
+    """Return each event that gives a reason: its number, the reason's values and its causes."""
+    branch = causality.branch
+    return [
+        (number, because.values, [branch[link.event] for link in links if link.event >= 0])
+        for number, record, links in events_with_causes(causality)
+        for because in record.because
+        if because.reason is reason
+    ]
+
+
+def messages(record: Record, source: int, target: int) -> list[Message]:
+    """Return the messages from ``source`` to ``target`` that an event sent or delivered."""
+    flights = [*record.flights]
+    if isinstance(record.event, Delivered):
+        flights.append(record.event.flight)
+    return [f.message for f in flights if (f.source, f.target) == (source, target)]
+
+
+def acknowledges(record: Record, server: int, leader: int, index: int) -> bool:
+    """Return whether an event sent or delivered a server's acknowledgement of an entry."""
+    return any(
+        (isinstance(m, AppendEntriesResponse) and m.success and m.match_index >= index)
+        or (isinstance(m, InstallSnapshotResponse) and m.installed)
+        for m in messages(record, server, leader)
+    )
+
+
+def grants_vote(record: Record, voter: int, candidate: int, term: int) -> bool:
+    """Return whether an event sent or delivered a vote for a candidate."""
+    return any(
+        isinstance(m, RequestVoteResponse) and m.vote_granted and m.term == term
+        for m in messages(record, voter, candidate)
+    )
+
+
+@pytest.mark.parametrize("seed", RUNS)
+class TestEveryRun:
+    def test_causes_precede_their_effects(self, seed: int) -> None:
+        for number, _, links in events_with_causes(causality_of_run(seed)):
+            assert all(-1 <= link.event < number for link in links)
+            earlier = [link.event for link in links if link.event >= 0]
+            assert len(earlier) == len(set(earlier))
+            assert all(link.words for link in links)
+
+    def test_only_actions_clients_and_first_timeouts_have_no_cause(self, seed: int) -> None:
+        for _, record, links in events_with_causes(causality_of_run(seed)):
+            if any(link.event >= 0 for link in links):
+                continue
+            event = record.event
+            client_woke = isinstance(event, Woke) and event.address < 0
+            first_timeout = isinstance(event, TimedOut) and record.cause < 0
+            assert client_woke or first_timeout or isinstance(event, Acted)
+
+    def test_effects_are_the_inverse_of_causes(self, seed: int) -> None:
+        causality = causality_of_run(seed)
+        forward = defaultdict(list)
+        for number, _, links in events_with_causes(causality):
+            for link in links:
+                if link.event >= 0:
+                    forward[link.event].append(number)
+        for number in range(len(causality.branch)):
+            assert causality.effects(number) == forward[number]
+
+    def test_the_end_of_a_message_is_an_effect_of_its_sending(self, seed: int) -> None:
+        causality = causality_of_run(seed)
+        for number, record in enumerate(causality.branch.records()):
+            if record.ended is not None:
+                assert number in causality.effects(record.cause)
+
+    def test_a_commit_is_caused_by_the_acknowledgements_of_a_majority(self, seed: int) -> None:
+        causality = causality_of_run(seed)
+        branch, initial = causality.branch, causality.history.settings.cluster.configuration
+        for number, values, causes in explanations(causality, why.LEADER_COMMITS):
+            leader, index = values["me"], values["index"]
+            term = server_after(branch[number]).log.term_at(index)
+            assert term is not None
+            # A leader uses the latest configuration in its log. It can append the next one in this event.
+            members = branch[number].before.server.log.configuration or initial
+            assert is_quorum(values["holders"], members)
+            for server in values["holders"]:
+                assert holds(branch, server, number + 1, index, term)
+                if server != leader:
+                    assert any(acknowledges(cause, server, leader, index) for cause in causes)
+
+    def test_an_election_is_caused_by_the_votes_of_a_majority(self, seed: int) -> None:
+        causality = causality_of_run(seed)
+        initial = causality.history.settings.cluster.configuration
+        for number, values, causes in explanations(causality, why.WIN_ELECTION):
+            candidate, term = values["me"], values["term"]
+            members = server_after(causality.branch[number]).log.configuration or initial
+            assert is_quorum(values["granted"], members)
+            for voter in values["granted"] - {candidate}:
+                assert any(grants_vote(cause, voter, candidate, term) for cause in causes)
+
+    def test_the_origin_of_an_entry_is_the_event_that_added_it_to_the_log(self, seed: int) -> None:
+        causality = causality_of_run(seed)
+        branch = causality.branch
+        for number, record in enumerate(branch.records()):
+            host = record.after
+            if number % 7 or not isinstance(host, Host):
+                continue
+            log = host.server.log
+            for index in {log.last_index, log.last_index // 2, log.snapshot_index + 1}:
+                entries = log.slice(index, index)
+                if not entries:
+                    continue
+                origin = causality.entry_event(host.id, index, number + 1)
+                assert origin >= 0  # random runs begin with empty logs
+                before = branch[origin].before
+                assert isinstance(before, Host)
+                assert before.server.log.slice(index, index) != entries
+                after = server_after(branch[origin]).log
+                if after.snapshot_index < index:
+                    assert after.slice(index, index) == entries
+
+
+@pytest.mark.parametrize("reason", [why.LEADER_COMMITS, why.WIN_ELECTION])
+def test_the_random_runs_have_commits_and_elections(reason: why.Reason) -> None:
+    assert any(explanations(causality_of_run(seed), reason) for seed in RUNS)
+
+
+class TestIncrementalIndex:
+    def test_indexing_in_chunks_gives_the_same_effects(self) -> None:
+        whole = causality_of_run(3)
+        pieces = CausalityIndex(whole.history, whole.branch)
+        while not pieces.extend(17):
+            pass
+        for number in range(len(whole.branch)):
+            assert pieces.effects(number) == whole.effects(number)
+
+    @pytest.mark.parametrize("seed", range(runs(2, 50)))
+    def test_a_branch_shares_only_the_events_before_its_fork(self, seed: int) -> None:
+        history = run_random(seed, ACTS).history
+        root = CausalityIndex(history, history.root)
+        root.extend()
+        fork = len(history.root) // 2
+        world = World.at(history, history.root, count=fork, new_branch="another")
+        RandomUser(world, swarm=True).visit(20)
+        causality = CausalityIndex(history, world.branch, root)
+        causality.extend()
+        forward = defaultdict(list)
+        for number, record in enumerate(world.branch.records()):
+            for link in causes_of(causality, number, record):
+                if link.event >= 0:
+                    forward[link.event].append(number)
+        assert len(world.branch) > fork
+        for number in range(len(world.branch)):
+            assert causality.effects(number) == forward[number]
+
+    def test_the_index_of_a_branch_includes_its_parent(self) -> None:
+        history = run_random(4, ACTS).history
+        fork = len(history.root) // 2
+        world = World.at(history, history.root, count=fork, new_branch="another")
+        RandomUser(world, swarm=True).visit(5)
+        causality = causality_indexes(history).of(world.branch)
+        assert any(causality.effects(n) for n in range(fork))

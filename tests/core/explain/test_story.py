@@ -1,0 +1,145 @@
+"""Tests of the story of a run, and of the sentences about its milestones."""
+
+import attrs
+import pytest
+
+from raftviz.core.explain.milestone_text import duration_words
+from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.story import EARLIER, MOST_LINES, Story
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.milestones import Topic
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.raft.reasons import LEADER_COMMITS
+from raftviz.raft.variants import VARIANTS
+from tests.core.session.stories import ELECTED, OVERWRITTEN, TRAFFIC, played, shipped
+
+
+def lines(session):
+    return Story(session.milestones, session.branch).lines(session.moment)
+
+
+def last_moment(session, kind):
+    milestones = session.milestones.between(session.branch, 0, session.count)
+    return moment_after(
+        session.moment, [one for one in milestones if one.kind is kind][-1].number + 1
+    )
+
+
+def sentence(moment):
+    return moment_headline(moment, []).sentence
+
+
+def test_each_term_has_a_heading():
+    assert [line.term for line in lines(shipped("split-vote")) if line.is_heading] == [1, 2, 3]
+
+
+@pytest.mark.parametrize("name", ["partition", "lost-entry", "returning-server", "stale-read"])
+def test_the_story_of_an_earlier_time_does_not_depend_on_later_events(name):
+    session = shipped(name)
+    story = Story(session.milestones, session.branch)
+    story.lines(session.moment)
+    for count in range(0, session.count, 17):
+        session.seek_event(count)
+        assert story.lines(session.moment) == lines(session)
+        assert all(line.number <= count for line in lines(session))
+
+
+def test_background_traffic_does_not_make_the_story_longer():
+    assert len(lines(played(TRAFFIC + "run 3s"))) == len(lines(played(TRAFFIC)))
+
+
+def test_endless_elections_and_retries_do_not_make_the_story_longer():
+    text = ELECTED + "crash S1\ncrash S2\ncrash S3\nrequest x=1\n"
+    assert len(lines(played(text + "run 20s"))) == len(lines(played(text + "run 5s")))
+
+
+def test_a_long_story_begins_with_a_line_that_leads_to_earlier_events():
+    story = lines(played(ELECTED + "pause S5\nresume S5\n" * MOST_LINES))
+    assert story[0].text == EARLIER
+    assert len([line for line in story[1:] if not line.is_heading]) == MOST_LINES
+
+
+def test_an_earlier_command_has_only_one_line():
+    story = lines(played(ELECTED + "request x=1 to S1\nrun 100ms\nrequest y=2 to S1\nrun 100ms"))
+    assert sum("x=1" in line.text for line in story) == 1
+    assert sum("y=2" in line.text for line in story) > 4
+
+
+def test_a_win_says_how_long_there_was_no_leader():
+    session = played(ELECTED + "crash S1\nrun 1s")
+    duration_us = (
+        last_moment(session, Topic.WIN).time_us - last_moment(session, Topic.ACTION).time_us
+    )
+    assert any(duration_words(duration_us) in line.note for line in lines(session))
+
+
+def test_a_violation_has_a_line():
+    session = shipped("lost-entry")
+    session.switch_to_branch(
+        next(
+            one for one in session.history.branches if session.checker.violations_at(one, len(one))
+        )
+    )
+    session.go_to_end()
+    assert session.violations[0].event in [
+        line.number for line in lines(session) if line.is_violation
+    ]
+
+
+def test_the_response_says_how_long_the_command_took():
+    session = played(TRAFFIC + "request mine=1 to S2\nrun 200ms")
+    asked, answered = last_moment(session, Topic.REQUEST), last_moment(session, Topic.RESPONSE)
+    assert duration_words(answered.time_us - asked.time_us) in sentence(answered)
+
+
+def test_the_sentence_names_the_overwritten_command():
+    assert "lost=1" in sentence(
+        last_moment(played(OVERWRITTEN.replace("requests every 20ms", "")), Topic.OVERWRITE)
+    )
+
+
+@pytest.mark.parametrize("kind", [Topic.TIE, Topic.MAJORITY, Topic.COMMIT])
+def test_an_open_question_hides_the_conclusion_of_a_sentence(kind):
+    moment = last_moment(shipped("split-vote"), kind)
+    assert len(sentence(attrs.evolve(moment, secrecy=OPEN_QUESTION))) < len(sentence(moment))
+
+
+@pytest.mark.parametrize("command", ["", "request x=1 to S1\n"])
+def test_the_reason_for_a_commit_includes_the_term_of_the_entry(command):
+    session = played(f"{ELECTED}{command}run 100ms")
+    commits = [
+        moment_after(session.moment, number + 1)
+        for number in range(session.count)
+        if any(one.reason is LEADER_COMMITS for one in session.branch[number].because)
+    ]
+    assert commits
+    assert all("current term" in sentence(moment) for moment in commits)
+
+
+def test_a_commit_is_called_safe_only_if_no_bug_is_enabled():
+    text = ELECTED + "request x=1 to S1\nrun 100ms"
+    correct, broken = (
+        sentence(last_moment(played(text.replace("request", f"{before}request")), Topic.COMMIT))
+        for before in ("", f"{act_to_text(acts.EnableVariant(next(iter(VARIANTS))))}\n")
+    )
+    assert correct.startswith(broken)
+    assert correct != broken
+
+
+@pytest.mark.parametrize("kind", [Topic.FIRST_COPY, Topic.MAJORITY])
+def test_an_entry_that_is_not_on_disk_is_not_called_stored(kind):
+    moment = last_moment(played(ELECTED + "request x=1 to S1\nrun 200ms\n"), kind)
+    host = moment.last.after
+    assert host.disk.durable.log.last_index < host.server.log.last_index
+    assert "stored" not in sentence(moment)
+
+
+@pytest.mark.parametrize(("bug", "is_lost"), [("", False), ("variant vote_not_persisted\n", True)])
+def test_a_restart_names_the_term_on_the_disk_if_the_crash_lost_a_later_one(bug, is_lost):
+    session = played(
+        f"raft 1\ncluster 3 no_op=off\n{bug}timeout S1\nuntil leader == S1 within 200ms\n"
+        "crash S2\nrun 30ms\nrestart S2\n"
+    )
+    assert ("term 0" in sentence(last_moment(session, Topic.ACTION))) is is_lost

@@ -1,0 +1,124 @@
+"""The texts of explanations.
+
+One golden file contains them all, so that a new wording changes no other test.
+"""
+
+import re
+from collections.abc import Iterator
+
+from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.outcomes import headline
+from raftviz.core.explain.pages.navigation import subject_at
+from raftviz.core.explain.pages.page import ExplanationPage
+from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.explain.role_text import role_sentence
+from raftviz.core.session.selection import (
+    PickedEntry,
+    PickedEvent,
+    PickedMessage,
+    PickedServer,
+    PickedVote,
+    Subject,
+)
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.units import ms
+from raftviz.core.sim.world import World
+from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.raft.cluster import Options
+from tests.core.sim.worlds import a_world, do, led_by, run, wait
+from tests.golden.regenerate import golden_path
+
+
+def _eventful_world() -> World:
+    """Return a run with an election, lost messages, a crash and a snapshot."""
+    world = a_world(3, options=Options(batch=2, chunk=12), batch_us=ms(5))
+    do(world, "timeout S1", "timeout S2")
+    wait(world, "leader")
+    do(world, "request x=1 to leader", "request y=2 to leader")
+    run(world, 5)
+    do(world, "drop AppendEntries * -> S3")
+    wait(world, "answered == 2")
+    do(world, "crash S3", "request z=3 to leader", "compact leader")
+    wait(world, "answered == 3")
+    do(world, "restart S3", "pause S2")
+    run(world, 30)
+    do(world, "resume S2")
+    wait(world, "S3.commit_index == 4")
+    return world
+
+
+def explanations() -> str:
+    """Return the pages of every event, and of some entries, votes and messages."""
+    world = _eventful_world()
+    causality = CausalityIndex(world.history, world.branch)
+    count = len(world.branch)
+    moment = Moment(world.history, world.branch, count, world.time_us)
+    flights = [flight.id for record in world.branch.records() for flight in record.flights]
+    subjects: list[Subject | None] = [PickedEvent(number) for number in range(count)]
+    subjects += [subject_at(moment, PickedServer(server)) for server in (1, 2, 3)]
+    subjects += [PickedEntry(server, 2, 1) for server in (1, 2, 3)]
+    subjects += [PickedVote(candidate, voter, 1) for candidate in (1, 2) for voter in (1, 2, 3)]
+    subjects += [PickedMessage(flight) for flight in flights[:12]]
+    pages = (build_page(causality, moment, subject) for subject in subjects if subject)
+    lines = [line for page in pages if page is not None for line in _lines(page)]
+    return "\n".join([*lines, *_roles(causality)])
+
+
+def _roles(causality: CausalityIndex) -> Iterator[str]:
+    """Yield the sentences about all roles that the servers had."""
+    history, branch = causality.history, causality.branch
+    moments = [Moment(history, branch, count, 0) for count in range(len(branch))]
+    sentences = (
+        role_sentence(causality, moment, server)
+        for moment in moments
+        for server in history.start.hosts
+    )
+    yield from dict.fromkeys(sentences)
+
+
+def _lines(page: ExplanationPage) -> Iterator[str]:
+    if page.answer:
+        yield page.answer
+    yield from (f"    ← {link.words}" for link in page.role_causes)
+    yield page.title
+    yield f"    {page.about}"
+    yield from (f"    because {reason.sentence}" for reason in page.reasons)
+    yield from (f"    ← {link.words}" for link in page.causes)
+    yield from (f"    → {link.words}" for link in page.effects)
+
+
+def test_the_explanations_of_a_run_match_the_golden_file() -> None:
+    """After a deliberate change, run ``python -m tests.golden.regenerate`` and read the diff."""
+    assert (
+        explanations().splitlines() == golden_path("explanations").read_text("utf-8").splitlines()
+    )
+
+
+def test_a_count_of_one_has_a_singular_noun() -> None:
+    world = led_by(1, servers=1)
+    do(world, "request x=1")
+    wait(world, "answered == 1")
+    causality = CausalityIndex(world.history, world.branch)
+    moment = Moment(world.history, world.branch, len(world.branch), world.time_us)
+    pages = [build_page(causality, moment, PickedEvent(n)) for n in range(len(world.branch))]
+    lines = [line for page in pages if page is not None for line in _lines(page)]
+    assert [line for line in lines if re.search(r"\b1 (vote|server)\b", line)]
+    assert [line for line in lines if re.search(r"\b1 (votes|servers|entries)\b", line)] == []
+
+
+def test_a_cluster_with_one_server_has_no_text_about_other_servers() -> None:
+    world = a_world(1)
+    wait(world, "leader == S1")
+    do(world, "request x=1")
+    wait(world, "answered == 1")
+    run(world, 200)
+    causality = CausalityIndex(world.history, world.branch)
+    moment = Moment(world.history, world.branch, len(world.branch), world.time_us)
+    pages = [build_page(causality, moment, PickedEvent(n)) for n in range(len(world.branch))]
+    lines = [line for page in pages if page is not None for line in _lines(page)]
+    lines += [headline(record, STANDARD_NAMING).sentence for record in world.branch.records()]
+    assert len(lines) > 20
+    about_others = re.compile(
+        r"other servers?|followers|sent heartbeats|sends heartbeats|majority \("
+    )
+    assert [line for line in lines if about_others.search(line)] == []

@@ -1,0 +1,297 @@
+"""Tests that damaged recordings are either read or rejected with an error message.
+
+Each recording that can be read is then shown in all views at every event.
+"""
+
+import json
+from copy import deepcopy
+from typing import Any
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from raftviz.core.explain.causes.causality_index import causality_indexes
+from raftviz.core.explain.event_text import event_sentence
+from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.explain.tooltips import item_lines
+from raftviz.core.properties.properties import Violation
+from raftviz.core.recordings.schema import ROLES
+from raftviz.core.session.selection import (
+    Picked,
+    PickedClient,
+    PickedEntry,
+    PickedEvent,
+    PickedLink,
+    PickedMessage,
+    PickedServer,
+    PickedViolation,
+    PickedVote,
+    Subject,
+)
+from raftviz.core.sim.history import Moment, hosts_at
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
+from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.raft.messages import MESSAGE_TYPES
+from raftviz.resources import asset_path
+from raftviz.system.input_errors import ScriptError
+from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.panels.clients.model import Operations, verdict_words
+from raftviz.ui.panels.inspector.model import inspect
+from raftviz.ui.panels.state_machines.model import applications, machines_table, standing_words
+from raftviz.ui.stage.logs.layout import cell_words, row_words
+from raftviz.ui.stage.logs.model import cells, table_of
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
+from raftviz.ui.stage.timeline.hit_test import band_words, leg_words
+from raftviz.ui.stage.timeline.scene import timeline_picture
+from tests.core.recordings.recording_builder import (
+    JsonObject,
+    ParsedRecording,
+    assert_same_histories,
+    read_bytes,
+    write_recording,
+)
+from tests.core.sim.worlds import played
+from tests.tools.search.random_run import run_random
+from tests.ui.worlds import timeline_index
+
+MEMBERS = """cluster 4 seed=3 members=3 pre_vote=on check_quorum=on sessions=1 snapshot_every=1
+until leader
+request x=1 from C1
+run 60ms
+members S1 S2 S3 S4
+run 60ms
+option reads lease
+transfer S4
+run 60ms
+"""
+READS = """cluster 3 reads=index
+until leader
+run 60ms
+request get x to a follower
+run 40ms
+"""
+RECORDINGS = {
+    "ours": write_recording(run_random(9, 25).history),
+    "members": write_recording(played(MEMBERS).history),
+    "reads": write_recording(played(READS).history),
+    "theirs": (asset_path("traces") / "two-leaders.jsonl").read_bytes(),
+}
+# Draw names, not bytes: Hypothesis prints what it drew when a test fails.
+NAMES = st.sampled_from([*RECORDINGS])
+ODD: tuple[Any, ...] = (
+    *(None, True, 0, -1, 1, 2, 7, 1 << 40, 1 << 70, 0.5, "", "S1", "S2", "C1", "S99", "nobody"),
+    *("none", "same", "all", "durable", "never", "leader", "crashed", "note", "deliver"),
+    *([], [[]], [[1, 1]], [[1, 1, "x"]], ["S1"], {}, {"S1": 3}, {"id": 1}, "<img src=x>"),
+)
+
+
+def show_in_all_views(found: ParsedRecording) -> None:
+    """Show each event of each branch in all views."""
+    history, violations = found.history, found.violations
+    for branch in history.branches:
+        index = timeline_index(history, branch)
+        end_us = max(1, branch.time_at(len(branch)))
+        scale = TimeScale(0, max(1.0, end_us / 800), 800.0)
+        lanes = Lanes(index.servers, 20.0, 300.0, 20.0)
+        picture = timeline_picture(index, scale, lanes, end_us)
+        assert all(band_words(index, band) for band in picture.bands)
+        assert all(leg_words(index, row, end_us) for row in range(len(index.legs)))
+        machines, asked = applications(branch, None), Operations(history, branch, None)
+        build_all_pages(Moment(history, branch, len(branch), end_us), violations)
+        for count in range(len(branch) + 1):
+            table = machines_table(Moment(history, branch, count, branch.time_at(count)), machines)
+            assert all(standing_words(row) is not None for row in table.rows)
+            assert verdict_words(asked, count)
+            show_moment(Moment(history, branch, count, branch.time_at(count)))
+
+
+def build_all_pages(moment: Moment, violations: list[Violation]) -> None:
+    """Build all explanation pages at the end of a branch."""
+    threads = causality_indexes(moment.history).of(moment.branch)
+    subjects: list[Subject] = [PickedEvent(number) for number in range(moment.count)]
+    subjects += [PickedViolation(place) for place in range(len(violations))]
+    for number, record in enumerate(moment.branch.records()):
+        subjects += [PickedMessage(flight.id) for flight in record.flights]
+        if isinstance(record.after, Host) and number % 5 == 0:
+            server = record.after.server
+            subjects += [PickedEntry(server.id, e.index, e.term) for e in server.log.slice(1, 5)]
+            subjects += [PickedVote(server.id, voter, server.current_term) for voter in (1, 2, 3)]
+    for subject in subjects:
+        page = build_page(threads, moment, subject, violations)
+        assert page is None or page.title
+
+
+def show_moment(moment: Moment) -> None:
+    """Show one moment in all views."""
+    state = moment.state
+    picture = cluster_picture(moment, moment.time_us + 0.5, (900.0, 700.0))
+    things = accessible_things(moment, moment.time_us, picture, print, print)
+    assert all(thing.name for thing in things)
+    table = table_of(hosts_at(moment), moment.last, moment.committed)
+    for row in table.rows:
+        assert row_words(row)
+        for cell in cells(row, 1, 9):
+            assert cell_words(table, row, cell.index)
+    things: list[Picked | None] = [None, PickedLink(1, 2)]
+    things += [PickedServer(server) for server in state.hosts]
+    things += [PickedClient(client) for client in state.clients]
+    things += [PickedMessage(flight) for flight in state.flights]
+    if moment.last is not None:
+        assert event_sentence(moment.last, STANDARD_NAMING).endswith(".")
+        ended = getattr(moment.last.event, "flight", None)
+        things += [PickedMessage(ended.id)] if isinstance(ended, Flight) else []
+    for thing in things:
+        assert inspect(moment, thing).title
+        assert thing is None or isinstance(item_lines(moment, moment.time_us, thing), str)
+    assert summary(moment)
+
+
+def read_or_reject(data: bytes) -> None:
+    """Read a file, or check the error message. If it can be read, show it and write it again."""
+    try:
+        found = read_bytes(data)
+    except ScriptError as error:
+        refused = error
+    else:
+        show_in_all_views(found)
+        assert_same_histories(read_bytes(write_recording(found.history)).history, found.history)
+        return
+    assert refused.line >= 1
+    assert refused.column >= 1
+    assert refused.message.isprintable()
+
+
+def test_undamaged_recordings_can_be_shown_in_all_views() -> None:
+    for data in RECORDINGS.values():
+        show_in_all_views(read_bytes(data))
+
+
+@given(st.integers(0, 10**9), NAMES)
+def test_truncated_recordings_are_read_or_rejected(at: int, name: str) -> None:
+    data = RECORDINGS[name]
+    read_or_reject(data[: at % len(data)])
+
+
+@given(NAMES, st.data())
+def test_recordings_with_changed_bytes_are_read_or_rejected(name: str, draw: st.DataObject) -> None:
+    data = RECORDINGS[name]
+    changed = bytearray(data)
+    for _ in range(draw.draw(st.integers(1, 4))):
+        changed[draw.draw(st.integers(0, len(data) - 1))] = draw.draw(st.integers(0, 255))
+    read_or_reject(bytes(changed))
+
+
+@given(NAMES, st.data())
+def test_recordings_with_missing_repeated_or_swapped_lines_are_read_or_rejected(
+    name: str, draw: st.DataObject
+) -> None:
+    lines = RECORDINGS[name].splitlines(keepends=True)
+    for _ in range(draw.draw(st.integers(1, 3))):
+        at, other = (draw.draw(st.integers(1, len(lines) - 1)) for _ in range(2))
+        what = draw.draw(st.sampled_from(["without", "twice", "exchanged"]))
+        if what == "without" and len(lines) > 3:
+            del lines[at]
+        elif what == "twice":
+            lines.insert(other, lines[at])
+        else:
+            lines[at], lines[other] = lines[other], lines[at]
+    read_or_reject(b"".join(lines))
+
+
+@given(NAMES, st.data())
+def test_recordings_with_changed_values_are_read_or_rejected(
+    name: str, draw: st.DataObject
+) -> None:
+    lines = RECORDINGS[name].splitlines()
+    for _ in range(draw.draw(st.integers(1, 3))):
+        at = draw.draw(st.integers(0, len(lines) - 1))
+        value = json.loads(lines[at])
+        _change_value(value, draw)
+        lines[at] = json.dumps(value).encode()
+    read_or_reject(b"\n".join(lines) + b"\n")
+
+
+def _change_value(value: Any, draw: st.DataObject) -> None:
+    """Replace a random value, which can be nested, by an unusual value."""
+    while True:
+        keys = list(value) if isinstance(value, dict) else list(range(len(value)))
+        if not keys:
+            return
+        key = draw.draw(st.sampled_from(keys))
+        inside = value[key]
+        if not isinstance(inside, dict | list) or not inside or draw.draw(st.integers(0, 3)) == 0:
+            value[key] = deepcopy(draw.draw(st.sampled_from(ODD)))  # later calls can change it
+            return
+        value = inside
+
+
+@pytest.mark.parametrize("header", [b"", RECORDINGS["theirs"].splitlines(keepends=True)[0]])
+@given(lines=st.lists(st.binary(max_size=60), max_size=5))
+def test_random_bytes_are_read_or_rejected(header: bytes, lines: list[bytes]) -> None:
+    read_or_reject(header + b"\n".join(lines))
+
+
+# Recordings with random events in a random order
+
+SERVERS = st.sampled_from(["S1", "S2", "S3"])
+NUMBERS = st.integers(0, 4)
+RESTS: tuple[list[Any], ...] = ([1], [2], [1, "x=1"], [2, None], [1, {"voters": ["S1", "S2"]}])
+ENTRIES = st.builds(
+    lambda first, rests: [[index, *rest] for index, rest in enumerate(rests, first)],
+    st.integers(1, 3),
+    st.lists(st.sampled_from(RESTS), max_size=3),
+)
+STATES = st.fixed_dictionaries(
+    {},
+    optional={
+        "status": st.sampled_from(["up", "crashed", "paused"]),
+        "role": st.sampled_from(ROLES),
+        "current_term": NUMBERS,
+        "voted_for": st.sampled_from(["S1", "S2", "nobody"]),
+        "log": st.fixed_dictionaries({"entries": ENTRIES}, optional={"before_term": NUMBERS}),
+        "commit_index": NUMBERS,
+        "last_applied": NUMBERS,
+        "machine": st.dictionaries(st.sampled_from(["x", "y"]), st.sampled_from(["1", "2"])),
+        "durable": st.just("all"),
+        "timer": st.sampled_from(["none", {"from_us": 0, "until_us": 90}]),
+        "next_index": st.dictionaries(SERVERS, NUMBERS),
+        "match_index": st.dictionaries(SERVERS, NUMBERS),
+        "granted": st.lists(SERVERS, max_size=3),
+    },
+)
+MESSAGES = st.fixed_dictionaries(
+    {"to": st.sampled_from(["S1", "S2", "S3", "C1"]), "type": st.sampled_from([*MESSAGE_TYPES])},
+    optional={"id": st.integers(0, 6), "term": NUMBERS, "entries": ENTRIES},
+)
+LINES = st.fixed_dictionaries(
+    {"kind": st.sampled_from(["note", "timeout", "deliver", "lose", "write"]), "part": SERVERS},
+    optional={
+        "state": STATES,
+        "sends": st.lists(MESSAGES, max_size=2),
+        "message": st.fixed_dictionaries({"id": st.integers(0, 6)}),
+        "reasons": st.just(["So it is."]),
+    },
+)
+
+
+@given(st.lists(LINES, max_size=14), st.booleans())
+def test_random_recordings_are_read_or_rejected(events: list[JsonObject], ours: bool) -> None:
+    settings = {"settings": {"options": {"machine": "map"}}} if ours else {}
+    lines = [json.dumps({"schema": "raftviz-trace", "version": 1, "servers": 3, **settings})]
+    accepted = b""
+    for number, line in enumerate(events):
+        ends = line["kind"] in ("deliver", "lose")
+        fields = {field: value for field, value in line.items() if field != "part" or not ends}
+        text = json.dumps({**fields, "time_us": 10 * number})
+        file = "\n".join([*lines, text, ""]).encode()
+        try:  # omit rejected lines, so that the valid recording grows
+            read_bytes(file)
+        except ScriptError:
+            continue
+        lines.append(text)
+        accepted = file
+    if accepted:
+        read_or_reject(accepted)

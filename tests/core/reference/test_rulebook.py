@@ -1,0 +1,171 @@
+"""Tests of the rule book: its texts, its links to the code, and the events that follow each rule."""
+
+import attrs
+import pytest
+
+from raftviz.core.reference.rulebook import CHAPTERS, RULES, fired
+from raftviz.core.reference.source_code import SourceMissingError, source_of
+from raftviz.core.session.branch_index import EventIndex
+from raftviz.core.sim.clients import client
+from raftviz.core.sim.events import Lost, TimedOut
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.units import ms
+from raftviz.core.sim.world import World
+from raftviz.raft import reasons as because
+from raftviz.raft import rules
+from raftviz.raft.cluster import Options
+from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.reasons import Reason
+from raftviz.ui.panels.rules.list import RECENT_US, Heat, standings
+from tests.core.sim.worlds import a_world, do, led_by, wait
+from tests.raft.test_reasons import ONE_OF_EACH
+from tests.ui.worlds import now, step_until, world
+
+REASONS = {
+    key: value
+    for module in (because, extensions, client)
+    for key, value in vars(module).items()
+    if isinstance(value, Reason)
+}
+
+
+class TestContents:
+    @pytest.mark.parametrize("reason", REASONS.values(), ids=REASONS)
+    def test_each_reason_of_an_event_belongs_to_exactly_one_rule(self, reason: Reason) -> None:
+        assert sum(reason in rule.reasons for rule in RULES.values()) == 1
+
+    @pytest.mark.parametrize("rule", RULES.values(), ids=RULES)
+    def test_each_rule_has_a_text_a_section_and_events(self, rule: object) -> None:
+        assert isinstance(rule, type(RULES["commit"]))
+        assert rule.text.endswith((".", "?"))
+        assert "  " not in rule.text
+        assert all(s.startswith(("§", "Figure", "diss")) for s in rule.section.split(", "))
+        assert rule.reasons or rule.seen_in
+
+    @pytest.mark.parametrize("rule", RULES.values(), ids=RULES)
+    def test_the_source_code_of_each_rule_exists(self, rule: object) -> None:
+        assert isinstance(rule, type(RULES["commit"]))
+        assert rule.code
+        for thing in rule.code:
+            source = source_of(thing)
+            assert source.path.startswith(("raftviz/raft/", "raftviz/core/sim/clients/client.py"))
+            assert thing.__name__ in source.text.partition(":\n")[0]
+            assert source.line > 1
+
+    def test_the_rule_book_shows_every_replaceable_rule(self) -> None:
+        shown = {thing for rule in RULES.values() for thing in rule.code}
+
+        assert [f.name for f in attrs.fields(rules.Rules) if f.default not in shown] == []
+
+    def test_chapters_are_in_the_order_of_figure_2(self) -> None:
+        boxes = [chapter.title.partition(" · ")[0] for chapter in CHAPTERS]
+
+        assert list(dict.fromkeys(boxes))[:4] == [
+            "State",
+            "AppendEntries RPC",
+            "RequestVote RPC",
+            "Rules for Servers",
+        ]
+
+    def test_no_two_rules_have_the_same_text(self) -> None:
+        texts = [rule.text for rule in RULES.values()]
+
+        assert len(set(texts)) == len(texts) == sum(len(chapter.rules) for chapter in CHAPTERS)
+
+    def test_missing_source_code_is_reported(self) -> None:
+        with pytest.raises(SourceMissingError, match="does not contain the file"):
+            source_of(_from_nowhere())
+
+
+def _from_nowhere() -> type:
+    return type("Ghost", (), {"__module__": "raftviz.raft.ghost"})
+
+
+def newest(seen: World) -> Record:
+    return seen.branch[len(seen.branch) - 1]
+
+
+class TestRulesOfEvents:
+    def test_an_election_timeout_follows_the_rule_for_starting_an_election(self) -> None:
+        seen = step_until(world(), lambda w: len(w.branch) > 0 and _timed_out(newest(w)))
+
+        assert {"start-election", "current-term", "voted-for"} <= set(fired(newest(seen)))
+
+    @pytest.mark.parametrize("key", ONE_OF_EACH)
+    def test_an_event_with_a_reason_follows_its_rule(self, key: str) -> None:
+        reason = getattr(because, key)
+        told = [b.reason for b in ONE_OF_EACH[key].because]
+
+        assert reason in told
+        assert reason.rule in RULES
+
+    def test_a_lost_message_follows_no_rule(self) -> None:
+        seen = led_by(1)
+        do(seen, "loss 100%")
+        lost = step_until(seen, lambda w: isinstance(newest(w).event, Lost))
+
+        assert fired(newest(lost)) == ()
+
+    def test_a_repeated_command_follows_the_rule_to_execute_each_command_once(self) -> None:
+        # The client times out and sends its request again, so the log contains the command twice.
+        seen = led_by(1, servers=3, client_timeout_us=ms(20))
+        do(seen, "request x=1 to S1")
+        seen.run_until(seen.time_us + ms(500))
+        index = EventIndex(fired, seen.branch, None)
+        index.extend()
+
+        assert index.how_many("execute-once", len(seen.branch))
+        assert index.how_many("be-answered", len(seen.branch))
+
+    @pytest.mark.parametrize(("leader", "is_new"), [(1, False), (2, True)])
+    def test_a_new_leader_must_commit_an_entry_before_it_changes_the_members(
+        self, leader: int, is_new: bool
+    ) -> None:
+        seen = led_by(1, servers=4, options=Options(no_op=False))
+        do(seen, "request x=1 to S1")
+        wait(seen, "logs_agree and S1.commit_index == 1")
+        do(seen, f"timeout S{leader}" if is_new else "members S1 S2 S3")
+        wait(seen, f"leader == S{leader}")
+
+        assert ("own-entry-first" in fired(do(seen, "members S1 S2"))) is is_new
+
+    def test_a_busy_cluster_follows_the_rules_for_state_and_leaders(self) -> None:
+        seen = a_world(3, requests_us=ms(30), options=Options(snapshot_every=8))
+        seen.run_until(ms(2_000))
+        index = EventIndex(fired, seen.branch, None)
+        index.extend()
+        times = {rule: index.how_many(rule, len(seen.branch)) for rule in RULES}
+        state = ("current-term", "voted-for", "log", "snapshot", "commit-index", "last-applied")
+        leaders = ("next-index", "match-index", "send-entries", "apply", "answer-committed")
+
+        assert all(times[rule] for rule in (*state, *leaders, "compact"))
+        assert times["keep-committed"] == times["one-leader"] == 0
+
+
+def _timed_out(record: Record) -> bool:
+    return isinstance(record.event, TimedOut)
+
+
+class TestRecentRules:
+    def test_rules_of_the_last_event_are_highlighted_for_a_limited_time(self) -> None:
+        seen = step_until(world(), lambda w: len(w.branch) > 0 and _timed_out(newest(w)))
+        index = EventIndex(fired, seen.branch, None)
+        index.extend()
+        at = now(seen)
+        assert standings(index, at)["start-election"].heat is Heat.NOW
+
+        seen.step()
+        index.extend()
+        assert standings(index, now(seen))["start-election"].heat is Heat.RECENT
+        step_until(seen, lambda w: w.time_us >= at.time_us + RECENT_US)
+        index.extend()
+        assert standings(index, now(seen))["start-election"].heat is Heat.COLD
+
+    def test_rules_of_later_events_are_not_highlighted(self) -> None:
+        seen = world(until_ms=1_000)
+        index = EventIndex(fired, seen.branch, None)
+        index.extend()
+        before = Moment(seen.history, seen.branch, 0, 0)
+
+        assert {s.heat for s in standings(index, before).values()} == {Heat.COLD}
+        assert {s.times for s in standings(index, before).values()} == {0}

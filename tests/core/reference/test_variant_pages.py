@@ -1,0 +1,168 @@
+"""The pages about variants: their texts and their code."""
+
+import pytest
+
+from raftviz.core.compare.state_differences import StateField
+from raftviz.core.explain.bug_text import title_of
+from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.field_text import field_words, value_words, whose_words
+from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.explain.tooltips import rules_lines
+from raftviz.core.reference.rulebook import RULES as BOOK
+from raftviz.core.reference.variant_pages import (
+    ARTICLES,
+    GROUPS,
+    conflicting_variants,
+    falls_words,
+    groups,
+    page_of,
+)
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.selection import PickedViolation
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.world import World
+from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.raft.rules import RULES
+from raftviz.raft.variants import VARIANTS
+from raftviz.teaching.lessons.catalog import all_lessons
+from raftviz.ui.stage.ring.badges import mark
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.screen_reader_text import summary
+from tests.core.sim.worlds import a_world, do
+
+SIZE = (1000.0, 600.0)
+each_variant = pytest.mark.parametrize("name", VARIANTS)
+
+
+def moment(world: World) -> Moment:
+    return Moment(world.history, world.branch, len(world.branch), world.time_us)
+
+
+def test_every_variant_has_texts_and_a_group() -> None:
+    assert [*ARTICLES] == [*VARIANTS]
+    assert {v.name for members in groups().values() for v in members} == {*VARIANTS}
+    assert [*groups()] == [*GROUPS.values()]
+
+
+@each_variant
+def test_the_texts_of_a_variant_page_are_sentences(name: str) -> None:
+    page = page_of(name)
+
+    for words in (page.correct, page.article, page.mistake, page.then):
+        assert words.endswith((".", "”"))
+        assert len(words) > 40
+        assert "  " not in words
+    assert falls_words(VARIANTS[name]) == page.falls
+    assert page.book in BOOK
+
+
+@each_variant
+def test_a_variant_page_shows_both_functions_without_docstrings(name: str) -> None:
+    page, variant = page_of(name), VARIANTS[name]
+
+    assert page.right.text.startswith(f"def {variant.rule}(")
+    assert page.wrong.text.startswith(f"def {name}(")
+    for source in (page.right, page.wrong):
+        assert '"""' not in source.text
+        assert "noqa" not in source.text
+        compile(source.text, source.path, "exec")
+    assert page.right.path.startswith("raftviz/raft/")
+    assert callable(getattr(RULES, page.variant.rule))
+
+
+def test_linked_lessons_exist_and_bug_lessons_link_back() -> None:
+    there = {found.name: found.lesson for found in all_lessons()}
+
+    lesson_of = {variant: page_of(variant).lesson for variant in VARIANTS}
+    assert {*lesson_of.values()} - {""} <= there.keys()
+    for name, lesson in there.items():
+        assert lesson is not None
+        if lesson.part == "Find the bug" and not lesson.candidates:
+            variants = {one for one, about in lesson_of.items() if about == name}
+            linked = {
+                link.partition("variant:")[2] for _, link in lesson.links if "variant:" in link
+            }
+            assert linked
+            assert linked <= variants
+
+
+def test_variants_of_the_same_rule_conflict() -> None:
+    assert conflicting_variants("vote_not_persisted", ("log_not_persisted", "no_sessions")) == (
+        "log_not_persisted",
+    )
+    assert conflicting_variants("no_sessions", ("no_sessions",)) == ()
+
+
+def test_an_unknown_variant_of_a_recording_is_shown_by_name() -> None:
+    assert title_of("their_own") == "their_own"
+
+
+# The label in the cluster diagram
+
+
+def test_without_bugs_the_diagram_has_no_label() -> None:
+    world = a_world()
+    assert cluster_picture(moment(world), 0.0, SIZE).rules is None
+    assert mark(None, ()) is None
+
+
+def test_the_bug_label_shows_the_title_of_a_single_bug_or_the_number_of_bugs() -> None:
+    world = a_world(variants=("no_sessions",))
+    one = cluster_picture(moment(world), 0.0, (1_100.0, 420.0)).rules
+    do(world, "variant-on commit_any_term")
+    two = cluster_picture(moment(world), 0.0, SIZE).rules
+
+    assert one is not None
+    assert two is not None
+    assert title_of("no_sessions") in one.words
+    assert "2" in two.words
+
+
+def test_the_diagram_has_no_label_before_a_bug_is_enabled() -> None:
+    world = a_world()
+    do(world, "variant-on commit_any_term")
+    assert cluster_picture(Moment(world.history, world.branch, 0, 0), 0.0, SIZE).rules is None
+
+
+@pytest.mark.parametrize("servers", [1, 2, 3, 4, 5, 7, 9, 12])
+@pytest.mark.parametrize("size", [(1100.0, 420.0), (700.0, 500.0), (600.0, 800.0)])
+def test_the_bug_label_covers_no_server_and_no_text(
+    servers: int, size: tuple[float, float]
+) -> None:
+    world = a_world(servers, variants=("conflict_term_of_leader",))
+    picture = cluster_picture(moment(world), 0.0, size)
+
+    assert picture.rules is not None
+    box = picture.rules.box
+    assert not any(box.touches(label.box) for label in picture.labels)
+    assert not any(box.grown(s.radius, s.radius).contains(s.x, s.y) for s in picture.servers)
+
+
+def test_the_variant_badge_has_an_accessible_description() -> None:
+    world = a_world(variants=("no_sessions",))
+    assert title_of("no_sessions") in summary(moment(world))
+    assert [*rules_lines(moment(world))][1] == title_of("no_sessions")
+
+
+def test_a_comparison_shows_different_bugs_as_a_difference_of_all_servers() -> None:
+    field = StateField("variants")
+    assert whose_words(0, field, STANDARD_NAMING) == "all servers"
+    assert field_words(field, STANDARD_NAMING) == "enabled bugs"
+    assert value_words(field, ("no_sessions", "no_log_check"), STANDARD_NAMING) == (
+        f"the bugs “{title_of('no_sessions')}” and “{title_of('no_log_check')}”"
+    )
+    assert value_words(field, (), STANDARD_NAMING) == "no bug"
+
+
+def test_the_page_of_a_violation_names_the_enabled_bugs() -> None:
+    session = Session.of_scenario(
+        parse_scenario("raft 1\ncluster 3\nvariant next_index_is_len\nrun 1s\n")
+    )
+    session.go_to_end()
+    threads = CausalityIndex(session.history, session.branch)
+    threads.extend()
+    page = build_page(threads, session.moment, PickedViolation(0), session.violations)
+
+    assert page is not None
+    assert any(title_of("next_index_is_len") in told.sentence for told in page.reasons)

@@ -1,0 +1,92 @@
+"""Tests of which event the *Why* panel explains during playback and while the session is paused."""
+
+from raftviz.core.session.held_event import HOLD_S, HeldEvent
+from raftviz.core.session.notability import is_notable
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.raft.cluster import Options
+from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
+from raftviz.raft.reasons import LEADER_COMMITS, WIN_ELECTION, Reason
+
+
+def step_to(session: Session, reason: Reason) -> None:
+    assert session.step_to(lambda record: any(b.reason is reason for b in record.because))
+
+
+def playing_at(reason: Reason, requests_us: int = 0) -> tuple[Session, HeldEvent]:
+    """Return a playing session at an event with this reason, which it shows since second 0."""
+    session = Session.of_settings(Settings(seed=4, requests_us=requests_us))
+    step_to(session, reason)
+    held = HeldEvent()
+    held.follow(session, 0.0)
+    session.playback.playing = True
+    return session, held
+
+
+def test_each_event_onto_which_the_user_steps_is_explained() -> None:
+    session = Session.of_settings(Settings(seed=4))
+    held = HeldEvent()
+    for _ in range(40):
+        session.step()
+        assert held.follow(session, 0.0)
+        assert held.moment(session) == session.moment
+
+
+def test_a_notable_event_is_explained_for_two_seconds() -> None:
+    session, held = playing_at(LEADER_COMMITS, requests_us=ms(100))
+    commit = session.count
+    session.play_to(session.time_us + ms(400))
+    assert not held.follow(session, HOLD_S - 0.1)
+    assert held.moment(session).count == commit
+    assert held.follow(session, HOLD_S)
+    assert held.moment(session).count > commit
+
+
+def test_a_more_important_event_replaces_the_explained_event_immediately() -> None:
+    session, held = playing_at(LEADER_COMMITS)
+    session.dispatch(acts.Crash("leader"))
+    assert held.follow(session, 0.1)
+    assert held.moment(session).count == session.count
+
+
+def test_each_action_of_the_user_is_explained_immediately() -> None:
+    session, held = playing_at(WIN_ELECTION)
+    for server in (2, 3):
+        session.dispatch(acts.Crash(server))
+        assert held.follow(session, 0.1)
+        assert held.moment(session).count == session.count
+
+
+def test_heartbeats_are_not_explained_even_if_nothing_else_happens() -> None:
+    session, held = playing_at(LEADER_COMMITS)
+    commit = session.count
+    for second in range(1, 10):
+        session.play_to(session.time_us + ms(100))
+        held.follow(session, float(second))
+    assert held.moment(session).count == commit
+
+
+def test_pausing_the_session_explains_the_last_event_that_matters() -> None:
+    session, held = playing_at(WIN_ELECTION)
+    session.play_to(session.time_us + ms(120))
+    held.follow(session, 0.5)
+    session.playback.playing = False
+    assert held.follow(session, 0.6)
+    assert LEADER_COMMITS in [because.reason for because in held.moment(session).last.because]
+
+
+def test_only_the_first_pre_votes_of_a_disconnected_server_are_notable() -> None:
+    session = Session.of_settings(Settings(seed=4, options=Options(pre_vote=True)))
+    step_to(session, WIN_ELECTION)
+    session.dispatch(acts.Partition(((2,),)))
+    cut = session.count
+    session.play_to(session.time_us + ms(1_500))
+    asked = [
+        is_notable(record)
+        for record in session.branch.records(cut)
+        if any(because.reason is ASK_PRE_VOTES for because in record.because)
+    ]
+    assert len(asked) > 3
+    assert asked == [True] + [False] * (len(asked) - 1)

@@ -1,0 +1,90 @@
+"""Which log entries are committed at each time, and that all panels agree on this."""
+
+from typing import Any
+
+from raftviz.core.session.selection import PickedEntry
+from raftviz.core.sim.commit_history import Committed
+from raftviz.core.sim.history import hosts_at
+from raftviz.core.sim.world import World
+from raftviz.ui.panels.inspector.model import inspect
+from raftviz.ui.stage.logs.model import table_of
+from tests.core.recordings.recording_builder import JsonObject, read
+from tests.core.sim.worlds import do, led_by, wait
+from tests.ui.worlds import now
+
+
+def with_crashed_leader() -> World:
+    """Return a cluster whose leader committed entry 2 and crashed before a follower knew this."""
+    world = led_by(1, 3)
+    do(world, "request x=1 to S1")
+    wait(world, "S1.commit_index == 2")
+    do(world, "crash S1")
+    assert {world.hosts[server].server.commit_index for server in (2, 3)} == {1}
+    return world
+
+
+def test_entries_stay_committed_after_the_leader_has_crashed() -> None:
+    assert now(with_crashed_leader()).committed.last_index == 2
+
+
+def test_a_branch_from_an_earlier_time_has_only_the_earlier_commits() -> None:
+    world = with_crashed_leader()
+    event = now(world).committed.event_of(2, 1)
+    earlier = World.at(world.history, world.branch, count=event)
+
+    assert now(earlier).committed.last_index == 1
+
+
+def test_a_command_stays_committed_after_a_snapshot_and_a_crash() -> None:
+    world = led_by(1, 3)
+    do(world, "request x=1 to S1")
+    wait(world, 'committed("x=1") and answered == 1')
+    do(world, "compact S1", "crash S1")
+    wait(world, 'committed("x=1")', within_ms=0)
+
+
+def test_all_panels_show_the_same_committed_entries() -> None:
+    moment = now(with_crashed_leader())
+    cluster = {row.title: row.text for row in inspect(moment, None).rows}
+    entry = {row.title: row.text for row in inspect(moment, PickedEntry(2, 2, 1)).rows}
+    logs = table_of(hosts_at(moment), moment.last, moment.committed)
+
+    assert cluster["committed"].endswith(" 2")
+    assert entry["committed"].startswith("yes")
+    assert logs.last_committed == 2
+    assert {row.last_committed for row in logs.rows} == {2}
+
+
+# Recordings with unknown fields, and bugs
+
+
+def note(server: str, role: str, commit_index: int, *terms: int) -> JsonObject:
+    """Return an event in which a server has a log with entries from these terms."""
+    state: dict[str, Any] = {"role": role, "commit_index": commit_index}
+    if terms:
+        entries = [[index, term] for index, term in enumerate(terms, 1)]
+        state |= {"current_term": terms[-1], "log": {"from": 1, "entries": entries}}
+    return {"kind": "note", "part": server, "time_us": 0, "state": state}
+
+
+def committed(*events: JsonObject) -> Committed:
+    root = read(*events).history.root
+    return root.committed(len(root))
+
+
+def test_a_follower_shows_what_is_committed_if_the_log_of_the_leader_is_unknown() -> None:
+    assert committed(note("S2", "follower", 3)).last_index == 3
+
+
+def test_an_entry_that_only_a_follower_treats_as_committed_is_not_committed() -> None:
+    found = committed(note("S1", "leader", 2, 1, 2), note("S2", "follower", 2, 1, 1))
+
+    assert found.event_of(2, 2) == 0
+    assert found.event_of(2, 1) is None
+
+
+def test_a_committed_entry_stays_committed_after_a_leader_has_replaced_it() -> None:
+    found = committed(note("S1", "leader", 2, 1, 1), note("S2", "leader", 3, 1, 2, 2))
+
+    assert [found.event_of(2, term) for term in (1, 2)] == [0, 1]
+    assert found.last_index == 3

@@ -1,0 +1,77 @@
+"""Tests of the table of grades as CSV."""
+
+import csv
+import io
+
+import pytest
+
+from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.teaching.homework.grade_table import TableForm, as_csv
+from raftviz.teaching.homework.gradebook import Gradebook, GradeColumn, GradeRow
+
+
+def book(name="Ada", student_id="17", code=0):
+    columns = GradeColumn("a", "Votes", 10), GradeColumn("b", "Code", 2)
+    return Gradebook(
+        "Week 1, logs", columns, (GradeRow(student_id, name, (2.5, code), "f"),), (), ()
+    )
+
+
+def cells(data):
+    return [*csv.reader(io.StringIO(data.decode("utf-8-sig")))]
+
+
+def test_a_spreadsheet_gets_the_points_of_each_item():
+    assert cells(as_csv(book())) == [
+        ["id", "name", "Votes", "Code", "total", "possible points"],
+        ["17", "Ada", "2.5", "0", "2.5", "12"],
+    ]
+
+
+@pytest.mark.parametrize(("form", "column"), [*zip(TableForm, (-2, -1, -1), strict=True)])
+def test_a_total_with_unchecked_code_is_empty(form, column):
+    assert cells(as_csv(book(code=None), form))[-1][column] == ""
+
+
+@pytest.mark.parametrize("name", ["Łukasz", "李明", 'O"Neil, Jr.', "Anne-Marie"])
+def test_names_stay_intact_after_a_byte_order_mark(name):
+    data = as_csv(book(name))
+    assert (data[:3], cells(data)[1][1]) == (b"\xef\xbb\xbf", name)
+
+
+@pytest.mark.parametrize("form", TableForm)
+@pytest.mark.parametrize(
+    ("text", "cell"), [("=1+1", "'=1+1"), ("@A1", "'@A1"), (" -1", "' -1"), ("a;=1", "a;'=1")]
+)
+def test_formulas_stay_text(form, text, cell):
+    assert cells(as_csv(book(text, text), form))[-1].count(cell) == 2
+
+
+def test_only_a_spreadsheet_needs_protection_for_leading_zeros():
+    tables = (as_csv(book(student_id="007"), form) for form in TableForm)
+    assert [b"'007" in data for data in tables] == [True, False, False]
+
+
+def test_moodle_gets_the_id_number_and_the_total():
+    assert cells(as_csv(book(), TableForm.MOODLE)) == [
+        ["ID number", "Full name", "Week 1, logs"],
+        ["17", "Ada", "2.5"],
+    ]
+
+
+def test_canvas_gets_its_five_columns_and_the_possible_points():
+    assert cells(as_csv(book(), TableForm.CANVAS)) == [
+        ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "Week 1, logs"],
+        ["Points Possible", "", "", "", "", "12"],
+        ["Ada", "", "17", "", "", "2.5"],
+    ]
+
+
+@pytest.mark.parametrize("form", TableForm)
+def test_a_command_replaces_its_own_table_but_no_other(tmp_path, form):
+    out = OutputFile(tmp_path / "grades.csv", OutputKind.GRADES)
+    out.path.write_bytes(as_csv(book(), form))
+    out.check()
+    out.path.write_bytes(b"id,name,exam\r\n17,Ada,3\r\n")
+    with pytest.raises(FileExistsError):
+        out.check()

@@ -1,0 +1,106 @@
+"""Tests of the warnings of the lesson checker."""
+
+import pytest
+
+from raftviz.teaching.lessons.authoring.checker import (
+    check_lesson,
+    estimated_minutes,
+    find_warnings,
+)
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.parsing.parser import read_lesson
+from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
+
+SEVEN = HEAD.replace("servers: 3", "servers: 7")
+
+
+def step(number: int, text: str = "Look at S1.") -> str:
+    question = f"Will S1 lead at {number}?\n- [x] Yes\n- [ ] No\ncheck: leader == S1"
+    return f"\n# Step {number}\n\n{text}\n\n```{{predict}} {question}\n```\n"
+
+
+def lines(body: str, head: str = HEAD) -> list[int]:
+    return [warning.line for warning in find_warnings(lesson(body, head))]
+
+
+GOOD = "".join(map(step, range(8)))
+
+
+def test_a_lesson_of_normal_length_has_no_warnings() -> None:
+    assert lines(GOOD) == []
+
+
+@pytest.mark.parametrize(("steps", "words"), [(5, 60), (13, 1)])
+def test_the_number_of_steps_is_checked(steps: int, words: int) -> None:
+    body = "".join(step(number, "word " * words) for number in range(steps))
+    assert lines(body) == [1]
+
+
+def test_too_few_questions_and_too_little_time_are_reported() -> None:
+    assert lines("".join(f"\n# Step {number}\n\nLook.\n" for number in range(6))) == [1, 1]
+
+
+def test_a_long_text_is_reported_at_its_step() -> None:
+    assert lines(GOOD + "\n# Long\n\n" + "word " * 61) == [len((HEAD + GOOD).splitlines()) + 2]
+
+
+def test_highlighted_servers_need_no_warning_because_all_logs_fit() -> None:
+    view = "\n```{watch}\npanels: logs\nhighlight: S1, S7\n```\n"
+    assert lines(GOOD + view, SEVEN) == []
+
+
+def test_the_size_of_a_challenge_is_not_checked() -> None:
+    assert lines(CRASH, HEAD.replace("seed: 7", "seed: 7\nchallenge: true")) == []
+
+
+def test_tasks_questions_and_slow_playback_take_time() -> None:
+    slow = PREDICTION.replace("```{until}", "```{watch}\nspeed: 1/1000\n```\n\n```{until}")
+    short, long, longest = (
+        estimated_minutes(lesson(CRASH + more)) for more in ("", PREDICTION, slow)
+    )
+    assert 0.5 < short < long - 0.5
+    assert long + 1 < longest
+
+
+def test_the_check_reports_commands_that_the_state_machine_does_not_know() -> None:
+    head = HEAD.replace("start: leader S1 in term 2", "start: |\n  run 1ms\n  request add 1")
+    text = head + CRASH.replace("crash S1", "request x to S2\ncrash S1", 1)
+    found = check_lesson(lambda _: read_lesson(text, "test"), {"test"})
+    lines = [number for number, line in enumerate(text.splitlines(), 1) if "request" in line]
+    assert [fault.line for fault in found if "does not know" in fault.sentence] == lines
+
+
+def test_a_lesson_without_a_seed_is_checked_with_several_seeds() -> None:
+    read = []
+
+    def reader(seed: int | None) -> Lesson:
+        read.append(seed)
+        return read_lesson(HEAD.replace("seed: 7\n", "") + CRASH, "test", seed=seed)
+
+    assert check_lesson(reader, {"test"}, runs=3) == []
+    assert read == [None, 1, 2, 3]
+
+
+TOO_FAST = """
+# Crash and restart S1
+
+S1 is the leader.
+
+```{until} Restart S1 at the time of its crash.
+did(restart) == 1 and time_since(crash) == 0
+```
+
+```{solution}
+crash S1
+restart S1
+```
+"""
+
+
+def test_in_a_lesson_with_a_seed_the_student_acts_later_in_each_run() -> None:
+    def reader(seed: int | None) -> Lesson:
+        assert seed is None
+        return lesson(TOO_FAST)
+
+    assert check_lesson(reader, {"test"}, runs=1) == []
+    assert check_lesson(reader, {"test"}, runs=2)

@@ -1,0 +1,253 @@
+"""What counts for a student, and that a replay of the stored evidence gives the same result."""
+
+import random
+from pathlib import Path
+
+import attrs
+import pytest
+
+from raftviz.core.sim.actions.types import Crash
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.editions import work_keys
+from raftviz.teaching.lessons.model import Lesson, Solution
+from raftviz.teaching.lessons.progress.evidence import (
+    Attempt,
+    Evidence,
+    Forfeit,
+    Move,
+    TimedAction,
+    step_ids,
+)
+from raftviz.teaching.lessons.progress.evidence_replay import ReplayResult, replay
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.progress.work_recorder import record_work
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import Poll
+from raftviz.teaching.lessons.source import final_test_source
+from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, CRASH, FIVE, PREDICTION, lesson
+
+TWO_STEPS = lesson(CRASH + PREDICTION)
+YES, NO = 0.0, 1.0
+(QUESTION,) = TWO_STEPS.ids.questions
+(CRASH_TASK,) = step_ids(TWO_STEPS.steps[0])
+
+
+class Student:
+    """Works on a lesson, and stores the progress after each change, as the window does."""
+
+    def __init__(self, of: Lesson, store: ProgressStore | None = None) -> None:
+        self.run, self.store = LessonRun(of), store or ProgressStore()
+
+    def save(self) -> None:
+        record_work(self.store, self.run)
+
+    def observe(self) -> None:
+        self.run.observe()
+        self.save()
+
+    def crash(self, *servers: int) -> None:
+        for server in servers:
+            self.run.session.dispatch(Crash(server))
+            self.observe()
+
+    def answer(self, value: float, poll: Poll | None = None) -> None:
+        self.run.questions.answer(value, poll)
+        self.save()
+
+    def wait(self, duration_us: float) -> None:
+        self.run.session.advance_to(self.run.session.time_us + duration_us)
+        self.observe()
+
+    def show_me(self) -> None:
+        self.run.show_solution()
+        self.save()
+
+    def work(self, chance: random.Random, extras: float = 0.0) -> None:
+        """Follow the solutions with random answers. ``extras`` is the probability of each detour."""
+        run = self.run
+        while True:
+            if chance.random() < extras:
+                self.wait(chance.uniform(0, 90_000))
+                self.crash(chance.randint(1, len(run.session.moment.state.hosts)))
+                self.answer_all(chance)
+                run.reset()
+            self.answer_all(chance)
+            for placed in (
+                one for block in run.current.step.all(Solution) for one in block.statements
+            ):
+                if chance.random() < extras:
+                    self.wait(chance.uniform(0, 3_000))
+                try:
+                    run.session.run_statements((placed,))
+                except ScriptError:
+                    break
+                self.observe()
+                self.answer_all(chance)
+            if not run.current.is_done:
+                self.show_me()
+                for _ in range(200):
+                    if not run.current.is_done:
+                        self.wait(100_000)
+            if not run.next():
+                return
+
+    def answer_all(self, chance: random.Random) -> None:
+        run = self.run
+        while (question := run.current.question) or run.current.open_measurements:
+            if question is None:
+                run.observer.accept_measurements(run.current.open_measurements)
+                self.save()
+                continue
+            correct = run.questions.correct_answer(question).value
+            self.answer(chance.choice([correct or 0.0, 1.0]))
+            while waiting := run.current.hidden_answer:
+                self.wait(
+                    max(0, waiting.correct.time_us - run.session.time_us) + chance.random() * 99
+                )
+
+    def replayed(self) -> ReplayResult:
+        of = self.run.lesson
+        return replay(Evidence(tuple(self.store.evidence.attempts(work_keys(of)))), lambda _: of)
+
+
+def results(found: ReplayResult) -> dict[str, bool]:
+    return {id_: answer.is_right for id_, answer in found.answers.items()}
+
+
+def at_the_question() -> Student:
+    student = Student(TWO_STEPS)
+    student.crash(1)
+    student.run.next()
+    return student
+
+
+class TestWhatCounts:
+    def test_an_answer_counts_before_it_is_revealed(self) -> None:
+        student = at_the_question()
+        student.answer(YES)
+        assert student.run.current.hidden_answer is not None
+        student.run.reset()
+        student.answer(NO)
+        assert student.store.answers(TWO_STEPS.ids) == {QUESTION: False}
+        assert results(student.replayed()) == {QUESTION: False}
+
+    def test_an_answer_after_show_me_and_a_restart_earns_nothing(self) -> None:
+        student = at_the_question()
+        student.show_me()
+        student.run.reset()
+        student.answer(NO)
+        assert student.store.answers(TWO_STEPS.ids) == results(student.replayed()) == {}
+
+    def test_a_task_after_show_me_earns_nothing_in_a_later_session(self, tmp_path: Path) -> None:
+        path = tmp_path / "progress.sqlite"
+        Student(TWO_STEPS, ProgressStore(path)).show_me()
+        student = Student(TWO_STEPS, ProgressStore(path))
+        student.crash(1)
+        assert student.replayed().tasks == set()
+
+    def test_show_me_takes_no_earlier_points_away(self) -> None:
+        student = Student(TWO_STEPS)
+        student.crash(1)
+        student.show_me()
+        assert student.replayed().tasks == {CRASH_TASK}
+
+    def test_the_step_after_a_skipped_step_counts(self) -> None:
+        student = Student(TWO_STEPS)
+        student.run.go(1)
+        student.answer(NO)
+        assert (results(student.replayed()), student.replayed().tasks) == ({QUESTION: True}, set())
+
+    def test_an_answer_after_a_poll_earns_nothing(self) -> None:
+        student = at_the_question()
+        student.answer(YES, Poll((1, 0)))
+        student.run.reset()
+        student.answer(NO)
+        assert results(student.replayed()) == {}
+
+    @pytest.mark.parametrize("first", [YES, NO])
+    @pytest.mark.parametrize("second", [YES, NO])
+    def test_only_the_answer_about_the_lessons_cluster_counts(self, first, second) -> None:
+        student = Student(lesson(ANY_FOLLOWER, FIVE))
+        student.crash(5, 4)
+        student.answer(first)
+        student.run.reset()
+        student.crash(5)
+        student.answer(second)
+        assert [*results(student.replayed()).values()] == [second == YES]
+
+    @pytest.mark.parametrize(
+        ("detour", "cause"),
+        [
+            (Student.show_me, Forfeit.SHOW_ME),
+            (lambda one: (one.run.go(1), one.run.go(0), one.save()), Forfeit.SKIPPED),
+            (lambda one: (one.run.go(1), one.answer(YES, Poll((1, 0)))), Forfeit.VOTE),
+        ],
+    )
+    def test_a_forfeit_is_stored_with_its_cause(self, detour, cause: Forfeit) -> None:
+        student = Student(TWO_STEPS)
+        detour(student)
+        stored = student.store.evidence.stored(work_keys(TWO_STEPS))
+        assert [one.forfeit for one in stored.values()] == [cause]
+
+    def test_a_slide_forfeits_nothing(self) -> None:
+        student = Student(TWO_STEPS)
+        student.run.is_slide = True
+        student.show_me()
+        assert student.store.evidence.stored(work_keys(TWO_STEPS)) == {}
+
+    def test_a_test_counts_an_answer_about_a_changed_cluster(self) -> None:
+        student = Student(read_file(final_test_source(1)))
+        hosts = student.run.session.moment.state.hosts
+        student.crash(min(at for at, host in hosts.items() if host.is_up))
+        question = student.run.current.question
+        student.answer(99.0 if question.kind == "number" else 1.0)
+        (answer,) = student.run.current.answers.values()
+        assert answer.departure is not None
+        assert student.store.answers(student.run.lesson.ids) == {question.id: False}
+
+    def test_a_skipped_question_of_a_final_test_stays_open(self) -> None:
+        student = Student(read_file(final_test_source(1)))
+        for number in (4, 2, 0):
+            student.run.go(number)
+            student.answer(student.run.questions.correct_answer(student.run.current.question).value)
+        assert results(student.replayed()) == {f"question-{place}": True for place in (5, 3, 1)}
+
+
+class TestReplay:
+    @pytest.mark.parametrize("name", ["a-leader-falls", "what-is-committed", "was-it-luck"])
+    def test_the_replay_confirms_what_the_window_has_stored(self, name: str) -> None:
+        student = Student(read_file(find_lesson(name)))
+        student.work(random.Random(1), extras=0.4)
+        found, store = student.replayed(), student.store
+        stored = store.evidence.stored(work_keys(student.run.lesson))
+        own = {id_ for id_, first in stored.items() if not first.forfeit}
+        assert found.problem == ""
+        assert results(found) == store.answers(student.run.lesson.ids)
+        assert found.tasks | found.answers.keys() == own != set()
+
+    def test_a_task_is_not_finished_by_claiming_it(self) -> None:
+        student = Student(TWO_STEPS)
+        student.crash(1)
+        (attempt,) = student.store.evidence.attempts(work_keys(TWO_STEPS))
+        (move,) = attempt.moves
+        other = move._replace(actions=(move.actions[0]._replace(text="crash S2"),))
+        forged = Evidence((attrs.evolve(attempt, moves=(other,)),))
+        assert replay(forged, lambda _: TWO_STEPS).tasks == set()
+
+    @pytest.mark.parametrize(
+        "move",
+        [
+            Move("next", 7),
+            Move("answer", 1),
+            Move("observe", kept=10**6, events=10**6),
+            Move("observe", events=10**9, time_us=10**15),
+            Move("observe", events=3, time_us=10**9),
+            Move("observe", last=5),
+            Move("observe", actions=(TimedAction(0, 0, "crash S9"),), events=1),
+        ],
+    )
+    def test_an_impossible_move_is_reported(self, move: Move) -> None:
+        found = replay(Evidence((Attempt((CRASH_TASK,), (move,)),)), lambda _: TWO_STEPS)
+        assert found.problem
+        assert found.tasks == set()

@@ -1,0 +1,68 @@
+"""What a lesson keeps secret while a question is open."""
+
+import pytest
+
+from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.secrecy import NO_SECRETS
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import Poll
+from tests.teaching.lessons.sample_lessons import lesson
+
+WHO = "\n```{predict} S2 crashes. Who leads?\nanswer: leader\nwithin: 100 ms\n```\n"
+TASK = "\n```{until} Elect S3.\nleader == S3\n```\n"
+
+
+def test_a_question_is_open_until_its_answer_is_shown() -> None:
+    run = LessonRun(lesson(f"\n# S\n{WHO}"))
+    run.questions.answer(1)
+    assert run.session.moment.secrecy.awaits_prediction
+    run.session.advance_to(run.session.time_us + 200_000)
+    run.observe()
+    assert run.session.moment.secrecy == NO_SECRETS
+
+
+def test_conclusions_are_secret_during_the_tasks_before_a_question() -> None:
+    secrecy = LessonRun(lesson(f"\n# S\n{TASK}{WHO}")).session.moment.secrecy
+    assert secrecy.hides_conclusions
+    assert not secrecy.hides_later_events
+
+
+def test_only_a_server_that_the_question_names_can_be_highlighted() -> None:
+    assert LessonRun(lesson(f"\n# S\n{WHO}")).secrecy.unmarked_servers == {1, 3}
+
+
+def test_the_past_of_a_question_stays_known_when_students_go_back() -> None:
+    session = LessonRun(lesson(f"\n# S\n{WHO}")).session
+    asked = session.count
+    session.advance_to(session.time_us + 200_000)
+    session.go_to_start()
+    assert len(session.moment.known.branch) == asked < len(session.branch)
+
+
+def answered_beside_an_experiment(poll=None):
+    """Return an answered question whose session has switched to an earlier experiment."""
+    run = LessonRun(lesson(f"\n# S\n{WHO}"))
+    session = run.session
+    session.open_branch_without_undo("experiment")
+    experiment = session.branch
+    session.dispatch(Crash(3))
+    session.restore_cursor(run.current.position)
+    run.observe()
+    run.questions.answer(1, poll)
+    run.observe()
+    session.switch_to_branch(experiment)
+    run.observe()
+    run.observe()
+    return run
+
+
+@pytest.mark.parametrize("poll", [None, Poll((1, 2, 3))])
+def test_a_switch_to_another_branch_reveals_no_answer(poll) -> None:
+    assert answered_beside_an_experiment(poll).current.hidden_answer is not None
+
+
+def test_a_student_who_plays_another_branch_gets_the_answer() -> None:
+    run = answered_beside_an_experiment()
+    run.session.advance_to(run.session.time_us + 500_000)
+    run.observe()
+    assert run.current.is_revealed(0)

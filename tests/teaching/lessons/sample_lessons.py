@@ -1,0 +1,122 @@
+"""Short lessons for tests."""
+
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
+from raftviz.teaching.lessons.parsing.parser import read_lesson
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.running.runner import LessonRun
+
+HEAD = """---
+title: A test
+servers: 3
+seed: 7
+start: leader S1 in term 2
+---
+"""
+
+
+def lesson(body: str, head: str = HEAD) -> Lesson:
+    """Return a lesson with these steps."""
+    return read_lesson(head + body, "test")
+
+
+def start_lesson(body: str, head: str = HEAD) -> LessonRun:
+    """Open a lesson with these steps."""
+    return LessonRun(lesson(body, head))
+
+
+def shipped_ids(name: str) -> LessonIds:
+    """Return the ids of an included lesson, without its questions."""
+    return next(glance.ids for glance in shipped_summaries() if glance.name == name)
+
+
+def complete_steps(progress: ProgressStore, name: str, count: int = 1) -> None:
+    """Store that the first steps of an included lesson are done."""
+    for step in shipped_ids(name).steps[:count]:
+        progress.step_done(name, step)
+
+
+def make_version_4(path: Path) -> None:
+    """Remove from a file with progress what versions 5 and 6 have added."""
+    with closing(sqlite3.connect(path)) as base, base:
+        for table in ("student_id", "attempt", "code", "reset"):
+            base.execute(f"DROP TABLE {table}")
+        base.execute("PRAGMA user_version = 4")
+
+
+CRASH = """
+# Crash it
+
+S1 is the leader in term 2.
+
+```{until} Crash the leader.
+crashed(S1)
+```
+
+```{hint}
+Press K.
+```
+
+```{hint}
+Click S1, then press K.
+```
+
+```{solution}
+crash S1
+```
+"""
+
+PREDICTION = """
+# Who will lead?
+
+The cluster has no leader now.
+
+```{predict} Will S1 lead again?
+- [ ] Yes
+- [x] No
+check: leader == S2 or leader == S3
+until: any_leader
+because: It is down.
+```
+
+```{until} Wait until a server becomes the leader.
+any_leader
+```
+
+```{solution}
+until any_leader
+```
+"""
+
+FIVE = HEAD.replace("servers: 3", "servers: 5")
+
+ANY_FOLLOWER = """
+# One is missing
+
+S1 is the leader.
+
+```{until} Crash a follower.
+did(crash) >= 1
+```
+
+```{predict} Will y=2 be committed?
+- [x] Yes
+- [ ] No `believes: commit_any_term`
+check: committed("y=2")
+until: committed("y=2")
+within: 300 ms
+because: S1 and the other followers are a majority.
+```
+
+```{do}
+request y=2 to S1
+```
+
+```{solution}
+crash S5
+```
+"""

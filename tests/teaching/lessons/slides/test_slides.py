@@ -1,0 +1,69 @@
+"""Tests of the stops of slides."""
+
+from itertools import pairwise
+
+import pytest
+
+from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
+from raftviz.teaching.lessons.slides.slides import PreparedSlide, SlideError, preparing
+from tests.teaching.lessons.test_shipped_lessons import SHIPPED
+
+
+def prepared(slide: Slide) -> PreparedSlide:
+    """Prepare a slide and all its stops."""
+    steps = preparing(slide, None, ())
+    try:
+        while True:
+            next(steps)
+    except StopIteration as end:
+        result = end.value
+    while result.has_stop(len(result.stops)):
+        pass
+    return result
+
+
+def moment(*settings: str, scenario: str = "leader-crashes") -> PreparedSlide:
+    lines = "\n".join(("```{moment}", f"scenario: {scenario}", *settings, "```"))
+    return prepared(read_plan(f"---\ntitle: A\n---\n- 1 min: B\n{lines}".encode()).slides[0])
+
+
+def test_a_moment_stops_after_each_important_event_and_at_its_end() -> None:
+    slide = moment()
+    branch = slide.session.branch
+    is_stop = slide.session.milestones.is_stop
+    important = {branch[at].time_us for at in range(len(branch)) if is_stop(branch, at)}
+    assert len(important) > 3
+    assert {stop.cursor.time_us for stop in slide.stops[1:-1]} == important
+
+
+def test_a_stretch_that_plays_stops_only_at_its_end() -> None:
+    slide = moment("until: leader.term > 0", "play: slowly")
+    (_, end) = slide.stops
+    assert slide.session.milestones.is_stop(slide.session.branch, end.cursor.count - 1)
+    assert slide.speed < 1
+
+
+def test_a_comparison_stops_at_the_violation_in_either_branch() -> None:
+    slide = moment("at: 0 ms", scenario="lost-entry")
+    violation = slide.session.checker.violations[0]
+    assert violation.time_us in {stop.cursor.time_us for stop in slide.stops}
+
+
+@pytest.mark.parametrize("name", [one.name for one in SHIPPED[:10]])
+def test_a_lesson_stops_at_each_question_and_reaches_its_end(name: str) -> None:
+    slide = prepared(Slide(1, "", lesson=name))
+    states = [stop.state for stop in slide.stops]
+    asked = {state.place[:2] for state in states if state.is_asking}
+    assert len(asked) == sum(len(step.predictions) for step in slide.run.lesson.steps)
+    assert all(first.place <= second.place for first, second in pairwise(states))
+    slide.restore(slide.stops[-1])
+    assert slide.run.is_finished
+
+
+@pytest.mark.parametrize(
+    ("lesson", "cause"),
+    [("gone", "gone"), ("split-votes#gone", "gone"), ("/tmp/a.md", "not the name")],
+)
+def test_a_missing_lesson_or_step_is_named(lesson: str, cause: str) -> None:
+    with pytest.raises(SlideError, match=cause):
+        prepared(Slide(1, "", lesson=lesson))

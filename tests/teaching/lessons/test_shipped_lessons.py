@@ -1,0 +1,151 @@
+"""Tests that each included lesson can be completed with its own solution.
+
+The lesson checker tries ten seeds for a lesson without a seed, which takes about half a second.
+"""
+
+import json
+from collections import defaultdict
+from collections.abc import Iterator
+from itertools import chain
+
+import pytest
+
+from raftviz.resources import asset_path
+from raftviz.teaching.lessons.authoring.checker import find_warnings
+from raftviz.teaching.lessons.catalog import (
+    LessonFile,
+    all_lessons,
+    check_file,
+    find_lesson,
+    names_of,
+    read_file,
+)
+from raftviz.teaching.lessons.model import MeasurementTask, Task
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.running.runner import LessonRun
+
+SHIPPED = all_lessons()
+
+
+def _name(found: LessonFile) -> str:
+    return found.name
+
+
+@pytest.mark.parametrize("found", SHIPPED, ids=_name)
+def test_the_lesson_checker_finds_no_errors_in_the_included_lessons(found: LessonFile) -> None:
+    faults = check_file(found.path, names_of(SHIPPED))
+    assert [f"{found.path.name}:{fault.line}: {fault.sentence}" for fault in faults] == []
+
+
+def _lessons(*, challenges: bool) -> list[LessonFile]:
+    return [
+        one for one in SHIPPED if one.lesson is not None and one.lesson.is_challenge is challenges
+    ]
+
+
+@pytest.mark.parametrize("found", _lessons(challenges=False), ids=_name)
+def test_the_included_lessons_have_a_normal_length_and_at_least_two_tasks(
+    found: LessonFile,
+) -> None:
+    lesson = found.lesson
+    assert lesson is not None
+    assert find_warnings(lesson) == []
+    assert 5 <= lesson.minutes <= 15
+    assert sum(len(step.tasks) for step in lesson.steps) >= 2
+
+
+@pytest.mark.parametrize("found", SHIPPED, ids=_name)
+def test_a_solution_completes_a_step_only_after_its_events_were_shown(found: LessonFile) -> None:
+    assert found.lesson is not None
+    run = LessonRun(found.lesson)
+    for step in found.lesson.steps:
+        run.show_solution()
+        # A measurement has no events in the lesson's cluster.
+        has_events = any(not isinstance(task, MeasurementTask) for task in step.tasks)
+        assert not (has_events and run.current.is_done)
+        for _ in watching(run):
+            pass
+        assert run.current.is_done, step.title
+        run.next()
+
+
+@pytest.mark.parametrize("found", _lessons(challenges=False), ids=_name)
+def test_no_task_is_already_completed_when_it_appears(found: LessonFile) -> None:
+    # The result of a question cannot be a task, because this task would be completed immediately.
+    assert found.lesson is not None
+    run = LessonRun(found.lesson)
+    for step in found.lesson.steps:
+        waited = set(run.current.current_tasks)
+        for _ in run.solving(step):
+            waited |= {*run.current.current_tasks} - run.current.done_tasks.keys()
+        tasks = {at for at, block in enumerate(step.blocks) if isinstance(block, Task)}
+        assert tasks <= waited, step.title
+        run.next()
+
+
+def watching(run: LessonRun) -> Iterator[None]:
+    """Show a solution event by event."""
+    for _ in range(2_000):
+        if run.current.is_done:
+            return
+        run.session.step()
+        run.observe()
+        yield
+
+
+def test_a_solution_reveals_the_answer_when_the_server_is_in_the_correct_term() -> None:
+    lesson = read_file(find_lesson("changing-members-and-leaders"))
+    run = LessonRun(lesson)
+    run.go(lesson.ids.steps.index("replace-the-leader"))
+    run.show_solution()
+    revealed = []
+    for _ in chain([None], watching(run)):
+        term = run.session.moment.state.hosts[1].server.current_term
+        revealed += [
+            (answer.correct.value, term)
+            for answer in run.current.answers.values()
+            if answer.is_revealed
+        ]
+    assert run.current.is_done
+    assert revealed
+    assert all(value == term for value, term in revealed)
+
+
+def test_the_lessons_have_the_same_order_as_their_files() -> None:
+    orders = [one.lesson.order for one in sorted(SHIPPED, key=lambda one: one.path) if one.lesson]
+    assert orders == sorted(orders)
+    assert len(set(orders)) == len(orders)
+
+
+def test_the_summary_of_each_lesson_matches_the_lesson() -> None:
+    seen = [
+        (g.name, g.path, g.title, g.order, g.ids.steps, g.ids.former_names, g.is_challenge)
+        for g in shipped_summaries()
+    ]
+    there = [
+        (one.name, one.path, of.title, of.order, of.ids.steps, of.former_names, of.is_challenge)
+        for one in SHIPPED
+        if (of := one.lesson) is not None
+    ]
+    assert seen == there
+
+
+def test_all_ids_in_the_old_progress_file_still_exist() -> None:
+    """After a change of a title or a question, write its former id into the lesson or its new id into the file.
+
+    If a step is gone, write null in its place. If a question is gone, remove it from the file.
+    """
+    file = asset_path("progress", "version-2.json")
+    ids = defaultdict[str, set[str]](set)  # two lessons can share a former name
+    for lesson in (found.lesson for found in SHIPPED):
+        assert lesson is not None
+        for name in (lesson.name, *lesson.former_names):
+            ids[name] |= {*lesson.ids.steps, *lesson.ids.questions}
+    missing = [
+        f"{name}: {id_}"
+        for name, steps in json.loads(file.read_text(encoding="utf-8")).items()
+        for step in steps
+        for id_ in step
+        if id_ is not None and id_ not in ids[name]
+    ]
+    assert missing == []

@@ -1,0 +1,211 @@
+"""raftviz's own algorithm as a program with other names, numbers and forms in its messages."""
+
+import base64
+import json
+from collections.abc import Callable
+from itertools import count
+
+import attrs
+
+from raftviz.tools.check.program import Envelope
+from tests.tools.check.simulated_program import SimulatedProgram
+
+
+@attrs.frozen
+class Words:
+    """``outward`` changes a message that the program sends, and ``inward`` undoes the change."""
+
+    outward: Callable
+    inward: Callable = lambda envelope: envelope
+
+
+@attrs.frozen
+class ForeignProgram:
+    program: SimulatedProgram
+    layers: tuple
+
+    def __getattr__(self, name):
+        return getattr(self.program, name)
+
+    def open(self, size):
+        return _ForeignGroup(self.program.open(size), self.layers)
+
+
+@attrs.frozen
+class _ForeignGroup:
+    group: object
+    layers: tuple
+
+    def __getattr__(self, name):
+        return getattr(self.group, name)
+
+    def send(self, envelope):
+        for layer in reversed(self.layers):
+            envelope = layer.inward(envelope)
+        return self.group.send(envelope)
+
+    def wait(self, seconds):
+        outputs = self.group.wait(seconds)
+        for layer in self.layers:
+            outputs = [layer.outward(one) if isinstance(one, Envelope) else one for one in outputs]
+        return [one for one in outputs if one is not None]
+
+
+def bodies(outward, inward=dict, types=None):
+    """Return words that change the bodies of all messages, or of the messages with these types."""
+
+    def changing(change):
+        return lambda one: (
+            attrs.evolve(one, body=change(one.body)) if types is None or one.type in types else one
+        )
+
+    return Words(changing(outward), changing(inward))
+
+
+def renamed(**names):
+    """Rename types and keys, also in entries."""
+
+    def rename(value, table):
+        if isinstance(value, list):
+            return [rename(one, table) for one in value]
+        if isinstance(value, dict):
+            return {table.get(key, key): rename(one, table) for key, one in value.items()}
+        return value
+
+    def changing(table):
+        return lambda one: attrs.evolve(
+            one, type=table.get(one.type, one.type), body=rename(one.body, table)
+        )
+
+    return Words(changing(names), changing({new: old for old, new in names.items()}))
+
+
+def converted(keys, outward, inward):
+    """Convert the values of some keys, which are separated by spaces."""
+
+    def changing(change):
+        return lambda body: {
+            key: change(one) if key in keys.split() else one for key, one in body.items()
+        }
+
+    return bodies(changing(outward), changing(inward))
+
+
+def shifted(keys, offset, nothing=...):
+    nothing = offset if nothing is ... else nothing
+    return converted(
+        keys,
+        lambda one: one + offset if one else nothing,
+        lambda one: 0 if one == nothing else one - offset,
+    )
+
+
+def entries_as(outward, inward):
+    return converted("entries", lambda old: [*map(outward, old)], lambda new: [*map(inward, new)])
+
+
+def added(type_, key, value_for):
+    """Add a field that the receiver requires and ignores."""
+
+    def without(body):
+        assert key in body
+        return {other: one for other, one in body.items() if other != key}
+
+    return bodies(lambda body: {**body, key: value_for(body)}, without, [type_])
+
+
+def nested(type_, key, *inner):
+    def outward(body):
+        rest = {name: one for name, one in body.items() if name not in inner}
+        return {**rest, key: {name: body[name] for name in inner}}
+
+    def inward(body):
+        return {name: one for name, one in body.items() if name != key} | body[key]
+
+    return bodies(outward, inward, [type_])
+
+
+def counted(type_, key):
+    numbers = count(1)
+    return added(type_, key, lambda _: next(numbers))
+
+
+def tagged(outer_type):
+    """Move the type of each message into its body."""
+
+    def inward(one):
+        body = dict(one.body)
+        return attrs.evolve(one, type=body.pop("tag"), body=body)
+
+    return Words(
+        lambda one: attrs.evolve(
+            one, type=outer_type(one.type), body={**one.body, "tag": one.type}
+        ),
+        inward,
+    )
+
+
+def encoded(value):
+    return base64.b64encode(json.dumps(value).encode()).decode()
+
+
+def decoded(text):
+    return json.loads(base64.b64decode(text))
+
+
+def _flag_pre_votes(one):
+    if "Vote" not in one.type:
+        return one
+    body = {**one.body, "trial": one.type.startswith("Pre")}
+    return attrs.evolve(one, type=one.type.replace("PreVote", "RequestVote"), body=body)
+
+
+def _unflag_pre_votes(one):
+    body = dict(one.body)
+    type_ = one.type.replace("RequestVote", "PreVote") if body.pop("trial", False) else one.type
+    return attrs.evolve(one, type=type_, body=body)
+
+
+def _as_heartbeat(one):
+    is_heartbeat = one.type == "AppendEntries" and not one.body["entries"]
+    return attrs.evolve(one, type="Heartbeat") if is_heartbeat else one
+
+
+def _with_placeholder(body):
+    if body["prev_log_index"] or not body["entries"]:
+        return body
+    placeholder = {"index": 0, "term": 0, "command": None}
+    return {**body, "prev_log_index": -1, "entries": [placeholder, *body["entries"]]}
+
+
+def _without_placeholder(body):
+    if body["prev_log_index"] >= 0:
+        return body
+    return {**body, "prev_log_index": 0, "entries": body["entries"][1:]}
+
+
+PLACEHOLDER = bodies(_with_placeholder, _without_placeholder, ["AppendEntries"])
+PRE_VOTE_FLAG = Words(_flag_pre_votes, _unflag_pre_votes)
+HEARTBEAT_TYPE = Words(
+    _as_heartbeat,
+    lambda one: attrs.evolve(one, type=one.type.replace("Heartbeat", "AppendEntries")),
+)
+WITHOUT_IDS = Words(lambda one: attrs.evolve(one, id=None, reply_to=None))
+ENTRY_ARRAYS = entries_as(
+    lambda one: [one["command"], one["term"], one["index"]],
+    lambda one: dict(zip(("command", "term", "index"), one, strict=True)),
+)
+COMMAND_BYTES = entries_as(
+    lambda one: {**one, "command": [*json.dumps({"set": one["command"]}).encode()]},
+    lambda one: {**one, "command": json.loads(bytes(one["command"]))["set"]},
+)
+ENCODED_COMMANDS = entries_as(
+    lambda one: {**one, "command": encoded(one["command"])},
+    lambda one: {**one, "command": decoded(one["command"])},
+)
+MEANINGLESS_NAMES = renamed(
+    RequestVote="a", RequestVoteResponse="b", AppendEntries="c", AppendEntriesResponse="d",
+    term="e", candidate_id="f", last_log_index="g", last_log_term="h", vote_granted="i",
+    leader_id="j", prev_log_index="k", prev_log_term="l", entries="m", leader_commit="n",
+    success="o", match_index="p", conflict_index="q", conflict_term="r", index="s", command="t",
+)  # fmt: skip

@@ -1,0 +1,121 @@
+"""The whole check, with our own Raft in Go."""
+
+import threading
+
+import pytest
+
+from raftviz.tools.check import check
+from raftviz.tools.check.dialect.learning import learn
+from raftviz.tools.check.go_lab import built_lab
+from raftviz.tools.check.judgement import is_failure
+from raftviz.tools.check.program import Trouble
+from raftviz.tools.check.report import Severity, Verdict
+from raftviz.tools.check.situations.catalog import all_situations, situation_named
+from raftviz.tools.check.situations.outcome import Result
+from tests.tools.check.go_labs import GO_RAFT, SWITCH, place_of, require_go
+
+RULES_OF_BUGS = {
+    "accept-old-leader": "refuse-old-leader",
+    "always-truncate": "store-entries",
+    "commit-old-terms": "own-term-only",
+    "commit-with-minority": "commit",
+    "count-old-votes": "ignore-stale",
+    "heartbeat-clears-vote": "vote-once",
+    "heartbeat-keeps-timer": "hear-leader",
+    "heartbeat-unchecked": "entries-match",
+    "keep-conflicts": "replace-entries",
+    "lead-with-minority": "win",
+    "leader-ignores-term": "step-down",
+    "log-not-saved": "persist-first",
+    "longer-log-wins": "up-to-date",
+    "match-from-log": "count-copies",
+    "never-back-off": "back-off",
+    "previous-term-unchecked": "entries-match",
+    "save-after-responding": "persist-first",
+    "vote-for-any-log": "up-to-date",
+    "vote-in-old-term": "refuse-old-candidate",
+    "vote-not-saved": "persist-first",
+    "vote-twice": "vote-once",
+}
+
+
+@pytest.fixture(scope="module")
+def program():
+    require_go()
+    with built_lab(GO_RAFT, threading.Event()) as built:
+        yield built
+
+
+@pytest.fixture(scope="module")
+def dialect_and_pace(program):
+    dialect = learn(program)
+    return dialect, check.pace_of(program, dialect)
+
+
+def test_a_correct_lab_has_no_finding(monkeypatch):
+    require_go()
+    monkeypatch.setenv(SWITCH, "no-op")
+    report = check.check(GO_RAFT)
+    assert (report.verdict, report.findings, report.problems) == (Verdict.CLEAN, (), ())
+    assert len(report.passed) > 0.9 * len(all_situations())
+
+
+def test_a_lab_with_one_bug_has_one_finding(monkeypatch):
+    require_go()
+    monkeypatch.setenv(SWITCH, "commit-old-terms")
+    report = check.check(GO_RAFT)
+    assert report.verdict is Verdict.FAULTS
+    assert [(one.rule, one.severity) for one in report.findings] == [
+        ("own-term-only", Severity.SAFETY)
+    ]
+
+
+@pytest.mark.parametrize(("bug", "rule"), RULES_OF_BUGS.items())
+def test_a_bug_fails_a_situation_of_its_rule(program, dialect_and_pace, monkeypatch, bug, rule):
+    monkeypatch.setenv(SWITCH, bug)
+    assert any(
+        sum(map(is_failure, check.run_until_sure(one, program, *dialect_and_pace))) > 1
+        for one in all_situations()
+        if one.rule == rule and one.severity is not Severity.NOTE
+    )
+
+
+@pytest.mark.parametrize(
+    ("switch", "trouble"), [("panic", Trouble.CRASH), ("deadlock", Trouble.HANG)]
+)
+def test_a_trouble_is_no_finding_and_names_its_line(program, monkeypatch, switch, trouble):
+    monkeypatch.setenv(SWITCH, switch)
+    report = check.check_program(program)
+    assert report.findings == ()
+    assert [(one.trouble, place_of(switch) in one.sentence) for one in report.problems] == [
+        (trouble, True)
+    ]
+
+
+@pytest.mark.parametrize("switch", ["unfinished", "only-elections"])
+def test_an_unfinished_lab_is_not_accused(program, monkeypatch, switch):
+    monkeypatch.setenv(SWITCH, switch)
+    report = check.check_program(program)
+    assert report.findings == ()
+    assert [one.trouble for one in report.problems] == [Trouble.UNFINISHED]
+
+
+def test_a_lab_that_sleeps_until_its_deadline_starts_elections(program, monkeypatch):
+    monkeypatch.setenv(SWITCH, "sleep-until-deadline")
+    assert learn(program).election_timeouts_s
+
+
+@pytest.mark.parametrize("habit", ["one-way-votes", "packed-entries"])
+def test_a_lab_with_unusual_calls_is_understood(program, dialect_and_pace, monkeypatch, habit):
+    monkeypatch.setenv(SWITCH, habit)
+    dialect, (_, pace) = learn(program), dialect_and_pace
+    for name in ("win-with-majority", "conflict", "send-command"):
+        [outcome] = check.run_until_sure(situation_named(name), program, dialect, pace)
+        assert outcome.result is Result.PASSED
+
+
+def test_a_lab_with_encoded_commands_is_not_understood(program, monkeypatch):
+    monkeypatch.setenv(SWITCH, "encoded-commands")
+    report = check.check_program(program)
+    assert (report.verdict, report.findings) == (Verdict.NOT_UNDERSTOOD, ())
+    assert [one.trouble for one in report.problems] == [Trouble.NOT_UNDERSTOOD]

@@ -1,0 +1,173 @@
+"""How the runs of the situations become a report."""
+
+from itertools import chain, repeat
+
+import attrs
+import pytest
+
+from raftviz.raft.messages import RequestVoteRequest
+from raftviz.tools.check import check
+from raftviz.tools.check.dialect.dialect import MessagePart
+from raftviz.tools.check.dialect.learning import learn
+from raftviz.tools.check.judgement import Judgement
+from raftviz.tools.check.program import Ability, ProgramError, Trouble
+from raftviz.tools.check.report import Severity, Verdict
+from raftviz.tools.check.situations.catalog import all_situations, situation_named
+from raftviz.tools.check.situations.outcome import Outcome, Result, Trait
+from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.transcript import Transcript
+from tests.tools.check.behaviors import MAELSTROM, program_with
+from tests.tools.check.correct_programs import PLAIN, REAL_TIME
+
+PASSED = Outcome(Result.PASSED, Transcript(5, 3, 3, ()))
+FAILED = attrs.evolve(PASSED, result=Result.FAILED, sentence="S3 made a mistake.")
+NOT_REACHED = attrs.evolve(PASSED, result=Result.NOT_REACHED, sentence="The server slept.")
+
+
+def troubled(trouble, **changes):
+    error = ProgramError(trouble, "The program stopped.", ["last line"])
+    return attrs.evolve(PASSED, result=Result.TROUBLE, error=error, **changes)
+
+
+def report_with(runs, abilities=(), traits=(), others=PASSED):
+    judgement = Judgement(frozenset(abilities), frozenset(traits))
+    judgement.add_all({one: runs.get(one.id, [others]) for one in all_situations()})
+    return judgement.report("")
+
+
+def omitted(report):
+    return {id_ for omission in report.omissions for id_ in omission.situations}
+
+
+def test_a_failure_that_repeats_is_a_finding():
+    report = report_with({"gap": [FAILED, FAILED]})
+    [finding] = report.findings
+    assert (report.verdict, finding.rule) == (Verdict.FAULTS, "entries-match")
+
+
+@pytest.mark.parametrize("later", [PASSED, NOT_REACHED])
+def test_a_failure_that_does_not_repeat_is_no_finding(later):
+    report = report_with({"gap": [FAILED, later]})
+    assert (report.verdict, report.findings, omitted(report)) == (Verdict.CLEAN, (), {"gap"})
+
+
+def test_notes_alone_are_clean():
+    report = report_with({"vote-again": [FAILED, FAILED]})
+    assert report.verdict is Verdict.CLEAN
+    assert [bool(finding.remark) for finding in report.findings] == [True]
+
+
+def test_the_worst_finding_comes_first():
+    report = report_with(dict.fromkeys(["vote-again", "new-entries", "gap"], (FAILED, FAILED)))
+    assert [finding.severity for finding in report.findings] == [*Severity]
+
+
+def test_a_rule_has_only_its_worst_fault():
+    ids = ["vote-for-longer-log", "vote-for-shorter-log", "vote-for-older-log"]
+    report = report_with(dict.fromkeys(ids, (FAILED, FAILED)))
+    assert [finding.situation for finding in report.findings] == ["vote-for-shorter-log"]
+
+
+def test_a_failure_with_a_failed_cause_is_omitted():
+    report = report_with(dict.fromkeys(["vote-twice", "vote-survives"], (FAILED, FAILED)))
+    assert [finding.situation for finding in report.findings] == ["vote-twice"]
+    assert omitted(report) == {"vote-survives"}
+
+
+@pytest.mark.parametrize(
+    ("abilities", "traits", "severity"),
+    [
+        ((), (), Severity.NOTE),
+        ((), Trait, Severity.SAFETY),
+        ([Ability.APPLY], Trait, Severity.NOTE),
+    ],
+)
+def test_the_severity_can_depend_on_the_program(abilities, traits, severity):
+    report = report_with({"heartbeat-with-other-term": [FAILED, FAILED]}, abilities, traits)
+    assert [finding.severity for finding in report.findings] == [severity]
+
+
+def test_a_crash_in_several_situations_is_one_finding_with_the_last_lines():
+    crashes = [troubled(Trouble.CRASH)] * 2
+    [finding] = report_with(dict.fromkeys(["gap", "conflict"], crashes)).findings
+    assert (finding.severity, finding.lines) == (Severity.LIVENESS, ("last line",))
+
+
+@pytest.mark.parametrize(
+    "runs", [[troubled(Trouble.CRASH, has_begun=False)] * 3, [troubled(Trouble.HANG)]]
+)
+def test_a_trouble_that_breaks_no_rule_prevents_a_clean_verdict(runs):
+    report = report_with({"gap": runs})
+    assert (report.verdict, report.findings, len(report.problems)) == (
+        Verdict.NOT_UNDERSTOOD,
+        (),
+        1,
+    )
+
+
+def test_a_trouble_hides_no_fault():
+    report = report_with({"gap": [troubled(Trouble.HANG)], "conflict": [FAILED, FAILED]})
+    assert (report.verdict, len(report.problems)) == (Verdict.FAULTS, 1)
+
+
+def test_too_few_reached_situations_give_no_verdict():
+    assert report_with({"gap": [PASSED]}, others=NOT_REACHED).verdict is Verdict.NOT_UNDERSTOOD
+
+
+@pytest.mark.parametrize(
+    ("outcomes", "is_exact", "count"),
+    [
+        ([PASSED], True, 1),
+        ([FAILED], True, 2),
+        ([FAILED, PASSED], True, 3),
+        ([FAILED, PASSED], False, 2),
+        ([FAILED, NOT_REACHED], False, 3),
+        ([NOT_REACHED], True, 3),
+        ([NOT_REACHED], False, 2),
+        ([troubled(Trouble.HANG)], True, 1),
+    ],
+)
+def test_a_situation_is_repeated_only_while_the_result_is_in_doubt(
+    monkeypatch, outcomes, is_exact, count
+):
+    following = chain(outcomes, repeat(outcomes[-1]))
+    monkeypatch.setattr(check, "run_situation", lambda *_: next(following))
+    pace = Pace(1, 2, 6, is_exact)
+    assert len(check.run_until_sure(situation_named("gap"), None, None, pace)) == count
+
+
+def test_raftviz_passes_each_situation_that_the_abilities_allow():
+    report = check.check_program(attrs.evolve(PLAIN, abilities=MAELSTROM))
+    impossible = {one.id for one in all_situations() if one.needs & (set(Ability) - MAELSTROM)}
+    assert (report.verdict, report.findings, report.problems) == (Verdict.CLEAN, (), ())
+    assert omitted(report) == impossible
+
+
+def test_a_program_without_entries_is_unfinished_but_its_votes_are_judged():
+    dialect = learn(PLAIN)
+    layouts = {part: one for part, one in dialect.layouts.items() if part is not MessagePart.ENTRY}
+    dialect = attrs.evolve(dialect, layouts=layouts)
+    report = check.judge(program_with(may_vote=lambda *_: True), dialect)
+    assert [problem.trouble for problem in report.problems] == [Trouble.UNFINISHED]
+    assert [finding.rule for finding in report.findings] == ["vote-once"]
+
+
+@pytest.mark.parametrize("program", [PLAIN, REAL_TIME], ids=["virtual time", "real time"])
+def test_a_program_that_only_votes_is_not_accused(program):
+    dialect = learn(program)
+    layouts = {
+        part: dialect.layouts[part]
+        for part in (MessagePart.VOTE_REQUEST, MessagePart.VOTE_RESPONSE)
+    }
+    report = check.judge(program, attrs.evolve(dialect, layouts=layouts))
+    assert (report.verdict, report.findings) == (Verdict.CLEAN, ())
+
+
+def test_a_crash_of_a_program_is_blamed_on_the_rule_of_its_situation():
+    def crashes(turn):
+        if turn.gets_stale(RequestVoteRequest):
+            raise IndexError("no such term")
+
+    [finding] = check.judge(program_with(crashes), learn(PLAIN)).findings
+    assert finding.rule == "refuse-old-candidate"
+    assert "no such term" in finding.lines[-1]

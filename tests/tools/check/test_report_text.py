@@ -1,0 +1,76 @@
+"""The report says what was found, and keeps the text of programs harmless."""
+
+import json
+
+import attrs
+import pytest
+
+from raftviz.core.reference.rulebook import RULES
+from raftviz.tools.check.program import Trouble
+from raftviz.tools.check.report import Omission, Problem, Report, Severity, Verdict
+from raftviz.tools.check.report_text import (
+    LEGEND,
+    LIMITS,
+    finding_text,
+    last_messages,
+    report_json,
+    report_text,
+)
+from tests.tools.check.findings import finding_in
+
+
+def test_a_finding_has_its_sentence_its_rule_and_its_messages():
+    finding = finding_in("vote-survives")
+    text, rule = report_text(Report(Verdict.FAULTS, (finding,))), RULES[finding.rule]
+    for part in (
+        finding.sentence,
+        rule.text,
+        rule.section,
+        *last_messages(finding),
+        LEGEND,
+        LIMITS,
+    ):
+        assert part in text
+
+
+def test_the_last_messages_show_both_votes_and_the_restart():
+    lines = last_messages(finding_in("vote-survives"))[-5:]
+    ends = [line.partition(":")[0] for line in lines]
+    assert (ends[:2], ends[3:]) == (["S4 → S3", "S3 → S4"], ["S5 → S3", "S3 → S5"])
+    assert "→" not in ends[2]
+
+
+def test_a_broadcast_needs_one_line():
+    assert last_messages(finding_in("late-request"))[-1].startswith("S3 → S1, S2, S4, S5:")
+
+
+def test_a_duplicate_has_its_own_line():
+    lines = last_messages(finding_in("duplicated-vote"))
+    assert sum(line.startswith("S1 → S3") for line in lines) == 2
+
+
+def test_a_note_has_its_remark():
+    finding = finding_in("vote-again")
+    assert finding.severity is Severity.NOTE
+    assert finding.remark
+    assert finding.remark in finding_text(finding)
+
+
+def test_omissions_are_counted_and_not_listed():
+    ids = tuple(f"situation-{number}" for number in range(17))
+    text = report_text(Report(Verdict.CLEAN, omissions=(Omission("A reason.", ids),)))
+    assert "17" in text
+    assert "A reason." in text
+    assert ids[0] not in text
+
+
+@pytest.mark.parametrize(
+    "write", [report_text, lambda report: json.dumps(report_json(report), ensure_ascii=False)]
+)
+def test_the_text_of_a_program_loses_its_control_characters(write):
+    nasty = "\x1b[31mred\x1b[0m\x1b]0;title\x07\r\u202e\ud800end"
+    finding = attrs.evolve(finding_in("vote-twice"), sentence=nasty, lines=(nasty,))
+    problem, omission = Problem(Trouble.CRASH, nasty, (nasty,)), Omission(nasty, ("gap",))
+    text = write(Report(Verdict.FAULTS, (finding,), (problem,), omissions=(omission,)))
+    assert text.count("red ]0;title    end") == 5
+    assert "[31m" not in text

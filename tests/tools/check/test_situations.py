@@ -1,0 +1,239 @@
+"""Each situation is real, accuses no correct program, and finds its mistake."""
+
+from functools import cache
+from graphlib import TopologicalSorter
+from string import Formatter
+
+import attrs
+import pytest
+
+from raftviz.core.reference.rulebook import RULES
+from raftviz.raft.algorithm import step
+from raftviz.raft.cluster import Options
+from raftviz.tools.check.check import judge, pace_of, run_until_sure
+from raftviz.tools.check.dialect.learning import learn
+from raftviz.tools.check.dialect.translator import Translator
+from raftviz.tools.check.judgement import is_failure
+from raftviz.tools.check.program import Ability
+from raftviz.tools.check.report import Severity
+from raftviz.tools.check.situations.catalog import all_situations, parse_step, situation_named
+from raftviz.tools.check.situations.outcome import Result
+from raftviz.tools.check.situations.runner import run_situation
+from raftviz.tools.check.situations.trial import TESTED
+from raftviz.tools.check.transcript import EventKind
+from tests.random_runs import runs
+from tests.tools.check.behaviors import program_with
+from tests.tools.check.correct_programs import PLAIN, REAL_TIME, correct_programs
+from tests.tools.check.real_cluster import assert_real
+from tests.tools.check.simulated_program import SimulatedProgram
+from tests.tools.check.wrong_programs import MUTANTS, wrong_program
+
+SITUATIONS = all_situations()
+
+
+def each(situations):
+    return pytest.mark.parametrize("situation", situations, ids=lambda one: one.id)
+
+
+@cache
+def plain_dialect():
+    return learn(PLAIN)
+
+
+def dialect_of(program):
+    """All these programs use the same words. A short run sees neither of the extreme timeouts."""
+    shortest_s, longest_s = program.timeouts_s
+    margin_s = (longest_s - shortest_s) / 4
+    timeouts_s = (shortest_s + margin_s, longest_s - margin_s)
+    return attrs.evolve(plain_dialect(), election_timeouts_s=timeouts_s)
+
+
+@cache
+def setting_of(program):
+    return program, dialect_of(program), pace_of(program, dialect_of(program))
+
+
+@cache
+def report_of(program):
+    return judge(program, dialect_of(program))
+
+
+@cache
+def correct_settings():
+    shifts = range(runs(1, 12))
+    return {
+        f"{name} ({shift})": setting_of(program)
+        for shift in shifts
+        for name, program in correct_programs(shift).items()
+    }
+
+
+def is_possible(situation, program):
+    return {need for need in situation.needs if isinstance(need, Ability)} <= program.abilities
+
+
+def run_with_states(situation, no_op):
+    """Return the outcome of a run, and all states of the tested server."""
+    states = []
+
+    def watched_step(cluster, server, happened):
+        transition = step(cluster, server, happened)
+        if server.id == TESTED:
+            states.append(transition.server)
+        return transition
+
+    program, dialect, pace = setting_of(SimulatedProgram(Options(no_op=no_op)))
+    return run_situation(situation, attrs.evolve(program, step=watched_step), dialect, pace), states
+
+
+@each(SITUATIONS)
+def test_a_real_cluster_can_produce_the_situation_and_pass_it(situation):
+    for no_op in (False, True):
+        outcome, states = run_with_states(situation, no_op)
+        assert outcome.result is Result.PASSED, outcome.sentence
+        assert_real(outcome.transcript, states)
+
+
+@pytest.mark.parametrize("kind", [EventKind.TIMEOUT, EventKind.DELIVER, EventKind.WRITE])
+def test_a_transcript_without_one_of_its_first_events_is_not_real(kind):
+    outcome, states = run_with_states(situation_named("figure-8"), no_op=False)
+    events = [*outcome.transcript.events]
+    events.remove(next(event for event in events if event.kind is kind))
+    with pytest.raises((AssertionError, AttributeError)):
+        assert_real(attrs.evolve(outcome.transcript, events=tuple(events)), states)
+
+
+@each(SITUATIONS)
+def test_no_correct_program_fails_the_situation(situation):
+    for name, (program, dialect, pace) in correct_settings().items():
+        if is_possible(situation, program):
+            outcomes = run_until_sure(situation, program, dialect, pace)
+            failures = [one.sentence or one.error for one in outcomes if is_failure(one)]
+            # A busy computer may cause one failure, because a finding needs two.
+            assert len(failures) <= name.startswith("stalling"), name
+
+
+@each(SITUATIONS)
+def test_a_wrong_program_fails_the_situation(situation):
+    outcome = run_situation(situation, *setting_of(wrong_program(situation)))
+    assert is_failure(outcome)
+    assert outcome.error or (outcome.sentence.endswith(".") and "None" not in outcome.sentence)
+
+
+def causes_of(situation):
+    direct = [*map(situation_named, situation.relies_on)]
+    return {situation}.union(*map(causes_of, direct))
+
+
+_WITH_VARIANT = [one for one in SITUATIONS if one.variant]
+_WITH_MUTANT = [one for one in SITUATIONS if not one.variant]
+
+_FURTHER_RULES = {"stale_response_accepted": {"refuse-old-candidate"}}
+"""This variant also accepts vote requests of a stale term."""
+
+
+@each(_WITH_VARIANT[:: runs(3, 1)])
+def test_the_report_about_a_variant_names_only_related_rules(situation):
+    named = {finding.rule for finding in report_of(wrong_program(situation)).findings}
+    alike = [one for one in SITUATIONS if one.variant == situation.variant]
+    related = {cause.rule for one in alike for cause in causes_of(one)}
+    assert named & {cause.rule for cause in causes_of(situation)}
+    assert named <= related | _FURTHER_RULES.get(situation.variant, set())
+
+
+@each(_WITH_MUTANT[:: runs(8, 1)])
+def test_the_report_about_a_mutant_names_its_situation_and_only_related_rules(situation):
+    findings = report_of(wrong_program(situation)).findings
+    assert situation.id in {finding.situation for finding in findings}
+    assert {finding.rule for finding in findings} <= {one.rule for one in causes_of(situation)}
+
+
+@attrs.frozen
+class Timed:
+    """Remembers the first group, in which the situation takes place."""
+
+    program: SimulatedProgram
+    groups: list = attrs.Factory(list)
+
+    def __getattr__(self, name):
+        return getattr(self.program, name)
+
+    def open(self, size):
+        self.groups.append(self.program.open(size))
+        return self.groups[-1]
+
+
+@each([one for one in SITUATIONS if is_possible(one, REAL_TIME)])
+def test_a_run_with_timeouts_of_up_to_4_s_takes_at_most_25_s(situation):
+    _, dialect, pace = setting_of(REAL_TIME)
+    wrong = wrong_program(situation)
+    slow = attrs.evolve(REAL_TIME, options=wrong.options, rules=wrong.rules, step=wrong.step)
+    for program in (Timed(REAL_TIME), Timed(slow)):
+        run_situation(situation, program, dialect, pace)
+        assert max(group.time_s for group in program.groups) <= 25
+
+
+def test_the_time_in_which_raftviz_starts_a_copy_is_not_counted(monkeypatch):
+    _, dialect, pace = setting_of(REAL_TIME)
+    program, response = Timed(REAL_TIME), Translator.response
+
+    def slow_response(translator, to, answer, responder):
+        if not getattr(answer, "success", True):
+            program.groups[0].pause(2 * pace.patience_s)
+        return response(translator, to, answer, responder)
+
+    monkeypatch.setattr(Translator, "response", slow_response)
+    outcome = run_situation(situation_named("repair-short-log"), program, dialect, pace)
+    assert outcome.result is Result.PASSED
+
+
+def test_a_leader_that_steps_down_without_any_heartbeat_fails():
+    def silent(turn):
+        is_idle = turn.leads and turn.times_out
+        return is_idle and turn.usual(messages=())
+
+    program = program_with(silent, options=Options(no_op=False, check_quorum=True))
+    _, dialect, pace = setting_of(REAL_TIME)
+    slow = attrs.evolve(REAL_TIME, options=program.options, step=program.step)
+    outcome = run_situation(situation_named("heartbeats"), slow, dialect, pace)
+    assert outcome.result is Result.FAILED
+
+
+# The data
+
+
+def test_each_situation_without_a_variant_has_a_mutant():
+    assert {*MUTANTS} == {one.id for one in _WITH_MUTANT}
+
+
+def test_each_situation_names_a_rule_of_the_rule_book():
+    assert {one.rule for one in SITUATIONS} <= {*RULES}
+
+
+def test_situations_rely_on_existing_situations_without_a_cycle():
+    order = TopologicalSorter({one.id: one.relies_on for one in SITUATIONS}).static_order()
+    assert sorted(order) == sorted(one.id for one in SITUATIONS)
+
+
+def test_exactly_the_situations_that_can_give_a_note_have_a_remark():
+    notes = [
+        one.id
+        for one in SITUATIONS
+        if one.severity is Severity.NOTE or one.harmless_with or one.harmless_without
+    ]
+    assert notes == [one.id for one in SITUATIONS if one.remark]
+
+
+def test_each_sentence_names_the_tested_server():
+    for situation in (one for one in SITUATIONS if one.sentence):
+        assert "X" in {field for _, field, _, _ in Formatter().parse(situation.sentence)}
+
+
+def test_each_situation_has_an_expectation():
+    for situation in SITUATIONS:
+        assert any(one.text.startswith("expect ") for one in situation.steps), situation.id
+
+
+def test_an_unknown_step_is_named():
+    with pytest.raises(ValueError, match="S1 sings"):
+        parse_step("S1 sings")

@@ -1,0 +1,52 @@
+"""Sessions whose futures the tests simulate."""
+
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
+from raftviz.tools.futures.computation import Futures
+from raftviz.tools.futures.question import FuturesQuestion
+from raftviz.tools.futures.start import FutureStart
+
+CRASH = "cluster 5 seed=3\nuntil leader\nrun 200ms\ncrash leader\n"
+
+BUSY = """
+cluster 5 seed=4 loss=15% requests=40ms drift=5% snapshot_every=5 disk=1..9ms
+timeout S1
+run 1500ms
+pause follower
+branch "other" from "main" at 1450ms
+partition leader
+run 60ms
+until messages >= 3
+"""
+"""A branch with messages in flight, disk writes, clients and snapshots."""
+
+FORGETFUL = """
+cluster 3 seed=2
+timeout S1
+until leader == S1
+until logs_agree
+crash S3
+request x=1 to S1
+until committed x=1
+variant-on no_log_check
+crash S1
+restart S3
+"""
+"""The command x=1 is committed. If S3 wins the next election, the command is lost."""
+
+
+def session_at_end(text):
+    session = Session.of_scenario(parse_scenario(f"raft 1\n{text}"))
+    session.switch_to_branch(session.history.branches[-1])
+    session.go_to_end()
+    return session
+
+
+def start_of(session, **question):
+    return FutureStart(session.moment, session.checker, FuturesQuestion(**question))
+
+
+def summary_of(text, runs=20, **question):
+    session = session_at_end(text) if isinstance(text, str) else text
+    asked = FuturesQuestion(runs, **question)
+    return Futures(session.moment, session.checker, asked, jobs=0).complete()

@@ -1,0 +1,35 @@
+"""Measure how much of the truth a report finds, so that a silent report does not pass for a true one."""
+
+from collections import Counter, defaultdict
+
+from tests.tools.log_files.simulated_logs.cluster_view import SECOND
+from tests.tools.log_files.simulated_logs.truth import Span
+
+_NOTICEABLE_US = SECOND
+"""No server notices a shorter outage, because its election timeout is longer."""
+
+
+def count_findings(run, logs, oracle, report):
+    """Count the won elections and the outages within the times of the logs, and those that the report names."""
+    times = defaultdict(list)
+    for line in logs.lines:
+        times[line.server].append(line.time_us)
+    covered = [Span(min(own), max(own)).widened(1_000) for own in times.values()]
+    counts = Counter()
+    leaders = {one["term"]: one["leader"] or "" for one in report["elections"]}
+    for number, term in run.truth.terms.items():
+        wins = [Span(one.start, one.start) for one in term.leaders.values()]
+        if any(win.overlaps(span) for win in wins for span in covered):
+            counts["elections"] += 1
+            counts["elections found"] += bool(
+                oracle.servers_named(leaders.get(number, "")) & term.leaders.keys()
+            )
+    told = [oracle.cited_span(one) for one in report.get("outages", ())]
+    for outage in run.truth.certain_outages[1:]:
+        if any(
+            min(outage.end, span.end) - max(outage.start, span.start) >= _NOTICEABLE_US
+            for span in covered
+        ):
+            counts["outages"] += 1
+            counts["outages found"] += any(outage.overlaps(span) for span in told)
+    return counts

@@ -1,0 +1,68 @@
+"""What the report says about a few lines from the middle of a log."""
+
+import pytest
+
+from raftviz.files.log_choice import known_programs
+from raftviz.tools.log_files.cluster_log import clusters_in
+from raftviz.tools.log_files.log_report import LogReport
+from raftviz.tools.log_files.reading.log_file import read_log
+from raftviz.tools.log_files.reading.log_source import LogSource
+from raftviz.tools.log_files.sentences.advice import LEVEL_HIDES
+from raftviz.tools.log_files.story import Story
+from tests.tools.log_files.sample_logs import _patterns, _result
+
+
+def story_of(folder, program, *lines):
+    path = folder / "one.log"
+    path.write_text("\n".join(lines) + "\n", encoding="utf-8")
+    *_, file = read_log(LogSource.of(path), _patterns()[program])
+    story = Story(_result(clusters_in([file]))[-1])
+    list(story.reading())
+    return story
+
+
+@pytest.mark.parametrize(
+    "state",
+    ["Unattached(epoch=8, voters=[1, 2, 3])", "Voted(epoch=8, votedId=2, voters=[1, 2, 3])"],
+)
+def test_a_state_of_kafka_without_a_leader_does_not_end_an_outage(tmp_path, state):
+    line = "[2026-01-06 10:00:0{},000] INFO [RaftManager id=1] Completed transition to {}".format
+    lines = line(1, "CandidateState(localId=1, epoch=7, retries=1)"), line(2, state)
+    (outage,) = story_of(tmp_path, "kafka-kraft", *lines).outages
+    assert (outage.first.line, outage.end) == (1, None)
+
+
+@pytest.mark.parametrize(("level", "hides"), [("DEBUG", False), ("INFO", False), ("WARN", True)])
+def test_only_a_log_without_detailed_lines_can_have_the_wrong_level(tmp_path, level, hides):
+    line = f"2026-01-06T10:00:01.000Z [{level}] raft: failed to contact: server-id=b time=2s"
+    advice = LogReport(story_of(tmp_path, "hashicorp-raft", line)).advice()
+    assert any(one.startswith(LEVEL_HIDES.split("{}")[0]) for one in advice) == hides
+
+
+@pytest.mark.parametrize("error", ["no route to host", "network is unreachable"])
+def test_a_missing_route_is_a_way_to_fail(error):
+    line = f'raft: failed to heartbeat to: peer=b:1 error="connect: {error}"'
+    ((_, facts),) = _patterns()["hashicorp-raft"].facts_in([line.encode()])
+    assert facts[0]["how"] == "route"
+
+
+JUST_WON = [
+    f"09:00:00.{at}00000 [INFO] raft: Node at {server}:1 [{role}] entering {role} state"
+    for at, (server, role) in enumerate(
+        [("c", "Follower"), ("a", "Candidate"), ("a", "Leader"), ("b", "Candidate")]
+    )
+]
+
+
+def test_a_time_of_day_is_read_without_a_date(tmp_path):
+    story = story_of(tmp_path, "hashicorp-raft", *JUST_WON)
+    assert story.end_us - story.start_us == 300_000
+
+
+def test_the_silence_of_a_server_that_has_just_won_is_no_sign_of_an_outage(tmp_path):
+    report = LogReport(story_of(tmp_path, "hashicorp-raft", *JUST_WON))
+    assert "whole cluster" not in " ".join(report.as_text())
+
+
+def test_the_list_of_programs_says_which_part_of_nats_is_read():
+    assert f"({_patterns()['nats'].scope})" in known_programs()

@@ -1,0 +1,221 @@
+"""Tests of the random search: it finds the bugs of variants and shrinks the counterexamples."""
+
+from functools import cache
+from itertools import count, islice
+from pathlib import Path
+
+import pytest
+
+import raftviz
+from raftviz.core.code_version import PACKAGES_OF_RUNS
+from raftviz.core.properties.checker import Checker
+from raftviz.core.properties.liveness import check_liveness
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.scenario.runner import ScenarioRunner
+from raftviz.core.sim.actions.types import DisableVariant
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.settings import Settings
+from raftviz.files.session_file import SessionLoader
+from raftviz.raft.variants import VARIANTS
+from raftviz.tools.search.counterexample_session import BROKEN, WHOLE
+from raftviz.tools.search.random.run_generator import generate_run, random_cluster
+from raftviz.tools.search.random.search import APART, NONE_FOUND, search_randomly
+from raftviz.tools.search.results import SEARCHING, SHRINKING, Finding
+from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal, run_to_violation
+from tests.tools.search.search_runner import run_to_end, search_for, stopped_clock
+
+QUICK = [
+    "no_log_check",
+    "caller_supplies_term",
+    "compact_uncommitted",
+    "apply_error_skips",
+    "ack_before_commit",
+    "no_sessions",
+    "even_majority",
+    "next_index_is_len",
+    "boundary_term_lost",
+]
+"""Variants that are found in the first few runs."""
+
+each_quick = pytest.mark.parametrize("variant", QUICK)
+
+
+@cache
+def finding_of(variant: str) -> Finding:
+    return search_for(variant)
+
+
+def replayed(finding: Finding) -> tuple[ScenarioRunner, Checker]:
+    player = ScenarioRunner(parse_scenario(finding.session))
+    checker = Checker(player.history)
+    player.watch(checker)
+    player.play()
+    return player, checker
+
+
+@each_quick
+def test_the_search_finds_the_violation_that_the_variant_is_known_for(variant: str) -> None:
+    finding = finding_of(variant)
+    assert finding.found
+    assert finding.property == SearchGoal.of(variant).property_name
+    assert finding.minimal
+
+
+@each_quick
+def test_replaying_the_session_of_a_counterexample_shows_the_same_violation(variant: str) -> None:
+    finding = finding_of(variant)
+    player, checker = replayed(finding)
+    assert not player.failures
+    root = player.history.root
+    made = [record for record in root.records() if isinstance(record.event, Acted)]
+    assert len(made) == finding.acts
+    assert player.history.settings.servers == finding.servers
+    if finding.property == "liveness":
+        assert check_liveness(player.worlds[root.number]) is not None
+    else:
+        assert finding.property in {
+            one.property.name for one in checker.violations if one.branch == root.number
+        }
+
+
+@each_quick
+def test_the_second_branch_repeats_the_actions_without_the_variant_and_without_violation(
+    variant: str,
+) -> None:
+    player, checker = replayed(finding_of(variant))
+    with_variant, without_variant = player.history.branches
+    assert player.worlds[without_variant.number].network.variants == ()
+    assert not [one for one in checker.violations if one.branch == without_variant.number]
+    acts, same = (
+        [r.event.act for r in branch.records() if isinstance(r.event, Acted)]
+        for branch in (with_variant, without_variant)
+    )
+    assert same[0] == DisableVariant(variant)
+    assert len(same) == len(acts) + 1
+    if finding_of(variant).property == "liveness":
+        assert check_liveness(player.worlds[without_variant.number]) is None
+
+
+def test_a_counterexample_opens_as_a_session_with_two_named_branches() -> None:
+    opening = SessionLoader(finding_of("no_log_check").session)
+    for _ in opening.working():
+        pass
+    assert opening.has_cursor
+    assert [one.name for one in opening.session.history.branches] == [
+        BROKEN,
+        WHOLE,
+    ]
+    assert opening.session.history.settings.variants == ("no_log_check",)
+
+
+@pytest.mark.parametrize("property_name", [ANY_PROPERTY, "election_safety"])
+def test_the_random_search_finds_no_violation_without_variants(property_name: str) -> None:
+    finding = search_for(NO_VARIANT, property_name, runs=60)
+    assert not finding.found
+    assert finding.runs >= 60
+    assert finding.session == ""
+    assert NONE_FOUND in finding.says
+
+
+def test_the_search_looks_for_the_chosen_property() -> None:
+    assert search_for("no_log_check", "state_machine_safety").property == "state_machine_safety"
+
+
+def test_the_same_seed_gives_the_same_counterexample() -> None:
+    assert search_for("no_sessions", seed=4) == search_for("no_sessions", seed=4)
+
+
+def test_different_seeds_give_different_counterexamples() -> None:
+    one, other = search_for("no_log_check", seed=1), search_for("no_log_check", seed=2)
+    assert one.session != other.session
+    assert APART <= one.seed < 2 * APART <= other.seed
+
+
+@pytest.mark.parametrize("variant", ["no_log_check", "last_index_off_by_one"])
+def test_replaying_a_generated_plan_gives_the_same_plan_and_a_violation(variant: str) -> None:
+    goal = SearchGoal.of(variant)
+    plans = (plan for seed in count() if (plan := generate_run(seed, goal)) is not None)
+    for plan in islice(plans, 2):
+        runner = run_to_violation(plan, goal)
+        assert runner.violation is not None
+        assert runner.plan == plan
+
+
+def test_runs_differ_in_their_clusters_and_options() -> None:
+    settings = [random_cluster(seed, SearchGoal(NO_VARIANT)) for seed in range(80)]
+    assert {one.servers for one in settings} == {1, 2, 3, 4, 5}
+    assert {one.options.no_op for one in settings} == {True, False}
+    assert {one.options.pipeline > 1 for one in settings} == {True, False}
+    assert {bool(one.options.snapshot_every) for one in settings} == {True, False}
+
+
+def test_liveness_cases_use_default_timers_and_batching() -> None:
+    for seed in range(40):
+        settings = random_cluster(seed, SearchGoal(NO_VARIANT, "liveness"))
+        assert settings.election_timeout_us == Settings().election_timeout_us
+        assert settings.options.max_entries == Settings().options.max_entries
+
+
+def test_a_search_reports_its_progress_while_searching_and_shrinking() -> None:
+    finding, reports = run_to_end(
+        search_randomly(SearchGoal.of("no_log_check"), seed=6, clock=stopped_clock)
+    )
+    assert [one.phase for one in reports] == sorted((one.phase for one in reports), reverse=False)
+    assert {one.phase for one in reports} == {SEARCHING, SHRINKING}
+    assert reports[0].runs > 0
+    acts = [one.acts for one in reports if one.phase == SHRINKING]
+    assert acts == sorted(acts, reverse=True)
+    assert acts[-1] == finding.acts < acts[0]
+
+
+def test_a_search_stopped_while_shrinking_still_has_a_counterexample() -> None:
+    search = search_randomly(SearchGoal.of("caller_supplies_term"), clock=stopped_clock)
+    best = next(one.best for one in search if one.best is not None)
+    search.close()
+    assert best.found
+    assert not best.minimal
+    _, checker = replayed(best)
+    assert best.property in {one.property.name for one in checker.violations}
+
+
+def test_a_search_ends_at_its_time_limit() -> None:
+    seconds = iter(range(1000))
+    goal = SearchGoal(NO_VARIANT, "election_safety")
+    search = search_randomly(goal, limit_s=4, clock=lambda: float(next(seconds)))
+    finding, reports = run_to_end(search)
+    assert not finding.found
+    assert len(reports) < 6
+
+
+def test_the_result_says_if_a_variant_only_affects_performance() -> None:
+    finding = search_for("no_no_op", runs=16)
+    assert not finding.found
+    assert "no_no_op only affects performance" in finding.says
+
+
+@pytest.mark.parametrize("variant", VARIANTS)
+def test_every_variant_has_a_property_to_search_for(variant: str) -> None:
+    assert SearchGoal.of(variant).property_name
+
+
+def test_a_search_for_an_unknown_variant_is_rejected() -> None:
+    with pytest.raises(
+        ValueError, match=r"unknown variant “no_log_chek”\. Did you mean “no_log_check”"
+    ):
+        SearchGoal.of("no_log_chek")
+    with pytest.raises(ValueError, match="unknown property “lifeness”"):
+        SearchGoal.of("no_log_check", "lifeness")
+
+
+def test_the_search_replaces_a_long_counterexample_by_a_shorter_one_from_later_runs() -> None:
+    goal = SearchGoal.of("log_not_persisted")
+    finding, reports = run_to_end(search_randomly(goal, seed=4, clock=stopped_clock))
+    first = next(one.best for one in reports if one.best is not None and one.best.minimal)
+    assert first.acts > finding.acts
+    assert finding.seed > first.seed
+    assert finding.minimal
+
+
+def test_the_code_version_depends_on_packages_that_exist() -> None:
+    home = Path(raftviz.__file__).parent
+    assert [name for name in PACKAGES_OF_RUNS if not (home / name / "__init__.py").is_file()] == []

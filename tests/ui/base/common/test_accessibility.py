@@ -1,0 +1,260 @@
+"""Tests that the window can be used with a screen reader and with the keyboard alone."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QAccessible, QAccessibleInterface
+from PySide6.QtWidgets import (
+    QAbstractButton,
+    QAbstractItemView,
+    QAbstractSlider,
+    QAbstractSpinBox,
+    QComboBox,
+    QLineEdit,
+    QMenuBar,
+    QScrollBar,
+    QTabBar,
+    QTableView,
+    QTextEdit,
+    QToolButton,
+    QWidget,
+)
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Hold, Partition
+from raftviz.core.sim.host import Status
+from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.units import ms
+from raftviz.files.scenario_files import read_scenario
+from tests.ui.user import Person, SharedWindow, open_window
+
+NAME, MORE = QAccessible.Text.Name, QAccessible.Text.Description
+
+
+@pytest.fixture
+def session() -> Session:
+    session = Session.of_scenario(read_scenario("leader-crashes"))
+    session.seek(ms(1290))
+    return session
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow, session: Session) -> Person:
+    return shared_window.open(session)
+
+
+def spoken(view: QWidget) -> list[QAccessibleInterface]:
+    """Return the objects of a widget as a screen reader receives them."""
+    access = QAccessible.queryAccessibleInterface(view)
+    assert access is not None
+    return [access.child(at) for at in range(access.childCount())]
+
+
+def thing(person: Person, begins: str) -> QAccessibleInterface:
+    found = [one for one in spoken(person.window.canvas) if one.text(NAME).startswith(begins)]
+    assert found, [one.text(NAME) for one in spoken(person.window.canvas)]
+    return found[0]
+
+
+def test_the_accessible_name_of_a_server_contains_role_term_and_commit_index(
+    person: Person,
+) -> None:
+    names = [one.text(NAME) for one in spoken(person.window.canvas)]
+    assert "S4, leader, term 2, commit index 3" in names
+    assert "S2, crashed" in names
+    assert "log entries" in thing(person, "S4").text(MORE)
+
+
+def test_messages_and_clients_are_accessible_objects(person: Person) -> None:
+    flights = person.state.flights
+    names = [one.text(NAME) for one in spoken(person.window.canvas)]
+    assert len(names) == 5 + len(person.state.clients) + len(flights)
+    assert any(name.startswith("AppendEntries from S4 to S2, term 2") for name in names)
+
+
+def test_the_press_action_selects_a_server(person: Person) -> None:
+    one = thing(person, "S3")
+    actions = one.actionInterface()
+    assert actions is not None
+    actions.doAction(actions.pressAction())
+    assert person.selected_server() == 3
+    assert bool(thing(person, "S3").state().selected)
+
+
+def test_the_accessible_actions_of_a_server_depend_on_its_state(person: Person) -> None:
+    actions = thing(person, "S2").actionInterface()
+    assert actions is not None
+    assert "Restart" in actions.actionNames()
+    actions.doAction("Restart")
+    assert person.state.hosts[2].status is Status.UP
+    again = thing(person, "S2").actionInterface()
+    assert again is not None
+    assert "Crash" in again.actionNames()
+
+
+def test_an_accessible_action_runs_the_command_of_the_menu(person: Person) -> None:
+    person.window.controller.dispatch(Partition(((1, 2), (3, 4, 5))))
+    actions = thing(person, "S3").actionInterface()
+    assert actions is not None
+    actions.doAction("Isolate")
+
+    assert set(person.state.network.groups) == {
+        frozenset({1, 2}),
+        frozenset({3}),
+        frozenset({4, 5}),
+    }
+
+
+def test_the_accessible_name_of_a_message_changes_when_it_is_held(person: Person) -> None:
+    one = thing(person, "AppendEntries from S4")
+    actions = one.actionInterface()
+    assert actions is not None
+    actions.doAction("Hold")
+    assert any(isinstance(flight, HeldFlight) for flight in person.state.flights.values())
+    assert any(", held" in one.text(NAME) for one in spoken(person.window.canvas))
+    assert isinstance(
+        person.session.history.branches[-1][person.session.count - 1].event.act, Hold
+    )  # an act was the last event
+
+
+def test_accessible_objects_are_reused_until_their_server_or_message_disappears(
+    person: Person,
+) -> None:
+    server, message = thing(person, "S3"), thing(person, "AppendEntries from S4")
+    person.press("End")
+    assert thing(person, "S3") is server
+    spoken(person.window.canvas)
+    assert server.isValid()
+    assert not message.isValid()
+
+
+def test_the_id_of_a_deleted_accessible_object_is_invalid(clone: Path) -> None:
+    # Use a separate process: without the fix, Qt reads freed memory.
+    script = """
+from PySide6.QtGui import QAccessible
+from PySide6.QtWidgets import QApplication, QWidget
+from shiboken6 import Shiboken
+from raftviz.ui.base.common.accessibility import Thing, install
+from raftviz.ui.base.common.geometry import Box
+
+class View(QWidget):
+    shown = ["S1", "S2"]
+
+    def accessible_things(self):
+        return [Thing(name, name, Box(0, 0, 0, 0), lambda: None) for name in self.shown]
+
+def ids(view):
+    access = QAccessible.queryAccessibleInterface(view)
+    return [QAccessible.uniqueId(access.child(at)) for at in range(access.childCount())]
+
+application = QApplication([])
+install()
+view = View()
+stays, goes = ids(view)
+view.shown = ["S1"]
+assert ids(view) == [stays]
+print(QAccessible.accessibleInterface(stays) is None, QAccessible.accessibleInterface(goes))
+Shiboken.delete(view)
+print(QAccessible.accessibleInterface(stays))
+"""
+    command = [sys.executable, "-c", script]
+    done = subprocess.run(
+        command, cwd=clone, capture_output=True, text=True, check=False, timeout=300
+    )
+    assert done.returncode == 0, done.stderr
+    assert done.stdout.splitlines() == ["False None", "None"]
+
+
+def test_accessible_objects_have_the_positions_of_the_painted_servers(person: Person) -> None:
+    access = QAccessible.queryAccessibleInterface(person.window.canvas)
+    assert access is not None
+    place = person.window.canvas.mapToGlobal(person.server_at(5))
+    found = access.childAt(place.x(), place.y())
+    assert found is not None
+    assert found.text(NAME).startswith("S5")
+    assert found.rect().contains(place)
+    assert access.childAt(*(place + QPoint(0, 5000)).toTuple()) is None
+
+
+def test_each_accessible_object_has_the_cluster_as_its_parent(person: Person) -> None:
+    access = QAccessible.queryAccessibleInterface(person.window.canvas)
+    assert access is not None
+    for at, child in enumerate(spoken(person.window.canvas)):
+        assert access.indexOfChild(child) == at
+        parent = child.parent()
+        assert parent is not None
+        assert parent.text(NAME) == "Cluster"
+
+
+def test_log_entries_have_accessible_names(person: Person) -> None:
+    names = [one.text(NAME) for one in spoken(person.window.logs)]
+    assert "S3: Entry 2, term 1, x=1" in names
+    entry = next(
+        one for one in spoken(person.window.logs) if one.text(NAME).startswith("S2: Entry 3")
+    )
+    assert "Not committed" in entry.text(MORE)
+    assert entry.role() is QAccessible.Role.Cell
+
+
+_CONTROLS = (
+    QAbstractButton,
+    QAbstractItemView,
+    QAbstractSlider,
+    QAbstractSpinBox,
+    QComboBox,
+    QLineEdit,
+    QTextEdit,
+)
+
+
+_OF_QT = (QTabBar, QMenuBar, QTableView)
+"""Qt widgets whose buttons have their own keyboard control."""
+
+
+def nameless(person: Person) -> list[str]:
+    """Return the visible controls without a name for screen readers."""
+    found = []
+    for kind in _CONTROLS:
+        for widget in person.window.findChildren(kind):
+            is_ours = not widget.objectName().startswith("qt_")  # parts of Qt's own controls
+            inside = isinstance(widget.parent(), (QAbstractSpinBox, QComboBox, QAbstractItemView))
+            if widget.isVisible() and is_ours and not inside and not isinstance(widget, QScrollBar):
+                access = QAccessible.queryAccessibleInterface(widget)
+                if not access.text(NAME):
+                    found.append(f"{widget} in {widget.parent()}")
+    return found
+
+
+def test_every_visible_control_has_an_accessible_name(person: Person) -> None:
+    assert not nameless(person)
+
+
+def unreachable(person: Person) -> list[str]:
+    """Return the visible buttons that neither the Tab key nor a shortcut reaches."""
+    found = []
+    for button in person.window.findChildren(QAbstractButton):
+        if not button.isVisible() or isinstance(button.parent(), _OF_QT):
+            continue
+        commanded = isinstance(button, QToolButton) and button.defaultAction() is not None
+        by_tab = bool(button.focusPolicy() & Qt.FocusPolicy.TabFocus)
+        if not (by_tab or commanded):
+            found.append(f"{button.text()!r} in {button.parent()}")
+    return found
+
+
+def test_all_controls_in_all_panels_have_names_and_are_reachable_by_keyboard(
+    qtbot: QtBot, session: Session
+) -> None:
+    with open_window(qtbot, session) as person:
+        for title in person.window.docks:
+            person.window.context.show_panel(title)
+            assert not nameless(person), title
+            assert not unreachable(person), title
+        person.window.lessons.open("a-leader-falls")
+        for number in range(6):
+            person.window.lessons.steps.go(number)
+            assert not nameless(person), number

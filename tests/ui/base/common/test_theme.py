@@ -1,0 +1,159 @@
+"""Tests that the colours of all themes are distinguishable, also with colour blindness."""
+
+import math
+from itertools import combinations, pairwise
+
+import pytest
+
+from raftviz.ui.base.common.theme import TERM_COLORS, THEMES, Theme, contrast
+
+# Matrices that simulate colour blindness in linear RGB. Protanopia and deuteranopia: Viénot,
+# Brettel and Mollon (1999). Tritanopia: simplified from Brettel and others (1997).
+BLINDNESS = {
+    "protanopia": ((0.11238, 0.88762, 0.0), (0.11238, 0.88762, 0.0), (0.00401, -0.00401, 1.0)),
+    "deuteranopia": ((0.29275, 0.70725, 0.0), (0.29275, 0.70725, 0.0), (-0.02234, 0.02234, 1.0)),
+    "tritanopia": ((1.0, 0.14461, -0.14461), (0.0, 0.85924, 0.14076), (0.0, 0.85924, 0.14076)),
+    "none": ((1.0, 0.0, 0.0), (0.0, 1.0, 0.0), (0.0, 0.0, 1.0)),
+}
+
+JUST_TOLD_APART = 2.3
+"""The smallest visible difference between two colours, in CIE76 units (Mahy et al. 1994)."""
+
+themes = pytest.mark.parametrize("theme", THEMES.values(), ids=lambda theme: theme.name)
+
+
+def linear(color: str) -> tuple[float, float, float]:
+    channels = (int(color[at : at + 2], 16) / 255 for at in (1, 3, 5))
+    red, green, blue = (
+        part / 12.92 if part <= 0.04045 else ((part + 0.055) / 1.055) ** 2.4 for part in channels
+    )
+    return red, green, blue
+
+
+def seen_with(blindness: str, color: str) -> tuple[float, float, float]:
+    """Return a colour in CIELAB (D65) as seen with a kind of colour blindness."""
+    light = linear(color)
+    rgb = [
+        min(1.0, max(0.0, sum(m * c for m, c in zip(row, light, strict=True))))
+        for row in BLINDNESS[blindness]
+    ]
+    to_xyz = (
+        (0.4124 / 0.95047, 0.3576 / 0.95047, 0.1805 / 0.95047),
+        (0.2126, 0.7152, 0.0722),
+        (0.0193 / 1.08883, 0.1192 / 1.08883, 0.9505 / 1.08883),
+    )
+
+    def bend(part: float) -> float:
+        return part ** (1 / 3) if part > 0.008856 else 7.787 * part + 16 / 116
+
+    x, y, z = (bend(sum(m * c for m, c in zip(row, rgb, strict=True))) for row in to_xyz)
+    return 116 * y - 16, 500 * (x - y), 200 * (y - z)
+
+
+def distance(blindness: str, a: str, b: str) -> float:
+    first, second = seen_with(blindness, a), seen_with(blindness, b)
+    return math.dist(first, second)
+
+
+def test_the_simulation_of_color_blindness_does_not_change_grey() -> None:
+    for blindness in BLINDNESS:
+        assert distance(blindness, "#808080", "#808080") == 0
+        first, second = seen_with(blindness, "#808080"), seen_with("none", "#808080")
+        assert first == pytest.approx(second, abs=1.0)
+
+
+def test_red_and_green_of_equal_lightness_look_similar_with_deuteranopia() -> None:
+    assert distance("none", "#C04040", "#707000") > 3 * distance(
+        "deuteranopia", "#C04040", "#707000"
+    )
+
+
+@pytest.mark.parametrize("blindness", BLINDNESS)
+def test_consecutive_term_colors_differ_with_color_blindness(blindness: str) -> None:
+    cycle = (*TERM_COLORS, TERM_COLORS[0])
+    for before, after in pairwise(cycle):
+        assert distance(blindness, before, after) > 8 * JUST_TOLD_APART, (before, after)
+
+
+@pytest.mark.parametrize("blindness", BLINDNESS)
+def test_all_term_colors_differ_with_color_blindness(blindness: str) -> None:
+    for one, other in combinations(TERM_COLORS, 2):
+        assert distance(blindness, one, other) > 3 * JUST_TOLD_APART, (one, other)
+
+
+@pytest.mark.parametrize("blindness", BLINDNESS)
+@themes
+def test_the_color_of_violations_differs_from_all_term_colors(theme: Theme, blindness: str) -> None:
+    for color in theme.terms:
+        assert distance(blindness, theme.broken, color.solid) > 3 * JUST_TOLD_APART
+
+
+@pytest.mark.parametrize("blindness", BLINDNESS)
+@themes
+def test_the_accent_color_differs_from_all_term_colors(theme: Theme, blindness: str) -> None:
+    for color in theme.terms:
+        least = 20 if blindness == "none" else 4
+        assert distance(blindness, theme.accent, color.solid) > least * JUST_TOLD_APART
+
+
+@themes
+def test_text_has_a_contrast_of_at_least_4_5_to_1(theme: Theme) -> None:
+    grounds = (theme.window, theme.surface, theme.raised)
+    for ground in grounds:
+        assert contrast(theme.text, ground) >= 7
+        assert contrast(theme.muted, ground) >= 4.5
+        assert contrast(theme.broken, ground) >= 4.5
+    for ink, ground in (
+        (theme.accent, theme.surface),
+        (theme.accent, theme.accent_soft),
+        (theme.on_accent, theme.accent),
+        (theme.text, theme.accent_soft),
+        (theme.text, theme.broken_soft),
+        (theme.good, theme.surface),
+    ):
+        assert contrast(ink, ground) >= 4.5, (ink, ground)
+
+
+@themes
+def test_text_on_term_colors_has_enough_contrast(theme: Theme) -> None:
+    for color in theme.terms:
+        assert contrast(color.on_fill, color.fill) >= 4.5
+        assert contrast(color.on_solid, color.solid) >= 4.5
+
+
+@themes
+def test_symbols_have_a_contrast_of_at_least_3_to_1(theme: Theme) -> None:
+    for color in theme.terms:
+        assert contrast(color.line, theme.surface) >= 3
+    assert contrast(theme.timer, theme.surface) >= 3
+
+
+@pytest.mark.parametrize("name", ["contrast", "projector"])
+def test_high_contrast_themes_have_more_contrast_than_the_standard_themes(name: str) -> None:
+    strong, plain = THEMES[name], THEMES["dark" if THEMES[name].dark else "light"]
+    assert contrast(strong.muted, strong.surface) > contrast(plain.muted, plain.surface)
+    assert contrast(strong.edge, strong.surface) > contrast(plain.edge, plain.surface)
+    assert strong.stroke > plain.stroke
+
+
+dark_themes = pytest.mark.parametrize(
+    "theme", [t for t in THEMES.values() if t.dark], ids=lambda theme: theme.name
+)
+
+
+@dark_themes
+def test_no_term_is_brown_or_olive_in_a_dark_theme(theme: Theme) -> None:
+    """Brown and olive are dark colours with much yellow, which is the third value in CIELAB."""
+    for color in theme.terms:
+        for shade in (color.fill, color.solid, color.line, color.on_fill):
+            lightness, _, yellow = seen_with("none", shade)
+            assert lightness > 55 or yellow < 8, shade
+
+
+@pytest.mark.parametrize("blindness", BLINDNESS)
+@dark_themes
+def test_the_texts_of_consecutive_terms_differ_in_a_dark_theme(
+    theme: Theme, blindness: str
+) -> None:
+    for before, after in pairwise((*theme.terms, theme.terms[0])):
+        assert distance(blindness, before.on_fill, after.on_fill) > 5 * JUST_TOLD_APART

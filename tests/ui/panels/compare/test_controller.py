@@ -1,0 +1,637 @@
+"""Comparing two branches in the window, with the keyboard only and with the mouse only."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, QPointF, Qt
+from PySide6.QtGui import QWheelEvent
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLabel, QTreeWidgetItem
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.compare.event_differences import Side
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.session.edits import edit_branch_label
+from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
+from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
+from raftviz.core.session.selection import PickedEntry
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.history import Branch, BranchLabel
+from raftviz.core.sim.host import Status
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.files.scenario_files import shipped_scenarios
+from raftviz.raft.messages import AppendEntriesResponse
+from raftviz.ui.base.common.theme import DARK
+from raftviz.ui.panels.compare.cause_cards import MOST_CARDS, ChainView
+from raftviz.ui.panels.compare.controller import FIRST_CAUSE
+from raftviz.ui.panels.compare.difference_summary import COMMITS, IDENTICAL, LEADERS
+from raftviz.ui.panels.compare.difference_text import SETTINGS_DIFFER, Step
+from raftviz.ui.panels.compare.page import CompareView
+from raftviz.ui.panels.compare.pane import Pane
+from tests.ui.screenshots.misfits import misfits
+from tests.ui.user import Person, SharedWindow, by_id
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    """Return a window with three servers.
+
+    One is cut off, so that a commit needs one acknowledgement.
+    """
+    return shared_window.open(Session.of_settings(Settings(servers=3, seed=4)))
+
+
+def view_of(person: Person) -> CompareView:
+    view = person.window.compare.view
+    assert view is not None
+    return view
+
+
+def beside(person: Person) -> LinkedCursors:
+    found = person.window.controller.comparing.beside
+    assert found is not None
+    return found
+
+
+def pane(person: Person, kind: Side) -> Pane:
+    return view_of(person).panes[kind]
+
+
+def branches(person: Person) -> list[Branch]:
+    return [beside(person).cursor(kind).branch for kind in BOTH_SIDES]
+
+
+def time_us(person: Person) -> int:
+    """Return the time that both sides show."""
+    (now,) = {beside(person).cursor(kind).moment.time_us for kind in BOTH_SIDES}
+    return now
+
+
+def row_of(person: Person, group: str) -> QTreeWidgetItem:
+    """Return the first difference of a group in the list."""
+    shown = view_of(person).differences
+    (title,) = shown.findItems(group, Qt.MatchFlag.MatchExactly)
+    row = title.child(0)
+    assert row is not None
+    return row
+
+
+def acknowledgement(person: Person, index: int) -> Flight | None:
+    """Return an AppendEntries response in flight that acknowledges an entry."""
+    found = [
+        flight
+        for flight in person.state.flights.values()
+        if isinstance(flight.message, AppendEntriesResponse) and flight.message.match_index >= index
+    ]
+    return found[0] if found else None
+
+
+def request_with_one_follower(person: Person) -> Flight:
+    """Cut off one follower and send a request.
+
+    Return the one acknowledgement that would commit it.
+    """
+    leader = person.elect()
+    cut_off = next(server for server in person.state.hosts if server != leader)
+    person.press(str(cut_off))
+    person.press("Shift+X")
+    person.press("Esc")
+    person.press("C")
+    index = person.leader().server.log.last_index + 1
+    for _ in range(200):
+        if flight := acknowledgement(person, index):
+            return flight
+        person.press("Right")
+    raise AssertionError("no follower acknowledged the entry")
+
+
+def go_on_and_rewind(person: Person) -> None:
+    """Let the simulation run for a while, and return to the previous time."""
+    count = person.session.count
+    person.press("Space")
+    person.wait(4.0, frames=40)
+    person.press("Space")
+    while person.session.count > count:
+        person.press("Left")
+
+
+def two_futures(person: Person, milliseconds: int = 400) -> tuple[Branch, Branch]:
+    """Create a branch without actions, and one in which the leader crashes."""
+    session = person.session
+    session.advance_to(ms(milliseconds), 10_000)
+    old = session.branch
+    session.advance_to(ms(2 * milliseconds), 10_000)
+    session.seek(ms(milliseconds))
+    person.window.controller.dispatch(acts.Crash("leader"))
+    new = session.branch
+    person.window.controller.switch(old)
+    return old, new
+
+
+class TestKeyboard:
+    def test_a_missing_commit_is_traced_back_to_the_dropped_response(self, person: Person) -> None:
+        doomed = request_with_one_follower(person)
+        go_on_and_rewind(person)
+        old = person.session.branch
+        while person.selected_message() != doomed.id:
+            person.press("M")
+        person.press("D")
+        assert person.session.branch.parent is old
+        person.press("=")
+        assert branches(person)[1] is old
+        commits = [
+            beside(person).cursor(kind).moment.state.hosts[doomed.target].server.commit_index
+            for kind in BOTH_SIDES
+        ]
+        assert commits[0] == commits[1]
+        # The differences are the drop, the lost message, and a missing event.
+        seen = []
+        for key in ("Ctrl+Shift+I", "I", "I"):
+            person.press(key)
+            left, right = beside(person).comparison.records(view_of(person).chain.cards[0].index)
+            record = left or right
+            assert record is not None
+            seen.append((type(record.event), record.part))
+        assert [kind for kind, _ in seen] == [Acted, Lost, Delivered]
+        assert seen[2][1] == doomed.target
+        commits = [
+            beside(person).cursor(kind).moment.state.hosts[doomed.target].server.commit_index
+            for kind in BOTH_SIDES
+        ]
+        assert commits[0] < commits[1]
+        # Go from the missing event back to the drop.
+        view_of(person).back.click()
+        shown = view_of(person).differences
+        shown.setCurrentItem(row_of(person, COMMITS))
+        QTest.keyClick(shown, Qt.Key.Key_Return)
+        cards = [card for card in view_of(person).chain.cards if card.isVisible()]
+        assert len(cards) == 2
+        assert cards[1].index == 0  # the drop, which is the first difference
+        cards[1].go.setFocus()
+        QTest.keyClick(cards[1].go, Qt.Key.Key_Return)
+        assert time_us(person) == beside(person).comparison.time_us(0)
+
+    def test_one_key_follows_the_causes_to_the_first_difference(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.press("Ctrl+Shift+I")
+        for _ in range(12):
+            person.press("I")
+        chain = view_of(person).chain
+        way = [card.index for card in chain.cards if card.isVisibleTo(chain)]
+        assert way[-1] == 0
+        gone = [beside(person).passed_differences - 1]
+        for _ in way[1:]:
+            person.press("Alt+I")
+            gone.append(beside(person).passed_differences - 1)
+            (here,) = [card.index for card in chain.cards if card.property("here")]
+            assert here == gone[-1]
+        assert gone == way
+        person.press("Alt+I")
+        assert person.status == FIRST_CAUSE
+
+    def test_the_cause_is_found_without_showing_the_chain_first(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.window.controller.seek(ms(780))
+        before = beside(person).passed_differences
+        person.press("Alt+I")
+        assert 0 < beside(person).passed_differences < before
+
+    def test_keys_go_to_the_next_and_the_previous_difference(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.press("Ctrl+Shift+I")
+        places = [beside(person).passed_differences]
+        for _ in range(5):
+            person.press("I")
+            places.append(beside(person).passed_differences)
+        assert places == [1, 2, 3, 4, 5, 6]
+        person.press("Shift+I")
+        assert beside(person).passed_differences == 5
+
+    def test_steps_and_playback_apply_to_both_sides(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.press("Home")
+        assert time_us(person) == 0
+        person.press("Right")
+        assert {beside(person).cursor(kind).count for kind in BOTH_SIDES} == {1}
+        person.press("Space")
+        person.wait(30, frames=150)
+        person.press("Space")
+        assert time_us(person) > ms(800)
+        ends = [branch.time_at(len(branch)) for branch in branches(person)]
+        assert min(ends) > ms(800)
+        person.press("Shift+Left")
+        time_us(person)
+
+    def test_actions_apply_to_the_other_side_and_can_be_undone(self, person: Person) -> None:
+        old, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.press("\\")
+        assert beside(person).focus is Side.RIGHT
+        assert person.session.branch is new
+        person.press("2")
+        person.press("P")
+        hosts = [beside(person).cursor(kind).moment.state.hosts[2] for kind in BOTH_SIDES]
+        assert [host.status for host in hosts] == [Status.UP, Status.PAUSED]
+        person.press("\\")
+        person.press("Ctrl+Z")
+        assert branches(person)[0] is old
+        assert beside(person).focus is Side.RIGHT
+        host = beside(person).cursor(Side.RIGHT).moment.state.hosts[2]
+        assert host.status is Status.UP
+
+    def test_escape_closes_the_comparison_and_keeps_the_selection(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.press("1")
+        person.press("Esc")
+        assert not person.window.compare.showing
+        assert person.selected_server() == 1
+
+    def test_the_command_also_closes_the_comparison_and_restores_the_panels(
+        self, person: Person
+    ) -> None:
+        old, _ = two_futures(person)
+        shown = {name: dock.isVisible() for name, dock in person.window.docks.items()}
+        command = person.window.command_actions["compare"]
+        compare = command.text()
+        person.press("=")
+        assert not any(dock.isVisible() for dock in person.window.docks.values())
+        assert command.text() != compare
+        person.press("=")
+        assert command.text() == compare
+        assert {name: dock.isVisible() for name, dock in person.window.docks.items()} == shown
+        assert person.window.canvas.isVisible()
+        assert person.session.branch is old
+
+    def test_tab_moves_the_focus_between_both_sides(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        seen = set()
+        for _ in range(40):
+            widget = QApplication.focusWidget()
+            assert widget is not None
+            QTest.keyClick(widget, Qt.Key.Key_Tab)
+            seen.add(beside(person).focus)
+        assert seen == {Side.LEFT, Side.RIGHT}
+
+    def test_the_sides_are_swapped(self, person: Person) -> None:
+        old, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.press("|")
+        assert branches(person) == [new, old]
+        assert person.session.branch is old
+
+    def test_with_one_branch_a_message_explains_how_to_create_another(self, person: Person) -> None:
+        person.press("=")
+        assert not person.window.compare.showing
+        assert " N " in person.status
+
+
+class TestMouse:
+    def test_one_click_in_the_branch_list_compares(self, person: Person) -> None:
+        old, new = two_futures(person)
+        pill = person.window.transport.pill
+        QTest.mouseClick(pill, Qt.MouseButton.LeftButton)
+        (entry,) = (a for a in pill.list.actions() if "Compare with" in a.text())
+        QTest.mouseClick(
+            pill.list, Qt.MouseButton.LeftButton, pos=pill.list.actionGeometry(entry).center()
+        )
+        assert branches(person) == [old, new]
+
+    def test_one_click_in_the_branch_tree_compares(self, person: Person) -> None:
+        old, new = two_futures(person)
+        person.press("Shift+B")
+        QApplication.processEvents()
+        panel = person.window.panels["branches"].view
+        assert panel is not None
+        tree = panel.tree
+        (button,) = (thing for thing in tree.accessible_things() if thing.name == f"“{new.name}”")
+        at = QPoint(tree.viewport().width() - 30, round(button.box.y + button.box.h / 2))
+        QTest.mouseClick(tree.viewport(), Qt.MouseButton.LeftButton, pos=at)
+        assert branches(person) == [old, new]
+
+    def test_the_causes_replace_the_list_until_back_is_clicked(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.window.controller.seek(ms(780))
+        QApplication.processEvents()  # let Qt lay out the page
+        view = view_of(person)
+        place = view.differences.visualItemRect(row_of(person, LEADERS)).center()
+        QTest.mouseClick(view.differences.viewport(), Qt.MouseButton.LeftButton, pos=place)
+        assert not view.differences.isVisible()
+        assert "crash" in view.chain.cards[0].words
+        QTest.mouseClick(view.chain.cards[0].go, Qt.MouseButton.LeftButton)
+        assert beside(person).passed_differences == 1
+        QTest.mouseClick(view.back, Qt.MouseButton.LeftButton)
+        assert view.differences.isVisible()
+        assert not view.chain.isVisible()
+
+    def test_buttons_go_through_the_differences_and_close_the_comparison(
+        self, person: Person
+    ) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.press("Home")
+        view = view_of(person)
+        for _ in range(3):
+            QTest.mouseClick(view._buttons["next-difference"], Qt.MouseButton.LeftButton)
+        assert beside(person).passed_differences == 3
+        QTest.mouseClick(view._buttons["compare"], Qt.MouseButton.LeftButton)
+        assert not person.window.compare.showing
+
+    def test_a_click_on_a_side_makes_actions_apply_to_it(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        canvas = pane(person, Side.RIGHT).canvas
+        picture = canvas.picture
+        assert picture is not None
+        sign = next(sign for sign in picture.servers if sign.id == 2)
+        QTest.mouseClick(
+            canvas, Qt.MouseButton.LeftButton, pos=QPoint(round(sign.x), round(sign.y))
+        )
+        assert beside(person).focus is Side.RIGHT
+        assert person.selected_server() == 2
+        person.choose("pause-server")
+        hosts = [beside(person).cursor(kind).moment.state.hosts[2] for kind in BOTH_SIDES]
+        assert [host.status for host in hosts] == [Status.UP, Status.PAUSED]
+
+    def test_the_side_with_the_focus_is_marked(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        tags = [pane(person, kind).findChildren(QLabel, "focus-tag") for kind in BOTH_SIDES]
+        assert [tag.isVisible() for (tag,) in tags] == [True, False]
+        person.press("\\")
+        assert [tag.isVisible() for (tag,) in tags] == [False, True]
+
+    def test_scrolling_one_timeline_scrolls_both(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        timeline = pane(person, Side.RIGHT).timeline
+        view_of(person).fit_all()
+        gutter = timeline._style.gutter
+        for share in (0.4, 0.2):  # The branch ends near the middle of the timeline.
+            x = round(gutter + share * timeline.scale.width)
+            QTest.mousePress(timeline.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(x, 8))
+            QTest.mouseRelease(timeline.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(x, 8))
+            wanted = timeline.scale.time_us(x - gutter)
+            assert time_us(person) == pytest.approx(wanted, abs=2 * timeline.scale.us_per_px)
+        assert beside(person).focus is Side.RIGHT
+
+    def test_the_wheel_zooms_both_timelines(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        one, other = (pane(person, kind).timeline for kind in BOTH_SIDES)
+        before = one.scale
+        middle = QPointF(one.width() / 2, one.height() / 2)
+        event = QWheelEvent(
+            middle, one.mapToGlobal(middle), QPoint(), QPoint(0, 240), Qt.MouseButton.NoButton,
+            Qt.KeyboardModifier.NoModifier, Qt.ScrollPhase.NoScrollPhase, False,
+        )  # fmt: skip
+        QApplication.sendEvent(one.viewport(), event)
+        assert one.scale.us_per_px < before.us_per_px
+        assert other.scale == one.scale
+        person.press("F")
+        assert other.scale == one.scale
+
+    def test_the_context_menu_of_the_tree_offers_a_comparison(self, person: Person) -> None:
+        old, new = two_futures(person)
+        by_id(person.window.branches.branch_actions(new))["compare-with"].trigger()
+        assert branches(person) == [old, new]
+        actions = by_id(person.window.branches.branch_actions(old))
+        assert not actions["compare-with"].isEnabled()
+
+
+class TestDisplay:
+    def test_differing_servers_entries_and_events_are_marked_on_both_sides(
+        self, person: Person
+    ) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.window.controller.seek(ms(780))
+        for kind in BOTH_SIDES:
+            one = pane(person, kind)
+            assert len(list(one._server_marks.places())) >= 1
+        entries = [list(pane(person, kind)._entry_marks.places()) for kind in BOTH_SIDES]
+        assert len(entries[0]) == len(entries[1])
+
+    def test_entries_on_one_side_are_marked_as_missing_on_the_other(self, person: Person) -> None:
+        _, new = two_futures(person)
+        controller = person.window.controller
+        controller.comparing.start(new)
+        controller.dispatch(acts.Request("x=7"))
+        person.press("Space")
+        person.wait(2.0, frames=20)
+        person.press("Space")
+        marked = [list(pane(person, kind)._entry_marks.places()) for kind in BOTH_SIDES]
+        assert marked[0]
+        assert len(marked[0]) == len(marked[1])
+        assert all(is_here for _, is_here in marked[0])
+        assert not any(is_here for _, is_here in marked[1])
+        assert [box for box, _ in marked[0]] == [box for box, _ in marked[1]]
+
+    def test_nothing_is_marked_before_the_first_difference(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.window.controller.seek(ms(300))
+        for kind in BOTH_SIDES:
+            one = pane(person, kind)
+            assert not list(one._server_marks.places())
+        assert view_of(person).summary.text() == IDENTICAL
+        assert view_of(person).differences.topLevelItemCount() == 0
+
+    def test_the_page_names_the_action_that_made_the_branches_diverge(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        text = view_of(person).divergence.text()
+        assert text.startswith(f"The branches diverge at 400.00 ms. Only in “{new.name}”: crash")
+
+    def test_the_page_names_the_first_action_of_both_branches(self, person: Person) -> None:
+        _, crashed = two_futures(person)
+        controller = person.window.controller
+        controller.seek(ms(400))
+        controller.dispatch(acts.Pause(2))
+        person.window.compare.compare_with(crashed)
+        person.press("Right")
+        text = view_of(person).divergence.text()
+        assert "crash" in text
+        assert act_to_text(acts.Pause(2)) in text
+
+    def test_a_branch_without_actions_is_identical(self, person: Person) -> None:
+        person.session.advance_to(ms(400), 10_000)
+        person.session.seek(ms(300))
+        old = person.session.branch
+        person.press("N")
+        person.window.compare.compare_with(old)
+        assert view_of(person).summary.text() == IDENTICAL
+        person.press("I")
+        assert f"{MAX_EVENTS_A_TICK:,}" in person.status
+
+    def test_the_page_uses_the_dark_theme(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.window.controller.seek(ms(600))
+        person.window.looks.wear(DARK)
+        image = view_of(person).grab().toImage()
+        assert image.pixelColor(4, 4).lightness() < 60
+
+    def test_both_sides_fit_into_a_small_window(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.resize(1024, 720)
+        person.window.compare.compare_with(new)
+        tabs = view_of(person).tabs
+        for at in range(tabs.count()):
+            QTest.mouseClick(tabs, Qt.MouseButton.LeftButton, pos=tabs.tabRect(at).center())
+            for _ in range(5):
+                QApplication.processEvents()
+            assert not list(misfits(person.window))
+        assert person.window.size().toTuple() == (1024, 720)
+
+
+class TestLongChains:
+    @pytest.fixture
+    def read(self) -> list[Step]:
+        return []
+
+    @pytest.fixture
+    def chain(self, qtbot: QtBot, read: list[Step]) -> ChainView:
+        """Create a view of a chain with 300 steps, and record which steps are read."""
+
+        def steps() -> Iterator[Step]:
+            for index in range(299, -1, -1):
+                read.append(Step(index, 0, "", f"Event {index}", "", (), ""))
+                yield read[-1]
+
+        view = ChainView()
+        qtbot.addWidget(view)
+        view.show_steps("", steps())
+        return view
+
+    def shown(self, chain: ChainView) -> list[int]:
+        return [card.index for card in chain.cards if card.isVisibleTo(chain)]
+
+    def test_only_the_first_page_of_a_chain_is_read(
+        self, chain: ChainView, read: list[Step]
+    ) -> None:
+        assert len(chain.cards) == MOST_CARDS
+        assert len(read) == MOST_CARDS + 1
+
+    def test_buttons_change_the_page(self, chain: ChainView) -> None:
+        first = self.shown(chain)
+        assert chain.previous.isHidden()
+        chain.next.click()
+        assert self.shown(chain) == [index - MOST_CARDS for index in first]
+        chain.previous.click()
+        assert self.shown(chain) == first
+
+    def test_marking_a_cause_scrolls_the_chain_to_it(self, chain: ChainView) -> None:
+        index: int | None = 299
+        while index is not None:
+            chain.mark(index)
+            assert index in self.shown(chain)
+            index = chain.after(index)
+        assert self.shown(chain)[-1] == 0
+        assert chain.next.isHidden()
+
+
+class TestTwoSessions:
+    def test_a_session_from_a_file_diverges_at_the_first_event(self, person: Person) -> None:
+        two_futures(person)
+        home = person.session
+        person.window.compare.compare_with_file(str(shipped_scenarios()["leader-crashes"]))
+        assert view_of(person).divergence.text().startswith(SETTINGS_DIFFER)
+        time_us(person)
+        person.press("\\")
+        guest = person.session
+        assert guest is not home
+        count = len(home.history.branches)
+        person.press("1")
+        person.press("P")
+        assert len(home.history.branches) == count
+        assert person.window.controller.undo_stack.canUndo()
+        person.press("Esc")
+        assert person.session is home
+
+    def test_a_selected_entry_of_a_server_that_the_other_session_lacks_is_deselected(
+        self, person: Person, tmp_path: Path
+    ) -> None:
+        two_futures(person)
+        small = tmp_path / "small.raft"
+        small.write_text("raft 1\ncluster 3 seed=1\nrun 1s\n")
+        person.window.controller.select(PickedEntry(5, 1, 1))
+        person.window.compare.compare_with_file(str(small))
+        person.press("\\")
+        assert person.window.controller.selected is None
+
+    def test_undo_applies_to_the_session_from_the_file(self, person: Person) -> None:
+        two_futures(person)
+        person.window.compare.compare_with_file(str(shipped_scenarios()["leader-crashes"]))
+        person.press("\\")
+        branch = person.session.branch
+        person.press("3")
+        person.press("P")
+        assert person.session.branch is not branch
+        person.press("Ctrl+Z")
+        assert person.session.branch is branch
+
+    def test_another_branch_from_the_file_can_be_compared(self, person: Person) -> None:
+        home = person.session
+        person.window.compare.compare_with_file(str(shipped_scenarios()["leader-crashes"]))
+        person.press("\\")
+        guest, old = person.session, person.session.branch
+        person.press("3")
+        person.press("P")
+        assert person.session.branch is not old
+        by_id(person.window.branches.branch_actions(old))["compare-with"].trigger()
+        sides = beside(person)
+        assert [sides.cursor(kind) for kind in (Side.LEFT, Side.RIGHT)] == [home, guest]
+        assert branches(person) == [home.branch, old]
+
+    def test_an_unreadable_file_changes_nothing(self, person: Person, tmp_path: object) -> None:
+        person.window.compare.compare_with_file("/nowhere/at-all.raft")
+        assert not person.window.compare.showing
+        assert "at-all.raft" in person.status
+
+    def test_opening_another_session_closes_the_comparison(self, person: Person) -> None:
+        _, new = two_futures(person)
+        person.window.compare.compare_with(new)
+        person.window.controller.open(Session.of_settings(Settings(seed=9)))
+        assert not person.window.compare.showing
+        assert person.window.logs.isVisible()
+
+
+def test_a_branch_name_is_only_shortened_while_there_is_no_room_for_it(person: Person) -> None:
+    name = "a branch with a rather long name"
+    edit_branch_label(person.session, person.session.branch, BranchLabel(name, "", 1))
+    person.press("N")
+    person.press("=")
+    QApplication.processEvents()
+    pane = next(p for p in view_of(person).panes.values() if p._name.accessibleName() == name)
+    assert pane._name.text() == name
+    person.window.resize(640, 800)
+    QApplication.processEvents()
+    assert pane._name.text() != name
+    person.window.resize(1600, 800)
+    QApplication.processEvents()
+    assert pane._name.text() == name
+
+
+def test_the_causes_of_a_difference_get_the_whole_room_below_the_tabs(person: Person) -> None:
+    _, new = two_futures(person)
+    person.window.compare.compare_with(new)
+    view = view_of(person)
+    assert not view.back.isVisible()
+    person.press("Ctrl+Shift+I")
+    person.press("I")
+    assert view.back.isVisible()
+    assert view.chain.parentWidget() is view.differences.parentWidget()
+    view.tabs.setCurrentIndex(1)
+    assert not view.back.isVisible()

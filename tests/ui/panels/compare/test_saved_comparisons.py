@@ -1,0 +1,138 @@
+"""Files that compare two branches: scenarios that come with raftviz, and saved sessions."""
+
+from pathlib import Path
+
+import pytest
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.compare.event_differences import Side
+from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.files.scenario_files import COMPARISONS, read_scenario, shipped_scenarios
+from raftviz.ui.panels.compare.page import CompareView
+from tests.ui.screenshots.misfits import misfits
+from tests.ui.user import Person, SharedWindow, open_window
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    return shared_window.open(Session.of_settings(Settings(seed=4)))
+
+
+def view_of(person: Person) -> CompareView:
+    view = person.window.compare.view
+    assert view is not None
+    assert view.isVisible()
+    return view
+
+
+def beside(person: Person) -> LinkedCursors:
+    found = person.window.controller.comparing.beside
+    assert found is not None
+    return found
+
+
+def names(person: Person) -> list[str]:
+    """Return the names of the branches on the left and on the right side."""
+    return [beside(person).cursor(kind).branch.name for kind in BOTH_SIDES]
+
+
+def open_from_menu(person: Person, name: str) -> None:
+    title = name.replace("-", " ").capitalize()
+    next(
+        each for each in person.window.menu_bar.scenarios.actions() if each.text() == title
+    ).trigger()
+
+
+@pytest.mark.parametrize("name", COMPARISONS)
+def test_a_scenario_from_the_menu_opens_as_a_comparison(person: Person, name: str) -> None:
+    open_from_menu(person, name)
+    look = read_scenario(name).look
+    assert look is not None
+    assert names(person) == [look.place.branch, look.compared]
+    assert {beside(person).cursor(kind).time_us for kind in BOTH_SIDES} == {look.place.at.time_us}
+    assert not person.session.playback.playing
+
+
+@pytest.mark.parametrize("name", COMPARISONS)
+def test_both_notes_of_a_scenario_fit_into_a_small_window(person: Person, name: str) -> None:
+    open_from_menu(person, name)
+    person.window.resize(1280, 720)
+    for kind, pane in view_of(person).panes.items():
+        note = beside(person).cursor(kind).branch.label.note
+        assert note
+        assert pane.note.text() == note
+    assert not list(misfits(person.window))
+
+
+def test_a_window_can_start_with_a_comparison(qtbot: QtBot) -> None:
+    """This happens if the user names the scenario in the terminal."""
+    with open_window(qtbot, Session.of_scenario(read_scenario("stale-read"))) as person:
+        assert view_of(person).panes
+
+
+def test_playing_shows_the_next_actions_in_both_branches(person: Person) -> None:
+    open_from_menu(person, "returning-server")
+    cursors = [beside(person).cursor(kind) for kind in BOTH_SIDES]
+    counts = [cursor.count for cursor in cursors]
+    person.press("Space")
+    for _ in range(100):
+        person.wait(0.5, frames=5)
+        played = [
+            list(cursor.branch.acts(count, cursor.count))
+            for cursor, count in zip(cursors, counts, strict=True)
+        ]
+        if all(played):
+            break
+    assert all(played)
+
+
+def test_after_the_comparison_the_window_shows_the_first_branch(person: Person) -> None:
+    open_from_menu(person, "stale-read")
+    left = names(person)[0]
+    person.press("Esc")
+    assert not person.window.compare.showing
+    assert person.session.branch.name == left
+    assert person.window.canvas.isVisible()
+
+
+def test_a_session_that_is_saved_during_a_comparison_opens_with_it(
+    person: Person, tmp_path: Path
+) -> None:
+    path = tmp_path / "mine.raft"
+    open_from_menu(person, "returning-server")
+    person.press("|")
+    person.press("\\")
+    before, focus = names(person), beside(person).focus
+    person.window.filing._write(path, lambda: None)
+    person.window.opener.open_path(str(shipped_scenarios()["split-vote"]))
+    assert not person.window.compare.showing
+    person.window.opener.open_path(str(path))
+    assert names(person) == before
+    assert beside(person).focus is focus
+
+
+def test_a_file_that_compares_branches_can_be_compared_with_the_session(person: Person) -> None:
+    home = person.session
+    path = str(shipped_scenarios()["stale-read"])
+    person.window.compare.compare_with_file(path)
+    assert beside(person).cursor(Side.LEFT) is home
+    person.press("\\")
+    assert person.session.compared is None
+    person.press("Esc")
+    assert person.session is home
+
+
+def test_without_notes_the_diagrams_use_the_whole_height(person: Person) -> None:
+    old = person.session.branch
+    person.press("N")
+    person.window.compare.compare_with(old)
+    assert all(pane.note.isHidden() for pane in view_of(person).panes.values())
+
+
+def test_an_action_in_both_branches_is_not_named_as_a_difference(person: Person) -> None:
+    open_from_menu(person, "returning-server")
+    text = view_of(person).divergence.text()
+    assert "PreVote on" in text
+    assert f"Only in “{names(person)[0]}”" not in text

@@ -1,0 +1,290 @@
+"""Choosing next events at random never violates a property of Raft.
+
+Every event in the list can really happen, because networks, clocks and disks are asynchronous.
+"""
+
+from hypothesis import given
+from hypothesis import strategies as st
+
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.scenario.fingerprint import trace_hash
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.targets import selector_of
+from raftviz.core.sim.events import Acted, Delivered, Lost, TimedOut, Woke, Wrote
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.pending_events import PendingEvent, PendingEventKind
+from raftviz.core.sim.settings import Settings
+from raftviz.raft.server import Candidate
+from raftviz.tools.search.random.campaign import random_settings
+from raftviz.ui.panels.next_events.model import (
+    NEXT_REQUEST,
+    WRITE_FAILS,
+    Next,
+    about,
+    action_to_run,
+    due_words,
+    sentence,
+    what_is_next,
+)
+from tests.core.sim.worlds import replay_actions
+
+picks = st.lists(st.tuples(st.integers(0, 10_000), st.integers(0, 9)), max_size=120)
+
+
+def choices(row: PendingEvent) -> list[acts.Action]:
+    """Return the action that runs an event, and the actions that the user can perform on a message."""
+    every = [action_to_run(row)]
+    if row.flight is not None:
+        message = selector_of(row.flight)
+        every.append(
+            acts.Release(message) if isinstance(row.flight, HeldFlight) else acts.Hold(message)
+        )
+        every += [acts.Drop(message), acts.Duplicate(message)]
+    return every
+
+
+def pick(session: Session, row: PendingEvent, choice: int) -> Record:
+    """Perform one of the actions that are possible for an event."""
+    every = choices(row)
+    record = session.dispatch(every[choice % len(every)])
+    assert record is not None
+    return record
+
+
+def run_first_event(
+    session: Session, kind: PendingEventKind, address: int, source: int = 0
+) -> None:
+    """Run the first event of a kind at ``address``, from ``source`` if given."""
+    (row, *_) = (
+        row
+        for row in what_is_next(session.moment).rows
+        if (row.kind, row.address) == (kind, address)
+        and (not source or (row.flight is not None and row.flight.source == source))
+    )
+    session.dispatch(action_to_run(row))
+
+
+# Random choices
+
+
+@given(st.integers(0, 5_000), picks)
+def test_random_choices_keep_all_properties_and_can_be_replayed(
+    seed: int, picked: list[tuple[int, int]]
+) -> None:
+    session = Session.of_settings(random_settings(seed))
+    for number, choice in picked:
+        rows = what_is_next(session.moment).rows
+        if choice > 7:  # sometimes let the simulation run
+            session.step()
+        elif rows:
+            # Choose early events more often, so that leaders can be elected.
+            row = rows[min(number % len(rows), number % 7)]
+            pick(session, row, 0 if choice < 4 else choice)
+    assert session.checker.violations == []
+    history = session.history
+    again = replay_actions(history.root, history)
+    assert list(again.root.records()) == list(history.root.records())
+    assert trace_hash(again) == trace_hash(history)
+
+
+@given(st.integers(0, 5_000), picks)
+def test_only_the_chosen_event_happens_and_the_time_does_not_advance(
+    seed: int, picked: list[tuple[int, int]]
+) -> None:
+    session = Session.of_settings(random_settings(seed))
+    for number, choice in picked[:60]:
+        if choice > 7:
+            session.step()
+        rows = what_is_next(session.moment).rows
+        if not rows:
+            continue
+        row, time_us, count = rows[number % len(rows)], session.time_us, session.count
+        record = pick(session, row, choice)
+        assert isinstance(record.event, Acted)
+        assert not record.event.note
+        new = list(session.branch.records(count))
+        assert {one.time_us for one in new} == {time_us} == {session.time_us}
+        assert len(new) <= 2
+        if choice % len(choices(row)) == 0:
+            assert happened(new) == row.key
+
+
+def happened(records: list[Record]) -> tuple[PendingEventKind, int] | None:
+    """Return the key of the event that an action ran."""
+    act, *effect = records
+    match effect[0].event if effect else act.event:
+        case Delivered(flight=flight) | Lost(flight=flight):
+            return PendingEventKind.ARRIVAL, flight.id
+        case Wrote(server=server):
+            return PendingEventKind.WRITE, server
+        case Woke(address=address):
+            return PendingEventKind.CLIENT, address
+        case Acted(act=acts.Timeout(target=int(server))) | TimedOut(server=server):
+            return PendingEventKind.TIMER, server
+        case Acted(act=acts.SendBatch(target=int(server))):
+            return PendingEventKind.BATCH, server
+    return None
+
+
+@given(st.integers(0, 5_000), picks)
+def test_every_event_is_described(seed: int, picked: list[tuple[int, int]]) -> None:
+    session = Session.of_settings(random_settings(seed))
+    for number, choice in picked[:40]:
+        following = what_is_next(session.moment)
+        for row in following.rows:
+            words = sentence(following, row)
+            assert words[0].isupper()
+            assert words.endswith(".")
+            assert about(row)
+            assert due_words(row, session.time_us)
+        if len(following):
+            pick(session, following.rows[number % len(following)], choice)
+
+
+# The list
+
+
+def find_event(session: Session, kind: PendingEventKind, address: int) -> tuple[Next, PendingEvent]:
+    following = what_is_next(session.moment)
+    return following, next(
+        row for row in following.rows if (row.kind, row.address) == (kind, address)
+    )
+
+
+def sentence_of(session: Session, kind: PendingEventKind, address: int) -> str:
+    """Return the sentence of the first event of this kind."""
+    following, row = find_event(session, kind, address)
+    return sentence(following, row)
+
+
+def do(session: Session, *lines: str) -> None:
+    for line in lines:
+        session.dispatch(act_from_text(line, session.history.settings.servers))
+
+
+def session_of_three(**changes: object) -> Session:
+    return Session.of_settings(Settings(servers=3, disk_us=(0, 0), **changes))
+
+
+def test_a_new_cluster_only_has_election_timeouts() -> None:
+    following = what_is_next(session_of_three().moment)
+    assert [row.kind for row in following.rows] == [PendingEventKind.TIMER] * 3
+    assert following.first() == following.rows[0]
+
+
+def test_a_timer_is_described_by_its_effect() -> None:
+    session = session_of_three()
+    assert sentence_of(session, PendingEventKind.TIMER, 1) == (
+        "S1 times out and starts an election for term 1."
+    )
+    do(session, "timeout S1")
+    assert sentence_of(session, PendingEventKind.TIMER, 1) == (
+        "S1 times out and starts a new election for term 2."
+    )
+    do(session, "deliver RequestVote S1 -> S2", "deliver RequestVoteResponse S2 -> S1")
+    assert sentence_of(session, PendingEventKind.TIMER, 1).endswith("S1 sends heartbeats.")
+
+
+def test_a_message_is_described_by_its_effect() -> None:
+    session = session_of_three()
+    do(session, "timeout S1")
+    assert sentence_of(session, PendingEventKind.ARRIVAL, 2).startswith("S2 receives ")
+    do(session, "pause S2", "crash S3")
+    assert "S2 is paused" in sentence_of(session, PendingEventKind.ARRIVAL, 2)
+    assert "lost because S3 has crashed" in sentence_of(session, PendingEventKind.ARRIVAL, 3)
+
+
+def test_due_times_are_in_milliseconds() -> None:
+    session = session_of_three(latency_us=(10_000, 10_000))
+    do(session, "timeout S1")
+    following, row = find_event(session, PendingEventKind.ARRIVAL, 2)
+    assert due_words(row, 0) == "in 10.0 ms"
+    assert due_words(row, 10_000) == "now"
+    assert following.first() == row
+
+
+def test_lost_and_held_messages_are_marked() -> None:
+    session = session_of_three(latency_us=(10_000, 10_000))
+    do(session, "timeout S1", "cut S1 -> S2", "hold RequestVote S1 -> S3")
+    assert due_words(find_event(session, PendingEventKind.ARRIVAL, 2)[1], 0) == "lost in 5.0 ms"
+    following, held = find_event(session, PendingEventKind.ARRIVAL, 3)
+    assert due_words(held, 0) == "held"
+    assert following.rows[-1] == held
+
+
+def test_no_event_is_next_if_all_of_them_need_an_action() -> None:
+    session = session_of_three()
+    do(session, "timeout S1", "hold message * -> *", "hold message * -> *")
+    do(session, "crash S1", "crash S2", "crash S3")
+    following = what_is_next(session.moment)
+    assert len(following) == 2
+    assert following.first() is None
+
+
+def test_clients_and_disks_are_described() -> None:
+    session = Session.of_settings(Settings(servers=3, disk_us=(40_000, 40_000)))
+    do(session, "requests every 100ms")
+    assert sentence_of(session, PendingEventKind.CLIENT, -1) == NEXT_REQUEST.format("C1")
+    do(session, "request x=1 to S2", "timeout S1")
+    assert "x=1" in sentence_of(session, PendingEventKind.CLIENT, -2)
+    assert sentence_of(session, PendingEventKind.WRITE, 1).endswith("S1 then sends 2 messages.")
+    do(session, "fail-write S1")
+    assert sentence_of(session, PendingEventKind.WRITE, 1) == WRITE_FAILS.format("S1")
+
+
+def test_the_list_can_be_filtered_by_server() -> None:
+    session = session_of_three()
+    do(session, "timeout S1")
+    only = what_is_next(session.moment).only(2)
+    assert [about(row) for row in only.rows] == ["RequestVote S1 → S2, term 1", "timer of S2"]
+
+
+def test_a_branch_name_identifies_one_of_several_equal_messages() -> None:
+    session = session_of_three(latency_us=(10_000, 10_000))
+    do(session, "timeout S1", "duplicate RequestVote S1 -> S2")
+    rows = [row for row in what_is_next(session.moment).rows if row.address == 2 and row.flight]
+    session.step()
+    session.step_back()
+    session.dispatch(choices(rows[1])[2])
+    assert session.branch.name == "drop 2nd RequestVote S1 -> S2"
+
+
+# Split votes
+
+
+def test_a_vote_can_be_split_without_advancing_the_time() -> None:
+    session = Session.of_settings(Settings(servers=5))
+    for candidate in (1, 2):
+        run_first_event(session, PendingEventKind.TIMER, candidate)
+        run_first_event(session, PendingEventKind.WRITE, candidate)
+    for candidate, voter in ((1, 3), (2, 4)):
+        run_first_event(session, PendingEventKind.ARRIVAL, voter, candidate)
+        run_first_event(session, PendingEventKind.WRITE, voter)
+        run_first_event(session, PendingEventKind.ARRIVAL, candidate, voter)
+    run_first_event(session, PendingEventKind.TIMER, 5)
+    run_first_event(session, PendingEventKind.WRITE, 5)
+    hosts = session.moment.state.hosts
+    assert {host.server.current_term for host in hosts.values()} == {1}
+    assert [host.disk.durable.voted_for for host in hosts.values()] == [1, 2, 1, 2, 5]
+    roles = [host.server.role for host in hosts.values()]
+    assert [sorted(role.granted) for role in roles if isinstance(role, Candidate)] == [
+        [1, 3],
+        [2, 4],
+        [5],
+    ]
+    assert session.time_us == 0
+
+
+def test_a_server_outside_the_cluster_starts_no_election() -> None:
+    session = Session.of_settings(Settings(servers=3, members=2))
+    assert "no election" in sentence_of(session, PendingEventKind.TIMER, 3)
+    assert "no election" not in sentence_of(session, PendingEventKind.TIMER, 2)
+
+
+def test_enabling_pre_vote_changes_the_description_of_an_election_timeout() -> None:
+    session = Session.of_settings(Settings(servers=3))
+    before = sentence_of(session, PendingEventKind.TIMER, 1)
+    do(session, "option pre_vote on")
+    assert sentence_of(session, PendingEventKind.TIMER, 1) != before

@@ -1,0 +1,260 @@
+"""The plots panel in the window."""
+
+import errno
+import os
+import sys
+from fractions import Fraction
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, QPointF, Qt
+from PySide6.QtGui import QImage, QWheelEvent
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QFileDialog
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.ui.base.common.theme import DARK
+from raftviz.ui.panels.plots.data_series import PLOTS
+from raftviz.ui.panels.plots.panel import PlotsView, with_ending
+from raftviz.ui.panels.plots.plot_grid import Panel, PlotGrid
+from tests.ui.user import Person, SharedWindow
+
+LEFT = Qt.MouseButton.LeftButton
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow, shared_plots: None) -> Person:
+    return shared_window.open(Session.of_settings(Settings(seed=4, requests_us=ms(60))))
+
+
+def view(person: Person) -> PlotsView:
+    found = person.window.panels["plots"].view
+    assert isinstance(found, PlotsView)
+    return found
+
+
+def canvas(person: Person) -> PlotGrid:
+    return view(person).canvas
+
+
+def played(person: Person) -> None:
+    """Simulate two seconds."""
+    person.session.advance_to(ms(2_000))
+    person.window.controller.refresh()
+    QApplication.processEvents()
+
+
+def points(plot: Panel) -> int:
+    """Return the number of points in the longest line of a plot."""
+    return max(len(line.getOriginalDataset()[0]) for line in plot._lines.values())
+
+
+def spot(person: Person, plot: int, time_ms: float) -> QPoint:
+    """Return a position in a plot, in coordinates of the canvas's viewport."""
+    box = canvas(person).panels[plot].box
+    low, high = box.viewRange()[1]
+    scene = box.mapViewToScene(QPointF(time_ms, (low + high) / 2))
+    return QPoint(canvas(person).mapFromScene(scene))
+
+
+def test_an_empty_panel_explains_what_to_do(person: Person) -> None:
+    person.press("F6")
+
+    assert view(person)._empty.isVisible()
+    assert view(person)._empty.text() == PlotsView.EMPTY
+
+
+def test_a_branch_that_begins_at_time_zero_has_lines(person: Person) -> None:
+    played(person)
+    for key in ("Home", "N", "F6"):
+        person.press(key)
+    played(person)
+
+    assert all(points(panel) > 1 for panel in canvas(person).panels)
+
+
+def test_all_six_plots_have_lines_and_a_cursor(person: Person) -> None:
+    person.press("F6")
+    played(person)
+    panels = canvas(person).panels
+
+    assert [panel.title for panel in panels] == [plot.title for plot in PLOTS]
+    for panel in panels:
+        assert panel.cursor.value() == pytest.approx(2_000, abs=30)
+        assert points(panel) > 1
+
+
+def test_a_click_goes_to_that_time(person: Person) -> None:
+    person.press("F6")
+    played(person)
+    QTest.mouseClick(canvas(person).viewport(), LEFT, pos=spot(person, 1, 800))
+
+    assert person.session.time_us == pytest.approx(ms(800), abs=ms(15))
+    assert canvas(person).panels[3].cursor.value() == pytest.approx(800, abs=15)
+
+
+def test_the_wheel_zooms_all_plots_and_a_double_click_shows_the_whole_branch(
+    person: Person,
+) -> None:
+    person.press("F6")
+    played(person)
+    at = QPointF(spot(person, 0, 1_000))
+    event = QWheelEvent(
+        at,
+        canvas(person).viewport().mapToGlobal(at),
+        QPoint(),
+        QPoint(0, 480),
+        Qt.MouseButton.NoButton,
+        Qt.KeyboardModifier.NoModifier,
+        Qt.ScrollPhase.NoScrollPhase,
+        False,
+    )
+    all_of_it = canvas(person).span_ms
+    QApplication.sendEvent(canvas(person).viewport(), event)
+    first, last = canvas(person).span_ms
+    assert last - first < 0.5 * (all_of_it[1] - all_of_it[0])
+    assert first < 1_000 < last
+    for panel in canvas(person).panels:
+        assert panel.box.viewRange()[0] == pytest.approx([first, last])
+    QTest.mouseDClick(canvas(person).viewport(), LEFT, pos=at.toPoint())
+    assert canvas(person).span_ms == all_of_it
+
+
+def test_the_plus_and_minus_keys_zoom(person: Person) -> None:
+    person.press("F6")
+    played(person)
+    first, last = canvas(person).span_ms
+    QTest.keyClick(canvas(person), Qt.Key.Key_Plus)
+    nearer = canvas(person).span_ms
+    assert nearer[1] - nearer[0] < last - first
+    QTest.keyClick(canvas(person), Qt.Key.Key_Minus)
+    assert canvas(person).span_ms[1] - canvas(person).span_ms[0] == pytest.approx(last - first)
+
+
+def test_the_selected_server_has_its_own_line(person: Person) -> None:
+    person.press("F6")
+    played(person)
+    assert canvas(person).panels[0].names() == {"high", "low"}
+    person.press("3")
+    assert canvas(person).panels[0].names() == {"high", "low", "one"}
+    assert "S3: 1" in canvas(person).words_at(QPointF(spot(person, 0, 1_500)))
+    person.press("Esc")
+    assert canvas(person).panels[0].names() == {"high", "low"}
+
+
+def test_the_tooltip_of_a_plot_contains_its_value(person: Person) -> None:
+    person.press("F6")
+    played(person)
+
+    assert canvas(person).words_at(QPointF(spot(person, 0, 1_000))).startswith(PLOTS[0].title)
+    assert canvas(person).words_at(QPointF(1, 1)) == ""
+    assert "term 1" in canvas(person).accessibleDescription()
+
+
+def test_lines_grow_during_playback(person: Person) -> None:
+    person.press("F6")
+    played(person)
+    before = points(canvas(person).panels[3])
+    person.press("Space")
+    person.wait(4.0, frames=40)
+    person.press("Space")
+    person.press("Right")
+
+    assert points(canvas(person).panels[3]) > before
+
+
+def test_the_panel_uses_the_dark_theme(person: Person) -> None:
+    person.press("F6")
+    played(person)
+    person.window.set_theme(DARK)
+    image = canvas(person).grab().toImage()
+
+    assert image.pixelColor(2, 2).name().upper() == DARK.surface
+
+
+def test_plots_are_saved_as_png_svg_and_csv(person: Person, tmp_path: Path) -> None:
+    person.press("F6")
+    played(person)
+    for ending in (".png", ".svg", ".csv"):
+        view(person).export(tmp_path / f"plots{ending}")
+        assert f"plots{ending}" in person.status
+
+    assert not QImage(str(tmp_path / "plots.png")).isNull()
+    drawing = (tmp_path / "plots.svg").read_text(encoding="utf-8")
+    assert "<svg" in drawing
+    assert all(plot.title in drawing for plot in PLOTS)
+    assert (tmp_path / "plots.csv").read_text(encoding="utf-8").startswith("time_ms,measure,")
+
+
+def test_a_shortcut_opens_the_export_dialog(person: Person, tmp_path: Path) -> None:
+    played(person)
+    person.press("Shift+F6")
+    dialog = view(person).findChild(QFileDialog)
+    assert isinstance(dialog, QFileDialog)
+    dialog.selectNameFilter(next(kind for kind in dialog.nameFilters() if "*.csv" in kind))
+    dialog.fileSelected.emit(str(tmp_path / "mine"))
+    dialog.close()
+
+    assert (tmp_path / "mine.csv").exists()
+
+
+def test_an_unwritable_path_is_reported(person: Person, tmp_path: Path) -> None:
+    person.press("F6")
+    played(person)
+    for ending in (".png", ".svg", ".csv"):
+        view(person).export(tmp_path / "nowhere" / f"plots{ending}")
+        assert os.strerror(errno.ENOENT) in person.status
+
+
+def test_a_file_name_without_extension_gets_the_selected_extension() -> None:
+    assert with_ending(Path("a"), "CSV table (*.csv)") == Path("a.csv")
+    assert with_ending(Path("a.svg"), "CSV table (*.csv)") == Path("a.svg")
+    assert with_ending(Path("v1.2"), "PNG image (*.png)") == Path("v1.2.png")
+
+
+def test_pyqtgraph_is_imported_when_the_panel_is_first_shown(person: Person) -> None:
+    hook = sys.excepthook
+    person.press("F6")
+
+    assert "pyqtgraph" in sys.modules
+    assert sys.excepthook is hook
+
+
+def test_another_session_resets_the_panel(person: Person) -> None:
+    person.press("F6")
+    played(person)
+    QTest.keyClick(canvas(person), Qt.Key.Key_Plus)
+    person.window.controller.open(Session.of_settings(Settings(seed=5)))
+
+    assert view(person)._empty.isVisible()
+    assert canvas(person).span_ms[0] == 0.0
+
+
+def test_the_lines_reach_the_last_event_when_playback_is_paused(person: Person) -> None:
+    person.press("F6")
+    person.window.controller.set_speed(Fraction(1))
+    person.press("Space")
+    person.wait(1.2, frames=12)
+    person.press("Space")
+    drawn = [points(panel) for panel in canvas(person).panels]
+    person.window.controller.refresh()
+
+    assert drawn == [points(panel) for panel in canvas(person).panels]
+
+
+@pytest.mark.parametrize("highest", [0.3, 7.0, 34.0, 96_000.0])
+def test_a_low_plot_has_several_labels(qtbot: QtBot, highest: float) -> None:
+    axis = Panel("Commit latency (ms)", whole=False)._axis
+    ((step, _),) = axis.tickSpacing(0.0, highest, 70.0)
+    assert 2 <= highest // step + 1 <= 4
+
+
+def test_all_plots_fit_beside_the_button(person: Person) -> None:
+    person.window.resize(1230, 700)
+    person.window.context.show_panel("plots")
+    played(person)
+    last = canvas(person).panels[-1].box.sceneBoundingRect()
+    assert last.right() <= canvas(person).viewport().width()

@@ -1,0 +1,659 @@
+"""The *Why* panel: go from a commit to its acknowledgements, with the mouse and the keyboard."""
+
+import re
+
+import attrs
+import pytest
+from PySide6.QtCore import QPoint, QPointF, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLabel, QWidget
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.explain.outcomes import moment_headline, silence
+from raftviz.core.explain.pages.navigation import NavigationHistory
+from raftviz.core.explain.pages.page import PageLink, ReasonText
+from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
+from raftviz.core.session.notability import Notability, notability
+from raftviz.core.session.selection import (
+    PickedEntry,
+    PickedEvent,
+    PickedMessage,
+    PickedServer,
+    PickedViolation,
+    PickedVote,
+)
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash, Partition
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.files.scenario_files import read_scenario
+from raftviz.raft import reasons as why
+from raftviz.raft.messages import AppendEntriesResponse, ClientRequest
+from raftviz.raft.server import Candidate
+from raftviz.ui.base.common.theme import DARK, LIGHT, Theme
+from raftviz.ui.panels.rules.panel import RulesView
+from raftviz.ui.panels.why.panel import NOTHING_YET, WhyView
+from raftviz.ui.panels.why.widgets import StepRow
+from raftviz.ui.stage.timeline.branch_drag import Spot
+from tests.core.explain.event_ids import event_id, linked_events
+from tests.ui.user import Person, SharedWindow, by_id, open_window
+
+LEFT, RIGHT = Qt.MouseButton.LeftButton, Qt.MouseButton.RightButton
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    return shared_window.open(Session.of_scenario(read_scenario("leader-crashes")))
+
+
+def view(person: Person) -> WhyView:
+    found = person.window.panels["why"].view
+    assert isinstance(found, WhyView)
+    return found
+
+
+def title(person: Person) -> str:
+    page = view(person).page
+    return page.title if page is not None else ""
+
+
+def subject(person: Person) -> object:
+    """Return the subject of the page."""
+    page = view(person).page
+    return page.subject if page is not None else None
+
+
+def rows(person: Person, *, below: bool = False) -> list[StepRow]:
+    return (view(person).caused if below else view(person).led).seen()
+
+
+def row(person: Person, words: str) -> StepRow:
+    """Return the row with this text."""
+    every = rows(person) + rows(person, below=True)
+    return next(found for found in every if words in found.step.words)
+
+
+def cause(person: Person, event: str) -> StepRow:
+    """Return the row that leads to the event with this id."""
+    links = [found.step for found in rows(person)]
+    return rows(person)[linked_events(person.session.branch, links).index(event)]
+
+
+def focused() -> QWidget:
+    """Return the widget with the keyboard focus."""
+    widget = QApplication.focusWidget()
+    assert widget is not None
+    return widget
+
+
+def click(widget: QWidget) -> None:
+    QTest.mouseClick(widget, LEFT, pos=widget.rect().center())
+
+
+def step_to_a_commit(person: Person) -> int:
+    """Go to the event in which a leader commits the first request, and return its number."""
+    session = person.session
+
+    def commits(record: Record) -> bool:
+        told = [b for b in record.because if b.reason is why.LEADER_COMMITS]
+        return bool(told) and told[0].values["index"] == 2
+
+    person.window.controller.travel(lambda: session.step_to(commits))
+    assert commits(session.branch[session.count - 1]), "nothing was committed"
+    return session.count - 1
+
+
+def shown_record(person: Person) -> Record:
+    """Return the event that the panel explains."""
+    subject = view(person).walk.subject
+    assert isinstance(subject, PickedEvent)
+    return person.session.branch[subject.number]
+
+
+class TestFollowingCauses:
+    def test_a_user_follows_a_commit_to_its_acknowledgements_with_the_keyboard(
+        self, person: Person
+    ) -> None:
+        number = step_to_a_commit(person)
+        before = person.session.cursor
+        person.press("Q")
+        assert subject(person) == PickedEvent(number)
+        copies = re.findall(
+            r"\(\D*(\d) \D*3\D*\)", " ".join(found.step.words for found in rows(person))
+        )
+        assert copies == ["1", "2", "3"]
+        QTest.keyClick(focused(), Qt.Key.Key_Up)
+        while "on 3 servers" not in focused().accessibleName():
+            QTest.keyClick(focused(), Qt.Key.Key_Up)
+        QTest.keyClick(focused(), Qt.Key.Key_Return)
+        acknowledgement = shown_record(person)
+        assert acknowledgement is not person.session.branch[number]
+        assert any(
+            isinstance(flight.message, AppendEntriesResponse) and flight.message.match_index == 2
+            for flight in acknowledgement.flights
+        )
+        assert person.session.cursor == before  # explanations do not change the shown time
+        QTest.keyClick(focused(), Qt.Key.Key_Return)
+        walked = view(person).walk.subject
+        assert isinstance(walked, PickedEvent)
+        assert person.session.count == walked.number + 1
+
+    def test_a_user_follows_a_commit_to_its_acknowledgements_with_the_mouse(
+        self, person: Person
+    ) -> None:
+        number = step_to_a_commit(person)
+        before = person.session.cursor
+        click(person.window.why)
+        assert subject(person) == PickedEvent(number)
+        click(row(person, "on 2 servers"))
+        assert "entry 2" in title(person)
+        assert person.session.cursor == before
+        walked = view(person).walk.subject
+        click(view(person).present.button)
+        assert isinstance(walked, PickedEvent)
+        assert person.session.count == walked.number + 1
+
+    def test_the_causes_of_an_entry_lead_to_the_request(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("Q")
+        click(cause(person, f"S{person.leader().id} command_appended"))
+        seen = [shown_record(person)]
+        while rows(person) and len(seen) < 20:
+            person.press("Alt+Up")
+            seen.append(shown_record(person))
+        assert not rows(person)
+        assert any(
+            isinstance(flight.message, ClientRequest)
+            for record in seen
+            for flight in record.flights
+        )
+
+
+class TestHistory:
+    def test_keys_and_buttons_go_back_and_forward_in_the_history(self, person: Person) -> None:
+        number = step_to_a_commit(person)
+        person.press("Q")
+        person.press("Alt+Up")
+        up = view(person).walk.subject
+        assert up != PickedEvent(number)
+        person.press("Alt+Left")
+        assert view(person).walk.subject == PickedEvent(number)
+        person.press("Alt+Right")
+        assert view(person).walk.subject == up
+        person.press("Alt+Home")
+        assert view(person).walk.subject is None
+        assert subject(person) == PickedEvent(number)
+
+    def test_a_cause_of_an_effect_leads_back(self, person: Person) -> None:
+        commit = PickedEvent(step_to_a_commit(person))
+        person.press("Q")
+        start = title(person)
+        person.press("Alt+Down")
+        assert title(person) != start
+        click(next(row for row in rows(person) if row.step.target == commit))
+        assert title(person) == start
+        assert view(person).walk.place == 3
+
+    def test_breadcrumbs_lead_back(self, person: Person) -> None:
+        number = step_to_a_commit(person)
+        person.press("Q")
+        person.press("Alt+Up")
+        crumbs = view(person).crumbs
+        assert str(number + 1) in crumbs.text()
+        crumbs.linkActivated.emit("1")
+        assert view(person).walk.subject == PickedEvent(number)
+
+    def test_the_panel_follows_the_latest_event_by_default(self, person: Person) -> None:
+        person.window.context.show_panel("why")
+        seen = set()
+        for _ in range(12):
+            person.press("Right")
+            seen.add(title(person))
+            assert view(person).walk == NavigationHistory()
+        assert len(seen) > 4
+
+    def test_an_opened_cause_stays_while_time_advances(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("Q")
+        person.press("Alt+Up")
+        before = title(person)
+        for _ in range(5):
+            person.press("Right")
+        assert title(person) == before
+
+    def test_an_action_closes_the_old_explanation(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("Q")
+        person.window.controller.dispatch(Crash(3))
+        assert subject(person) == PickedEvent(person.session.count - 1)
+
+    def test_going_back_before_the_explained_event_closes_the_explanation(
+        self, person: Person
+    ) -> None:
+        number = step_to_a_commit(person)
+        person.press("Q")
+        person.window.controller.seek_event(number - 5)
+        assert subject(person) == PickedEvent(number - 5)
+
+    def test_playing_closes_the_old_explanation(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("Q")
+        person.press("Space")
+        assert view(person).walk.subject is None
+        assert not view(person).present.isVisible()
+
+    def test_a_pause_shows_the_last_election_commit_or_action(self, person: Person) -> None:
+        person.window.context.show_panel("why")
+        person.press("Space")
+        person.wait(5.0, frames=50)
+        person.press("Space")
+        session = person.session
+        levels = [notability(record) for record in session.branch.records(0, session.count)]
+        last = max(n for n, level in enumerate(levels) if level >= Notability.COMMIT)
+        assert last < session.count - 1
+        assert subject(person) == PickedEvent(last)
+        assert view(person).present.isVisible()
+        person.press("Right")
+        assert subject(person) == PickedEvent(session.count - 1)
+
+    def test_why_explains_the_last_election_commit_or_action_of_the_selected_leader(
+        self, person: Person
+    ) -> None:
+        person.press("Space")
+        person.wait(5.0, frames=50)
+        leader = person.leader().id
+        person.window.controller.select(PickedServer(leader))
+        person.press("Q")
+        session = person.session
+        last = max(
+            number
+            for number, record in enumerate(session.branch.records(0, session.count))
+            if record.part == leader and notability(record) >= Notability.COMMIT
+        )
+        assert last < (session.branch.last_change(leader, session.count) or 0)
+        assert f"S{leader} is the leader" in view(person).answer.accessibleName()
+        assert subject(person) == PickedEvent(last, leader)
+
+    def test_the_votes_of_a_leader_come_before_the_causes_of_its_last_event(
+        self, person: Person
+    ) -> None:
+        step_to_a_commit(person)
+        leader = person.leader().id
+        person.window.controller.select(PickedServer(leader))
+        person.press("Q")
+        votes = [found.step.words for found in view(person).role.seen()]
+        assert len([words for words in votes if "voted for" in words]) == 3
+        assert len(rows(person)) > 0
+
+    def test_a_pause_keeps_explaining_the_selected_server(self, person: Person) -> None:
+        person.window.context.show_panel("why")
+        person.window.controller.select(PickedServer(3))
+        person.press("Space")
+        person.wait(5.0, frames=50)
+        person.press("Space")
+        last = person.session.branch.last_change(3, person.session.count)
+        assert last is not None
+        assert subject(person) == PickedEvent(last, 3)
+
+    def test_another_branch_keeps_shared_explanations(self, person: Person) -> None:
+        number = step_to_a_commit(person)
+        person.press("Q")
+        person.press("Alt+Up")
+        led = view(person).walk.subject
+        person.press("N")
+        assert person.session.branch.number
+        assert view(person).walk.subject == led
+        person.press("Right")
+        person.press("Q")
+        later = view(person).walk.subject
+        assert later == PickedEvent(number + 1)
+        person.window.controller.switch(person.session.history.root)
+        assert view(person).walk.subject != later
+
+    def test_another_session_clears_the_history(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("Q")
+        person.window.controller.open(Session.of_scenario(read_scenario("split-vote")))
+        assert view(person).walk == NavigationHistory()
+        assert view(person).page is None
+
+
+class TestWaysToOpen:
+    def test_a_click_on_the_band_pauses_playback(self, person: Person) -> None:
+        person.press("Space")
+        person.wait(5.0, frames=50)
+        explained = person.window.controller.explained_moment.count - 1
+        assert explained < person.session.count - 1
+        click(person.window.why)
+        assert not person.session.playback.playing
+        assert view(person).walk.subject == PickedEvent(explained)
+
+    def test_the_command_explains_the_event_that_the_band_shows(self, person: Person) -> None:
+        person.press("Space")
+        person.wait(5.0, frames=50)
+        explained = person.window.controller.explained_moment.count - 1
+        person.press("Q")
+        assert view(person).walk.subject == PickedEvent(explained)
+
+    def test_the_band_shows_the_last_milestone_while_paused(self, person: Person) -> None:
+        band = person.window.why
+        person.press("Space")
+        person.wait(5.0, frames=50)
+        person.press("Space")
+        told = person.session.told_moment
+        assert told.count < person.session.count
+        assert band.accessibleDescription().startswith(moment_headline(told, []).sentence)
+        person.press("Right")
+        stepped = moment_headline(person.session.moment, [])
+        assert band.accessibleDescription().startswith(stepped.sentence)
+
+    def test_the_band_says_whose_timer_expires_after_a_crash_of_the_leader(
+        self, person: Person
+    ) -> None:
+        step_to_a_commit(person)
+        leader = person.leader().id
+        person.window.controller.dispatch(Crash(leader))
+        while person.state.flights:
+            person.press("Right")
+        announced = person.window.why.accessibleDescription()
+        assert announced.endswith(silence(person.session.moment))
+        assert f"No heartbeats from S{leader}" in announced
+
+    def test_enter_on_the_band_opens_the_explanation(self, person: Person) -> None:
+        person.press("Right")
+        person.window.why.setFocus()
+        QTest.keyClick(person.window.why, Qt.Key.Key_Return)
+        assert view(person).walk.subject == PickedEvent(0)
+
+    def test_a_selected_log_entry_can_be_explained(self, person: Person) -> None:
+        step_to_a_commit(person)
+        logs = person.window.logs
+        grid = logs.grid
+        where = QPoint(round(grid.x(2) + grid.column / 2), round(grid.y(0) + 6))
+        QTest.mouseClick(logs.viewport(), LEFT, pos=where)
+        assert person.window.controller.selected == PickedEntry(1, 2, 1)
+        assert person.selected_server() is None
+        assert person.window.controller.selected_server == 1
+        person.choose("why")
+        assert subject(person) == PickedEntry(1, 2, 1)
+
+    def test_a_right_click_on_an_entry_opens_its_menu(self, person: Person, qtbot: QtBot) -> None:
+        step_to_a_commit(person)
+        logs = person.window.logs
+        grid = logs.grid
+        where = QPoint(round(grid.x(2) + grid.column / 2), round(grid.y(2) + 6))
+        from PySide6.QtGui import QContextMenuEvent
+
+        with qtbot.waitSignal(logs.context_wanted) as wanted:
+            event = QContextMenuEvent(QContextMenuEvent.Reason.Mouse, where, QPoint(1, 1))
+            QApplication.sendEvent(logs.viewport(), event)
+        assert wanted.args[0] == PickedEntry(3, 2, 1)
+        for menu in person.window.findChildren(QWidget):
+            if menu.inherits("QMenu") and menu.isVisible():
+                menu.close()
+
+    def test_keys_select_log_entries_for_an_explanation(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("4")
+        person.press("L")
+        assert person.window.controller.selected == PickedEntry(4, 2, 1)
+        person.press("L")
+        assert person.window.controller.selected == PickedEntry(4, 1, 1)
+        person.press("Shift+L")
+        person.press("Q")
+        assert subject(person) == PickedEntry(4, 2, 1)
+
+    def test_a_selected_vote_can_be_explained(self, person: Person) -> None:
+        while not any(isinstance(h.server.role, Candidate) for h in person.state.hosts.values()):
+            person.press("Right")
+        picture = person.window.canvas.picture
+        assert picture is not None
+        pip = picture.pips[-1]
+        QTest.mouseClick(person.window.canvas, LEFT, pos=QPoint(round(pip.x), round(pip.y)))
+        assert person.window.controller.selected == pip.picked
+        assert f"S{pip.picked.candidate}" in person.window.canvas.tip_at(QPointF(pip.x, pip.y))
+        person.press("Q")
+        assert subject(person) == pip.picked
+        person.press("O")
+        assert isinstance(person.window.controller.selected, PickedVote)
+        assert person.window.controller.selected.voter == 1
+
+    def test_a_selected_message_can_be_explained(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("M")
+        person.press("Q")
+        assert isinstance(view(person).walk.subject, PickedMessage)
+        assert "→" in title(person)
+
+    def test_a_field_of_the_inspector_leads_to_the_event_that_changed_it(
+        self, person: Person
+    ) -> None:
+        number = step_to_a_commit(person)
+        leader = person.leader().id
+        person.press(str(leader))
+        value = person.value_of("commit_index")
+        assert value is not None
+        click(value)
+        assert subject(person) == PickedEvent(number)
+        person.window.context.show_panel("inspector")
+        value = person.value_of("voted_for")
+        assert value is not None
+        value.setFocus()
+        QTest.keyClick(value, Qt.Key.Key_Return)
+        assert "election_started" in event_id(shown_record(person))
+
+    def test_the_button_of_the_inspector_explains_the_last_event(self, person: Person) -> None:
+        number = step_to_a_commit(person)
+        click(person.inspector.why)
+        assert subject(person) == PickedEvent(number)
+
+    def test_explaining_an_event_of_the_timeline_keeps_the_time(self, person: Person) -> None:
+        step_to_a_commit(person)
+        before = person.session.cursor
+        branches, record = person.window.branches, person.session.branch[3]
+        by_id(branches.spot_actions(Spot(record.time_us, 3)))["explain"].trigger()
+        assert view(person).walk.subject == PickedEvent(3)
+        assert person.session.cursor == before
+
+    def test_a_message_in_the_timeline_can_be_explained(self, person: Person) -> None:
+        step_to_a_commit(person)
+        branch = person.session.branch
+        sent = next(n for n, record in enumerate(branch.records()) if record.flights)
+        flight = branch[sent].flights[0].id
+        spot = Spot(branch[sent].time_us, sent, flight=flight)
+        by_id(person.window.branches.spot_actions(spot))["explain"].trigger()
+        assert view(person).walk.subject == PickedMessage(flight)
+
+    def test_the_band_and_a_shortcut_explain_a_violated_property(self, person: Person) -> None:
+        number = step_to_a_commit(person)
+        checker = person.session.checker
+        checker.violations.append(
+            Violation(ELECTION_SAFETY, 0, number, 0, "Two lead.", frozenset({1, 2}), 11)
+        )
+        person.window.controller.refresh()
+        click(person.window.why)
+        assert view(person).walk.subject == PickedViolation(0)
+        assert [r.step.target for r in rows(person)] == [PickedEvent(11), PickedEvent(number)]
+        person.press("Home")
+        assert not person.window.command_actions["contradiction"].isEnabled()
+        person.press("End")
+        person.press("Alt+Home")
+        person.press("Shift+Q")
+        assert subject(person) == PickedViolation(0)
+        click(rows(person)[0])
+        assert view(person).walk.subject == PickedEvent(11)
+
+
+class TestDisplay:
+    def test_a_section_number_opens_the_rule_in_the_rules_panel(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("Q")
+        view(person).present.rule_wanted.emit("commit")
+        rules = person.window.panels["rules"].view
+        assert isinstance(rules, RulesView)
+        assert rules.list.rule is not None
+        assert rules.list.rule.id == "commit"
+
+    def test_the_explained_event_is_highlighted_until_the_panel_closes(
+        self, person: Person
+    ) -> None:
+        step_to_a_commit(person)
+        person.press("Q")
+        lit = {
+            one.id
+            for one in person.window.canvas.picture.highlighted
+            if isinstance(one, PickedServer)
+        }
+        assert person.leader().id in lit
+        assert person.window.timeline._lit[0] == person.session.count - 1
+        person.press("Alt+Home")
+        picture = person.window.canvas.picture
+        assert picture is not None
+        assert not picture.highlighted
+        assert not person.window.timeline._lit
+
+    def test_a_hidden_panel_highlights_nothing(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("Q")
+        person.window.context.show_panel("inspector")
+        QApplication.processEvents()
+        assert not person.window.timeline._lit
+
+    def test_the_panel_is_not_updated_during_playback(self, person: Person) -> None:
+        person.window.context.show_panel("why")
+        person.press("Right")
+        page = view(person).page
+        person.press("Space")
+        person.wait(1.0)
+        assert view(person).page is page
+        person.press("Space")
+        assert view(person).page is not page
+
+    def test_before_the_first_event_the_panel_says_what_to_do(self, person: Person) -> None:
+        person.press("Home")
+        person.press("Q")
+        words = [label.text() for label in view(person).findChildren(QLabel) if label.isVisible()]
+        assert NOTHING_YET in words
+
+    def test_further_effects_are_shown_on_request(self, person: Person) -> None:
+        person.press("End")
+        won = next(
+            n
+            for n, r in enumerate(person.session.branch.records())
+            if any(b.reason is why.WIN_ELECTION for b in r.because)
+        )
+        person.window.context.show_in_panel("why", PickedEvent(won))
+        shown = len(rows(person, below=True))
+        assert view(person).caused.more.text().startswith("and ")
+        click(view(person).caused.more)
+        assert len(rows(person, below=True)) > shown
+
+    def test_each_click_shows_a_limited_number_of_consequences(self, person: Person) -> None:
+        person.press("End")
+        count = person.session.count
+        person.window.controller.dispatch(Partition(((1, 2), (3, 4, 5))))
+        person.session.advance_to(person.session.time_us + ms(8_000), 10_000)
+        person.window.context.show_in_panel("why", PickedEvent(count))
+        page = view(person).page
+        assert page is not None
+        assert len(page.effects) > 150
+        shown = []
+        for _ in range(3):
+            shown.append(len(rows(person, below=True)))
+            click(view(person).caused.more)
+        assert shown == [12, 62, 112]
+
+    def test_a_double_click_goes_to_the_event(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("Q")
+        first = rows(person)[0]
+        target = first.step.target
+        assert isinstance(target, PickedEvent)
+        click(first)
+        QTest.mouseDClick(first, LEFT, pos=first.rect().center())
+        assert person.session.count == target.number + 1
+        assert view(person).walk.subject == target
+
+    @pytest.mark.parametrize("theme", [LIGHT, DARK])
+    def test_the_panel_works_in_all_themes(self, qtbot: QtBot, theme: Theme) -> None:
+        session = Session.of_scenario(read_scenario("leader-crashes"))
+        with open_window(qtbot, session, theme) as person:
+            step_to_a_commit(person)
+            person.press("Q")
+            image = view(person).grab().toImage()
+            assert (image.pixelColor(4, 4).lightness() < 128) == theme.dark
+
+    def test_every_row_has_an_accessible_name(self, person: Person) -> None:
+        step_to_a_commit(person)
+        person.press("Q")
+        assert all(found.accessibleName() for found in rows(person))
+        assert view(person).present.accessibleName() == title(person)
+
+    def test_a_server_is_followed_while_it_is_selected(self, person: Person) -> None:
+        person.window.context.show_panel("why")
+        person.window.controller.select(PickedServer(3))
+        for _ in range(10):
+            person.press("Right")
+        last = person.session.branch.last_change(3, person.session.count)
+        page = view(person).page
+        assert page is not None
+        assert page.subject == PickedEvent(last, 3)
+
+
+def test_a_long_history_is_read_in_slices(
+    person: Person, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(WhyView, "SLICE", 100)
+    person.press("End")
+    person.press("Q")
+    qtbot.waitUntil(lambda: view(person).page is not None)
+    assert view(person).page is not None
+
+
+def test_a_long_word_does_not_widen_the_panel(person: Person) -> None:
+    step_to_a_commit(person)
+    person.press("Q")
+    page = view(person).page
+    assert page is not None
+    row, card, long = rows(person)[0], view(person).present, 300 * "x"
+    row.show_step(PageLink(long, long))
+    reasons = (ReasonText(long),)
+    card.show_page(attrs.evolve(page, title=long, about=long, reasons=reasons), here=False)
+    assert max(row.minimumSizeHint().width(), card.minimumSizeHint().width()) < 300
+
+
+def test_a_long_path_of_explanations_does_not_widen_the_panel(person: Person) -> None:
+    count = step_to_a_commit(person)
+    widths = set()
+    for number in range(count - 3, count):
+        person.window.context.show_in_panel("why", PickedEvent(number))
+        QApplication.processEvents()
+        widths.add(view(person).minimumSizeHint().width())
+    assert len(widths) == 1
+
+
+def test_the_title_of_a_long_explanation_is_visible(qtbot: QtBot) -> None:
+    with open_window(qtbot, Session.of_settings(Settings())) as person:
+        person.elect()
+        person.window.context.show_panel("why")
+        view = person.window.panels["why"].view
+        assert isinstance(view, WhyView)
+        view.area.setFixedHeight(60)
+        view.present.setMinimumHeight(400)
+        QApplication.processEvents()
+        view.page = None
+        view._bring_into_view()
+        assert view.area.verticalScrollBar().value() <= view.present.geometry().top()
+
+
+def test_the_title_and_the_answer_link_their_terms_to_the_glossary(person: Person) -> None:
+    person.elect()
+    person.window.controller.select(PickedServer(person.leader().id))
+    person.press("Q")
+    wanted = []
+    view(person).word_wanted.connect(wanted.append)
+    for heading in (view(person).answer, view(person).present.title):
+        link = re.search(r'href="(word:[^"]+)"', heading.text())[1]
+        heading.linkActivated.emit(link)
+        assert link == f"word:{wanted.pop()}"

@@ -1,0 +1,137 @@
+"""The *Why* band, which explains the last event."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QApplication, QLabel
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.explain.decision_steps import Decision, decision_at
+from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.settings import Settings
+from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.panels.why.reason_band import ReasonBand
+from tests.core.explain.test_decision_steps import first, outdated_candidate
+from tests.ui.worlds import world
+
+
+def texts(band: ReasonBand) -> list[str]:
+    QApplication.processEvents()
+    return [label.text() for label in band.findChildren(QLabel)]
+
+
+def test_a_band_that_becomes_wider_shows_the_whole_sentence_at_once(qtbot: QtBot) -> None:
+    seen = world(until_ms=1_500, requests_us=60_000)
+    moments = [
+        Moment(seen.history, seen.branch, at + 1, seen.branch[at].time_us)
+        for at in range(len(seen.branch))
+    ]
+    sentences = [moment_headline(moment, []).sentence for moment in moments]
+    longest = max(range(len(sentences)), key=lambda number: len(sentences[number]))
+    band = ReasonBand()
+    qtbot.addWidget(band)
+    band.resize(240, 80)
+    band.show()
+    band.show_moment(moments[longest], [])
+    assert sentences[longest] not in texts(band)
+    band.resize(1_400, 80)
+    assert sentences[longest] in texts(band)
+
+
+def test_the_whole_sentence_is_back_after_larger_text(qtbot: QtBot) -> None:
+    band = ReasonBand()
+    qtbot.addWidget(band)
+    seen = world(until_ms=400)
+    band.show_moment(Moment(seen.history, seen.branch, 0, 0), [])
+    band.resize(700, 80)
+    band.show()
+    before = texts(band)
+    band.enlarge(6)
+    assert texts(band) != before
+    band.enlarge(1 / 6)
+    assert texts(band) == before
+
+
+def test_a_sentence_that_is_slightly_too_long_is_smaller_instead_of_shorter(qtbot: QtBot) -> None:
+    band = ReasonBand()
+    qtbot.addWidget(band)
+    seen = world(until_ms=400)
+    band.show_moment(Moment(seen.history, seen.branch, 0, 0), [])
+    band.resize(1_400, 80)
+    band.show()
+    before = texts(band)
+    sentence = next(label for label in band.findChildren(QLabel) if label.text() == before[0])
+    usual_size = sentence.font().pointSizeF()
+    needed = sentence.fontMetrics().horizontalAdvance(sentence.text())
+    # Two lines have room for 90 % of the sentence at the usual text size.
+    band.resize(band.width() - sentence.width() + round(0.45 * needed), 80)
+    assert texts(band) == before
+    assert sentence.font().pointSizeF() < usual_size
+    band.resize(1_400, 80)
+    assert texts(band) == before
+    assert sentence.font().pointSizeF() == pytest.approx(usual_size)
+
+
+def test_a_band_with_large_text_leaves_out_the_section(qtbot: QtBot) -> None:
+    band = ReasonBand()
+    qtbot.addWidget(band)
+    seen = world(until_ms=400)
+    band.resize(1_400, 80)
+    band.show()
+    band.show_moment(Moment(seen.history, seen.branch, 0, 0), [])
+    assert "Why? §5.2" in texts(band)
+    band.enlarge(4)
+    band.resize(500, 80)
+    assert "Why?" in texts(band)
+
+
+@pytest.mark.usefixtures("qapp")
+def test_a_session_that_opens_after_its_start_explains_its_last_milestone() -> None:
+    session = Session.of_settings(Settings())
+    session.advance_to(300_000)
+    told = session.milestones.told(session.branch, session.count)
+    assert SessionController(session).explained_moment.count == told.number + 1
+
+
+def band_with_refusal(qtbot: QtBot, width: int) -> tuple[ReasonBand, Decision]:
+    moment = first(outdated_candidate(), REFUSE_VOTE_LOG_BEHIND)
+    band = ReasonBand()
+    qtbot.addWidget(band)
+    band.resize(width, 80)
+    band.show()
+    band.show_moment(moment, [])
+    return band, decision_at(moment)
+
+
+def test_the_steps_stand_below_the_sentence_and_reach_screen_readers(qtbot: QtBot) -> None:
+    band, decision = band_with_refusal(qtbot, 1_400)
+    assert band.steps.text == decision.line
+    assert decision.line in band.accessibleDescription()
+
+
+def test_the_steps_do_not_change_the_height(qtbot: QtBot) -> None:
+    band, _ = band_with_refusal(qtbot, 1_400)
+    height, seen = band.height(), world()
+    band.show_moment(Moment(seen.history, seen.branch, 0, 0), [])
+    assert (band.height(), band.steps.text) == (height, "")
+
+
+def test_a_narrow_line_keeps_the_failed_step_and_clips_nothing(qtbot: QtBot) -> None:
+    band, decision = band_with_refusal(qtbot, 1_400)
+    shortened = 0
+    for width in range(1_400, 100, -20):
+        band.steps.show_decision(decision, band.font(), width)
+        if text := band.steps.text:
+            shortened += text != decision.line
+            assert decision.main_steps[-1].text in text
+            labels = [label for label in band.steps.findChildren(QLabel) if label.text()]
+            assert sum(label.sizeHint().width() for label in labels) <= width
+    assert shortened
+
+
+def test_a_click_on_the_steps_asks_for_all_steps(qtbot: QtBot) -> None:
+    band, _ = band_with_refusal(qtbot, 1_400)
+    with qtbot.waitSignal(band.steps_wanted), qtbot.assertNotEmitted(band.asked):
+        qtbot.mouseClick(band, Qt.MouseButton.LeftButton, pos=band.steps.geometry().center())

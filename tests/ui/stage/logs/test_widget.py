@@ -1,0 +1,342 @@
+"""The logs widget with mouse and keyboard input."""
+
+import itertools
+import sys
+
+import attrs
+import pytest
+from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
+from PySide6.QtGui import QMouseEvent, QWheelEvent
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QToolButton
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.session.selection import PickedEntry, PickedServer
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.core.sim.world import World, new_history
+from raftviz.raft.log import Command, Entry, Log
+from raftviz.raft.server import Persistent
+from raftviz.ui.base.common.theme import DARK, LIGHT, Theme
+from raftviz.ui.stage.logs.layout import LogGrid
+from raftviz.ui.stage.logs.widget import LogsView
+from tests.core.sim.worlds import led_by
+from tests.ui.stage.logs.test_replication import sending
+
+LEFT = Qt.MouseButton.LeftButton
+
+
+@pytest.fixture
+def world() -> World:
+    world = World.at(new_history(Settings(requests_us=ms(40))))
+    world.run_until(ms(2_000))
+    return world
+
+
+@pytest.fixture
+def view(qtbot: QtBot, world: World) -> LogsView:
+    view = LogsView()
+    qtbot.addWidget(view)
+    view.resize(390, 410)
+    with qtbot.waitExposed(view):
+        view.show()
+    view.show_moment(now(world))
+    return view
+
+
+def now(world: World) -> Moment:
+    return Moment(world.history, world.branch, len(world.branch), world.time_us)
+
+
+def grid(view: LogsView) -> LogGrid:
+    return view.grid
+
+
+def spot(view: LogsView, row: int, index: int) -> QPoint:
+    where = grid(view)
+    return QPoint(round(where.x(index) + where.column / 2), round(where.y(row) + 8))
+
+
+def turn(view: LogsView, notches: int) -> None:
+    place = QPointF(300, 90)
+    event = QWheelEvent(
+        place,
+        view.viewport().mapToGlobal(place),
+        QPoint(),
+        QPoint(0, 120 * notches),
+        Qt.MouseButton.NoButton,
+        Qt.KeyboardModifier.NoModifier,
+        Qt.ScrollPhase.NoScrollPhase,
+        False,
+    )
+    QApplication.sendEvent(view.viewport(), event)
+
+
+def in_view(view: LogsView, index: int) -> bool:
+    where = grid(view)
+    return where.left <= where.x(index) and where.x(index + 1) <= where.width
+
+
+def test_an_empty_logs_panel_can_be_painted(qtbot: QtBot) -> None:
+    view = LogsView()
+    qtbot.addWidget(view)
+
+    assert not view.grab().isNull()
+
+
+def test_the_newest_entry_is_visible(view: LogsView, world: World) -> None:
+    assert in_view(view, max(h.server.log.last_index for h in world.hosts.values()))
+
+
+def test_the_newest_entry_stays_visible_as_entries_are_added(view: LogsView, world: World) -> None:
+    for until in range(2_000, 3_000, 100):
+        world.run_until(ms(until))
+        view.show_moment(now(world))
+
+        assert in_view(view, max(h.server.log.last_index for h in world.hosts.values()))
+
+
+def test_the_newest_entry_is_visible_if_its_index_is_very_high(view: LogsView) -> None:
+    last = 2**52
+    log = Log([Entry(last, 1, Command("x=1"))], last - 1, 1)
+    history = new_history(Settings(start={1: Persistent(1, 0, log), 2: Persistent()}))
+    view.show_moment(Moment(history, history.root, 0, 0))
+    view.grab()
+
+    left = view.grid.x(last)
+    assert view.grid.left <= left < view.grid.width
+    assert "x=1" in view.words_at(QPointF(left + 9, view.grid.y(0) + 8))
+    for index in (1, last):
+        view.go_to(index)
+        view.set_selected(1, index)
+    assert view.grid.columns[0] <= last <= view.grid.columns[1]
+
+
+def test_scrolling_back_stops_following_new_entries(view: LogsView, world: World) -> None:
+    turn(view, 3)
+    there = view.horizontalScrollBar().value()
+    world.run_until(ms(3_000))
+    view.show_moment(now(world))
+
+    assert not view._follows
+    assert view.horizontalScrollBar().value() == there
+
+
+def test_the_end_key_follows_new_entries_again(view: LogsView) -> None:
+    turn(view, 3)
+    QTest.keyClick(view, Qt.Key.Key_End)
+
+    assert view._follows
+    assert view.horizontalScrollBar().value() == view.horizontalScrollBar().maximum()
+
+
+def test_a_button_follows_new_entries_again(view: LogsView) -> None:
+    button = view.findChild(QToolButton)
+    assert isinstance(button, QToolButton)
+    assert not button.isVisible()
+    turn(view, 3)
+    assert button.isVisible()
+    QTest.mouseClick(button, LEFT)
+
+    assert view._follows
+    assert not button.isVisible()
+
+
+def test_scrolling_to_the_end_follows_new_entries_again(view: LogsView) -> None:
+    turn(view, 2)
+    turn(view, -9)
+
+    assert view._follows
+
+
+def test_a_click_on_an_entry_selects_it(qtbot: QtBot, view: LogsView) -> None:
+    index = grid(view).columns[0] + 2
+    with qtbot.waitSignal(view.picked) as picked:
+        QTest.mouseClick(view.viewport(), LEFT, pos=spot(view, 2, index))
+
+    assert picked.args == [PickedEntry(3, index, 1)]
+
+
+def test_a_click_on_a_server_name_selects_the_server(qtbot: QtBot, view: LogsView) -> None:
+    with qtbot.waitSignal(view.picked) as picked:
+        QTest.mouseClick(view.viewport(), LEFT, pos=QPoint(20, spot(view, 3, 1).y()))
+
+    assert picked.args == [PickedServer(4)]
+
+
+def test_the_down_key_selects_the_next_server(qtbot: QtBot, view: LogsView) -> None:
+    view.set_selected(2)
+    with qtbot.waitSignal(view.picked) as picked:
+        QTest.keyClick(view, Qt.Key.Key_Down)
+
+    assert picked.args == [PickedServer(3)]
+
+
+def test_the_tooltip_of_an_entry_describes_it(view: LogsView) -> None:
+    index = grid(view).columns[0] + 1
+    words = view.words_at(QPointF(spot(view, 0, index)))
+
+    assert words.startswith(f"Entry {index}, term 1, ")
+    assert "S1" in words
+
+
+def test_the_tooltip_of_a_server_name_describes_the_server(view: LogsView) -> None:
+    words = view.words_at(QPointF(20, spot(view, 0, 1).y()))
+
+    assert words.startswith("S1: ")
+    assert "commit_index" in words
+
+
+def test_the_selected_server_is_highlighted(view: LogsView) -> None:
+    before = view.grab().toImage()
+    view.set_selected(2)
+
+    assert view.grab().toImage() != before
+
+
+@pytest.mark.parametrize("theme", [LIGHT, DARK], ids=lambda theme: theme.name)
+def test_the_theme_sets_the_background_color(view: LogsView, theme: Theme) -> None:
+    view.set_theme(theme)
+
+    assert view.viewport().grab().toImage().pixelColor(3, 60).name().upper() == theme.surface
+
+
+def test_the_focus_is_visible(qtbot: QtBot, view: LogsView) -> None:
+    view.clearFocus()
+    without = view.grab().toImage()
+    view.setFocus()
+    view.activateWindow()
+    qtbot.waitUntil(view.hasFocus)
+
+    assert view.grab().toImage() != without
+
+
+def test_the_accessible_description_names_the_leader(view: LogsView) -> None:
+    assert view.accessibleName()
+    table = view.table
+    assert table is not None
+    assert f"S{table.leader}" in view.accessibleDescription()
+
+
+def test_the_logs_panel_ignores_the_left_and_right_keys(view: LogsView) -> None:
+    there = view.horizontalScrollBar().value()
+    QTest.keyClick(view, Qt.Key.Key_Left)
+
+    assert view.horizontalScrollBar().value() == there
+
+
+def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
+    log = Log.of_terms(*([1] * 10_000))
+    start = {server: Persistent(1, 0, log) for server in range(1, 6)}
+    world = World.at(new_history(Settings(start=start)))
+    world.run_until(ms(500))
+    view = LogsView()
+    qtbot.addWidget(view)
+    view.resize(390, 410)
+    with qtbot.waitExposed(view):
+        view.show()
+    view.show_moment(now(world))
+    calls = itertools.count()
+    sys.setprofile(lambda *_: next(calls))
+    view.viewport().grab()
+    sys.setprofile(None)
+
+    assert next(calls) < 10_000
+    assert in_view(view, 10_001)
+
+
+def test_going_to_an_entry_centers_it_and_stops_following(view: LogsView, world: World) -> None:
+    view.go_to(20)
+    world.run_until(ms(3_000))
+    view.show_moment(now(world))
+
+    assert not view._follows
+    assert in_view(view, 20)
+    assert grid(view).x(20) == pytest.approx(view.viewport().width() / 2, abs=150)
+
+
+def test_a_button_opens_the_field_for_an_index(view: LogsView) -> None:
+    QTest.mouseClick(view.going.button, LEFT)
+    QTest.keyClicks(view.going.field, "7")
+    QTest.keyClick(view.going.field, Qt.Key.Key_Return)
+
+    assert in_view(view, 7)
+    assert not view._follows
+    assert view.going.button.isVisible()
+
+
+def test_an_index_that_is_too_high_shows_the_last_entry(view: LogsView, world: World) -> None:
+    view.ask_entry()
+    QTest.keyClicks(view.going.field, "99999999999999999999")
+    QTest.keyClick(view.going.field, Qt.Key.Key_Return)
+
+    assert in_view(view, max(h.server.log.last_index for h in world.hosts.values()))
+
+
+@pytest.mark.parametrize("typed", ["", "abc", "²"])
+def test_invalid_input_changes_nothing(view: LogsView, typed: str) -> None:
+    before = view.horizontalScrollBar().value()
+    view.ask_entry()
+    view.going.field.setText(typed)
+    QTest.keyClick(view.going.field, Qt.Key.Key_Return)
+
+    assert view.horizontalScrollBar().value() == before
+    assert view._follows
+
+
+def test_escape_closes_the_field_for_an_index(view: LogsView) -> None:
+    view.ask_entry()
+    QTest.keyClick(view.going.field, Qt.Key.Key_Escape)
+
+    assert view.going.button.isVisible()
+    assert view._follows
+
+
+def test_pointing_at_a_row_names_its_server(view: LogsView) -> None:
+    told = []
+    view.pointed.connect(told.append)
+    place = QPointF(20, view.grid.y(2) + 8)
+    none = Qt.MouseButton.NoButton
+    move = QMouseEvent(
+        QEvent.Type.MouseMove, place, place, none, none, Qt.KeyboardModifier.NoModifier
+    )
+    QApplication.sendEvent(view.viewport(), move)
+    QApplication.sendEvent(view, QEvent(QEvent.Type.Leave))
+
+    assert told == [3, 0]
+
+
+def test_the_row_of_a_server_in_the_ring_can_be_marked(view: LogsView) -> None:
+    before = view.grab().toImage()
+    view.set_pointed(2)
+
+    assert view.grab().toImage() != before
+
+
+@pytest.mark.parametrize("reduced", [False, True])
+def test_a_tile_lands_unless_motion_is_reduced(view: LogsView, reduced: bool) -> None:
+    moment = now(sending())
+    view.set_reduced_motion(reduced=reduced)
+    view.show_moment(moment)
+    before = view.grab().toImage()
+    arrives_us = min(one.arrives_us for one in view.table.replication.arrivals)
+    view.show_moment(attrs.evolve(moment, time_us=arrives_us - 100))
+
+    assert (view.grab().toImage() == before) is reduced
+
+
+def test_heartbeats_neither_read_nor_arrange_the_logs(view: LogsView, monkeypatch) -> None:
+    world = led_by()
+    world.run_until(world.time_us + ms(100))
+    view.show_moment(now(world))
+    view.grab()
+    for name in ("table_reader.table_at", "widget.logs_pieces"):
+        monkeypatch.setattr(f"raftviz.ui.stage.logs.{name}", lambda *_, **__: calls.append(1) or [])
+    calls: list[int] = []
+    for _ in range(40):
+        world.step()
+        view.show_moment(now(world))
+        view.grab()
+
+    assert not calls

@@ -1,0 +1,248 @@
+"""Members and pre-votes in the cluster diagram, and the commands that change the members."""
+
+import pytest
+from PySide6.QtCore import QPointF, Qt
+from PySide6.QtTest import QTest
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import ChangeMembers, Crash, Heal, Partition, SetOption
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.members import Members, members_at
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.raft.cluster import Options
+from raftviz.raft.server import Leader, PreCandidate
+from raftviz.ui.stage.logs.model import table_at
+from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.screen_reader_text import summary
+from tests.ui.user import Person, SharedWindow
+
+
+def session_of_three(**options: object) -> Session:
+    """Return a session with a leader. S1, S2 and S3 are members, but S4 and S5 are not."""
+    settings = Settings(members=3, seed=4, options=Options(**options))
+    session = Session.of_settings(settings)
+    session.advance_to(ms(600))
+    return session
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    return shared_window.open(session_of_three())
+
+
+def picture(person: Person) -> ClusterPicture:
+    person.window.controller.refresh()
+    found = person.window.canvas.picture
+    assert found is not None
+    return found
+
+
+def members(person: Person) -> Members:
+    return members_at(person.session.moment)
+
+
+def step_until_voters_change(person: Person) -> None:
+    while not members(person).old_voters:
+        person.session.step()
+
+
+def choose_in_inspector(person: Person) -> None:
+    """Click the visible button for the members of the cluster."""
+    (button,) = (one for one in person.inspector.member_buttons if one.isVisible())
+    QTest.mouseClick(button, Qt.MouseButton.LeftButton)
+
+
+def test_a_server_outside_the_cluster_is_marked_as_not_a_member(person: Person) -> None:
+    shown = picture(person)
+    assert [server.face.role for server in shown.servers][3:] == ["not a member"] * 2
+    assert [server.face.role_words for server in shown.servers].count("not a member") == 2
+
+
+def test_a_button_of_the_inspector_adds_a_server(person: Person) -> None:
+    person.click_server(4)
+    choose_in_inspector(person)
+    assert picture(person).server(4).face.role == "learner"
+    person.session.advance_to(person.session.time_us + ms(300))
+    assert members(person).configuration.voters == (1, 2, 3, 4)
+
+
+def add(person: Person, server: int) -> None:
+    """Add a server to the cluster, with its context menu."""
+    person.click_server(server)
+    person.choose("add-member")
+
+
+def advance(person: Person, duration_ms: int) -> None:
+    person.session.advance_to(person.session.time_us + ms(duration_ms))
+    person.window.controller.refresh()
+
+
+def test_a_second_server_can_be_added_after_a_change_of_the_leader(person: Person) -> None:
+    """The next leader continues to add the first server."""
+    person.window.controller.dispatch(Partition(((4,),)))
+    add(person, 4)
+    assert not person.window.command_actions["add-member"].isEnabled()
+    advance(person, 100)
+    person.window.controller.dispatch(Crash(person.leader().id))
+    advance(person, 1_000)
+    assert members(person).configuration.learners == (4,)
+    add(person, 5)
+    person.window.controller.dispatch(Heal())
+    advance(person, 500)
+    assert members(person).configuration.voters == (1, 2, 3, 4, 5)
+
+
+def test_two_servers_can_be_added_one_after_the_other(person: Person) -> None:
+    person.window.controller.dispatch(Partition(((4,),)))
+    add(person, 4)
+    advance(person, 100)
+    add(person, 5)
+    person.window.controller.dispatch(Heal())
+    advance(person, 500)
+    assert members(person).configuration.voters == (1, 2, 3, 4, 5)
+
+
+def test_a_button_of_the_inspector_removes_a_server(person: Person) -> None:
+    follower = next(server for server in (1, 2, 3) if server != person.leader().id)
+    person.click_server(follower)
+    choose_in_inspector(person)
+    assert follower not in members(person).configuration.members
+
+
+def test_the_context_menu_makes_another_server_the_leader(person: Person) -> None:
+    successor = next(server for server in (1, 2, 3) if server != person.leader().id)
+    person.click_server(successor)
+    person.choose("transfer")
+    person.session.advance_to(person.session.time_us + ms(100))
+    assert person.leader().id == successor
+
+
+def test_commands_that_change_members_are_enabled_according_to_the_selected_server(
+    person: Person,
+) -> None:
+    def possible() -> set[str]:
+        actions = person.window.command_actions
+        return {
+            name
+            for name in ("add-member", "remove-member", "transfer")
+            if actions[name].isEnabled()
+        }
+
+    assert possible() == set()
+    person.click_server(5)
+    assert possible() == {"add-member"}
+    person.click_server(person.leader().id)
+    assert possible() == {"remove-member"}
+    person.click_server(next(server for server in (1, 2, 3) if server != person.leader().id))
+    assert possible() == {"remove-member", "transfer"}
+    person.window.command_actions["crash"].trigger()
+    person.click_server(person.leader().id)
+    person.press("K")
+    assert possible() == set()
+
+
+def test_during_joint_consensus_each_server_shows_whether_it_is_an_old_or_new_voter(
+    person: Person,
+) -> None:
+    assert picture(person).voters is None
+    person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
+    step_until_voters_change(person)
+    shown = picture(person)
+    assert [server.face.voters for server in shown.servers] == ["both"] * 3 + ["new"] * 2
+    assert shown.voters is not None
+    assert "2 of 3" in shown.voters.old
+    assert "3 of 5" in shown.voters.new
+    assert "S1, S2, S3, S4 and S5" in summary(person.session.moment)
+    middle = QPointF(*shown.voters.box[:2]) + QPointF(5, 5)
+    assert person.window.canvas.tip_at(middle)
+
+
+def test_adding_a_single_server_shows_no_joint_consensus(person: Person) -> None:
+    """Dissertation §4.1: each server needs only a majority of the members in its own log."""
+    add(person, 4)
+    step_until_voters_change(person)
+    shown = picture(person)
+    assert shown.voters is None
+    assert {server.face.voters for server in shown.servers} == {""}
+
+
+def is_asking(record: Record) -> bool:
+    return isinstance(record.after, Host) and isinstance(record.after.server.role, PreCandidate)
+
+
+def test_a_pre_candidate_shows_one_symbol_for_each_member(shared_window: SharedWindow) -> None:
+    person = shared_window.open(session_of_three(pre_vote=True))
+    person.press("K")
+    assert person.session.step_to(is_asking)
+    shown = picture(person)
+    (asking,) = (server for server in shown.servers if server.face.role == "pre-candidate")
+    assert [pip.picked.voter for pip in shown.pips] == [1, 2, 3]
+    assert all(pip.picked.is_pre_vote for pip in shown.pips)
+    assert {"pre_vote"} == {sign.way.face.shape for sign in shown.messages}
+    assert any("1 of 2" in label.text for label in shown.labels if label.of is not None)
+    own = next(pip for pip in shown.pips if pip.picked.voter == asking.id)
+    assert own.state == "granted"
+
+
+def test_a_candidate_counts_the_votes_of_both_sets_of_members(person: Person) -> None:
+    person.window.controller.dispatch(ChangeMembers((2, 3, 4, 5)))
+    step_until_voters_change(person)
+    while not all(_knows_joint(person, server) for server in (2, 3)):
+        person.session.step()
+    person.click_server(person.leader().id)
+    person.press("K")
+    person.click_server(next(server for server in (2, 3) if person.state.hosts[server].is_up))
+    person.press("T")
+    texts = [label.text for label in picture(person).labels]
+    assert "old 1/2, new 1/3" in texts
+
+
+def _knows_joint(person: Person, server: int) -> bool:
+    known = person.state.hosts[server].server.log.configuration
+    return known is not None and bool(known.outgoing)
+
+
+def test_a_leader_that_removes_itself_is_still_shown_as_leader(person: Person) -> None:
+    leader = person.leader().id
+    person.click_server(leader)
+    choose_in_inspector(person)
+    assert picture(person).server(leader).face.role == "leader"
+    assert isinstance(person.state.hosts[leader].server.role, Leader)
+
+
+def test_a_leader_with_a_lease_is_marked(person: Person) -> None:
+    assert not any(server.face.lease for server in picture(person).servers)
+    person.window.controller.dispatch(SetOption("reads", "lease"))
+    person.session.advance_to(person.session.time_us + ms(200))
+    shown = picture(person)
+    assert [server.id for server in shown.servers if server.face.lease] == [person.leader().id]
+    assert "has a lease" in {label.text for label in shown.labels}
+
+
+def test_the_sides_of_a_partition_count_only_members(person: Person) -> None:
+    person.window.controller.dispatch(Partition(((1, 4, 5),)))
+    texts = {label.text for label in picture(person).labels}
+    assert {"1 of 3 members", "cannot commit", "2 of 3 members", "can commit"} <= texts
+
+
+def test_a_side_without_an_old_majority_shows_its_number_of_old_members(person: Person) -> None:
+    leader = person.leader().id
+    person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
+    step_until_voters_change(person)
+    person.window.controller.dispatch(Partition(((leader, 4, 5),)))
+    texts = {label.text for label in picture(person).labels}
+    assert {"1 of 3 old members", "cannot commit"} <= texts
+
+
+def test_the_logs_and_the_diagram_show_the_same_roles_on_both_sides_of_a_partition(
+    person: Person,
+) -> None:
+    session = person.session
+    session.dispatch(ChangeMembers((1, 2, 3, 4)))
+    step_until_voters_change(person)
+    session.dispatch(Partition(((1, 2, 3), (4, 5))))
+    roles = [server.face.role for server in picture(person).servers]
+    assert [row.role for row in table_at(session.moment).rows] == roles
+    assert roles[3] == "learner"

@@ -1,0 +1,190 @@
+"""Tests that cached pixmaps look the same as a new painting."""
+
+from array import array
+from math import cos, pi, sin
+
+import attrs
+import numpy as np
+import numpy.typing as npt
+import pytest
+from PySide6.QtCore import QPointF, QRectF, Qt
+from PySide6.QtGui import QColor, QImage, QPainter, QPixmap
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.host import Status
+from raftviz.core.sim.world import World
+from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.stage.ring import sprites as atlas
+from raftviz.ui.stage.ring.glyphs import pen
+from raftviz.ui.stage.ring.painter import Painter
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.sprites import Arcs, Atlas, MessageLayer, draw_fragments
+from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign
+from tests.ui.worlds import candidate, election_world, now, quiet_world, step_until, world
+
+UNUSED_COLOR = QColor("#FF00FF")
+"""A colour that no theme uses."""
+
+
+@pytest.fixture(autouse=True)
+def application(qtbot: QtBot) -> None:
+    """Create the QApplication, which pixmaps need."""
+
+
+def new_image(width: int, height: int, ratio: float) -> QImage:
+    image = QImage(
+        round(width * ratio), round(height * ratio), QImage.Format.Format_ARGB32_Premultiplied
+    )
+    image.setDevicePixelRatio(ratio)
+    image.fill(UNUSED_COLOR)
+    return image
+
+
+@pytest.mark.parametrize("ratio", [1.0, 1.25, 1.5, 2.0])
+@pytest.mark.parametrize("size", [(803, 601), (1600, 1000), (240, 200)])
+def test_the_background_covers_every_pixel(size: tuple[int, int], ratio: float) -> None:
+    seen = quiet_world()
+    image = new_image(*size, ratio)
+    with QPainter(image) as p:
+        Painter(LIGHT, "", ratio).paint(p, cluster_picture(now(seen), seen.time_us, size))
+    assert not (np.frombuffer(image.constBits(), np.uint32) == UNUSED_COLOR.rgb()).any()
+
+
+def painted(painter: Painter, seen: World) -> QImage:
+    image = new_image(900, 700, 1.0)
+    with QPainter(image) as p:
+        painter.paint(p, cluster_picture(now(seen), seen.time_us, (900.0, 700.0)))
+    return image
+
+
+def channels(image: QImage) -> npt.NDArray[np.int64]:
+    """Return blue, green, red and alpha of each pixel, from 0 to 255, by row and column."""
+    values = np.frombuffer(image.constBits(), np.uint8).astype(np.int64)
+    return values.reshape(image.height(), image.width(), 4)
+
+
+def largest_difference(one: QImage, other: QImage) -> int:
+    """Return the largest difference between two pixels, per channel, from 0 to 255."""
+    return int(np.abs(channels(one) - channels(other)).max())
+
+
+def red_green_difference(one: QImage, other: QImage) -> npt.NDArray[np.int64]:
+    """Return by row and column how much the red or the green of two images differs."""
+    difference = np.abs(channels(one) - channels(other))
+    larger: npt.NDArray[np.int64] = np.maximum(difference[..., 1], difference[..., 2])
+    return larger
+
+
+def test_a_reused_painter_paints_the_same_as_a_new_painter() -> None:
+    seen, used = quiet_world(), Painter(LIGHT, "", 1.0)
+    for _ in range(40):
+        seen.run_until(seen.time_us + 2_000)
+        painted(used, seen)
+    perform(seen, acts.Partition(((1, 2), (3, 4, 5))))
+    seen.run_until(seen.time_us + 2_000)
+    painted(used, election_world())
+    assert largest_difference(painted(used, seen), painted(Painter(LIGHT, "", 1.0), seen)) < 8
+    perform(seen, acts.Heal())
+    assert largest_difference(painted(used, seen), painted(Painter(LIGHT, "", 1.0), seen)) < 8
+
+
+def test_the_highlight_of_a_server_does_not_cover_messages() -> None:
+    seen = step_until(election_world(), lambda it: len(it.flights) >= 3)
+    images = []
+    for highlighted in (frozenset(), frozenset({PickedServer(candidate(seen))})):
+        image = new_image(900, 700, 1.0)
+        picture = cluster_picture(now(seen), seen.time_us, (900, 700), highlighted=highlighted)
+        with QPainter(image) as p:
+            Painter(LIGHT, "", 1.0).paint(p, picture)
+        images.append(image)
+    server = picture.server(candidate(seen))
+    for sign in picture.messages:
+        # The message has just left the server. Compare its side that is inside the highlight.
+        x, y = (round(0.95 * a + 0.05 * b) for a, b in ((sign.x, server.x), (sign.y, server.y)))
+        assert images[0].pixelColor(x, y) == images[1].pixelColor(x, y)
+
+
+def test_clearing_a_full_atlas_does_not_change_the_diagram() -> None:
+    seen, used = quiet_world(), Painter(LIGHT, "", 1.0)
+    fresh = painted(used, seen)
+    used.atlas._y = 4_000  # almost full
+    assert largest_difference(painted(used, seen), fresh) < 8
+    assert used.atlas.generation == 1
+
+
+def test_a_diagram_without_messages_has_no_fragments_of_earlier_messages() -> None:
+    swarm, many, none = MessageLayer(Atlas(LIGHT, "", 1.0)), quiet_world(), world()
+    before = cluster_picture(now(many), many.time_us, (900.0, 700.0))
+    after = cluster_picture(now(none), none.time_us, (400.0, 300.0))
+    assert swarm.lay_out(before.messages)
+    assert not swarm.lay_out(after.messages)
+
+
+def test_messages_without_positions_are_rejected() -> None:
+    layer, seen = MessageLayer(Atlas(LIGHT, "", 1.0)), quiet_world()
+    messages = cluster_picture(now(seen), seen.time_us, (900.0, 700.0)).messages
+    assert layer.lay_out(messages)
+    with pytest.raises(ValueError, match="different structures"):
+        layer.lay_out(attrs.evolve(messages, xs=[], ys=[]))
+
+
+def test_a_diagram_that_does_not_fit_into_the_atlas_is_painted_completely(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    seen = quiet_world()
+    fresh = painted(Painter(LIGHT, "", 1.0), seen)
+    monkeypatch.setattr(atlas, "_MOST_USED", 80)
+    used = Painter(LIGHT, "", 1.0)
+    for frame in range(3):
+        assert largest_difference(painted(used, seen), fresh) < 8
+        assert used.atlas.generation == frame
+
+
+def test_an_array_with_an_incomplete_fragment_is_rejected() -> None:
+    image = new_image(10, 10, 1.0)
+    with QPainter(image) as p, pytest.raises(ValueError, match="multiple of 10"):
+        draw_fragments(p, array("d", [0.0] * 19), QPixmap(1, 1))
+
+
+ARC_RADIUS = 50 + 0.115 * 50
+THICK = 0.062 * 50
+
+
+@pytest.mark.parametrize("ratio", [1.0, 2.0])
+@pytest.mark.parametrize(
+    "left", [0.0, 0.02, 0.12, 0.13, 0.25, 0.3, 0.4, 0.5, 0.63, 0.75, 0.88, 1.0]
+)
+def test_a_timer_arc_made_of_sprites_equals_an_arc_drawn_by_qt(left: float, ratio: float) -> None:
+    face = ServerFace(1, "S1", 1, "term 1", "follower", Status.UP, 50)
+    used, sprites, drawn = (
+        Atlas(LIGHT, "", ratio),
+        new_image(160, 160, ratio),
+        new_image(160, 160, ratio),
+    )
+    values = Arcs(used).lay_out(ServerSign(face, 80, 80), left)
+    with QPainter(sprites) as p:
+        draw_fragments(p, array("d", values), used.pixmap)
+    with QPainter(drawn) as p:
+        p.setRenderHint(QPainter.RenderHint.Antialiasing)
+        draw_arc(p, left)
+    # Ignore both ends of the arc: the start is round, and a disc covers the end.
+    turn = 2 * pi * left
+    ends = [(80 + ARC_RADIUS * sin(turn), 80 - ARC_RADIUS * cos(turn)), (80, 80 - ARC_RADIUS)]
+    y, x = np.indices((sprites.height(), sprites.width())) / ratio
+    far = np.min([np.hypot(x - a, y - b) for a, b in ends], axis=0) > 1.45 * THICK + 2
+    # Qt draws arcs only approximately.
+    assert not (far & (red_green_difference(sprites, drawn) >= 70)).any()
+
+
+def draw_arc(p: QPainter, left: float) -> None:
+    p.setPen(pen(LIGHT.timer, THICK))
+    box = QRectF(80 - ARC_RADIUS, 80 - ARC_RADIUS, 2 * ARC_RADIUS, 2 * ARC_RADIUS)
+    p.drawArc(box, 90 * 16, -round(left * 360 * 16))
+    p.setPen(Qt.PenStyle.NoPen)
+    p.setBrush(QColor(LIGHT.timer))
+    turn = 2 * pi * left
+    knob = QPointF(80 + ARC_RADIUS * sin(turn), 80 - ARC_RADIUS * cos(turn))
+    p.drawEllipse(knob, 1.45 * THICK, 1.45 * THICK)

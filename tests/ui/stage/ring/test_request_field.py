@@ -1,0 +1,159 @@
+"""Typing a request in the window, and watching it until its response."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+
+from raftviz.core.session.selection import PickedClient
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Request
+from raftviz.core.sim.secrecy import OPEN_QUESTION
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.files.startup_document import FIRST_CLUSTER
+from raftviz.raft.cluster import Options
+from raftviz.ui.stage.ring.request_text import BOTH_SIDES
+from tests.ui.user import Person, SharedWindow
+
+
+def with_leader(shared_window: SharedWindow, settings: Settings) -> Person:
+    session = Session.of_settings(settings)
+    session.advance_to(ms(600))
+    return shared_window.open(session)
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    return with_leader(shared_window, FIRST_CLUSTER)
+
+
+def open_field(person: Person):
+    person.click_button("type-request")
+    return person.window.requests.field
+
+
+def enter(field, text: str = "") -> None:
+    QTest.keyClicks(field.line, text)
+    QTest.keyClick(field.line, Qt.Key.Key_Return)
+
+
+def watch(person: Person) -> None:
+    for _ in range(100):
+        if person.session.playback.playing:
+            person.wait(0.25, frames=1)
+
+
+def last_action(person: Person):
+    return person.session.moment.last.event.act
+
+
+def test_a_new_cluster_has_no_client_until_the_user_asks_for_one(person: Person) -> None:
+    assert not person.state.clients
+    open_field(person).regular.click()
+    assert person.state.clients[-1].every_us
+
+
+def test_enter_sends_the_suggestion_to_the_leader(person: Person) -> None:
+    field = open_field(person)
+    suggestion = field.line.text()
+    enter(field)
+    assert last_action(person) == Request(suggestion, person.leader().id)
+    assert not field.isVisible()
+
+
+def test_a_typed_command_goes_to_the_selected_server(person: Person) -> None:
+    person.click_server(4)
+    field = open_field(person)
+    assert "S4" in field.send.text()
+    enter(field, "x = 5")
+    assert last_action(person) == Request("x=5", 4)
+
+
+@pytest.mark.parametrize("way", ["button", "diagram", "key"])
+def test_the_server_can_be_changed_while_the_field_is_open(person: Person, way: str) -> None:
+    field = open_field(person)
+    if way == "button":
+        field.servers.button(5).click()
+    elif way == "diagram":
+        person.click_server(5)
+    else:
+        QTest.keyClick(field.line, Qt.Key.Key_Up)
+    enter(field, "x=5")
+    assert last_action(person) == Request("x=5", 5)
+
+
+@pytest.mark.parametrize(
+    ("machine", "wrong", "example"),
+    [("map", "set x 5", "x=1"), ("counter", "x=5", "+3"), ("lock", "x=5", "lock C1")],
+)
+def test_an_invalid_command_is_explained_and_kept(shared_window, machine, wrong, example) -> None:
+    person = with_leader(shared_window, Settings(options=Options(machine=machine)))
+    field = open_field(person)
+    enter(field, wrong)
+    assert field.error.isVisible()
+    assert wrong in field.error.text()
+    assert example in field.commands.text()
+    assert (field.line.text(), person.state.clients) == (wrong, {})
+
+
+def test_playback_pauses_while_the_field_is_open(person: Person) -> None:
+    person.press("Space")
+    field = open_field(person)
+    assert not person.session.playback.playing
+    person.press("Esc")
+    assert person.session.playback.playing
+    assert not field.isVisible()
+
+
+def test_the_window_plays_to_the_response_and_says_why_it_paused(person: Person) -> None:
+    enter(open_field(person), "x=5")
+    assert PickedClient(-1) in person.window.canvas.picture.highlighted
+    watch(person)
+    assert person.state.clients[-1].answered == 1
+    assert person.session.followed.reason_to_pause() in person.window.mode_hint.text()
+    assert person.window.mode_hint.isVisible()
+
+
+def test_a_request_does_not_play_the_answer_to_an_open_question(person: Person) -> None:
+    person.session.spoilers.of_lesson = lambda: OPEN_QUESTION
+    enter(open_field(person), "x=5")
+    assert not person.session.playback.playing
+
+
+@pytest.mark.parametrize("key", ["C", "Shift+C"])
+def test_the_shortcuts_send_at_once_and_do_not_start_playback(person: Person, key: str) -> None:
+    person.click_server(1)
+    person.press(key)
+    assert isinstance(last_action(person), Request)
+    assert not person.session.playback.playing
+
+
+@pytest.mark.parametrize("seed", [1, 2, 4])
+def test_the_suggested_partition_has_two_leaders_that_both_take_a_write(
+    shared_window, seed
+) -> None:
+    person = with_leader(shared_window, Settings(seed=seed))
+    old = person.leader().id
+    person.click_server(old)
+    person.click_button("partition")
+    assert not person.state.network.groups
+    person.click_button("partition")
+    person.window.controller.travel(lambda: person.session.advance_to(ms(1500)))
+    new = person.leader().id
+    for server, command in ((old, "x=1"), (new, "x=2")):
+        field = open_field(person)
+        assert BOTH_SIDES in field.note.text()
+        field.servers.button(server).click()
+        enter(field, command)
+        watch(person)
+    logs = {server: person.state.hosts[server].server.log for server in (old, new)}
+    assert [log[log.last_index].text for log in logs.values()] == ["x=1", "x=2"]
+    assert [client.answered for client in person.state.clients.values()] == [0, 1]
+
+
+def test_the_logs_mark_the_entries_of_the_request(person: Person) -> None:
+    enter(open_field(person), "x=5")
+    watch(person)
+    marked = person.window.logs.grab().toImage()
+    person.window.logs.set_highlighted(frozenset(), by="request")
+    assert person.window.logs.grab().toImage() != marked

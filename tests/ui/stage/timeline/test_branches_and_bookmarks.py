@@ -1,0 +1,422 @@
+"""The surroundings of the lanes: other branches as tracks, bookmarks as flags, and labels."""
+
+from collections.abc import Sequence
+from itertools import combinations
+
+import attrs
+import pytest
+from hypothesis import example, given
+from hypothesis import strategies as st
+
+from raftviz.core.session.bookmarks import Bookmark, bookmarks_text
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.history import Branch, History
+from raftviz.core.sim.units import ms
+from raftviz.ui.base.common.geometry import Box, text_width
+from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.stage.timeline.branches_and_bookmarks import (
+    TimelineContext,
+    context_key,
+    context_of,
+    flag_at,
+    track_at,
+    track_words,
+)
+from raftviz.ui.stage.timeline.labels import (
+    LabelSizes,
+    Pill,
+    Saying,
+    Word,
+    note_box,
+    pills,
+    placed_words,
+)
+from raftviz.ui.stage.timeline.scene import TimelinePicture, timeline_picture
+from tests.core.session.test_branch_tree import fork, grow, played, replace_branch
+from tests.ui.panels.branches.test_layout import mark
+from tests.ui.worlds import timeline_index, world
+
+SCALE = TimeScale(start_us=0, us_per_px=1_000, width=1_000)
+LANES = Lanes(servers=5, top=41, height=110, strip=22, flags=15, rows=3, row=14)
+
+
+def picture(
+    history: History,
+    branch: Branch | None = None,
+    marked: Sequence[Bookmark] = (),
+    scale: TimeScale = SCALE,
+    lanes: Lanes = LANES,
+) -> TimelinePicture:
+    branch = branch or history.root
+    index = timeline_index(history, branch)
+    context = context_of(history, branch, marked)
+    head = max(index.head_us, branch.forked_us)
+    return timeline_picture(index, scale, lanes, head, context=context)
+
+
+def names(context: TimelineContext) -> list[str]:
+    return [other.branch.name for other in context.others]
+
+
+# Other branches and bookmarks
+
+
+def test_branches_with_the_most_shared_events_come_first() -> None:
+    history = played()
+    grow(fork(history.root, 300, history, "early"))
+    late = grow(fork(history.root, 700, history, "late"))
+    child = grow(fork(late, 705, history, "child"))
+
+    assert names(context_of(history, child)) == ["late", "main", "early"]
+
+
+def test_the_context_tells_which_branches_diverge_from_the_shown_branch() -> None:
+    history = played()
+    early = grow(fork(history.root, 300, history, "early"))
+    late = grow(fork(history.root, 700, history, "late"))
+
+    assert [(o.branch.name, o.leaves, o.time_us) for o in context_of(history, late).others] == [
+        ("main", False, ms(700)),
+        ("early", True, ms(300)),
+    ]
+    assert [o.leaves for o in context_of(history, early).others] == [False, False]
+
+
+def test_branches_that_share_a_label_are_treated_as_a_single_branch() -> None:
+    history = played()
+    made = grow(replace_branch(history, history.root, 600))
+    context = context_of(history, made)
+
+    assert context.others == ()
+    assert context.beginnings == ()
+
+
+def test_the_beginning_of_a_branch_is_listed_once_after_an_undo() -> None:
+    history = played()
+    other = grow(fork(history.root, 300, history, "other"))
+    again = grow(replace_branch(history, other, 320))
+    begins = context_of(history, again).beginnings
+
+    assert [(b.branch.name, b.time_us) for b in begins] == [("other", ms(300))]
+
+
+def test_a_deleted_branch_is_not_shown() -> None:
+    history = played()
+    other = grow(fork(history.root, 300, history, "other"))
+    history.root.hidden = True
+
+    assert context_of(history, other).others == ()
+
+
+def test_only_bookmarks_on_the_shown_branch_are_shown() -> None:
+    history = played()
+    other = grow(fork(history.root, 300, history, "other"))
+    shared, later = mark(history.root, 200, "shared"), mark(history.root, 400, "later")
+    marked = (later, shared)
+
+    assert context_of(history, other, marked).marked == (shared,)
+    assert context_of(history, history.root, marked).marked == (shared, later)
+
+
+def test_a_branch_does_not_show_bookmarks_later_than_its_fork() -> None:
+    history = played()
+    count = history.root.count_at(ms(300))
+    start, end = history.root.time_at(count), history.root[count].time_us
+    other = history.open_branch(history.root, count, (start + end) // 2, "other")
+    before, after = (
+        Bookmark(history.root, count, start, "before"),
+        Bookmark(history.root, count, end, "after"),
+    )
+
+    assert context_of(history, other, (before, after)).marked == (before,)
+
+
+def test_the_cached_context_is_valid_until_a_branch_changes() -> None:
+    history = played()
+    other = grow(fork(history.root, 300, history, "other"))
+    marked: tuple[Bookmark, ...] = ()
+    key = context_key(history, history.root, marked)
+    grow(history.root, 5)
+
+    assert context_key(history, history.root, marked) == key
+    grow(other, 5)
+    assert context_key(history, history.root, marked) != key
+    key = context_key(history, history.root, marked)
+    other.label.name = "renamed"
+    assert context_key(history, history.root, marked) != key
+
+
+# Tracks
+
+
+def test_a_track_begins_at_the_divergence_and_ends_with_its_last_event() -> None:
+    history = played()
+    other = grow(fork(history.root, 300, history, "other"))
+    (track,) = picture(history).tracks.tracks
+
+    assert track.x0 == 300
+    assert track.x1 == other.time_at(len(other)) / 1_000
+    assert LANES.bottom < track.y < LANES.foot
+
+
+def test_the_name_of_a_branch_is_visible_if_its_track_is_partly_visible() -> None:
+    history = played()
+    grow(fork(history.root, 300, history, "other"))
+    (track,) = picture(history, scale=TimeScale(ms(350), 100, 1_000)).tracks.tracks
+
+    assert track.x0 < 0 <= track.label.x
+    assert track.label.x + track.label.w <= 1_000
+
+
+def test_tracks_that_do_not_fit_are_counted() -> None:
+    history = played()
+    for n in range(30):
+        grow(fork(history.root, 300 + n, history, f"branch {n}"))
+    tracks = picture(history).tracks
+
+    assert 1 <= len(tracks.tracks) <= 3
+    assert len(tracks.tracks) + tracks.more == 30
+
+
+def test_a_timeline_without_rows_for_branches_shows_no_tracks() -> None:
+    history = played()
+    grow(fork(history.root, 300, history, "other"))
+    lanes = Lanes(servers=5, top=26, height=150, strip=22)
+    shown = picture(history, lanes=lanes)
+
+    assert shown.tracks.tracks == ()
+    assert lanes.foot == lanes.bottom == 176
+
+
+def test_a_track_is_found_at_its_line_and_at_its_name() -> None:
+    history = played()
+    other = grow(fork(history.root, 300, history, "other"))
+    other.label.note = "what if"
+    tracks = picture(history).tracks
+    (track,) = tracks.tracks
+
+    assert track_at(tracks, track.x1 - 1, track.y + 2, 5) is track
+    assert track_at(tracks, track.label.x + 2, track.label.y + 2, 5) is track
+    assert track_at(tracks, 100, track.y, 5) is None
+    assert (
+        track_words(track.other).splitlines()[0] == "“other” diverges from this branch at 300.00 ms"
+    )
+    assert "what if" in track_words(track.other)
+
+
+def test_each_fork_is_marked_once_in_the_color_of_its_branch() -> None:
+    history = played()
+    grow(fork(history.root, 300, history, "one"))
+    grow(fork(history.root, 300, history, "two"))
+    grow(fork(history.root, 700, history, "three"))
+
+    assert [(f.x, f.name, f.color) for f in picture(history).forks] == [
+        (300, "one", 1),
+        (700, "three", 3),
+    ]
+
+
+# Flags
+
+
+def test_a_flag_has_its_name_beside_it() -> None:
+    history = played()
+    (flag,) = picture(history, marked=[mark(history.root, 500, "here", "a note")]).flags.flags
+
+    assert (flag.x, flag.text) == (500, "here")
+    assert flag.label is not None
+    assert flag.label.y + flag.label.h <= LANES.top
+
+
+def test_bookmarks_close_together_share_a_flag_that_counts_them() -> None:
+    history = played()
+    marked = [mark(history.root, 500 + n, f"b{n}") for n in range(3)]
+    (flag,) = picture(history, marked=marked).flags.flags
+
+    assert flag.text == "b0 +2"
+    assert bookmarks_text(flag.marked).splitlines() == [
+        f"“b{n}” at {500 + n}.00 ms" for n in range(3)
+    ]
+
+
+def test_a_bookmark_whose_name_does_not_fit_still_has_a_flag() -> None:
+    history = played()
+    marked = [mark(history.root, 500, "a rather long name"), mark(history.root, 540, "b")]
+    first, second = picture(history, marked=marked).flags.flags
+
+    assert first.label is None
+    assert second.label is not None
+
+
+def test_a_flag_is_found_at_its_symbol_and_at_its_name() -> None:
+    history = played()
+    row = picture(history, marked=[mark(history.root, 500, "here")]).flags
+    (flag,) = row.flags
+
+    assert flag_at(row, LANES, 503, LANES.top - 8) is flag
+    assert flag.label is not None
+    assert flag_at(row, LANES, flag.label.x + 3, flag.label.y + 3) is flag
+    assert flag_at(row, LANES, 400, LANES.top - 8) is None
+
+
+def test_a_label_shows_where_a_branch_begins() -> None:
+    history = played()
+    other = grow(fork(history.root, 300, history, "other"))
+    (begin,) = picture(history, other).flags.begins
+
+    assert (begin.x, begin.color) == (300, 1)
+    assert begin.text.startswith("other")
+
+
+@pytest.mark.parametrize("width", [305, 320, 400])
+def test_the_right_edge_cuts_off_no_label_of_a_branch(width: int) -> None:
+    history = played()
+    other = grow(fork(history.root, 300, history, "other"))
+    (begin,) = picture(history, other, scale=TimeScale(0, 1_000, width)).flags.begins
+
+    assert 0 <= begin.label.x <= width - begin.label.w
+
+
+def test_the_right_edge_cuts_off_no_label_of_a_bookmark() -> None:
+    history = played()
+    marked = [mark(history.root, 980, "a rather long name")]
+    (flag,) = picture(history, marked=marked).flags.flags
+
+    assert flag.label is not None
+    assert flag.label.x + flag.label.w <= flag.x
+
+
+# Labels
+
+
+SIZES = LabelSizes(lambda text: text_width(text, 11, bold=True), 14, 1)
+PILLS = LabelSizes(lambda text: text_width(text, 10), 13, 1)
+
+
+def labels(shown: TimelinePicture, said: Sequence[Saying], lanes: Lanes) -> list[tuple[str, Box]]:
+    """Return every label with its rectangle."""
+    acted = frozenset(one.event for one in shown.marks)
+    some = pills(shown.bands, acted, lanes, shown.scale.width, PILLS)
+    found = [(pill.text, pill.box) for pill in some]
+    found += [(w.text, w.box) for w in placed_words(said, lanes, shown.scale.width, SIZES, some)]
+    found += [(track.branch.name, track.label) for track in shown.tracks.tracks]
+    found += [(flag.text, flag.label) for flag in shown.flags.flags if flag.label]
+    found += [("flag", flag.box(lanes)) for flag in shown.flags.flags]
+    return found + [(begin.text, begin.label) for begin in shown.flags.begins]
+
+
+def overlaps(found: Sequence[tuple[str, Box]]) -> list[str]:
+    return [f"{a} and {b}" for (a, p), (b, q) in combinations(found, 2) if p.touches(q)]
+
+
+def event_labels_of(shown: TimelinePicture) -> list[Saying]:
+    violated = Saying.of_violation((ms(450), (1, 2), "Election Safety"), shown.scale)
+    marks = [Saying(one.x, one.lane, f"you did something at {one.event}") for one in shown.marks]
+    return [violated, *marks]
+
+
+@given(
+    forks=st.lists(st.tuples(st.integers(0, 9), st.integers(0, 1_000)), max_size=12),
+    marks=st.lists(st.integers(0, 1_000), max_size=40),
+    crashes=st.lists(st.integers(1, 5), max_size=6),
+    start=st.integers(-200, 900),
+    per_px=st.sampled_from([100, 400, 1_000, 5_000]),
+    pitch=st.sampled_from([15, 18, 22, 30]),
+)
+@example(forks=[], marks=[], crashes=[], start=-101, per_px=100, pitch=15)
+@example(forks=[(0, 600)], marks=[], crashes=[5, 5], start=0, per_px=5_000, pitch=15)
+def test_labels_do_not_overlap(
+    forks: list[tuple[int, int]],
+    marks: list[int],
+    crashes: list[int],
+    start: int,
+    per_px: int,
+    pitch: int,
+) -> None:
+    seen = world(until_ms=600, requests_us=ms(100))
+    for server in crashes:
+        perform(seen, acts.Crash(server))
+        perform(seen, acts.Restart(server))
+        perform(seen, acts.Heal())
+        seen.run_until(seen.time_us + ms(40))
+    history = seen.history
+    for at, time in forks:
+        grow(fork(history.visible[at % len(history.visible)], time, history), events=20)
+    marked = [mark(history.root, time, f"bookmark {n}") for n, time in enumerate(marks)]
+    lanes = attrs.evolve(LANES, height=22 + 5.0 * pitch)
+    branch = history.visible[-1] if len(forks) % 2 else history.root
+    shown = picture(history, branch, marked, TimeScale(ms(start), per_px, 1_000), lanes)
+
+    assert overlaps(labels(shown, event_labels_of(shown), lanes)) == []
+
+
+@given(forks=st.lists(st.tuples(st.integers(0, 30), st.integers(0, 1_000)), max_size=30))
+def test_tracks_do_not_overlap_and_connecting_lines_cross_no_names(
+    forks: list[tuple[int, int]],
+) -> None:
+    history = played()
+    for at, time in forks:
+        grow(fork(history.visible[at % len(history.visible)], time, history), events=30)
+    tracks = picture(history).tracks.tracks
+    for one, other in combinations(tracks, 2):
+        if one.y == other.y:
+            assert one.x1 < other.x0 or other.x1 < one.x0
+        upper, lower = (one, other) if one.y < other.y else (other, one)
+        crossed = upper.label.x < lower.x0 < upper.label.x + upper.label.w
+        assert upper.y == lower.y or not crossed
+
+
+def test_a_label_moves_if_its_best_position_is_occupied() -> None:
+    lanes = attrs.evolve(LANES, height=22 + 5 * 16.0)
+    pill = Pill(2, "crashed", 1, plain=True, box=Box(202, lanes.y(2) - 6, 50, 12))
+    above = Pill(1, "term 1", 1, plain=False, box=Box(190, lanes.y(1) - 6, 60, 12))
+    said = [Saying(200, 2, "you crashed S2")]
+    (word,) = placed_words(said, lanes, 1_000, SIZES, [pill, above])
+
+    assert word.box.x >= pill.box.x + pill.box.w
+    assert word.box.y == lanes.y(2) - SIZES.height / 2
+
+
+def test_a_label_that_fits_nowhere_is_left_out() -> None:
+    said = [Saying(200.0 + n, 0, f"you did {n}") for n in range(9)]
+
+    assert len(placed_words(said, LANES, 1_000, SIZES)) == 1
+
+
+def test_the_note_in_the_empty_part_of_the_timeline_avoids_labels() -> None:
+    free, size = Box(200, 40, 300, 100), (110.0, 16.0)
+    beside, above = (
+        Word("crash S1", Box(190, 80, 90, 16)),
+        Word("restart S1", Box(190, 44, 300, 16)),
+    )
+    alone, moved = note_box(free, size, [above]), note_box(free, size, [above, beside])
+
+    assert alone == Box(295, 82, *size)
+    assert moved is not None
+    assert free.contains(moved.x + moved.w, moved.y)
+    assert not moved.touches(beside.box)
+
+
+def test_the_note_is_hidden_if_labels_leave_no_room() -> None:
+    word = Word("crash S1", Box(190, 80, 250, 16))
+
+    assert note_box(Box(200, 40, 300, 100), (110, 16), [word]) is None
+
+
+def test_labels_stay_above_the_lower_edge_of_the_lanes() -> None:
+    said = [Saying(200, LANES.servers, f"word {n}") for n in range(3)]
+    words = placed_words(said, LANES, 1_000, SIZES)
+
+    assert words
+    assert all(word.box.y + word.box.h <= LANES.bottom for word in words)
+
+
+@pytest.mark.parametrize("servers", [1, 3, 9, 51])
+def test_labels_of_narrow_lanes_do_not_overlap(servers: int) -> None:
+    seen = world(servers, until_ms=900)
+    lanes = Lanes(servers, 26, 150, 22)
+    index = timeline_index(seen.history, seen.branch)
+    shown = timeline_picture(index, SCALE, lanes, seen.time_us)
+
+    assert overlaps(labels(shown, [], lanes)) == []

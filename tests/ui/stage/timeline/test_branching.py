@@ -1,0 +1,355 @@
+"""Creating branches from the timeline, and showing branches and bookmarks on it."""
+
+from itertools import pairwise
+
+import pytest
+from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
+from PySide6.QtGui import QContextMenuEvent, QMouseEvent
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QMenu
+
+from raftviz.core.session.edits import add_bookmark
+from raftviz.core.session.selection import PickedMessage, PickedServer
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import FLIGHTS_PER_EVENT
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.ui.panels.branches.controller import Naming
+from raftviz.ui.panels.why.panel import WhyView
+from raftviz.ui.shell.context_menu import context_actions
+from raftviz.ui.stage.timeline.branch_drag import GRIP_WORDS, HINT, Spot
+from raftviz.ui.stage.timeline.marker_painter import cursor_plate
+from raftviz.ui.stage.timeline.renderer import TimelineRenderer
+from tests.ui.user import Person, SharedWindow, by_id, entries_of
+
+LEFT = Qt.MouseButton.LeftButton
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    session = Session.of_settings(Settings(seed=4))
+    session.step_to(lambda record: record.time_us >= ms(300))
+    session.dispatch(Crash(2))
+    session.step_to(lambda record: record.time_us >= ms(600))
+    person = shared_window.open(session)
+    person.window.controller.seek(ms(450))
+    person.window.grab()
+    return person
+
+
+def sheet(person: Person) -> TimelineRenderer:
+    found = person.window.timeline._shown()
+    assert found is not None
+    return found
+
+
+def place(person: Person, time_us: float, lane: int = 0) -> QPoint:
+    shown = sheet(person)
+    x = shown.style.gutter + shown.picture.scale.x(time_us)
+    return QPoint(round(x), round(shown.picture.lanes.y(lane)))
+
+
+def grip(person: Person) -> QPoint:
+    shown = sheet(person)
+    plate = cursor_plate(shown.picture, shown.style, person.session.time_us, grip=True)
+    assert plate is not None
+    assert plate.grip is not None
+    return (plate.grip.center() + QPointF(shown.style.gutter, 0)).toPoint()
+
+
+def drag(person: Person, *spots: QPoint, release: bool = True) -> None:
+    view = person.window.timeline.viewport()
+    QTest.mousePress(view, LEFT, pos=spots[0])
+    for before, after in pairwise(spots):
+        for part in (0.3, 0.6, 1.0):
+            spot = QPointF(before) + QPointF(after - before) * part
+            event = QMouseEvent(
+                QEvent.Type.MouseMove,
+                spot,
+                view.mapToGlobal(spot),
+                Qt.MouseButton.NoButton,
+                LEFT,
+                Qt.KeyboardModifier.NoModifier,
+            )
+            QApplication.sendEvent(view, event)
+    if release:
+        QTest.mouseRelease(view, LEFT, pos=spots[-1])
+
+
+def open_context_menu(
+    person: Person, spot: QPoint, reason: QContextMenuEvent.Reason | None = None
+) -> Spot:
+    """Open the context menu at a position.
+
+    Return the ``Spot`` that it is for, and close the menu.
+    """
+    asked: list[Spot] = []
+    view = person.window.timeline
+    view.context_wanted.connect(lambda meant, _: asked.append(meant))
+    # Qt sends the menu key to the focused widget, and the mouse to the widget at its position.
+    target = view if reason is QContextMenuEvent.Reason.Keyboard else view.viewport()
+    reason = reason or QContextMenuEvent.Reason.Mouse
+    QApplication.sendEvent(target, QContextMenuEvent(reason, spot, view.mapToGlobal(spot)))
+    popup = QApplication.activePopupWidget()
+    if popup is not None:
+        popup.close()
+    return asked[-1]
+
+
+def choose(person: Person, spot: Spot, entry: str) -> None:
+    """Choose an entry of the context menu at a position, by its ID."""
+    by_id(person.window.branches.spot_actions(spot))[entry].trigger()
+
+
+def crash(person: Person) -> int:
+    """Return the event number of the crash."""
+    records = person.session.history.root.records()
+    return next(n for n, r in enumerate(records) if isinstance(r.event, Acted))
+
+
+def crash_spot(person: Person) -> QPoint:
+    """Return the position of the crash of S2 on its lane."""
+    return place(person, person.session.history.root[crash(person)].time_us, 2)
+
+
+def at_axis(person: Person, time_us: int) -> QPoint:
+    """Return a position on the timeline at which no event happened."""
+    return QPoint(place(person, time_us).x(), round(sheet(person).picture.lanes.foot) + 8)
+
+
+class TestDraggingBranches:
+    def test_dragging_the_fork_symbol_creates_a_branch_where_it_is_dropped(
+        self, person: Person
+    ) -> None:
+        drag(person, grip(person), QPoint(place(person, ms(200)).x(), grip(person).y()))
+        session = person.session
+        assert session.branch.name == "new branch"
+        assert session.branch.forked_us == pytest.approx(ms(200), abs=1_500)
+        assert session.branch.parent is session.history.root
+
+    def test_clicking_the_fork_symbol_creates_a_branch_at_the_cursor(self, person: Person) -> None:
+        QTest.mouseClick(person.window.timeline.viewport(), LEFT, pos=grip(person))
+        assert person.session.branch.forked_us == ms(450)
+
+    def test_a_dragged_branch_shows_where_it_would_begin(self, person: Person) -> None:
+        before = person.window.timeline.grab().toImage()
+        drag(person, grip(person), place(person, ms(200), 5), release=False)
+        pulled = person.window.timeline._drag
+        assert pulled is not None
+        assert pulled.pull is not None
+        assert pulled.pull.time_us == pytest.approx(ms(200), abs=1_500)
+        assert person.window.timeline.grab().toImage() != before
+        assert person.session.time_us == ms(450)
+        QTest.mouseRelease(person.window.timeline.viewport(), LEFT, pos=place(person, ms(200), 5))
+
+    def test_escape_cancels_the_drag(self, person: Person) -> None:
+        person.press("3")
+        drag(person, grip(person), place(person, ms(200), 5), release=False)
+        QTest.keyClick(person.window.timeline, Qt.Key.Key_Escape)
+        QTest.mouseRelease(person.window.timeline.viewport(), LEFT, pos=place(person, ms(200), 5))
+        assert len(person.session.history.visible) == 1
+        assert person.selected_server() == 3
+
+    def test_an_event_can_be_dragged_down_out_of_its_lane(self, person: Person) -> None:
+        start = crash_spot(person)
+        below = QPoint(start.x() + 6, round(sheet(person).picture.lanes.bottom) + 8)
+        drag(person, start, below)
+        assert person.session.branch.number == 1
+        assert person.session.branch.fork == crash(person) + 1
+
+    def test_a_short_drag_of_an_event_creates_no_branch(self, person: Person) -> None:
+        start = crash_spot(person)
+        drag(person, start, start + QPoint(0, 20))
+        assert len(person.session.history.visible) == 1
+        assert person.session.time_us == ms(450)
+
+    def test_dragging_sideways_moves_the_cursor(self, person: Person) -> None:
+        drag(person, place(person, ms(400), 0), place(person, ms(250), 0))
+        assert person.session.time_us == pytest.approx(ms(250), abs=1_500)
+        assert len(person.session.history.visible) == 1
+
+    def test_creating_a_branch_can_be_undone_with_one_key(self, person: Person) -> None:
+        drag(person, grip(person), QPoint(place(person, ms(200)).x(), grip(person).y()))
+        person.press("Ctrl+Z")
+        assert len(person.session.history.visible) == 1
+        assert person.session.branch is person.session.history.root
+
+    def test_tooltips_explain_how_to_create_a_branch(self, person: Person) -> None:
+        assert HINT in sheet(person).hint
+        assert person.window.timeline.words_at(QPointF(grip(person))) == GRIP_WORDS
+
+
+class TestContextMenu:
+    def test_the_context_menu_can_go_to_a_time_or_create_a_branch_there(
+        self, person: Person
+    ) -> None:
+        spot = open_context_menu(person, at_axis(person, ms(220)))
+        assert spot.event is None
+        choose(person, spot, "go-here")
+        assert person.session.time_us == pytest.approx(ms(220), abs=1_500)
+        choose(person, spot, "branch-here")
+        assert person.session.branch.number == 1
+        assert person.session.branch.forked_us == spot.time_us
+
+    def test_the_menu_at_an_event_refers_to_that_event(self, person: Person) -> None:
+        spot = open_context_menu(person, crash_spot(person))
+        assert spot.event == crash(person)
+        assert spot.words.startswith("crash S2")
+        choose(person, spot, "branch-here")
+        assert person.session.branch.fork == crash(person) + 1
+
+    def test_the_menu_adds_a_bookmark_at_its_position(self, person: Person) -> None:
+        choose(person, open_context_menu(person, crash_spot(person)), "bookmark-here")
+        form = next(d for d in person.window.findChildren(Naming) if d.isVisible())
+        QTest.keyClick(form.name, Qt.Key.Key_Return)
+        (bookmark,) = person.session.bookmarks
+        assert bookmark.count == crash(person) + 1
+
+    def test_the_menu_key_opens_the_menu_at_the_cursor(self, person: Person) -> None:
+        spot = open_context_menu(person, QPoint(0, 0), QContextMenuEvent.Reason.Keyboard)
+        assert (spot.time_us, spot.event) == (ms(450), None)
+
+
+class TestOtherPanels:
+    def test_a_branch_can_begin_where_a_message_was_sent(self, person: Person) -> None:
+        while not person.state.flights:
+            person.press("Right")
+        person.press("M")
+        sent = person.selected_message()
+        assert sent is not None
+        by_id(context_actions(person.window.context, PickedMessage(sent)))[
+            "branch-at-sending"
+        ].trigger()
+        assert person.session.branch.fork == sent // FLIGHTS_PER_EVENT + 1
+
+    def test_the_why_panel_offers_a_branch_at_its_event(self, person: Person) -> None:
+        person.window.controller.seek_event(crash(person))
+        person.press("Q")
+        QApplication.processEvents()
+        view = person.window.panels["why"].view
+        assert isinstance(view, WhyView)
+        asked: list[int] = []
+        view.context_wanted.connect(lambda number, _: asked.append(number))
+        at = view.present.mapTo(view, QPoint(8, 8))
+        event = QContextMenuEvent(QContextMenuEvent.Reason.Mouse, at, view.mapToGlobal(at))
+        QApplication.sendEvent(view, event)
+        popup = QApplication.activePopupWidget()
+        assert isinstance(popup, QMenu)
+        actions = by_id(popup.actions())
+        popup.close()
+        assert asked == [crash(person)]
+        actions["branch-here"].trigger()
+        assert person.session.branch.fork == crash(person) + 1
+
+    def test_the_inspector_shows_the_branch_and_its_notes(self, person: Person) -> None:
+        person.window.context.show_panel("inspector")
+        controller = person.window.controller
+        controller.edit(lambda: add_bookmark(person.session, "here", "look at S3"))
+        bookmark = person.value_of("bookmark")
+        assert bookmark is not None
+        assert bookmark.text() == "here: look at S3"
+        assert person.value_of("branch") is None
+        person.press("N")
+        branch = person.value_of("branch")
+        assert branch is not None
+        assert branch.text() == "new branch"
+        person.press("Left")
+        assert person.value_of("bookmark") is None
+
+    def test_the_diagram_offers_a_branch_and_a_bookmark(self, person: Person) -> None:
+        for picked in (None, PickedServer(3)):
+            entries = entries_of(context_actions(person.window.context, picked))
+            names = [entry.objectName() for entry in entries]
+            assert names[-2:] == ["open-branch", "bookmark"]
+
+    def test_commands_are_not_deleted_with_a_context_menu(self, person: Person) -> None:
+        branches = person.window.branches
+        for _ in range(2):
+            branches.pop_up(branches.bookmark_actions([]), QPoint(0, 0))
+            popup = QApplication.activePopupWidget()
+            assert popup is not None
+            popup.close()
+            QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete.value)
+        person.press("Ctrl+D")
+        assert [d for d in person.window.findChildren(Naming) if d.isVisible()]
+
+    def test_screen_readers_can_read_and_activate_items(self, person: Person) -> None:
+        controller = person.window.controller
+        controller.edit(lambda: add_bookmark(person.session, "here", "look at S3"))
+        controller.seek(ms(200))
+        person.press("N")
+        (fork,) = person.window.timeline.accessible_things()
+        assert "“main”" in fork.name
+        assert "200.00 ms" in fork.name
+        fork.press()
+        things = person.window.timeline.accessible_things()
+        bookmark = next(thing for thing in things if "“here”" in thing.name)
+        assert "450.00 ms" in bookmark.name
+        assert bookmark.words.endswith("\nlook at S3")
+        next(thing for thing in things if thing.name.startswith("crash S2")).press()
+        assert person.session.count == crash(person) + 1
+
+
+class TestDisplay:
+    def test_another_branch_is_a_track_and_a_click_shows_it(self, person: Person) -> None:
+        person.window.controller.seek(ms(200))
+        person.press("N")
+        (track,) = sheet(person).picture.tracks.tracks
+        assert track.branch.name == "main"
+        label = track.label
+        spot = QPoint(round(sheet(person).style.gutter + label.x + 4), round(track.y))
+        assert "“main”" in person.window.timeline.words_at(QPointF(spot))
+        assert open_context_menu(person, spot).branch is person.session.history.root
+        QTest.mouseClick(person.window.timeline.viewport(), LEFT, pos=spot)
+        assert person.session.branch is person.session.history.root
+        assert person.session.time_us == ms(200)
+
+    def test_a_bookmark_is_a_flag_and_a_click_goes_to_it(self, person: Person) -> None:
+        controller = person.window.controller
+        controller.edit(lambda: add_bookmark(person.session, "here", "look at S3"))
+        controller.seek(ms(200))
+        (flag,) = sheet(person).picture.flags.flags
+        spot = QPoint(
+            round(sheet(person).style.gutter + flag.x + 4),
+            round(sheet(person).picture.lanes.top - 8),
+        )
+        assert person.window.timeline.words_at(QPointF(spot)) == "“here” at 450.00 ms\nlook at S3"
+        assert len(open_context_menu(person, spot).marked) == 1
+        QTest.mouseClick(person.window.timeline.viewport(), LEFT, pos=spot)
+        assert person.session.time_us == ms(450)
+
+    def test_a_new_branch_name_is_shown_immediately(self, person: Person) -> None:
+        person.window.controller.seek(ms(200))
+        person.press("N")
+        root = person.session.history.root
+        person.window.branches.edit_label(root, name="the plan")
+        assert [track.branch.name for track in sheet(person).picture.tracks.tracks] == ["the plan"]
+
+    def test_an_undone_action_is_not_shown(self, person: Person) -> None:
+        person.press("End")
+        person.press("3")
+        person.press("K")
+        person.press("Ctrl+Z")
+        shown = sheet(person).picture
+        assert shown.tracks.tracks == ()
+        assert shown.forks == ()
+        assert shown.flags.begins == ()
+
+    def test_branches_that_do_not_fit_are_counted(self, person: Person) -> None:
+        for time in range(200, 440, 20):
+            person.session.switch_to_branch(person.session.history.root)
+            person.window.controller.seek(ms(time))
+            person.window.controller.open_branch()
+        shown = sheet(person)
+        assert shown.picture.tracks.more > 0
+        spot = QPoint(round(shown.style.gutter) - 12, round(shown.picture.lanes.track_rows[-1]))
+        before = person.session.cursor
+        assert person.window.timeline.words_at(QPointF(spot))
+        QTest.mouseClick(person.window.timeline.viewport(), LEFT, pos=spot)
+        QApplication.processEvents()
+        panel = person.window.panels["branches"].view
+        assert panel is not None
+        assert panel.isVisible()
+        assert person.session.cursor == before

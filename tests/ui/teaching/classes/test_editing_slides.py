@@ -1,0 +1,142 @@
+"""A teacher adds steps and own questions to a class plan, and undoes changes."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QMenu
+
+from raftviz.core.sim.actions.types import Crash
+from raftviz.teaching.homework.own_question import read_question
+from raftviz.ui.teaching.classes.slide_dialog import SlideDialog, edit_slide
+from raftviz.ui.teaching.classes.slide_list import SlideList
+from raftviz.ui.teaching.classes.step_preview import StepDialog
+from tests.ui.teaching.classes.test_class import PLAN, begin, dialog_of, person, press, titles
+from tests.ui.user import Person
+
+__all__ = ["person"]
+
+BOTH = ["Predict", "On paper."]
+
+
+def adding(person: Person) -> QMenu:
+    menu = person.window.findChild(SlideList).adding
+    menu.aboutToShow.emit()
+    return menu
+
+
+def write_question(dialog: SlideDialog, answers: list[str], right: int | None) -> None:
+    dialog.question.choose_own_answers()
+    form = dialog.question.form
+    form.text.setText("Why random?")
+    form.because.setText("EXPLANATION")
+    for field, text in zip(form.answers, answers, strict=False):
+        field.setText(text)
+    if right is not None:
+        form.marks[right].setChecked(True)
+    dialog.submit()
+
+
+def question_dialog(person: Person) -> SlideDialog:
+    begin(person)
+    next(one for one in adding(person).actions() if one.text() == "Question…").trigger()
+    return dialog_of(person)
+
+
+def test_add_offers_a_single_step_with_a_preview(person: Person) -> None:
+    show = begin(person)
+    lesson = next(one for one in person.window.lessons.known_lessons() if one.name == "split-votes")
+    menu = next(one for one in adding(person).findChildren(QMenu) if one.title() == lesson.title)
+    menu.actions()[-1].trigger()
+    dialog = person.window.findChild(StepDialog)
+    dialog.list.setCurrentRow(2)
+    assert lesson.steps[2].predictions[0].question in dialog.preview.toPlainText()
+    dialog.adding.click()
+    assert show.slide.lesson == "split-votes#two-and-two"
+
+
+class TestOwnQuestions:
+    def test_a_number_sign_does_not_end_the_explanation(self, person: Person) -> None:
+        dialog = question_dialog(person)
+        write_question(dialog, ["A", "B"], None)
+        dialog.question.form.because.setText("See rule #2.")
+        dialog.question.form.marks[0].click()
+        dialog.submit()
+        question = read_question(person.window.class_plans.show.slide)
+        assert question.because.split() == ["See", "rule", "#2."]
+
+    @pytest.mark.parametrize("has_moment", [False, True])
+    def test_a_slide_keeps_the_answers_and_the_explanation(
+        self, person: Person, *, has_moment: bool
+    ) -> None:
+        if has_moment:
+            press(person, "add-slide")
+        dialog = dialog_of(person) if has_moment else question_dialog(person)
+        write_question(dialog, ["[x] A", "", "B `if term > 0`", "C"], 3)
+        show = person.window.class_plans.show
+        show.open(show.number)
+        asked = show.shown.moment.prediction
+        assert [one.text for one in asked.question.options] == ["[x] A", "B 'if term > 0'", "C"]
+        assert (asked.correct, asked.question.because) == (2, "EXPLANATION")
+
+    @pytest.mark.parametrize(
+        ("answers", "right", "cause"),
+        [(["A"], 0, "two answers"), (["A", "B"], None, "Mark"), (["A", "B"], 2, "Mark"), (["A", "A"], 0, "same")],
+    )  # fmt: skip
+    def test_an_incomplete_question_is_refused(
+        self, person: Person, answers: list[str], right: int | None, cause: str
+    ) -> None:
+        dialog = question_dialog(person)
+        write_question(dialog, answers, right)
+        assert (cause in dialog.fault.text(), dialog.isVisible()) == (True, True)
+
+    def test_an_edit_keeps_what_the_dialog_does_not_show(
+        self, person: Person, tmp_path: Path
+    ) -> None:
+        hidden = ["- [ ] B `believes: commit_any_term`", "id: mine", "until: any_leader"]
+        lines = ["- 1 min, 2 points: **Q**", "```{predict} Why?", "- [x] A", *hidden, "```"]
+        (tmp_path / "class.plan.md").write_text(PLAN + "\n  ".join(lines), encoding="utf-8")
+        show = begin(person)
+        edit_slide(person.window.context, person.window.class_plans, 2)
+        dialog_of(person).question.form.answers[0].setText("Changed")
+        dialog_of(person).submit()
+        assert all(one in show.slide.text for one in ("2 points", "- [x] Changed", *hidden))
+
+
+class TestUndo:
+    def test_a_removed_slide_returns_to_the_file(self, person: Person, tmp_path: Path) -> None:
+        begin(person)
+        person.window.findChild(SlideList).remove_slide(0)
+        seen = [titles(tmp_path / "class.plan.md")]
+        for command in ("undo", "redo"):
+            press(person, command)
+            seen.append(titles(tmp_path / "class.plan.md"))
+        assert seen == [BOTH[1:], BOTH, BOTH[1:]]
+
+    def test_a_new_title_is_undone(self, person: Person) -> None:
+        show, plans = begin(person), person.window.class_plans
+        plans.change(show.slides, 0, "Another title")
+        press(person, "undo")
+        assert plans.plan.title == "My class"
+
+    def test_slides_and_actions_are_undone_in_their_order(self, person: Person) -> None:
+        begin(person)
+        person.window.controller.dispatch(Crash(2))
+        person.window.findChild(SlideList).move_slide(0, 1)
+        person.window.controller.dispatch(Crash(3))
+        seen = []
+        for command in ["undo"] * 3 + ["redo"] * 3:
+            seen.append("slide" in person.window.command_actions[command].text())
+            press(person, command)
+        assert seen == [False, True, False] * 2
+
+    def test_no_slide_changes_in_front_of_the_class(self, person: Person, tmp_path: Path) -> None:
+        begin(person)
+        person.window.findChild(SlideList).move_slide(0, 1)
+        press(person, "present", "undo")
+        assert titles(tmp_path / "class.plan.md") == BOTH[::-1]
+
+    def test_a_closed_plan_leaves_nothing_to_undo(self, person: Person) -> None:
+        begin(person)
+        person.window.findChild(SlideList).move_slide(0, 1)
+        person.window.class_plans.close()
+        assert not person.window.command_actions["undo"].isEnabled()

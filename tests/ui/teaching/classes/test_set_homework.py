@@ -1,0 +1,133 @@
+"""A teacher sets homework in the window."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QSpinBox
+
+from raftviz.teaching.homework.assignment import Assignment, read_assignment
+from raftviz.teaching.homework.own_question import WrittenQuestion
+from raftviz.ui.base.widgets.dialog import ConfirmDialog
+from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
+from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
+from tests.ui.teaching.classes.test_class import person
+from tests.ui.user import Person
+
+__all__ = ["person"]
+
+
+@pytest.fixture
+def dialog(person: Person) -> AssignmentDialog:
+    person.window.command_actions["set-homework"].trigger()
+    return person.window.findChild(AssignmentDialog)
+
+
+def tick(dialog: AssignmentDialog, *targets: str) -> None:
+    for target in targets:
+        dialog.choices.entries[target].setCheckState(0, Qt.CheckState.Checked)
+
+
+def saved(dialog: AssignmentDialog, path: Path, qtbot) -> Assignment:
+    with qtbot.waitSignal(dialog.accepted):
+        dialog.save(path)
+    return read_assignment(path.read_bytes())
+
+
+def test_ticked_items_and_a_question_are_saved_in_one_file(dialog, tmp_path: Path, qtbot) -> None:
+    tick(dialog, "mine", "exercise:may_vote", "test:personal")
+    points = dialog.list.itemWidget(dialog.list.topLevelItem(0), 1)
+    assert isinstance(points, QSpinBox)
+    points.setValue(7)
+    dialog.write_question()
+    asking = dialog.findChild(OwnQuestionDialog)
+    asking.form.text.setText("How many?")
+    asking.form.answers[0].setText("Two")
+    asking.form.answers[2].setText("Three")
+    asking.submit()
+    assert asking.fault.isVisible()  # No answer is marked yet.
+    asking.form.marks[2].click()
+    asking.submit()
+    found = saved(dialog, tmp_path / "week.plan.md", qtbot)
+    assert [(one.id, one.points) for one in found.items] == [
+        ("lesson:mine", 7), ("exercise:may_vote", 3), ("test:personal", 10), ("question:how-many", 1),
+    ]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("title", "name", "is_same"), [("B", "a", True), ("A", "b", True), ("B", "b", False)]
+)
+def test_only_another_title_in_another_file_is_another_assignment(
+    dialog, tmp_path: Path, qtbot, title: str, name: str, *, is_same: bool
+) -> None:
+    path = tmp_path / "a.plan.md"
+    path.write_text("---\ntitle: A\nid: x1\n---\n- 1 point: [T](test:personal)\n", "utf-8")
+    dialog.load(path)
+    dialog.title.setText(title)
+    assert (saved(dialog, tmp_path / f"{name}.plan.md", qtbot).id == "x1") == is_same
+
+
+def test_a_failed_save_keeps_the_work(dialog, tmp_path: Path, qtbot) -> None:
+    tick(dialog, "mine")
+    (tmp_path / "mine.md").unlink()
+    dialog.save(tmp_path / "week.plan.md")
+    qtbot.waitUntil(dialog.fault.isVisible)
+    assert (len(dialog.slides), (tmp_path / "week.plan.md").exists()) == (1, False)
+
+
+def test_closing_asks_before_it_discards_changes(dialog) -> None:
+    tick(dialog, "test:personal")
+    dialog.close()
+    assert dialog.isVisible()
+    dialog.findChild(ConfirmDialog).buttons[0].click()
+    assert not dialog.isVisible()
+
+
+def test_the_question_dialog_says_what_students_can_read(dialog) -> None:
+    dialog.write_question()
+    note = dialog.findChild(OwnQuestionDialog).note
+    assert note.isVisible()
+    assert "misconception word for word" in note.text()
+    assert "correct answer in the assignment file" in note.text()
+
+
+def test_a_misconception_stays_with_its_answer_when_the_question_is_edited(dialog) -> None:
+    dialog.write_question()
+    asking = dialog.findChild(OwnQuestionDialog)
+    asking.form.text.setText("How many?")
+    for field, text in zip(asking.form.answers, ("One", "Two", "Three"), strict=False):
+        field.setText(text)
+    asking.form.marks[1].click()
+    assert [one.isVisible() for one in asking.misconceptions[:4]] == [True, False, True, False]
+    asking.misconceptions[2].setText("All must agree.")
+    asking.submit()
+    dialog.edit_question()
+    asking = dialog.findChildren(OwnQuestionDialog)[-1]
+    asking.form.answers[0].clear()
+    asking.submit()
+    answers = WrittenQuestion.of(dialog.slides[0]).answers
+    assert [(one.text, one.misconception) for one in answers] == [
+        ("Two", ""),
+        ("Three", "All must agree."),
+    ]
+
+
+def test_a_ticked_step_shows_its_question_and_no_other_step(dialog) -> None:
+    tick(dialog, "mine#who-will-lead")
+    lesson, (step,) = dialog.choices.contents[dialog.choices.currentItem()]
+    assert step.predictions[0].question in dialog.preview.toPlainText()
+    assert lesson.steps[0].title not in dialog.preview.toPlainText()
+
+
+def test_no_colon_follows_the_question_mark_of_a_lessons_title(dialog) -> None:
+    tick(dialog, *(target for target in dialog.choices.entries if "linearizable#" in target))
+    assert dialog.slides
+    assert not any("?:" in slide.title for slide in dialog.slides)
+
+
+def test_the_error_of_a_question_is_in_sight_on_a_low_screen(dialog, qtbot) -> None:
+    dialog.write_question()
+    asking = dialog.findChild(OwnQuestionDialog)
+    asking.setFixedHeight(14 * asking.fontMetrics().lineSpacing())
+    asking.submit()
+    qtbot.waitUntil(lambda: not asking.fault.visibleRegion().isEmpty())

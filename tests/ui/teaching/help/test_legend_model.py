@@ -1,0 +1,139 @@
+"""The legend has a row for every kind of symbol in the window."""
+
+from typing import get_args
+
+import attrs
+
+from raftviz.core.explain.vote_states import VoteState
+from raftviz.core.sim.host import Status
+from raftviz.core.sim.members import ClusterRole
+from raftviz.ui.base.common.event_codes import Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.common.message_symbols import SHAPES
+from raftviz.ui.stage.logs.model import Cell, LogRow
+from raftviz.ui.stage.ring.message_data import MessageFace
+from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.symbol_data import ClientSign, ServerFace, ServerSign, Tone
+from raftviz.ui.stage.timeline.scene import TimelinePicture
+from raftviz.ui.teaching.help.legend_model import LEGEND, Row, rows_for
+from tests.ui.worlds import election_world, picture
+
+ROWS = [row for row in LEGEND if isinstance(row, Row)]
+KINDS = {kind for row in ROWS for kind in row.kinds}
+
+# Fields that are not symbols: ids, positions and texts.
+PLAIN = {
+    ServerFace: {"id", "name", "term_words", "radius", "is_small", "role_words"},
+    ServerSign: {"face", "x", "y"},
+    ClientSign: {"id", "name", "x", "y", "half"},
+    MessageFace: {"term", "size", "half_w", "half_h"},
+    Cell: {"index", "entry"},
+    ClusterPicture: {
+        *("width", "height", "messages", "servers", "clients", "pips", "labels"),
+        *("tags", "captions"),
+    },
+    TimelinePicture: {
+        *("scale", "lanes", "head_x", "legs", "ticks", "arrows", "bands", "density"),
+        *("tracks", "flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
+    },
+}
+
+# The legend rows that explain each of the other fields.
+SHOWN = {
+    ServerFace: {
+        "term": {"term"},
+        "role": {f"role:{role}" for role in get_args(ClusterRole)},
+        "status": {f"status:{status.value}" for status in Status if status is not Status.UP},
+        "unwritten": {"unwritten"},
+        "broken": {"broken"},
+        "voters": {"voters"},
+        "lease": {"lease"},
+    },
+    ServerSign: {
+        "timer": {"timer:election", "timer:heartbeat"},
+    },
+    ClientSign: {"command": {"client:waiting"}},
+    MessageFace: {
+        "shape": {f"shape:{shape}" for shape in SHAPES},
+        "held": {"held"},
+        "says": {"shape:dot"},
+    },
+    Cell: {
+        "committed": {"cell:committed", "cell:uncommitted"},
+        "known_committed": {"cell:unknown"},
+        "applied": {"cell:unapplied"},
+        "durable": {"cell:not durable"},
+        "gone": {"cell:gone"},
+        "conflicts": {"cell:conflicts"},
+    },
+    ClusterPicture: {
+        "links": {"cut:both", "cut:one way", "client:waiting"},
+        "walls": {"wall"},
+        "lost": {"lost"},
+        "jumps": {"jump"},
+        "routes": {"route"},
+        "rules": {"rules"},
+        "voters": {"voters"},
+        "selected": {"selected"},
+        "highlighted": {"highlighted"},
+    },
+    TimelinePicture: {
+        "marks": {"act", "act:stopped"},
+        "forks": {"fork:own", "fork:other"},
+    },
+}
+
+
+def test_the_legend_covers_all_fields_of_symbols() -> None:
+    for kind, shown in SHOWN.items():
+        fields = {field.name for field in attrs.fields(kind)}
+        assert fields == PLAIN[kind] | set(shown), f"a new field of {kind.__name__}"
+        for field, kinds in shown.items():
+            assert kinds <= KINDS, f"{kind.__name__}.{field}"
+
+
+def test_votes_messages_and_tones_are_explained() -> None:
+    assert {f"pip:{state}" for state in get_args(VoteState)} <= KINDS
+    assert {f"shape:{shape}" for shape in SHAPES} <= KINDS
+    assert {f"tone:{tone}" for tone in set(get_args(Tone)) - {"text", "muted"}} <= KINDS
+
+
+def test_rows_of_the_logs_are_explained() -> None:
+    fields = {field.name for field in attrs.fields(LogRow)}
+
+    assert {"next_index", "match_index", "log", "status"} <= fields
+    assert {"mark:next_index", "mark:match_index", "cell:snapshot", "row:crashed"} <= KINDS
+    assert "line:commit" in KINDS
+
+
+def test_bands_and_arrows_of_the_timeline_are_explained() -> None:
+    known = set(RoleCode) - {RoleCode.UNKNOWN}
+    assert {f"band:{role.name.lower()}" for role in known} <= KINDS
+    assert {f"band:{s.name.lower()}" for s in StatusCode if s.value in (1, 2)} <= KINDS
+    assert {f"arrow:{kind.name.lower()}" for kind in Kind} <= KINDS
+    assert {"fate:lost", "fate:held"} <= KINDS
+    assert Fate.LOST in Fate
+
+
+def test_each_kind_of_symbol_has_only_one_row() -> None:
+    kinds = [kind for row in ROWS for kind in row.kinds]
+
+    assert len(kinds) == len(set(kinds))
+
+
+def test_the_legend_begins_with_the_symbols_in_the_diagram() -> None:
+    rows = rows_for(picture(election_world()))
+    first = rows[1 : rows.index("Servers")]
+    kinds = {kind for row in first if isinstance(row, Row) for kind in row.kinds}
+    assert {"term", "status:crashed", "role:candidate", "pip:coming", "timer:election"} <= kinds
+    assert not {"role:leader", "wall", "cell:committed"} & kinds
+
+
+def test_the_legend_always_has_each_row_once() -> None:
+    rows = [row for row in rows_for(picture(election_world())) if isinstance(row, Row)]
+    assert sorted(map(id, rows)) == sorted(map(id, ROWS))
+
+
+def test_each_row_has_a_meaning() -> None:
+    for row in ROWS:
+        assert row.title
+        assert row.words.endswith(".")

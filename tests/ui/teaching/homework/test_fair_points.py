@@ -1,0 +1,134 @@
+"""A student neither loses a point without being told, nor gets the solutions of open homework."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.running.step_progress import Poll
+from raftviz.ui.teaching.classes.console import note_of
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.homework.item_list import ItemList
+from raftviz.ui.teaching.lessons.question_card import NO_MISTAKE
+from raftviz.ui.teaching.share.page_dialog import ShareDialog
+from tests.ui.teaching.homework.test_homework import identify, open_item, shown
+from tests.ui.teaching.lessons.test_shipped_lessons import Student
+from tests.ui.user import Person, open_window
+
+ASSIGNMENT = """---
+title: Week 3
+---
+
+- 2 points: [The new leader crashes](lesson:a-leader-falls#a-new-leader)
+- 1 point: [Do you remember?](lesson:a-leader-falls#do-you-remember)
+- 10 points: [Test](test:personal)
+"""
+
+
+@pytest.fixture
+def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
+    (tmp_path / "week.plan.md").write_text(ASSIGNMENT, encoding="utf-8")
+    with open_window(qtbot, Session.of_settings(Settings())) as one:
+        one.drop(tmp_path / "week.plan.md")
+        yield one
+
+
+def state(person: Person, number: int):
+    person.window.homework.bar.list.click()
+    items = shown(person, ItemList)
+    items.reject()
+    return items.states[number]
+
+
+def crash(person: Person, *, wrong_server: bool) -> None:
+    session = person.window.context.session
+    leader = person.leader().server.id
+    if wrong_server:
+        running = (at for at, host in person.state.hosts.items() if host.is_up and at != leader)
+        session.dispatch(Crash(next(running)))
+    session.dispatch(Crash(leader))
+
+
+@pytest.mark.parametrize("first_answer", [0, 1])
+def test_crashing_a_wrong_server_costs_no_point(person: Person, first_answer: int) -> None:
+    steps = person.window.lessons.steps
+    open_item(person, 0)
+    crash(person, wrong_server=True)
+    assert not any(button.isEnabled() for button in Student(person).card.choices)
+    steps.answer(first_answer)
+    Student(person).card.restart.click()
+    crash(person, wrong_server=False)
+    steps.answer(0)
+    assert (state(person, 0).score.points, state(person, 0).reason) == (2, "")
+
+
+def test_an_answer_that_is_stored_as_wrong_is_not_called_no_mistake(person: Person) -> None:
+    open_item(person, 1)
+    person.window.lessons.steps.answer(0)
+    person.window.context.session.dispatch(Crash(2))
+    assert NO_MISTAKE not in Student(person).card.verdict.text()
+
+
+def test_a_student_answers_alone_in_the_presenter_mode(person: Person) -> None:
+    open_item(person, 1)
+    person.window.context.actions["present"].trigger()
+    assert Student(person).card.poll is None
+
+
+@pytest.mark.parametrize(("choice", "forfeits"), [("cancel", []), ("vote", ["class vote"])])
+def test_a_poll_takes_points_only_if_the_student_agrees(person: Person, choice, forfeits) -> None:
+    open_item(person, 1)
+    person.window.lessons.steps.answer(1, Poll((0, 1, 0)))
+    person.answer(choice)
+    assert [*state(person, 1).score.forfeits] == forfeits
+
+
+def test_the_list_names_a_skipped_step(person: Person) -> None:
+    open_item(person, 1)
+    person.window.lessons.steps.go(1)
+    person.answer("skip")
+    assert [*state(person, 1).score.forfeits] == ["skipped"]
+
+
+@pytest.fixture
+def in_test(person: Person, qtbot: QtBot) -> Person:
+    open_item(person, 2)
+    identify(person, "Ada", "7")
+    qtbot.waitUntil(lambda: person.window.lessons.run is not None)
+    return person
+
+
+def test_a_running_test_has_no_handout(in_test: Person) -> None:
+    assert not in_test.window.context.actions["handout"].isEnabled()
+
+
+def test_closing_the_homework_closes_its_running_test(in_test: Person) -> None:
+    in_test.window.homework.close()
+    assert in_test.window.lessons.run is None
+
+
+def test_a_personal_test_does_not_show_its_number(in_test: Person) -> None:
+    assert not any(map(str.isdigit, in_test.window.lessons.run.lesson.title))
+
+
+def test_an_open_step_cannot_be_shared_with_its_answers(person: Person) -> None:
+    open_item(person, 1)
+    dialog = ShareDialog(person.window.context, print)
+    assert dialog.contents.findData("step") == -1
+
+
+def test_the_speaker_notes_of_open_homework_are_hidden(person: Person) -> None:
+    open_item(person, 1)
+    assert not note_of(person.window.context.get(ClassPlans), person.window.lessons)
+
+
+def test_finished_homework_has_a_handout(person: Person) -> None:
+    steps = person.window.lessons.steps
+    open_item(person, 1)
+    steps.go(4)
+    person.answer("skip")
+    assert person.window.context.actions["handout"].isEnabled()

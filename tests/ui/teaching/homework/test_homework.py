@@ -1,0 +1,302 @@
+"""A student does homework and hands it in, and a teacher grades it, in one window."""
+
+import csv
+import zipfile
+from collections.abc import Iterator
+from pathlib import Path
+from typing import TypeVar
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QDialog, QFileDialog, QLabel, QProgressDialog, QTableWidget
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.homework.grade_table import TableForm
+from raftviz.ui.base.widgets import chunked_task
+from raftviz.ui.teaching.help.welcome import Welcome
+from raftviz.ui.teaching.homework.controller import HomeworkController
+from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
+from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
+from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
+from raftviz.ui.teaching.homework.item_list import ItemList
+from tests.ui.user import Person, open_window
+
+Shown = TypeVar("Shown", bound=QDialog)
+
+ASSIGNMENT = """---
+title: Week 3
+---
+
+- 2 points: **Majority**
+
+  ```{predict} How many of five servers are a majority?
+  - [x] Three
+  - [ ] Five `because: A majority needs all servers.`
+  ```
+- 3 points: **Terms**
+
+  ```{predict} How many leaders can a term have?
+  - [x] At most one
+  - [ ] Two `because: Each partition elects a leader.`
+  ```
+- 4 points: [Who can win?](lesson:split-votes#two-and-two)
+- 5 points: [Voting](exercise:may_vote)
+- 10 points: [Test](test:personal)
+"""
+
+
+@pytest.fixture
+def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
+    """A student who has dropped the assignment on the window."""
+    (tmp_path / "week.plan.md").write_text(ASSIGNMENT, encoding="utf-8")
+    (tmp_path / "class").mkdir()
+    with open_window(qtbot, Session.of_settings(Settings())) as one:
+        one.drop(tmp_path / "week.plan.md")
+        yield one
+        for dialog in one.window.findChildren(QDialog):
+            dialog.reject()
+
+
+def shown(person: Person, kind: type[Shown]) -> Shown:
+    (dialog,) = (one for one in person.window.findChildren(kind) if one.isVisible())
+    return dialog
+
+
+def open_item(person: Person, number: int) -> None:
+    [*shown(person, ItemList).buttons.values()][number].click()
+
+
+def answer(person: Person, number: int, text: str) -> None:
+    """Answer the question of an item, and go back to the list with the main button of the lesson."""
+    open_item(person, number)
+    lessons = person.window.lessons
+    options = [one.text for one in lessons.run.current.question.options]
+    lessons.steps.answer(options.index(text))
+    person.window.panels["lessons"].view.buttons.on.click()
+
+
+def identify(person: Person, name: str, student_id: str) -> None:
+    dialog = shown(person, IdentityDialog)
+    dialog.name.setText(name)
+    dialog.student_id.setText(student_id)
+    dialog.go_on.click()
+
+
+def save_in(person: Person, folder: Path) -> Path:
+    """Accept the suggested name in the file dialog."""
+    dialog = shown(person, QFileDialog)
+    path = folder / Path(dialog.selectedFiles()[0]).name
+    dialog.reject()
+    dialog.fileSelected.emit(str(path))
+    return path
+
+
+def points(person: Person) -> list[float]:
+    return [state.score.points for state in shown(person, ItemList).states]
+
+
+def cells(table: QTableWidget) -> list[list[str]]:
+    columns = range(table.columnCount())
+    return [[table.item(row, at).text() for at in columns] for row in range(table.rowCount())]
+
+
+def test_homework_gets_from_the_assignment_to_the_table(
+    person: Person, qtbot: QtBot, tmp_path: Path
+) -> None:
+    answer(person, 0, "Three")
+    answer(person, 1, "Two")
+    assert points(person) == [2, 0, 0, 0, 0]
+    assert [bool(one.left) for one in shown(person, ItemList).states] == [False] * 2 + [True] * 3
+    shown(person, ItemList).hand_in.click()
+    identify(person, "Zoë Ångström", "1815")
+    file = save_in(person, tmp_path / "class")
+    person.answer("close")
+
+    with zipfile.ZipFile(tmp_path / "moodle.zip", "w") as archive:
+        archive.write(file, f"Zoë_12_assignsubmission_file/{file.name}")
+        archive.writestr("notes.txt", "Sorry, I was ill.")
+    person.drop(tmp_path / "moodle.zip")
+    shown(person, GradingDialog).start.click()
+    person.answer("skip-code")
+    qtbot.waitUntil(lambda: bool(person.window.findChildren(GradesDialog)), timeout=60_000)
+    grades = shown(person, GradesDialog)
+    assert cells(grades.grades) == [["1815", "Zoë Ångström", "2", "2", "0", *["no work"] * 3]]
+    assert "Each partition elects a leader." in cells(grades.mistakes)[0][-1]
+    assert [row[2] for row in cells(grades.mistakes)] == ["1 of 1"]
+    assert [row[:2] for row in cells(grades.problems)] == [["moodle.zip/notes.txt", "no"]]
+    grades.forms.actions()[[*TableForm].index(TableForm.MOODLE)].trigger()
+    table = save_in(person, tmp_path).read_text(encoding="utf-8")
+    assert [*csv.reader(table.splitlines())][1] == ["1815", "Zoë Ångström", "2"]
+
+
+def test_a_step_opens_at_this_step(person: Person) -> None:
+    open_item(person, 2)
+    assert person.window.lessons.run.current.step.id == "two-and-two"
+
+
+def test_an_exercise_opens_in_write_raft(person: Person) -> None:
+    open_item(person, 3)
+    assert person.window.panels["write-raft"].view.list.row.rule == "may_vote"
+
+
+def test_a_test_begins_only_with_a_student_id(person: Person) -> None:
+    item = shown(person, ItemList).states[4].item
+    open_item(person, 4)
+    identify(person, "Ada", "")
+    assert person.window.lessons.run is None
+    identify(person, "Ada", "7")
+    assert item.is_lesson(person.window.lessons.run.lesson, "7")
+
+
+@pytest.mark.parametrize("student", ["", "Ada"])
+@pytest.mark.parametrize("is_mine", [True, False])
+def test_work_without_a_name_is_taken_over_only_on_request(
+    person: Person, student: str, *, is_mine: bool
+) -> None:
+    answer(person, 0, "Three")
+    person.window.students.choose(student)
+    shown(person, ItemList).hand_in.click()
+    shown(person, IdentityDialog).takes_over.setChecked(is_mine)
+    identify(person, "Ada", "7")
+    shown(person, QFileDialog).reject()
+    person.window.homework.bar.list.click()
+    assert points(person)[0] == (2 if is_mine else 0)
+
+
+def test_homework_is_offered_after_a_restart_until_it_is_closed(person: Person) -> None:
+    restarted = HomeworkController(person.window.context)
+    assert restarted.bar.isVisible()
+    restarted.bar.closing.click()
+    assert not restarted.bar.isVisible()
+    assert HomeworkController(person.window.context).bar is None
+
+
+def test_an_assignment_with_an_error_names_the_cause(person: Person, tmp_path: Path) -> None:
+    shown(person, ItemList).reject()
+    (tmp_path / "week.plan.md").write_text(ASSIGNMENT.replace("may_vote", "vote"), encoding="utf-8")
+    person.window.homework.bar.list.click()
+    assert "“vote”" in person.question().details
+
+
+def test_grading_can_be_canceled(
+    person: Person, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(chunked_task, "DIALOG_DELAY_S", 0)
+    monkeypatch.setattr(chunked_task, "SLICE_S", 0)
+    shown(person, ItemList).reject()
+    (tmp_path / "class" / "a.raftviz-homework").touch()
+    person.drop(tmp_path / "class")
+    shown(person, GradingDialog).start.click()
+    person.question().buttons[0].click()  # ``answer`` would let the grading continue
+    shown(person, QProgressDialog).reject()
+    assert not any(one.isVisible() for one in person.window.findChildren(QDialog))
+    assert "canceled" in person.status
+
+
+def click_show_me(person: Person) -> None:
+    person.window.panels["lessons"].view.buttons.show_me.click()
+
+
+@pytest.mark.parametrize(("choice", "left"), [("cancel", "1 question left"), ("show-solution", "")])
+def test_show_me_takes_points_only_if_the_student_agrees(
+    person: Person, choice: str, left: str
+) -> None:
+    open_item(person, 0)
+    click_show_me(person)
+    person.answer(choice)
+    person.window.homework.bar.list.click()
+    assert shown(person, ItemList).states[0].left == left
+
+
+def test_enter_does_not_agree_to_show_me(person: Person) -> None:
+    open_item(person, 0)
+    click_show_me(person)
+    QTest.keyClick(person.question(), Qt.Key.Key_Return)
+    person.window.homework.bar.list.click()
+    assert shown(person, ItemList).states[0].left
+
+
+def test_show_me_does_not_ask_without_open_points(person: Person) -> None:
+    answer(person, 0, "Three")
+    open_item(person, 0)
+    click_show_me(person)
+    assert not any(one.isVisible() for one in person.window.findChildren(QDialog))
+
+
+def test_show_me_does_not_ask_in_another_lesson(person: Person) -> None:
+    open_item(person, 0)
+    assert person.window.lessons.open("split-votes")
+    person.window.lessons.steps.show_me()
+    assert not any(one.isVisible() for one in person.window.findChildren(QDialog))
+
+
+def test_show_me_takes_no_focus_in_homework(person: Person) -> None:
+    open_item(person, 0)
+    buttons = person.window.panels["lessons"].view.buttons
+    assert not buttons.isAncestorOf(person.window.focusWidget())
+    assert buttons.show_me.focusPolicy() == Qt.FocusPolicy.NoFocus
+
+
+def welcome_page(person: Person) -> Welcome:
+    shown(person, ItemList).reject()
+    person.window.context.actions["welcome"].trigger()
+    return person.window.findChild(Welcome)
+
+
+def test_the_bar_shows_the_title_after_a_restart(person: Person) -> None:
+    assert HomeworkController(person.window.context).bar.title.accessibleName() == "Week 3"
+
+
+def test_the_bar_names_a_damaged_file_after_a_restart(person: Person, tmp_path: Path) -> None:
+    (tmp_path / "week.plan.md").write_bytes(b"---\ntitle: [\xff\n")
+    assert HomeworkController(person.window.context).bar.title.accessibleName() == "week.plan.md"
+
+
+def test_the_welcome_page_continues_homework_by_its_title(person: Person) -> None:
+    assert welcome_page(person).choices["continue"].text() == "Continue: Week 3"
+
+
+def test_the_welcome_page_covers_no_button_of_the_homework(person: Person) -> None:
+    welcome, bar = welcome_page(person), person.window.homework.bar
+    assert welcome.isVisible()
+    for button in (bar.list, bar.hand_in, bar.closing):
+        assert person.window.childAt(button.mapTo(person.window, button.rect().center())) is button
+
+
+def test_the_welcome_page_takes_the_place_of_closed_homework(person: Person) -> None:
+    welcome, bar = welcome_page(person), person.window.homework.bar
+    at = bar.geometry().center()
+    bar.closing.click()
+    assert person.window.childAt(at) is welcome
+
+
+def test_the_way_to_the_homework_closes_the_welcome_page(person: Person) -> None:
+    welcome = welcome_page(person)
+    person.window.homework.bar.list.click()
+    assert not welcome.isVisible()
+    assert shown(person, ItemList).states
+
+
+def reasons(person: Person) -> list[str]:
+    """Return for each item why points are lost, if the list shows this."""
+    items = shown(person, ItemList)
+    texts = {label.text() for label in items.findChildren(QLabel)}
+    return [state.reason if state.reason in texts else "" for state in items.states]
+
+
+def test_the_list_names_a_wrong_first_answer(person: Person) -> None:
+    answer(person, 0, "Three")
+    answer(person, 1, "Two")
+    assert reasons(person) == ["", "Only first answers count, and 1 was wrong.", "", "", ""]
+
+
+@pytest.mark.parametrize("number", [0, 2])
+def test_the_list_names_a_shown_solution(person: Person, number: int) -> None:
+    open_item(person, number)
+    click_show_me(person)
+    person.answer("show-solution")
+    person.window.homework.bar.list.click()
+    assert reasons(person)[number] == "You have used “Show me”."

@@ -1,0 +1,171 @@
+"""While a student searches for a drawn bug, no part of the window names it."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPointF
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QWidget
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.recordings.writer import recording_lines
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.files.session_writer import SessionWriter, outline_of
+from raftviz.raft.variants import VARIANTS
+from raftviz.teaching.lessons.catalog import LessonFile, all_lessons
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
+from raftviz.ui.teaching.lessons.question_card import PredictCard
+from tests.teaching.lessons.progress.test_progress_in_hunts import guided_progress
+from tests.teaching.lessons.test_bug_hunts import BUGS, EXPLAINED, HEAD, QUESTIONS, TASK
+from tests.ui.user import Person, open_window
+
+HUNTS = [found for found in all_lessons() if found.lesson and found.lesson.candidates]
+
+
+def told(person: Person) -> str:
+    """Return all texts of the window, and what raftviz would save now.
+
+    The lists of all bugs are left out, because they name every bug. Their selected bugs are included.
+    """
+    window, session = person.window, person.session
+    variants = window.context.open_panel("variants")
+    rules = window.context.open_panel("rules")
+    search = window.context.open_panel("counterexample-search")
+    window.context.show_panel("lessons")
+    texts = [window.windowTitle(), *variants._on, str(search.form.mistake.currentData())]
+    texts += [rules.broken.text()] if not rules.broken.isHidden() else []
+    for widget in window.findChildren(QWidget):
+        if not variants.isAncestorOf(widget) and not search.isAncestorOf(widget):
+            texts += [widget.toolTip(), widget.accessibleName(), widget.accessibleDescription()]
+            texts += [widget.text()] if isinstance(widget, QLabel | QPushButton) else []
+    assert window.canvas.picture is not None
+    badge = window.canvas.picture.rules
+    assert badge is not None
+    texts += [badge.words, window.canvas.tip_at(QPointF(badge.box.x + 1, badge.box.y + 1))]
+    texts += [branch.name for branch in session.history.branches]
+    texts += [because.sentence for record in session.branch.records() for because in record.because]
+    texts += [SessionWriter(session.history).write(outline_of(session))]
+    texts += recording_lines(session.history, session.title)
+    return "\n".join(texts)
+
+
+@pytest.mark.parametrize("found", HUNTS, ids=[found.name for found in HUNTS])
+def test_nothing_names_the_bug_before_the_student_has_repaired_it(
+    found: LessonFile, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    lesson, path = found.lesson, str(found.path)
+    assert lesson is not None
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        lessons = person.window.lessons
+        for draw, bug in enumerate(lesson.candidates):
+            monkeypatch.setattr(ProgressRecorder, "draw_number", lambda *_, draw=draw: draw)
+            assert lessons.open(path)
+            lessons.steps.go(len(lesson.steps) - 4)  # the question about the wrong rule
+            assert person.session.moment.variants == (bug,)
+            text = told(person)
+            assert bug not in text
+            assert VARIANTS[bug].title not in text
+            assert "Raft does not allow" not in text
+            person.window.update_actions()
+            assert not person.window.command_actions["mend-rules"].isEnabled()
+            lessons.steps.go(len(lesson.steps) - 1)  # the summary
+            assert bug in told(person)
+
+
+def test_the_window_first_hides_a_bug_that_no_lesson_explains(qtbot: QtBot) -> None:
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        progress = person.window.lessons.progress
+        for student in range(10):
+            progress.store = ProgressStore(student=f"student {student}")
+            for lesson in (found.lesson for found in HUNTS if found.lesson):
+                assert lesson.candidates[progress.draw_number(lesson)] not in EXPLAINED
+
+
+def test_progress_from_a_guided_version_does_not_skip_the_hunt(qtbot: QtBot) -> None:
+    lesson = next(found.lesson for found in HUNTS if found.name == "told-too-early")
+    assert lesson is not None
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        progress = person.window.lessons.progress
+        progress.store = guided_progress(lesson.name, 3)
+        assert progress.first_unfinished_step(lesson) == 0
+        progress.store.answered(lesson.name, lesson.steps[2].predictions[0].id, right=True)
+        assert progress.first_unfinished_step(lesson) == 3
+
+
+def open_hunt(person: Person, folder: Path) -> None:
+    file = folder / "hunt.md"
+    file.write_text(HEAD + TASK + QUESTIONS, encoding="utf-8")
+    assert person.window.lessons.open(str(file))
+
+
+def test_the_question_and_the_inspector_are_visible_together(qtbot: QtBot) -> None:
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        window = person.window
+        window.resize(1024, 700)
+        assert window.lessons.open("no-new-leader")
+        window.lessons.steps.go(2)
+        QApplication.processEvents()
+        for panel in ("lessons", "inspector"):
+            assert not window.docks[panel].visibleRegion().isEmpty()
+
+
+def test_a_wrong_answer_says_what_the_chosen_rule_prevents(qtbot: QtBot) -> None:
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        lessons = person.window.lessons
+        assert lessons.open("no-new-leader")
+        lessons.steps.go(2)
+        assert lessons.run is not None
+        question = lessons.run.current.question
+        assert question is not None
+        wrong = next(at for at, one in enumerate(question.options) if one.condition.text == "False")
+        lessons.steps.answer(float(wrong))
+        (card,) = person.window.findChildren(PredictCard)
+        assert card.verdict.text().startswith(question.options[wrong].because)
+
+
+def press(person: Person, name: str) -> None:
+    """Click a button in the lesson."""
+    button = person.window.findChild(QPushButton, name)
+    assert button is not None
+    button.click()
+
+
+def test_a_closed_lesson_still_hides_the_bug(qtbot: QtBot, tmp_path: Path) -> None:
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        open_hunt(person, tmp_path)
+        person.window.lessons.close()
+        assert person.session.moment.named_variants == ()
+
+
+def test_the_student_compares_both_runs_and_then_gets_another_bug(
+    qtbot: QtBot, tmp_path: Path
+) -> None:
+    progress = ProgressStore(tmp_path / "progress.sqlite", "Ada")
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        lessons = person.window.lessons
+        lessons.progress.store = progress
+        open_hunt(person, tmp_path)
+        lessons.steps.go(1)
+        for question in ("rules", "code"):
+            assert lessons.run is not None
+            asked = lessons.run.current.question
+            assert asked is not None
+            assert asked.about_bug == question
+            right = next(at for at, one in enumerate(asked.options) if one.condition.text == "True")
+            lessons.steps.answer(float(right))
+        assert lessons.run is not None
+        lesson = lessons.run.lesson
+        first = lesson.hidden_variant
+        assert progress.found_bugs(lesson.ids) == {first}
+
+        press(person, "compare-runs")
+        beside = person.window.controller.comparing.beside
+        assert beside is not None
+        assert (
+            beside.passed_differences == 2
+        )  # the action that enables the bug, and its first effect
+        person.window.controller.comparing.stop()
+
+        press(person, "find-another-bug")
+        assert lessons.run.lesson.hidden_variant == next(bug for bug in BUGS if bug != first)

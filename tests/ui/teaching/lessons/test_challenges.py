@@ -1,0 +1,149 @@
+"""Tests a user who starts a challenge, reaches its goal, improves the solution and replays it."""
+
+import re
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLabel
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.ui.stage.ring.dialogs import ActPrompt
+from raftviz.ui.teaching.lessons.cards import ActionCounter, MetCard
+from raftviz.ui.teaching.lessons.panel import LessonPanel
+from tests.teaching.lessons.sample_lessons import shipped_ids
+from tests.ui.user import Person, SharedWindow
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    return shared_window.open(Session.of_settings(Settings(seed=4)))
+
+
+def place(person: Person) -> LessonPanel:
+    view = person.window.panels["lessons"].view
+    assert isinstance(view, LessonPanel)
+    return view
+
+
+def words(person: Person) -> str:
+    labels = place(person).findChildren(QLabel)
+    return "\n".join(label.text() for label in labels if label.isVisible())
+
+
+def account(person: Person) -> ActionCounter:
+    """Return the widget with the number of actions."""
+    return place(person).counter
+
+
+def click(button: object) -> None:
+    QTest.mouseClick(button, Qt.MouseButton.LeftButton)
+
+
+def type_action(person: Person, text: str) -> None:
+    """Type an action into the dialog that the key : opens."""
+    person.press(":")
+    (prompt,) = (d for d in person.window.findChildren(ActPrompt) if d.isVisible())
+    prompt.line.setText(text)
+    QTest.keyClick(prompt.line, Qt.Key.Key_Return)
+    person.return_to_window()
+
+
+def wait(person: Person) -> None:
+    """Play until the user reaches the goal, which pauses the simulation."""
+    person.press("Space")
+    for _ in range(400):
+        if not person.session.playback.playing:
+            return
+        person.wait(0.25, frames=1)
+    raise AssertionError("the goal is not met")
+
+
+def start_challenge(person: Person, name: str) -> None:
+    """Start a challenge from the overview of the lessons."""
+    person.press("Ctrl+Shift+L")
+    click(place(person).map.buttons[name])
+
+
+def best(person: Person, name: str) -> int:
+    progress = person.window.lessons.progress.store
+    assert progress is not None
+    return progress.standing(shipped_ids(name)).best
+
+
+def test_a_user_solves_a_challenge_improves_the_solution_and_replays_it(
+    person: Person, qtbot: QtBot
+) -> None:
+    start_challenge(person, "three-of-five")
+    assert account(person).isVisible()
+    person.press("4")
+    person.press("K")
+    person.press("5")
+    person.press("K")
+    assert "2" in account(person).count.text()
+    type_action(person, "request x=1")
+    wait(person)
+    card = place(person).findChild(MetCard)
+    assert card is not None
+    assert "3 actions" in card.words.text()
+    assert best(person, "three-of-five") == 3
+    person.press("Ctrl+Shift+R")
+    assert re.findall(r"\d+", account(person).count.text()) == ["0", "3"]  # now, and the best
+    type_action(person, "partition S1 S2 S3 | S4 | S5")
+    type_action(person, "request x=1")
+    wait(person)
+    assert best(person, "three-of-five") == 2
+    person.press("Ctrl+Shift+W")
+    person.press("Ctrl+Shift+L")
+    shown = place(person).map
+    assert "2 actions" in shown.buttons["three-of-five"].state.text()
+    click(shown.replays["three-of-five"])
+    qtbot.waitUntil(lambda: person.session.title == "Commit with three servers")
+    assert person.session.time_us == 0
+    assert person.session.playback.playing
+    assert len(person.session.history.visible) == 1
+
+
+def test_the_message_about_a_forbidden_action_disappears_before_the_action(
+    person: Person,
+) -> None:
+    start_challenge(person, "leaderless")
+    assert "drop" in words(person)
+    person.press("1")
+    person.press("K")
+    assert "crash" in account(person).hindrance.text()
+    assert account(person).hindrance.isVisible()
+    person.press("Left")
+    assert not account(person).hindrance.isVisible()
+
+
+def test_a_shown_solution_does_not_count_as_the_users_solution(person: Person) -> None:
+    start_challenge(person, "repair")
+    click(place(person).buttons.show_me)
+    assert person.session.moment.state.hosts[1].status.value == "crashed"
+    person.press("Right")
+    assert person.session.moment.state.hosts[1].is_up
+    assert place(person).findChild(MetCard) is None
+    person.press("Space")
+    person.wait(60, frames=600)
+    run = person.window.lessons.run
+    assert run is not None
+    assert run.observer.challenge_result is not None
+    assert run.observer.challenge_result.by_lesson
+    assert best(person, "repair") == 0
+
+
+def test_the_rules_do_not_contain_keywords_of_forbidden_actions(person: Person) -> None:
+    start_challenge(person, "a-lost-answer")
+    assert account(person).isVisible()
+    assert "variant-on" not in words(person)
+
+
+def test_without_a_best_solution_there_is_no_replay(person: Person) -> None:
+    start_challenge(person, "repair")
+    QApplication.processEvents()
+    assert not person.window.command_actions["replay-best"].isEnabled()
+    person.press("Ctrl+Shift+W")
+    assert "repair" not in place(person).map.replays

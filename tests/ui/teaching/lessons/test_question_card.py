@@ -1,0 +1,98 @@
+"""The card of a question: before its task, after an unexpected action, and in a low panel."""
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.ui.teaching.lessons.cards import DepartureCard
+from raftviz.ui.teaching.lessons.question_card import NO_MISTAKE, RESTART_FIRST, TASK_FIRST
+from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, CRASH, FIVE
+from tests.ui.teaching.lessons.test_panel import card, choice, click, play, runs, words
+
+
+@pytest.fixture
+def person(shared_window):
+    person = shared_window.open(Session.of_settings(Settings(seed=4)))
+    person.window.controller.set_speed(None)
+    return person
+
+
+@pytest.fixture
+def opened(person, tmp_path):
+    def open_lesson(body):
+        path = tmp_path / f"{tmp_path.name}.md"
+        path.write_text(FIVE + body, encoding="utf-8")
+        assert person.window.lessons.open(str(path))
+        QApplication.processEvents()
+        return person.window.panels["lessons"].view
+
+    return open_lesson
+
+
+def crash(person, *servers):
+    for server in servers:
+        person.press(str(server))
+        person.press("K")
+
+
+def is_in_view(widget):
+    QApplication.processEvents()
+    return widget.visibleRegion().boundingRect().height() == widget.height()
+
+
+def test_answers_look_different_until_the_task_is_done(person, opened):
+    place = opened(ANY_FOLLOWER)
+    assert card(place).verdict.text() == TASK_FIRST
+    waiting = choice(place, "Yes").grab().toImage()
+    crash(person, 5)
+    QApplication.processEvents()
+    ready = choice(place, "Yes").grab().toImage()
+    spot = waiting.width() - 20, waiting.height() // 2
+    assert waiting.pixelColor(*spot) != ready.pixelColor(*spot)
+    assert card(place).verdict.text() != TASK_FIRST
+
+
+def test_an_extra_crash_offers_a_restart_before_the_answer(person, opened):
+    place = opened(ANY_FOLLOWER)
+    crash(person, 5, 4)
+    assert RESTART_FIRST in card(place).verdict.text()
+    click(card(place).restart)
+    assert runs(person, 4)
+    assert card(place).restart is None
+
+
+def test_after_an_extra_crash_nothing_is_explained_marked_or_stored(person, opened):
+    place = opened(ANY_FOLLOWER)
+    lessons = person.window.lessons
+    crash(person, 5, 4)
+    click(choice(place, "No"))
+    play(person)
+    assert NO_MISTAKE in card(place).verdict.text()
+    assert lessons.run.lesson.steps[0].predictions[0].because not in words(place)
+    assert not any(one.property("right") or one.property("wrong") for one in card(place).choices)
+    assert lessons.progress.answers(lessons.run) == {}
+
+
+def test_a_step_says_that_an_earlier_step_has_left_another_cluster(person, opened):
+    place = opened(CRASH + ANY_FOLLOWER)
+    crash(person, 4, 1)
+    click(place.buttons.on)
+    click(place.findChild(DepartureCard).restart)
+    assert runs(person, 4)
+    assert not runs(person, 1)
+
+
+@pytest.mark.parametrize("enlarged", [False, True])
+def test_the_marked_answers_stay_in_view(person, opened, enlarged):
+    wrong = "".join(f"- Answer {n} {'word ' * 12}`if term == 9{n}`\n" for n in range(7))
+    question = (
+        f"```{{predict}} Who?\n- Right `if term == 2`\n{wrong}shuffle: no\nwithin: 5 ms\n```\n"
+    )
+    place = opened(f"# Long\n\nText.\n\n{question}\n" + "More text.\n\n" * 30)
+    person.window.lessons.audience.set_polling(polling=False, enlarged=enlarged)
+    click(choice(place, "6"))
+    play(person)
+    shown = [is_in_view(one) for one in (*card(place).marked, card(place).verdict)]
+    person.window.lessons.audience.set_polling(polling=False, enlarged=False)
+    assert shown == [True] * 3

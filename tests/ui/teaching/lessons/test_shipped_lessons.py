@@ -1,0 +1,409 @@
+"""Tests that students can complete the shipped lessons with the keyboard and the mouse."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+
+from raftviz.core.session.selection import PickedMessage
+from raftviz.core.session.session import Session
+from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.settings import Settings
+from raftviz.raft.messages import AppendEntriesRequest, ClientResponse
+from raftviz.raft.server import Leader
+from raftviz.system.worker_pools import InlinePool
+from raftviz.teaching.lessons.model import Question
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.tools.experiments.failover import Measurement
+from raftviz.ui.base.widgets.buttons import OptionButton
+from raftviz.ui.panels.bugs.panel import VariantsView
+from raftviz.ui.stage.logs.model import table_at
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.teaching.lessons.panel import LessonPanel
+from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.tools.experiments.panel import FailoverView
+from tests.ui.user import Person, SharedWindow
+
+_FRAMES = 800
+"""The maximum number of frames, a quarter of a second each, that a student waits."""
+
+
+class Student:
+    """A student who performs tasks, predicts results and opens the next step."""
+
+    def __init__(self, person: Person, lesson: str = "") -> None:
+        self.person = person
+        assert not lesson or person.window.lessons.open(lesson)
+        view = person.window.panels["lessons"].view
+        assert isinstance(view, LessonPanel)
+        self.place = view
+
+    def go_to(self, step: str) -> None:
+        """Go to the step with this id. The lesson plays the solutions of the steps before it."""
+        self.person.window.lessons.steps.go(self.run.lesson.ids.steps.index(step))
+
+    @property
+    def is_done(self) -> bool:
+        """Return whether all tasks before the next question are done."""
+        step = self.run.current
+        return {*step.current_tasks} <= step.done_tasks.keys()
+
+    @property
+    def run(self) -> LessonRun:
+        run = self.person.window.lessons.run
+        assert run is not None
+        return run
+
+    def press(self, *keys: str) -> None:
+        for key in keys:
+            self.person.press(key)
+
+    def wait(self) -> None:
+        """Play until playback pauses because a step is done or a question is asked."""
+        if not self.person.session.playback.playing:
+            self.person.press("Space")
+        for _ in range(_FRAMES):
+            if not self.person.session.playback.playing:
+                if not self._is_paused_by_violation():
+                    return
+                self.person.press("Space")
+            self.person.wait(0.25, frames=1)
+        raise AssertionError(f"step {self.run.number + 1} does not end")
+
+    def _is_paused_by_violation(self) -> bool:
+        """Return whether playback paused because of a violation, and not because of the lesson."""
+        run, session = self.run.current, self.person.session
+        at_it = any(breach.event == session.count - 1 for breach in session.violations)
+        return at_it and not run.is_done and (run.hidden_answer is not None or run.question is None)
+
+    def answer(self, place: int) -> float | None:
+        """Click the answer with this index in the lesson file. Return the index of the correct answer."""
+        question = self.run.current.question
+        assert question is not None
+        return self._click(self.card.choices[question.order().index(place)])
+
+    def answer_number(self, number: int) -> float | None:
+        """Type a number as the answer. Return the correct number."""
+        card = self.card
+        assert card.number is not None
+        card.number.setValue(number)
+        return self._click(card.choices[0])
+
+    def point_at(self, server: int) -> float | None:
+        """Click a server as the answer. Return the correct server."""
+        self.person.click_server(server)
+        return self._click(self.card.choices[0])
+
+    @property
+    def card(self) -> PredictCard:
+        """Return the last question that is shown."""
+        return self.place.findChildren(PredictCard)[-1]
+
+    def _click(self, choice: OptionButton) -> float | None:
+        """Answer a question, and wait until the simulation shows the correct answer."""
+        step = self.run.current
+        at = step.block_index
+        QTest.mouseClick(choice, Qt.MouseButton.LeftButton)
+        if self.run.current.hidden_answer is not None:
+            self.wait()
+        question = step.step.blocks[at]
+        assert isinstance(question, Question)
+        cards = self.place.findChildren(PredictCard)
+        assert any(question.because in card.verdict.text() for card in cards)
+        return step.answers[at].correct.value
+
+    def go_on(self) -> None:
+        """Check that the step is done, and open the next step or the next lesson."""
+        assert self.place.buttons.on.isEnabled(), f"step {self.run.number + 1} is not done"
+        QTest.mouseClick(self.place.buttons.on, Qt.MouseButton.LeftButton)
+
+
+@pytest.fixture
+def person(shared_window: SharedWindow) -> Person:
+    return shared_window.open(Session.of_settings(Settings()))
+
+
+def leaders(person: Person) -> list[int]:
+    """Return the running servers that believe that they are the leader."""
+    hosts = person.state.hosts.values()
+    return [h.id for h in hosts if h.is_up and isinstance(h.server.role, Leader)]
+
+
+def release(person: Person, *, is_heartbeat: bool = False) -> None:
+    """Select a held request with or without entries, and release it."""
+    held = next(
+        flight
+        for flight in person.state.flights.values()
+        if isinstance(flight, HeldFlight)
+        and isinstance(flight.message, AppendEntriesRequest)
+        and is_heartbeat is not bool(flight.message.entries)
+    )
+    person.window.controller.select(PickedMessage(held.id))
+    person.press("G")
+
+
+def responses(person: Person) -> list[int]:
+    """Return the responses that are on their way to clients."""
+    flying = person.state.flights.values()
+    return [f.id for f in flying if isinstance(f.message, ClientResponse)]
+
+
+def test_why_agree_is_played_to_its_end(person: Person) -> None:
+    student = Student(person, "why-agree")
+    assert student.answer(0) == 1
+    student.go_on()
+    student.press("C")
+    student.wait()
+    student.go_on()
+    student.press("1", "K")
+    assert student.answer(0) == 0
+    student.go_on()
+    student.press("1", "R")
+    assert student.answer(0) == 0
+    student.go_on()
+    assert student.answer(1) == 0
+    student.go_on()
+    student.press("H")
+    assert student.answer(0) == 1
+    assert not student.place.buttons.on.isEnabled()
+    student.wait()
+    student.go_on()
+    student.press("1", "K", "3", "K")
+    assert student.answer(1) == 1
+    student.go_on()
+    assert student.run.is_finished
+    student.go_on()
+    assert student.run.lesson.name == "terms-and-heartbeats"
+
+
+def test_a_leader_falls_is_found_on_the_map_and_played_to_its_end(person: Person) -> None:
+    person.press("Ctrl+Shift+L")
+    view = person.window.panels["lessons"].view
+    assert isinstance(view, LessonPanel)
+    QTest.mouseClick(view.map.buttons["a-leader-falls"], Qt.MouseButton.LeftButton)
+    student = Student(person)
+    assert student.answer(0) == 1
+    student.go_on()
+    student.press("1", "K")
+    assert student.answer(1) == 1
+    student.go_on()
+    student.wait()
+    student.go_on()
+    student.press(str(person.leader().id), "K")
+    assert student.answer(0) == 0
+    student.go_on()
+    assert student.answer(0) == 1
+    student.go_on()
+    assert student.answer(0) == 1
+    student.go_on()
+    assert student.run.is_finished
+
+
+def test_terms_and_heartbeats_is_played_to_its_end(person: Person) -> None:
+    student = Student(person, "terms-and-heartbeats")
+    assert student.answer(0) == 0
+    student.go_on()
+    student.wait()
+    student.go_on()
+    student.press("M", "D")
+    assert student.answer(0) == 1
+    student.go_on()
+    student.press("5", "Shift+X")
+    assert student.answer(2) == 2
+    student.go_on()
+    assert student.answer(0) == 1
+    student.go_on()
+    student.wait()
+    student.go_on()
+    student.press("2" if person.leader().id != 2 else "3", "T")
+    student.wait()
+    assert student.answer(1) == 0
+    student.go_on()
+    assert student.run.is_finished
+
+
+def test_a_link_in_a_lesson_leads_to_the_mistake(person: Person) -> None:
+    Student(person, "off-by-one")
+    person.window.lessons.follow_link("variant:no_sessions")
+    view = person.window.panels["variants"].view
+    assert isinstance(view, VariantsView)
+    assert view.chosen == "no_sessions"
+
+
+def test_split_votes_is_played_to_its_end(person: Person) -> None:
+    student = Student(person, "split-votes")
+    assert student.answer(0) == 1
+    student.go_on()
+    student.press("5", "K")
+    assert student.answer(0) == 2
+    student.go_on()
+    assert student.answer(0) == 1
+    student.go_on()
+    student.press(str(person.leader().id), "K")
+    assert student.answer_number(2) == 1
+    student.go_on()
+    crashed = next(host.id for host in person.state.hosts.values() if not host.is_up)
+    student.press("1" if crashed != 1 else "2", "T")
+    assert student.answer(1) == 0
+    student.go_on()
+    assert student.run.is_finished
+
+
+@pytest.mark.parametrize(
+    ("lesson", "step", "keys"),
+    [
+        ("election-timeouts", "election-timeouts-from-150-to-155-ms", "1 K"),
+        ("replicating-a-command", "two-are-missing", "4 K 5 K"),
+        ("who-may-lead", "five-logs-no-leader", "4 T"),
+        ("what-is-committed", "a-history-of-bad-luck", "1 T"),
+        ("what-must-be-on-disk", "writing-takes-time", "C"),
+        ("pre-vote-and-check-quorum", "only-one-link-fails", "H"),
+        ("batching-and-pipelining", "batching-several-commands-in-one-request", "C C C C C"),
+        ("off-by-one", "why-they-refuse", "2 T"),
+        ("off-by-one", "the-fix", "3 K 1 R 3 R"),
+        ("election-timer", "when-to-reset-the-election-timer", "3 T T"),
+        ("sent-and-stored", "try-to-break-it", "1 K"),
+        ("four-servers", "more-than-half", "H"),
+    ],
+)
+def test_a_task_can_be_done_with_these_keys(
+    person: Person, lesson: str, step: str, keys: str
+) -> None:
+    student = Student(person, lesson)
+    student.go_to(step)
+    student.press(*keys.split())
+    if not student.is_done:
+        student.wait()
+    assert student.is_done
+
+
+@pytest.mark.usefixtures("shared_plots")
+def test_next_waits_for_the_whole_measurement_of_the_right_graph(
+    person: Person, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    student = Student(person, "election-timeouts")
+    student.go_to("measure-many-elections")
+    panel = person.window.panels["election-timeouts"].view
+    assert isinstance(panel, FailoverView)
+    monkeypatch.setattr(panel.job, "_begin", lambda ask: Measurement((ask[0], 1), InlinePool()))
+
+    def finish() -> None:
+        while panel.job.runs:
+            panel.job.look()
+
+    panel.measure("Longer or shorter timeouts")
+    finish()
+    panel.measure("More or less randomness")
+    panel.cancel()
+    panel.job.ended.emit("no worker process")
+    student.press("Ctrl+J")  # Show me
+    assert panel.job.runs
+    assert not student.place.buttons.on.isEnabled()
+    finish()
+    student.go_on()
+
+
+def test_two_leaders_are_created_by_drawing_a_partition(person: Person) -> None:
+    student = Student(person, "partitions")
+    student.go_to("create-two-leaders-yourself")
+    student.press("X", "X")  # The suggested partition has the leader in the smaller group.
+    student.wait()
+    assert len(leaders(person)) == 2
+
+
+def test_an_isolated_leader_gets_conflicting_entries(person: Person) -> None:
+    student = Student(person, "repairing-a-follower")
+    student.go_to("break-it-yourself")
+    student.press("1", "Shift+X", "Shift+C", "Shift+C", "Space")
+    while person.leader().id == 1:
+        person.wait(0.25, frames=1)
+    student.press("Space", str(person.leader().id), "Shift+C")
+    student.wait()
+    assert student.answer_number(9) == 8
+
+
+def test_a_lost_response_is_dropped_by_hand(person: Person) -> None:
+    student = Student(person, "clients")
+    student.go_to("a-lost-response")
+    person.window.controller.select(PickedMessage(responses(person)[0]))
+    student.press("D")
+    assert student.is_done
+
+
+def test_a_held_request_is_released_by_hand(person: Person) -> None:
+    student = Student(person, "late-copies")
+    student.go_to("try-it-whole")
+    release(person)
+    student.wait()
+    assert student.is_done
+
+
+def test_only_the_heartbeat_makes_a_server_execute_an_unchecked_entry(person: Person) -> None:
+    student = Student(person, "unchecked-entries")
+    student.go_to("which-message-is-the-cause")
+    release(person, is_heartbeat=True)
+    student.wait()
+    assert student.is_done
+
+
+def test_a_link_to_a_step_of_a_split_lesson_opens_this_step(person: Person) -> None:
+    person.window.lessons.follow_link("lesson:reads#clocks-that-drift")
+    assert Student(person).run.current.step.id == "clocks-that-drift"
+
+
+def test_a_step_about_next_index_selects_the_leader(person: Person) -> None:
+    student = Student(person, "repairing-a-follower")
+    student.go_to("the-arrow-goes-back")
+    assert person.window.controller.selected_server == person.leader().id
+    student.go_to("equal-up-to-there")
+    assert not person.window.controller.selected_server
+
+
+def test_playback_pauses_at_the_failed_election_before_the_next_leader(person: Person) -> None:
+    student = Student(person, "replicating-a-command")
+    student.go_to("committed")
+    assert student.answer(1) == 0
+    assert not student.run.current.is_done
+    student.wait()
+    assert student.run.current.is_done
+
+
+def test_playback_pauses_at_the_consistency_check_between_two_tasks(person: Person) -> None:
+    student = Student(person, "replicating-a-command")
+    student.go_to("patience")
+    student.press("3", "R")
+    student.wait()
+    assert person.state.hosts[3].server.log.last_index == 3
+    assert not student.run.current.is_done
+    student.wait()
+    assert student.run.current.is_done
+
+
+def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Person) -> None:
+    Student(person, "why-agree").go_to("three-servers-one-table")
+    person.press("C")
+    while person.state.hosts[2].server.log.last_index < 2:
+        person.press("Right")
+    moment = person.session.moment
+    ring = cluster_picture(moment, moment.time_us, (500.0, 400.0))
+    table = table_at(moment, selected=1)
+    assert {server.face.term_words for server in ring.servers} == {""}
+    assert {caption.face.term for caption in ring.captions} == {0}
+    assert not any(row.shows_terms for row in table.rows)
+    assert not table.shows_indexes
+    assert not table.replication.checks
+
+
+def test_playback_pauses_at_an_answer_although_a_task_follows(person: Person) -> None:
+    student = Student(person, "reads-with-read-index")
+    student.go_to("a-stale-read")
+    student.answer(0)
+    assert not person.session.playback.playing
+    assert not student.run.current.is_done
+
+
+def test_the_balance_is_the_first_column_of_the_state_machines(person: Person) -> None:
+    Student(person, "clients").go_to("a-lost-response")
+    person.wait(0.1)
+    table = person.window.panels["state-machines"].view.table
+    first = table.horizontalHeader().logicalIndex(0)
+    assert table.model().headerData(first, Qt.Orientation.Horizontal) == "count"

@@ -1,0 +1,81 @@
+"""Tests that students finish the tasks of lessons with the panel *Futures* and with the popover."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QLabel
+
+from raftviz.core.session.selection import PickedEntry
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.parsing.futures_tasks import DRAW_TIMERS
+from raftviz.ui.tools.futures.groups import Topic, sections_of
+from tests.ui.panels.network_timers.test_popover import type_value
+from tests.ui.teaching.lessons.test_shipped_lessons import Student
+from tests.ui.tools.futures.test_panel import finish
+
+pytestmark = pytest.mark.usefixtures("shared_plots")
+
+
+@pytest.fixture
+def person(shared_window, monkeypatch):
+    monkeypatch.setattr(
+        "raftviz.tools.futures.computation.Futures._are_workers_useful", lambda _: False
+    )
+    return shared_window.open(Session.of_settings(Settings()), new_panel="futures")
+
+
+def simulate(view):
+    QTest.mouseClick(view.button, Qt.MouseButton.LeftButton)
+    finish(view)
+
+
+def shows(student, text):
+    return any(text in label.text() for label in student.place.findChildren(QLabel))
+
+
+def test_a_task_waits_for_the_futures_that_it_names(person):
+    student = Student(person, "was-it-luck")
+    student.go_to("draw-the-timers-again")
+    view = person.window.panels["futures"].view
+    simulate(view)
+    assert not student.is_done
+    assert DRAW_TIMERS in person.status
+    assert not shows(student, "30 of 100")
+    view.form.luck.click()
+    finish(view)
+    assert shows(student, "30 of 100")
+    student.go_on()
+
+
+def test_the_fates_of_entries_are_measured_and_a_typical_run_is_opened(person):
+    student = Student(person, "was-it-luck")
+    student.go_to("which-entries-survive")
+    view = person.window.panels["futures"].view
+    person.session.step()
+    student.press("Ctrl+J")  # Show me returns to the moment of the task
+    finish(view)
+    person.window.controller.select(PickedEntry(2, 3, 1))
+    simulate(view)
+    assert not student.is_done
+    fates = sections_of(view.inquiry.summaries, person.session.moment)[Topic.FATE]
+    view.results.run_picked.emit(fates.groups[-1].bars[0].run)
+    student.go_on()
+
+
+@pytest.mark.parametrize(
+    ("step", "server", "row", "text", "answer"),
+    [
+        ("a-slow-follower", 3, "Disk", "100", 0),
+        ("a-fast-clock-on-a-follower", 3, "Clock", "200", 1),
+    ],
+)
+def test_one_server_is_changed_in_the_popover(person, step, server, row, text, answer):
+    student = Student(person, "one-odd-server")
+    student.go_to(step)
+    person.click_server(server)
+    student.press("Shift+R")
+    type_value(person.window.network_timers.popover.editors[row], text)
+    student.press("Escape")
+    assert student.answer(answer) == answer
+    student.go_on()

@@ -1,0 +1,129 @@
+"""A student writes a rule of Raft in a lesson, or continues without it."""
+
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.write_raft.exercises import SURVIVED, VIOLATES
+from raftviz.teaching.write_raft.rule_search import RuleResult
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.shell.main_window import MainWindow
+from raftviz.ui.teaching.lessons.cards import WritingCard
+from raftviz.ui.teaching.lessons.panel import LessonPanel
+from raftviz.ui.teaching.write_raft.controller import LabController
+from tests.teaching.lessons.sample_lessons import HEAD
+from tests.ui.tools.check.recorded_result import recorded_result
+from tests.ui.user import ManualClock, Person
+
+BODY = """
+# Write it
+
+Now write this rule.
+
+```{write} leader_commit_index commit_any_term
+```
+
+# The end
+
+This is all.
+"""
+
+Show = Callable[[RuleResult], None]
+
+
+@pytest.fixture
+def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
+    clock = ManualClock()
+    controller = SessionController(Session.of_settings(Settings(seed=4)), clock=clock)
+    window = MainWindow(controller, progress=ProgressStore(tmp_path / "progress.sqlite"))
+    qtbot.addWidget(window)
+    with qtbot.waitActive(window):
+        window.show()
+        window.activateWindow()
+    path = tmp_path / "a-lesson.md"
+    path.write_text(HEAD + BODY, encoding="utf-8")
+    assert window.lessons.open(str(path))
+    yield Person(window, clock)
+    window.filing.let_go()
+    window.close()
+
+
+@pytest.fixture
+def show(person: Person, monkeypatch: pytest.MonkeyPatch) -> Show:
+    """A function that shows the result of a rule, as if the student had saved the file."""
+    results: dict[str, RuleResult] = {}
+    monkeypatch.setattr(LabController, "results", property(lambda _: results))
+
+    def show_result(result: RuleResult) -> None:
+        results[result.name] = result
+        person.window.lab.changed.emit()
+
+    return show_result
+
+
+def card(person: Person) -> WritingCard:
+    view = person.window.panels["lessons"].view
+    assert isinstance(view, LessonPanel)
+    return next(one for one in view.findChildren(WritingCard) if one.isVisible())
+
+
+def click(button: object) -> None:
+    QTest.mouseClick(button, Qt.MouseButton.LeftButton)
+
+
+def done_steps(person: Person) -> frozenset[str]:
+    lessons = person.window.lessons
+    assert lessons.run is not None
+    return lessons.progress.store.standing(lessons.run.lesson.ids).steps
+
+
+def test_the_button_adds_the_code_to_the_students_file(
+    person: Person, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    written: list[tuple[str, str]] = []
+    monkeypatch.setattr(LabController, "write_rule", lambda _, *names: written.append(names))
+    person.window.lessons.steps.reset()
+    click(card(person).write)
+    assert written == [("leader_commit_index", "commit_any_term")]
+
+
+def test_the_step_is_done_when_the_rule_violates_no_property(person: Person, show: Show) -> None:
+    show(RuleResult("leader_commit_index", VIOLATES, message="Wrong.", line=1, session="{}"))
+    assert card(person).watch.isVisible()
+    assert done_steps(person) == set()
+    show(RuleResult("leader_commit_index", SURVIVED, line=1, runs=5000))
+    assert not card(person).watch.isVisible()
+    assert done_steps(person) == {"write-it"}
+
+
+def test_after_a_counterexample_the_lesson_continues(
+    person: Person, show: Show, qtbot: QtBot
+) -> None:
+    show(recorded_result("leader_commit_index"))
+    click(card(person).watch)
+    assert person.session.is_recording
+    assert person.window.lessons.run is None
+    person.window.command_actions["leave-counterexample"].trigger()
+    qtbot.waitUntil(lambda: person.window.lessons.run is not None)
+    assert not person.session.is_recording
+
+
+def test_a_student_can_continue_without_the_rule(person: Person) -> None:
+    assert done_steps(person) == set()
+    person.press("Ctrl+PgDown")
+    assert person.window.lessons.run is not None
+    assert person.window.lessons.run.number == 1
+    assert done_steps(person) == {"write-it", "the-end"}
+
+
+def test_show_me_neither_writes_nor_runs_the_code_of_the_student(person: Person) -> None:
+    person.window.lessons.steps.show_me()
+    assert person.window.lab.path is None
+    assert person.window.lab.results == {}

@@ -1,0 +1,159 @@
+"""Tests of exported pictures, and of the stops of slides as pages."""
+
+import re
+from pathlib import Path
+from xml.etree import ElementTree as ET
+
+import pytest
+from PySide6.QtGui import QImage
+from PySide6.QtWidgets import QLabel
+
+from raftviz.cli.run_source import RunSource
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.teaching.share.animation import SIZE, AnimationPicture
+from raftviz.ui.teaching.share.picture import PICTURE_SIZE
+from tests.cli.test_run import raftviz
+from tests.ui.base.files.test_save_and_open import choose_file, file_dialog
+from tests.ui.user import Person, SharedWindow
+
+pytestmark = pytest.mark.usefixtures("qapp")
+
+PLAN = """---
+title: Monday
+---
+
+- 1 min: **An election**
+
+  ```{moment}
+  scenario: own
+  at: 0 ms
+  until: any_leader
+  ```
+
+  ```{predict} Who will lead?
+  answer: leader
+  until: any_leader
+  ```
+- 1 min: Only a text.
+- 1 min: **The start**
+
+  ```{moment}
+  scenario: own
+  at: 0 ms
+  to: 0 ms
+  ```
+"""
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    scenario = "raft 1\ncluster 3 seed=5\ntimeout S1\nrun 50ms\nrequest x=7\nrun 100ms\n"
+    Path("own.raft").write_text(scenario, encoding="utf-8")
+    Path("a.plan.md").write_text(PLAN, encoding="utf-8")
+
+
+def exported(command: str) -> bytes:
+    result = raftviz("export", *command.split())
+    assert result.exit_code == 0, result.stderr
+    return Path(command.split()[1]).read_bytes()
+
+
+def texts_of(svg: bytes) -> list[str]:
+    return [one.text or "" for one in ET.fromstring(svg).findall(".//{*}text")]
+
+
+def page_sizes(pdf: bytes) -> list[tuple[float, ...]]:
+    boxes = re.findall(rb"/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]", pdf)
+    return [tuple(map(float, box)) for box in boxes]
+
+
+def test_an_svg_has_the_ring_and_the_logs_as_text_but_no_link() -> None:
+    svg = exported("own.raft a.svg")
+    texts = texts_of(svg)
+    assert texts.count("x=7") >= 3
+    assert texts.count("S2") >= 2
+    assert "Why?" not in "".join(texts)
+    assert b"<image" not in svg
+
+
+def test_a_picture_shows_the_chosen_time() -> None:
+    assert "x=7" not in texts_of(exported("own.raft a.svg --at 40"))
+
+
+def test_a_pdf_is_one_cropped_page_without_pixels() -> None:
+    pdf = exported("own.raft a.pdf")
+    ((width, height),) = page_sizes(pdf)
+    assert height < width < 0.75 * PICTURE_SIZE[0] + 12
+    assert b"/Subtype /Image" not in pdf
+
+
+def test_a_png_has_the_colors_of_the_theme() -> None:
+    image = QImage.fromData(exported("own.raft a.png --theme dark"))
+    assert image.width() > PICTURE_SIZE[0]
+    assert image.pixelColor(0, 0).lightness() < 100
+
+
+def test_an_animation_has_no_link() -> None:
+    picture = AnimationPicture(SIZE, LIGHT)
+    shown = [one.text() for one in picture.findChildren(QLabel) if one.isVisibleTo(picture)]
+    assert not any("Why?" in text for text in shown)
+
+
+def test_each_stop_is_a_page_of_the_same_size() -> None:
+    first, last, whole = (
+        page_sizes(exported(f"a.plan.md a.pdf --stops {step}"))
+        for step in ("--step 1", "--step 3", "")
+    )
+    assert len(first) > len(last) == 1
+    assert len(whole) == len(first) + 1
+    assert len(set(whole)) == 1
+
+
+def test_the_stop_at_a_question_asks_it_and_hides_conclusions() -> None:
+    _, ((asking,), *_, (answered,)) = RunSource.of(["a.plan.md"], step=1).stop_pages()
+    assert asking.sentence == "Who will lead?"
+    assert asking.moment.secrecy.hides_conclusions
+    assert not answered.moment.secrecy.hides_conclusions
+
+
+@pytest.mark.parametrize(
+    ("command", "words"),
+    [
+        ("own.raft a.pdf --stops", "class plan"),
+        ("a.plan.md a.svg --stops", ".pdf"),
+        ("a.plan.md a.pdf --stops --at 3", "--at"),
+        ("a.plan.md a.pdf --stops --step 2", "cluster"),
+        ("a.plan.md a.pdf", "--step"),
+        ("own.raft a.png --to 3", "--at"),
+        ("own.raft a.gif --at 3", "--from"),
+    ],
+)
+def test_options_that_do_not_fit_write_nothing(command: str, words: str) -> None:
+    result = raftviz("export", *command.split())
+    assert result.exit_code == 2
+    assert words in result.stderr
+    assert not Path(command.split()[1]).exists()
+
+
+class TestTheWindow:
+    @pytest.fixture
+    def person(self, shared_window: SharedWindow) -> Person:
+        person = shared_window.open(Session.of_settings(Settings(seed=4)))
+        person.window.command_actions["export-picture"].trigger()
+        dialog = file_dialog(person)
+        dialog.selectNameFilter(dialog.nameFilters()[1])
+        return person
+
+    def test_a_name_without_a_suffix_gets_the_chosen_format(
+        self, person: Person, tmp_path: Path
+    ) -> None:
+        choose_file(person, tmp_path / "mine")
+        assert "S5" in texts_of((tmp_path / "mine.svg").read_bytes())
+
+    def test_an_added_suffix_replaces_no_file(self, person: Person, tmp_path: Path) -> None:
+        (tmp_path / "v1.2.svg").write_bytes(b"mine")
+        choose_file(person, tmp_path / "v1.2")
+        assert (tmp_path / "v1.2.svg").read_bytes() == b"mine"

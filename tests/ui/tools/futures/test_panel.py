@@ -1,0 +1,322 @@
+"""Tests of the panel *Futures* in the window."""
+
+import multiprocessing
+
+import pytest
+from PySide6.QtCore import QPointF, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.explain.election_start import leader_at
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.selection import PickedEntry, PickedServer
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Recording
+from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION
+from raftviz.core.sim.units import ms
+from raftviz.files.session_writer import SessionWriter, outline_of
+from raftviz.tools.futures.question import FollowedEntry
+from raftviz.ui.base.widgets.plain_text import as_sentence
+from raftviz.ui.tools.futures import inquiry, sentences
+from raftviz.ui.tools.futures.groups import WON, Topic
+from raftviz.ui.tools.futures.panel import EMPTY, FuturesView
+from tests.ui.user import Person, SharedWindow
+
+pytestmark = pytest.mark.usefixtures("shared_plots", "without_workers")
+
+RUNS = 8
+CRASH = "cluster 5 seed=7\nuntil leader\nat 600ms crash leader\n"
+RETURN = """cluster 3 seed=10
+timeout S1
+at 200ms bookmark "start"
+partition S1 S2 | S3
+at 900ms heal
+branch "other" from "start"
+option pre_vote on
+partition S1 S2 | S3
+at 900ms heal
+end
+"""
+FORGOTTEN_VOTE = """cluster 3 seed=1
+variant vote_not_persisted
+timeout S1
+drop RequestVote S1 -> S3
+until leader == S1 within 500ms
+partition S1 | S2 S3
+crash S2
+restart S2
+timeout S3
+"""
+
+
+@pytest.fixture
+def without_workers(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(
+        "raftviz.tools.futures.computation.Futures._are_workers_useful", lambda _: False
+    )
+
+
+def session_of(text: str) -> Session:
+    session = Session.of_scenario(parse_scenario(f"raft 1\n{text}"))
+    session.go_to_end()
+    return session
+
+
+def opened(shared: SharedWindow, session: Session) -> tuple[Person, FuturesView]:
+    person = shared.open(session)
+    view = person.window.context.open_panel("futures")
+    view.form.runs.setItemData(0, RUNS)
+    view.form.duration.setCurrentIndex(0)
+    view.form.luck.setChecked(False)
+    view.form.condition.clear()
+    return person, view
+
+
+def finish(view: FuturesView) -> None:
+    while view.job.runs:
+        view.job.look()
+    QApplication.processEvents()
+
+
+def simulate(view: FuturesView) -> None:
+    view.button.click()
+    finish(view)
+
+
+def bars(view: FuturesView, topic: Topic) -> dict:
+    return {title: row[1] for title, row in view.results.sections[topic].rows.items()}
+
+
+def test_a_click_on_a_server_opens_a_run_that_this_server_wins(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH))
+    view.form.luck.setChecked(True)
+    simulate(view)
+    servers = {title: row for title, row in bars(view, Topic.LEADERS).items() if title[0] == "S"}
+    assert len(servers) > 1
+    for title, (bar,) in servers.items():
+        QTest.mouseClick(bar, Qt.MouseButton.LeftButton)
+        assert f"S{leader_at(person.session.moment)}" == title
+        assert title in person.session.branch.name
+
+
+def test_an_opened_run_is_saved_and_undone_like_any_branch(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH))
+    simulate(view)
+    (bar,) = next(iter(bars(view, Topic.LEADERS).values()))
+    bar.click()
+    bar.click()
+    session = person.session
+    assert len(session.history.visible) == 2
+    saved = Session.of_scenario(
+        parse_scenario(SessionWriter(session.history).write(outline_of(session)))
+    )
+    assert list(saved.branch.records()) == list(session.branch.records())
+    person.window.controller.undo()
+    assert session.history.visible == [session.history.root]
+    assert view.results.isVisible()
+
+
+def test_a_click_on_the_histogram_opens_a_run_of_this_bar(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH))
+    simulate(view)
+    chart = view.results.chart
+    bar = next(bar for bar in chart.sides[0] if bar.run)
+    time_us = bar.run.outcome.without_leader_us
+    place = chart.box.mapViewToScene(
+        QPointF((time_us // ms(chart._bin_ms) + 0.5) * chart._bin_ms, 0)
+    )
+    QTest.mouseClick(chart.viewport(), Qt.MouseButton.LeftButton, pos=chart.mapFromScene(place))
+    assert person.session.time_us == ms(600) + time_us
+
+
+def test_the_switch_repeats_the_question_for_the_same_moment(shared_window) -> None:
+    _, view = opened(shared_window, session_of(CRASH))
+    simulate(view)
+    kept = view.results.origin.text()
+    next(iter(bars(view, Topic.LEADERS).values()))[0].click()
+    view.form.luck.click()
+    finish(view)
+    assert view.inquiry.question.fresh_timers
+    assert view.inquiry.origins[0].moment.time_us == ms(600)
+    assert view.results.origin.text() != kept
+
+
+def test_results_lead_back_to_their_moment(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH))
+    simulate(view)
+    cursor = person.session.cursor
+    assert not view.results.back.isVisible()
+    person.window.controller.home()
+    assert view.results.back.isVisible()
+    view.results.back.click()
+    assert person.session.cursor == cursor
+
+
+def test_results_disappear_if_their_past_is_undone(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH))
+    person.window.controller.select(PickedServer(leader_at(person.session.moment) or 1))
+    person.window.command_actions["isolate"].trigger()
+    simulate(view)
+    person.window.controller.undo()
+    assert view.inquiry is None
+    assert not view.results.isVisible()
+
+
+def test_why_on_a_leader_repeats_its_election(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH + "until leader\nrun 200ms\n"))
+    leader = leader_at(person.session.moment)
+    person.window.controller.select(PickedServer(leader))
+    person.window.command_actions["why"].trigger()
+    why = person.window.panels["why"].view
+    assert why.how_likely.isVisible()
+    why.how_likely.click()
+    finish(view)
+    assert view.inquiry.origins[0].moment.time_us == ms(600)
+    assert view.inquiry.question.fresh_timers
+    (bar,) = bars(view, Topic.LEADERS)[f"S{leader} ({WON})"]
+    assert f"S{leader}" in view.results.answer.text()
+    assert bar.bar.share.words in view.results.answer.text()
+
+
+def test_a_question_about_an_election_does_not_move_the_user(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH + "until leader\nrun 200ms\n"))
+    cursor = person.session.cursor
+    person.window.command_actions["how-likely"].trigger()
+    finish(view)
+    assert person.session.cursor == cursor
+
+
+def test_a_changed_question_is_still_about_the_election(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH + "until leader\nrun 200ms\n"))
+    person.window.command_actions["how-likely"].trigger()
+    view.form.luck.click()
+    finish(view)
+    assert view.inquiry.origins[0].moment.time_us == ms(600)
+
+
+def test_the_comparison_of_branches_compares_their_futures(shared_window) -> None:
+    person, view = opened(shared_window, session_of(RETURN))
+    person.window.command_actions["compare"].trigger()
+    person.window.command_actions["compare-futures"].trigger()
+    finish(view)
+    (row,) = bars(view, Topic.OLD_LEADER).values()
+    assert [bar.bar.share.count for bar in row] == [RUNS, 0]
+    assert "PreVote" in view.results.answer.text()
+    assert view.results.uncertainty.text() == sentences.BEYOND_UNCERTAINTY
+
+
+@pytest.mark.parametrize(
+    ("time_ms", "verdict"), [(100, sentences.SAME_PAST), (210, sentences.WITHIN_UNCERTAINTY)]
+)
+def test_a_comparison_says_if_it_shows_no_difference(shared_window, time_ms, verdict) -> None:
+    person, view = opened(shared_window, session_of(RETURN))
+    person.window.controller.seek(ms(time_ms))
+    view.form.compare_with(person.session.history.visible[1])
+    simulate(view)
+    assert view.results.uncertainty.text() == verdict
+
+
+def test_the_selected_entry_is_followed(shared_window) -> None:
+    person, view = opened(shared_window, session_of("cluster 3\nuntil leader\nrun 100ms\n"))
+    leader = person.leader()
+    entry = leader.server.log[1]
+    person.window.controller.select(PickedEntry(leader.id, 1, entry.term))
+    simulate(view)
+    assert view.inquiry.question.followed == FollowedEntry(1, entry.term)
+    assert [row[0].bar.share.count for row in bars(view, Topic.FATE).values()] == [RUNS, 0, 0]
+
+
+def test_a_run_for_a_condition_opens_where_the_condition_is_true(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH))
+    view.form.condition.setText("candidates >= 1")
+    QTest.keyClick(view.form.condition, Qt.Key.Key_Return)
+    finish(view)
+    next(iter(bars(view, Topic.CONDITION).values()))[0].click()
+    roles = [type(host.server.role).__name__ for host in person.state.hosts.values()]
+    assert "Candidate" in roles
+
+
+def test_a_wrong_condition_gets_the_error_of_the_language(shared_window) -> None:
+    _, view = opened(shared_window, session_of(CRASH))
+    view.form.condition.setText("leeder == S2")
+    simulate(view)
+    assert "leeder" in view.told.text()
+    assert not view.results.isVisible()
+
+
+def test_a_click_on_a_violated_property_shows_the_violation(shared_window) -> None:
+    person, view = opened(shared_window, session_of(FORGOTTEN_VOTE))
+    simulate(view)
+    for title, (bar,) in bars(view, Topic.VIOLATIONS).items():
+        bar.click()
+        session = person.session
+        shown = (one for one in session.violations if one.event == session.count - 1)
+        assert title in {one.property.title for one in shown}
+    assert bars(view, Topic.VIOLATIONS)
+
+
+def test_the_violations_of_a_hidden_bug_are_not_shown(shared_window) -> None:
+    session = session_of(FORGOTTEN_VOTE)
+    session.history.hidden_variants = frozenset({"vote_not_persisted"})
+    _, view = opened(shared_window, session)
+    simulate(view)
+    assert view.inquiry.summaries[0].violations
+    assert not view.results.sections[Topic.VIOLATIONS].isVisible()
+    assert "Safety" not in view.results.answer.text()
+
+
+def test_an_open_question_removes_the_results(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH))
+    simulate(view)
+    person.session.spoilers.of_lesson = lambda: OPEN_QUESTION
+    person.window.controller.refresh()
+    assert not view.results.isVisible()
+    assert not view.button.isEnabled()
+    assert view.told.text() == as_sentence(inquiry.OPEN_QUESTION)
+
+
+def test_the_answer_to_the_question_removes_its_message(shared_window) -> None:
+    person, view = opened(shared_window, session_of("cluster 3\nuntil leader\n"))
+    for secrecy in (OPEN_QUESTION, NO_SECRETS):
+        person.session.spoilers.of_lesson = lambda secrecy=secrecy: secrecy
+        person.window.controller.refresh()
+        if secrecy is OPEN_QUESTION:
+            person.window.command_actions["how-likely"].trigger()
+    assert view.told.text() == EMPTY
+
+
+def test_a_recording_gets_one_sentence(shared_window) -> None:
+    session = session_of("cluster 3\nuntil leader\n")
+    session.history.recording = Recording({}, frozenset(), complete=True)
+    person, view = opened(shared_window, session)
+    person.window.command_actions["how-likely"].trigger()
+    assert view.told.text() == as_sentence(inquiry.OF_FILE)
+    assert not view.job.runs
+
+
+def test_cancel_keeps_the_finished_runs(shared_window) -> None:
+    _, view = opened(shared_window, session_of(CRASH))
+    view.form.runs.setItemData(0, 100_000)
+    view.button.click()
+    while view.results.isHidden():
+        view.job.look()
+    view.button.click()
+    assert not view.job.runs
+    assert view.results.isVisible()
+
+
+def test_another_document_stops_the_workers(shared_window, qtbot, monkeypatch) -> None:
+    monkeypatch.setattr(
+        "raftviz.tools.futures.computation.Futures._are_workers_useful", lambda _: True
+    )
+    monkeypatch.setattr("raftviz.ui.tools.futures.inquiry.usable_cpus", lambda: 1)
+    before = set(multiprocessing.active_children())
+    person, view = opened(shared_window, session_of(CRASH))
+    view.form.runs.setItemData(0, 100_000)
+    view.button.click()
+    view.job.look()
+    assert set(multiprocessing.active_children()) - before
+    person.window.docks["futures"].hide()
+    person.window.controller.open(session_of(CRASH))
+    assert (view.job.runs, view.inquiry) == (False, None)
+    qtbot.waitUntil(lambda: set(multiprocessing.active_children()) <= before, timeout=60_000)
