@@ -1,4 +1,4 @@
-"""Build and check the app: an archive with raftviz, Python and Qt, which runs without an installation."""
+"""Builds the archive with raftviz, Python and Qt. This is not the application, which is in ``raftviz/``."""
 
 from pathlib import Path
 

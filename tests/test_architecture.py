@@ -9,7 +9,7 @@ import grimp
 import pytest
 from importlinter.cli import EXIT_STATUS_SUCCESS, lint_imports
 
-PURE = ("raft", "sim", "checks")
+PURE = ("raft", "core/sim", "core/properties")
 
 # Deterministic packages must not import these modules, not even inside a function. The calls below could
 # import a module without an import statement, or read and write outside the program.

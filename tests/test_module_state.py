@@ -8,22 +8,35 @@ import pytest
 
 ALLOWED = {
     # Decorators fill these tables while their module is imported.
-    "lessons/bug_questions.py": {"CODE_DESCRIPTIONS", "WRONG_REPAIRS", "_EFFECTS"},
+    "teaching/lessons/parsing/bug_questions.py": {"CODE_DESCRIPTIONS", "WRONG_REPAIRS", "_EFFECTS"},
     "raft/phrases.py": {"PHRASES"},
-    "scenario/statement_grammar.py": {"STATEMENTS"},
+    "core/scenario/statement_grammar.py": {"STATEMENTS"},
     # Each item belongs to one object, and is deleted with this object.
-    "scenario/condition_functions.py": {"_RESPONSE_READERS"},
-    "ui/common/accessibility.py": {"_kept"},
+    "core/scenario/condition_functions.py": {"_RESPONSE_READERS"},
+    "ui/base/common/accessibility.py": {"_kept"},
     # A cache that changes only the speed: it is used only for the same messages, layout and names.
-    "ui/cluster/scene.py": {"_latest_ways"},
+    "ui/stage/ring/scene.py": {"_latest_ways"},
     # The text size is a setting of the application, like its font.
-    "ui/common/fonts.py": {"_scale"},
+    "ui/base/common/fonts.py": {"_scale"},
 }
 
 # This code sees only simulations and clusters that raftviz has started. Their servers are S1, S2 and so on.
 WITHOUT_RECORDINGS = (
-    *("sim/", "live/", "search/", "experiments/", "lab/", "cli/live.py", "lessons/"),
-    *("ui/lessons/", "ui/next_events/", "ui/help/first_election.py", "ui/cluster/links.py"),
+    *(
+        "core/sim/",
+        "live/",
+        "tools/search/",
+        "tools/experiments/",
+        "teaching/write_raft/",
+        "cli/live.py",
+        "teaching/lessons/",
+    ),
+    *(
+        "ui/teaching/lessons/",
+        "ui/panels/next_events/",
+        "ui/teaching/help/first_election.py",
+        "ui/stage/ring/links.py",
+    ),
 )
 
 CHANGING_METHODS = {

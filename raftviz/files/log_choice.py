@@ -6,10 +6,11 @@ from pathlib import Path
 from raftviz.files.document_kind import is_own_document
 from raftviz.system.input_copy import InputName
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.packed_files import DAMAGED_FILE, DamageError
 from raftviz.tools.log_files.patterns.known_programs import KnownProgram
 from raftviz.tools.log_files.patterns.log_pattern import LogPattern, shipped_patterns
 from raftviz.tools.log_files.reading.log_file import LogFile, UnknownLogError, find_pattern
-from raftviz.tools.log_files.reading.log_source import DAMAGED_FILE, DamageError, LogSource
+from raftviz.tools.log_files.reading.log_source import LogSource
 from raftviz.tools.log_files.reading.source_names import inputs_title, set_stems, some_names
 from raftviz.tools.log_files.reading.source_search import SourceSearch
 

@@ -17,6 +17,7 @@ import msgspec
 
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.sim import fault_reasons as faults
+from raftviz.core.sim.actions.algorithm_inputs import input_of
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.servers import server_reason, unsaved_state_text
 from raftviz.core.sim.actions.types import Crash, Restart, Resume
@@ -33,7 +34,6 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import Watcher, World
 from raftviz.live import event_file as events
-from raftviz.live.actions import input_of
 from raftviz.live.event_file import DiskState, EventError, EventReader, fingerprint
 from raftviz.live.settings import live_snapshot_is_due
 from raftviz.raft.addresses import Address, name

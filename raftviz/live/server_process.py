@@ -15,9 +15,9 @@ from pathlib import Path
 from typing import Any
 
 from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.sim.actions.algorithm_inputs import input_of
 from raftviz.live import event_file as events
 from raftviz.live import message_format
-from raftviz.live.actions import input_of
 from raftviz.live.connections import HOST, IncomingConnection, OutgoingLink
 from raftviz.live.database import Database, DatabaseError, DataLostError
 from raftviz.live.event_file import DiskState, EventWriter, fingerprint, now_us

@@ -1,4 +1,4 @@
-"""What raftviz needs from the operating system and from Python: files, processes, memory and terminals.
+"""Helpers that know nothing of Raft: files, texts, processes, memory and terminals.
 
 These modules know nothing about Raft.
 """

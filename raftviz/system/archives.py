@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.tools.log_files.reading.log_source import (
+from raftviz.system.packed_files import (
     CHUNK,
     DAMAGED_FILE,
     UNPACKING_ERRORS,

@@ -1,4 +1,4 @@
-"""The exception for errors in ``.raft`` files and lessons, and spelling suggestions."""
+"""The exception for errors in the files that users write, and spelling suggestions."""
 
 from collections.abc import Collection, Iterable
 
@@ -6,7 +6,7 @@ from raftviz.system.text_rules import without_control_characters
 
 
 class ScriptError(ValueError):
-    """An error in a ``.raft`` file or a lesson, with its line and column.
+    """An error in a text file, such as a scenario or a lesson, with its line and column.
 
     The first line and the first column have the number 1. Line 0 means that the position is unknown.
     """

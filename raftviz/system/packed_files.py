@@ -1,6 +1,35 @@
-"""Recognize compressed files and archives by their first bytes."""
+"""Recognize compressed files and archives, and limit how large they become when they are unpacked."""
 
+import io
+import lzma
 import re
+import zlib
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from raftviz.system.input_errors import ScriptError
+
+MAX_BYTES = 20_000_000_000
+"""The maximum size of all logs together, and of one log after unpacking."""
+
+MAX_RATIO = 500
+"""Unpacked data can be this many times as large as the packed data. Logs reach about 20."""
+
+ANY_RATIO = 250_000_000
+"""Less unpacked data can have any ratio."""
+
+DAMAGED_FILE = "{} is damaged or incomplete: {}"
+TOO_DENSE = (
+    f"{{}} becomes more than {MAX_RATIO} times as large when it is unpacked, which is the limit. If it is "
+    "a log, unpack it first"
+)
+TOO_LARGE = "{} has more than {:,} bytes, which is the limit. Open only the time that interests you"
+
+UNPACKING_ERRORS = (zlib.error, lzma.LZMAError, OSError)
+"""What the standard library raises for damaged data."""
+
+CHUNK = 1 << 18
+"""The number of bytes that are unpacked at once."""
 
 _STARTS = {
     "gzip": rb"\x1f\x8b",
@@ -18,3 +47,64 @@ _STARTS = {
 def packing_of(head: bytes) -> str:
     """Return the format of a file with this beginning, such as “gzip”. If it is not packed, return ""."""
     return next((name for name, start in _STARTS.items() if re.match(start, head, re.DOTALL)), "")
+
+
+class LimitError(ScriptError):
+    """The input is beyond a limit. Then raftviz refuses all files, and does not only skip one."""
+
+
+class DamageError(ScriptError):
+    """Packed data is damaged."""
+
+
+def check_size(name: str, unpacked: int, packed: int, limit: int = MAX_BYTES) -> None:
+    """Raise LimitError if unpacked data is too large."""
+    if unpacked > max(ANY_RATIO, MAX_RATIO * packed):
+        raise LimitError(TOO_DENSE.format(name))
+    if unpacked > limit:
+        raise LimitError(TOO_LARGE.format(name, limit))
+
+
+class ChunkStream(io.RawIOBase):
+    """A file whose bytes come from an iterator. ``seek(0)`` begins with a new iterator."""
+
+    def __init__(self, begin: Callable[[], Iterator[bytes]]) -> None:
+        self._begin = begin
+        self.end = b""
+        """The last four bytes that the iterator has given."""
+        self._chunks, self._rest, self._place = begin(), memoryview(b""), 0
+
+    def readable(self) -> bool:
+        """Return True."""
+        return True
+
+    def seekable(self) -> bool:
+        """Return True, although the only possible place is the beginning."""
+        return True
+
+    def tell(self) -> int:
+        """Return the number of bytes that have been read."""
+        return self._place
+
+    def seek(self, offset: int, whence: int = io.SEEK_SET, /) -> int:
+        """Go to the beginning."""
+        if (offset, whence) != (0, io.SEEK_SET):
+            raise io.UnsupportedOperation("only seek(0) is possible")
+        self._chunks, self._rest, self._place = self._begin(), memoryview(b""), 0
+        return 0
+
+    def readinto(self, buffer: Any, /) -> int:
+        """Fill the beginning of a buffer, and return the number of bytes."""
+        while not self._rest:
+            if (chunk := next(self._chunks, None)) is None:
+                return 0
+            self._rest, self.end = memoryview(chunk), (self.end + chunk[-4:])[-4:]
+        count = min(len(buffer), len(self._rest))
+        buffer[:count], self._rest = self._rest[:count], self._rest[count:]
+        self._place += count
+        return count
+
+    def close(self) -> None:
+        """Release the iterator, so that it closes its file."""
+        self._chunks = iter(())
+        super().close()

@@ -1,4 +1,4 @@
-"""Run the tasks of a search in this process, or in several processes at the same time.
+"""Run tasks in this process, or in several processes at the same time.
 
 A worker pool contains the processes. ``TaskDispatcher`` gives tasks to a pool and collects their
 results. If a process crashes, the dispatcher gives its tasks to the pool again.

@@ -15,10 +15,10 @@ from attrs import astuple
 
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.algorithm_inputs import input_of
 from raftviz.core.sim.settings import Settings
 from raftviz.live import event_file as events
 from raftviz.live import server as live_server
-from raftviz.live.actions import input_of
 from raftviz.live.event_file import DiskState, EventWriter, fingerprint
 from raftviz.live.server import LiveServer
 from raftviz.raft.addresses import Address

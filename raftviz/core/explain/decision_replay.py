@@ -13,6 +13,7 @@ import attrs
 
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.algorithm_inputs import input_of
 from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.disks.disk_writer import write_at_once
 from raftviz.core.sim.events import Acted, Applied, Delivered, TimedOut, Woke, Wrote
@@ -23,7 +24,6 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.members import cluster_at
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.timeouts import Timeouts
-from raftviz.live.actions import input_of
 from raftviz.raft import inputs
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import step

@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 from raftviz.system.archives import MAX_UNPACKED, zip_members
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.packed_files import CHUNK, MAX_RATIO, LimitError
 from raftviz.system.text_rules import for_display
 from raftviz.teaching.homework.gradebook import Cause, FileProblem
-from raftviz.tools.log_files.reading.log_source import CHUNK, MAX_RATIO, LimitError
 
 MAX_FILES = 20_000
 """The maximum number of files in one folder, with its subfolders, or in one archive."""

@@ -8,7 +8,7 @@ import pickle
 import threading
 from functools import lru_cache
 
-from raftviz.core.code_version import PACKAGES_OF_RUNS, code_version, version_fault
+from raftviz.core.code_version import code_version, version_fault
 from raftviz.core.properties.checker import Checker
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.actions.apply import perform
@@ -22,7 +22,7 @@ from raftviz.tools.futures.outcome import Outcome
 from raftviz.tools.futures.question import FuturesError, FuturesQuestion
 from raftviz.tools.futures.start import FutureStart
 
-_PACKAGES = (*PACKAGES_OF_RUNS, "scenario", "compare", "futures")
+_PACKAGES = ("core/scenario", "core/compare", "tools/futures")
 """The packages whose code determines the outcome of a future."""
 
 _AT_A_TIME = 1024
@@ -55,7 +55,7 @@ class Batch:
 
 def version_of_futures() -> str:
     """Return the version of the code that all workers must have."""
-    return code_version(_PACKAGES)
+    return code_version(*_PACKAGES)
 
 
 def packed_past(start: FutureStart) -> bytes:
@@ -85,7 +85,7 @@ def packed_past(start: FutureStart) -> bytes:
 
 def run_batch(batch: Batch) -> list[Outcome] | str:
     """Return the outcomes of a batch, or why they cannot be simulated."""
-    if fault := version_fault(batch.code_version, _PACKAGES):
+    if fault := version_fault(batch.code_version, *_PACKAGES):
         return fault
     start, lock = _replayed(batch.past)
     try:

@@ -97,7 +97,9 @@ class MainWindow(WindowParts):
         self.stepping = register(Navigation(context))
         self.cluster = register(ClusterController(context))
         self.requests = register(RequestController(context, self.canvas))
-        self.network_timers = register(NetworkTimersController(context))
+        self.network_timers = register(
+            NetworkTimersController(context, self.lessons.challenge_rules)
+        )
         self.mode_hint = ModeHint(self)
         self.updater = ViewUpdater(self, self.mode_hint)
         context.modes.entered.connect(self.mode_hint.show_mode)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-CLONE = Path(__file__).resolve().parents[2]
+CLONE = Path(__file__).resolve().parents[3]
 FILES = [
     path
     for folder, kind in (

@@ -156,7 +156,7 @@ def test_a_search_on_dask_can_be_stopped(cluster: LocalCluster) -> None:
 def test_workers_with_a_different_version_are_rejected(
     cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(exploring, "code_version", lambda: "9.9.9 (of tomorrow)")
+    monkeypatch.setattr(exploring, "code_version", lambda _: "9.9.9 (of tomorrow)")
     pool = DaskPool(cluster.scheduler_address)
     with pytest.raises(
         WorkerPoolError, match=r"a worker has raftviz .*, but this machine has 9\.9\.9"

@@ -2,12 +2,10 @@
 
 from functools import cache
 from itertools import count, islice
-from pathlib import Path
 
 import pytest
 
-import raftviz
-from raftviz.core.code_version import PACKAGES_OF_RUNS
+from raftviz.core.code_version import code_version
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.liveness import check_liveness
 from raftviz.core.scenario.parser import parse_scenario
@@ -216,6 +214,6 @@ def test_the_search_replaces_a_long_counterexample_by_a_shorter_one_from_later_r
     assert finding.minimal
 
 
-def test_the_code_version_depends_on_packages_that_exist() -> None:
-    home = Path(raftviz.__file__).parent
-    assert [name for name in PACKAGES_OF_RUNS if not (home / name / "__init__.py").is_file()] == []
+def test_the_code_version_refuses_a_package_that_does_not_exist() -> None:
+    with pytest.raises(FileNotFoundError):
+        code_version("search")

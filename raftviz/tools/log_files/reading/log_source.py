@@ -10,7 +10,6 @@ import gzip
 import io
 import lzma
 import re
-import zlib
 from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import closing
 from functools import partial
@@ -21,39 +20,26 @@ from typing import IO, Any
 import attrs
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.packed_files import packing_of
+from raftviz.system.packed_files import (
+    CHUNK,
+    DAMAGED_FILE,
+    UNPACKING_ERRORS,
+    ChunkStream,
+    DamageError,
+    LimitError,
+    check_size,
+    packing_of,
+)
 from raftviz.system.text_file import encoding_of
-
-MAX_BYTES = 20_000_000_000
-"""The maximum size of all logs together, and of one log after unpacking."""
-
-MAX_RATIO = 500
-"""Unpacked data can be this many times as large as the packed data. Logs reach about 20."""
-
-ANY_RATIO = 250_000_000
-"""Less unpacked data can have any ratio."""
 
 MAX_COMPRESSIONS = 2
 """How often a file can be compressed. Some web servers compress a .gz file again."""
 
-DAMAGED_FILE = "{} is damaged or incomplete: {}"
 BINARY_FILE = "{} is not a text file, so it is not a log"
 EMPTY_FILE = "{} is empty"
 OTHER_FORMAT = "{} has the format {}, which raftviz cannot read. Unpack it first"
 JOURNAL_FILE = "{} is a journal of systemd. Convert it to text with “journalctl --file”"
 TOO_DEEP = "{} is packed too many times. Unpack it first"
-TOO_DENSE = (
-    f"{{}} becomes more than {MAX_RATIO} times as large when it is unpacked, which is the limit. If it is "
-    "a log, unpack it first"
-)
-TOO_LARGE = "{} has more than {:,} bytes, which is the limit. Open only the time that interests you"
-
-UNPACKING_ERRORS = (zlib.error, lzma.LZMAError, OSError)
-"""What the standard library raises for damaged data."""
-
-CHUNK = 1 << 18
-"""The number of bytes that are unpacked at once."""
-
 _DECOMPRESSORS: dict[str, Callable[[IO[bytes]], Any]] = {
     "gzip": lambda file: gzip.GzipFile(fileobj=file),
     "bzip2": bz2.BZ2File,
@@ -76,14 +62,6 @@ _FEW_CONTROL = 3
 """Even a text of one line can contain this number of control characters."""
 
 Chunks = Generator[bytes, None, None]
-
-
-class LimitError(ScriptError):
-    """The input is beyond a limit. Then raftviz refuses all files, and does not only skip one."""
-
-
-class DamageError(ScriptError):
-    """Packed data is damaged."""
 
 
 @attrs.define(eq=False)
@@ -133,14 +111,6 @@ class LogSource:
                 yield from as_text(self.name, chunks)
             except EOFError:
                 self.is_cut = True
-
-
-def check_size(name: str, unpacked: int, packed: int, limit: int = MAX_BYTES) -> None:
-    """Raise LimitError if unpacked data is too large."""
-    if unpacked > max(ANY_RATIO, MAX_RATIO * packed):
-        raise LimitError(TOO_DENSE.format(name))
-    if unpacked > limit:
-        raise LimitError(TOO_LARGE.format(name, limit))
 
 
 def with_head(chunks: Iterator[bytes]) -> tuple[bytes, Iterator[bytes]]:
@@ -254,48 +224,3 @@ def _check_text(name: str, head: bytes) -> None:
     allowed = max(len(head) * _MOST_CONTROL, min(_FEW_CONTROL, len(head) // 10))
     if len(_NOT_TEXT.findall(head)) > allowed and not is_export:
         raise ScriptError(BINARY_FILE.format(name))
-
-
-class ChunkStream(io.RawIOBase):
-    """A file whose bytes come from an iterator. ``seek(0)`` begins with a new iterator."""
-
-    def __init__(self, begin: Callable[[], Iterator[bytes]]) -> None:
-        self._begin = begin
-        self.end = b""
-        """The last four bytes that the iterator has given."""
-        self._chunks, self._rest, self._place = begin(), memoryview(b""), 0
-
-    def readable(self) -> bool:
-        """Return True."""
-        return True
-
-    def seekable(self) -> bool:
-        """Return True, although the only possible place is the beginning."""
-        return True
-
-    def tell(self) -> int:
-        """Return the number of bytes that have been read."""
-        return self._place
-
-    def seek(self, offset: int, whence: int = io.SEEK_SET, /) -> int:
-        """Go to the beginning."""
-        if (offset, whence) != (0, io.SEEK_SET):
-            raise io.UnsupportedOperation("only seek(0) is possible")
-        self._chunks, self._rest, self._place = self._begin(), memoryview(b""), 0
-        return 0
-
-    def readinto(self, buffer: Any, /) -> int:
-        """Fill the beginning of a buffer, and return the number of bytes."""
-        while not self._rest:
-            if (chunk := next(self._chunks, None)) is None:
-                return 0
-            self._rest, self.end = memoryview(chunk), (self.end + chunk[-4:])[-4:]
-        count = min(len(buffer), len(self._rest))
-        buffer[:count], self._rest = self._rest[:count], self._rest[count:]
-        self._place += count
-        return count
-
-    def close(self) -> None:
-        """Release the iterator, so that it closes its file."""
-        self._chunks = iter(())
-        super().close()

@@ -9,17 +9,19 @@ from raftviz.live.folder import FolderError, open_folder
 from raftviz.system.archives import MAX_UNPACKED, Member, tar_members, zip_members
 from raftviz.system.input_copy import InputCopy, InputName, TemporaryFolder
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.packed_files import packing_of
-from raftviz.system.terminal_command import terminal_command
-from raftviz.tools.log_files.reading.log_source import (
+from raftviz.system.packed_files import (
     MAX_BYTES,
-    TOO_DEEP,
     TOO_LARGE,
     DamageError,
     LimitError,
+    check_size,
+    packing_of,
+)
+from raftviz.system.terminal_command import terminal_command
+from raftviz.tools.log_files.reading.log_source import (
+    TOO_DEEP,
     LogSource,
     as_text,
-    check_size,
     with_head,
     without_compression,
 )

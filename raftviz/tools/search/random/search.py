@@ -23,6 +23,9 @@ from raftviz.tools.search.run_plan import ANY_PROPERTY, Plan, SearchGoal, run_to
 
 NONE_FOUND = "No violation was found"
 
+PACKAGE = "tools/search"
+"""Workers must have the same code in this package."""
+
 LIMIT_S = 60.0
 """The default time limit of a search, in seconds."""
 
@@ -80,7 +83,7 @@ class SeedRangeResult:
 
 def search_seed_range(part: SeedRange) -> SeedRangeResult:
     """Simulate the runs of a task until one of them violates the property."""
-    if fault := version_fault(part.code_version):
+    if fault := version_fault(part.code_version, PACKAGE):
         return SeedRangeResult(0, wrong=fault)
     for seed in range(part.first, part.first + part.runs):
         plan = generate_run(seed, part.goal)
@@ -150,7 +153,7 @@ def _progress_after(progress: Progress, done: SeedRangeResult) -> Progress:
 
 
 def _tasks(goal: SearchGoal, first: int, runs: int | None) -> Iterator[SeedRange]:
-    this = code_version()
+    this = code_version(PACKAGE)
     for begin in count(0, _AT_A_TIME):
         left = _AT_A_TIME if runs is None else min(_AT_A_TIME, runs - begin)
         if left <= 0:

@@ -1,12 +1,12 @@
 """Opens and closes the popover *Network and timers*."""
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from PySide6.QtWidgets import QApplication
 
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.teaching.lessons.controller import LessonController
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.model import ChallengeRules
@@ -16,8 +16,9 @@ if TYPE_CHECKING:
 class NetworkTimersController:
     """Creates the popover when it is first needed, so that the window appears sooner."""
 
-    def __init__(self, context: AppContext) -> None:
-        self._context = context
+    def __init__(self, context: AppContext, rules: "Callable[[], ChallengeRules | None]") -> None:
+        """Create the object. ``rules`` returns the rules of the open challenge."""
+        self._context, self._rules = context, rules
         self.popover: NetworkTimers | None = None
 
     def is_open(self) -> bool:
@@ -47,7 +48,3 @@ class NetworkTimersController:
             if had_focus:
                 self._context.show_panel("cluster")
             self._context.update_actions()
-
-    def _rules(self) -> "ChallengeRules | None":
-        run = self._context.get(LessonController).active.run
-        return None if run is None else run.lesson.rules

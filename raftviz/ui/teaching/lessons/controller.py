@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from pathlib import Path
 
-    from raftviz.teaching.lessons.model import Lesson
+    from raftviz.teaching.lessons.model import ChallengeRules, Lesson
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.teaching.lessons.source import LessonSource
     from raftviz.ui.teaching.lessons.homework_step import OpenedItem
@@ -107,6 +107,10 @@ class LessonController(QObject):
         """Whether the current step is the last one of an item of the homework."""
         run, item = self.run, self.homework_item
         return run is not None and item is not None and run.number == item.steps[-1]
+
+    def challenge_rules(self) -> "ChallengeRules | None":
+        """Return the rules of the open challenge, or None."""
+        return None if self.run is None else self.run.lesson.rules
 
     # Open and close lessons
 

@@ -8,8 +8,9 @@ import pytest
 from raftviz.files.log_files import LogOpening
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.packed_files import DAMAGED_FILE
 from raftviz.tools.log_files.patterns.log_pattern import LogPattern, read_pattern
-from raftviz.tools.log_files.reading.log_source import BINARY_FILE, DAMAGED_FILE, EMPTY_FILE
+from raftviz.tools.log_files.reading.log_source import BINARY_FILE, EMPTY_FILE
 from tests.tools.log_files.sample_logs import write_etcd_logs
 
 LINE = "[[line]]\nexpression = '(?P<server>\\w+)'\n"

@@ -25,7 +25,7 @@ from raftviz.files.scenario_files import UnreadableError
 from raftviz.live.folder import create_or_open
 from raftviz.live.settings import live_settings
 from raftviz.system import archives as log_archives
-from raftviz.system import input_copy
+from raftviz.system import input_copy, packed_files
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.platforms import IS_WINDOWS
 from raftviz.tools.log_files.patterns.log_pattern import shipped_patterns
@@ -309,8 +309,10 @@ def test_a_file_that_cannot_be_unpacked_gets_its_reason(tmp_path, data, message)
     ],
 )
 def test_data_that_grows_too_much_is_refused(tmp_path, monkeypatch, pack):
-    monkeypatch.setattr(log_source, "ANY_RATIO", 1_000_000)
-    assert log_source.TOO_DENSE.format("") in fault(*write(tmp_path, {"a": pack(b"x" * 2_000_000)}))
+    monkeypatch.setattr(packed_files, "ANY_RATIO", 1_000_000)
+    assert packed_files.TOO_DENSE.format("") in fault(
+        *write(tmp_path, {"a": pack(b"x" * 2_000_000)})
+    )
 
 
 @pytest.mark.parametrize("files", [LOGS, {"a": ARCHIVES["zip"]}, {"a": ARCHIVES["tar"]}])
@@ -323,7 +325,7 @@ def test_too_many_files_are_refused(tmp_path, monkeypatch, files):
 def test_too_large_files_are_refused(tmp_path, monkeypatch):
     monkeypatch.setattr(source_search, "MAX_BYTES", 1_000)
     write(tmp_path, LOGS)
-    assert fault(tmp_path) == log_source.TOO_LARGE.format(tmp_path, 1_000)
+    assert fault(tmp_path) == packed_files.TOO_LARGE.format(tmp_path, 1_000)
 
 
 def test_an_endless_pipe_is_refused(monkeypatch):
