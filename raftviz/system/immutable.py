@@ -3,8 +3,8 @@
 mypy treats both like ``attrs.frozen`` and reports assignments to fields. At run time, ``value`` allows such
 assignments, because preventing them would make it four times as slow to create an instance.
 
-All classes share one implementation of comparison, hash and ``repr``. attrs would generate separate
-code for each class, so that the app would start 20 % slower.
+``value`` does not let attrs generate comparison and hash. The generated comparison also walks through objects
+that both sides share, and the generated hash differs between processes, even if all fields are numbers.
 """
 
 from typing import TYPE_CHECKING
@@ -33,8 +33,6 @@ else:
     import msgspec
     from msgspec.structs import replace
 
-    from raftviz.system.plain_class import LazyFields, plain_class
-
     class Replaceable(msgspec.Struct, frozen=True, gc=False):
         """Each subclass is a ``msgspec.Struct``, as ``replace`` requires."""
 
@@ -42,18 +40,12 @@ else:
         """Define an immutable class. With ``eq=False``, each instance is only equal to itself."""
         if cls is None:
             return partial(value, eq=eq)
-        if made := plain_class(cls):
-            shown = made.__plain_fields__
-            compared = dict.fromkeys(shown)
-        else:
-            # Do not support weak references. This saves 8 bytes for each instance.
-            made = attrs.define(cls, eq=False, repr=False, weakref_slot=False)
-            shown = [field.name for field in attrs.fields(made) if field.repr]
-            compared = {field.name: field.eq_key for field in attrs.fields(made) if field.eq}
+        # Do not support weak references. This saves 8 bytes for each instance.
+        made = attrs.define(cls, eq=False, repr=False, weakref_slot=False)
         if "__repr__" not in vars(cls):
-            made.__repr__ = _showing(shown)
+            made.__repr__ = _show  # Compiling one for each class would slow down the start.
         if eq:
-            read = _reading(compared)
+            read = _reading([field for field in attrs.fields(made) if field.eq])
             if "__eq__" not in vars(cls):
                 made.__eq__ = _comparing(read)
             if vars(cls).get("__hash__") is None:
@@ -74,9 +66,9 @@ else:
             body = {name: _for_msgspec(it) for name, it in vars(cls).items()}
             del body["__dict__"], body["__weakref__"]
             cls = type(msgspec.Struct)(cls.__name__, (msgspec.Struct,), body, frozen=True, gc=False)
-        cls.__attrs_attrs__ = LazyFields(
-            cls, lambda: {field.name: _for_attrs(field) for field in msgspec.structs.fields(cls)}
-        )
+        fields = {field.name: _for_attrs(field) for field in msgspec.structs.fields(cls)}
+        twin = attrs.make_class(cls.__name__, fields, init=False, eq=False, repr=False)
+        cls.__attrs_attrs__ = attrs.fields(twin)
         return cls
 
     def _for_msgspec(it):
@@ -89,17 +81,12 @@ else:
             default=attrs.NOTHING if field.required else field.default, type=field.type
         )
 
-    def _reading(keys):
-        """``keys`` has the name of each compared field, with the function that converts it, or None."""
-        if not keys:
-            return lambda _: ()
-        if not any(keys.values()):
-            return attrgetter(*keys)
-        readers = [(attrgetter(name), key or _same) for name, key in keys.items()]
-        return lambda self: tuple([key(read(self)) for read, key in readers])
-
-    def _same(it):
-        return it
+    def _reading(fields):
+        """Return a function that reads these fields of an instance, for comparison and hash."""
+        if fields and not any(field.eq_key for field in fields):
+            return attrgetter(*[field.name for field in fields])
+        keys = [(field.name, field.eq_key or (lambda it: it)) for field in fields]
+        return lambda self: tuple([key(getattr(self, name)) for name, key in keys])
 
     def _comparing(read):
         def equal(self, other):
@@ -109,12 +96,10 @@ else:
 
         return equal
 
-    def _showing(names):
-        def show(self):
-            parts = ", ".join([f"{name}={getattr(self, name)!r}" for name in names])
-            return f"{self.__class__.__qualname__.rsplit('>.', 1)[-1]}({parts})"
-
-        return show
+    def _show(self):
+        names = [field.name for field in attrs.fields(type(self)) if field.repr]
+        parts = ", ".join([f"{name}={getattr(self, name)!r}" for name in names])
+        return f"{type(self).__qualname__.rsplit('>.', 1)[-1]}({parts})"
 
 
 __all__ = ["NOTHING", "Replaceable", "frequent_value", "replace", "value"]

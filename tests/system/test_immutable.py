@@ -3,7 +3,6 @@
 import contextlib
 import copy
 import pickle
-from typing import ClassVar
 
 import attrs
 import pytest
@@ -187,69 +186,15 @@ def test_a_frequent_value_can_be_sent_to_another_process() -> None:
     assert pickle.loads(pickle.dumps(Reply(1, "a", [2], 3))) == Reply(1, "a", [2], 3)
 
 
-@value
-class Plain:
-    KIND: ClassVar[str] = "plain"
-    x: int
-    y: int = 0
-
-
-@value
-class Child(Plain):
-    z: int = 1
-    y: int = 2
-
-
-@value
-class Grandchild(Child):
-    seen: list[int] = attrs.Factory(list)
-
-
-def test_a_plain_class_has_the_fields_that_attrs_would_give_it() -> None:
-    @attrs.frozen
-    class AttrsChild(AttrsPoint):
-        z: int = 1
-        y: int = 2
-
-    def described(cls):
-        return [(field.name, field.type, field.default) for field in attrs.fields(cls)]
-
-    assert described(Child) == described(AttrsChild)
-    assert Child.__match_args__ == AttrsChild.__match_args__
-    assert attrs.asdict(Child(5, y=7)) == attrs.asdict(AttrsChild(5, y=7))
-
-
-def test_a_plain_class_supports_evolve_copy_and_pickle() -> None:
-    child = Child(1, 2, 3)
-    assert attrs.evolve(child, z=5) == Child(x=1, z=5, y=3)
-    assert copy.deepcopy(child) == pickle.loads(pickle.dumps(child)) == child
-
-
-def test_a_plain_class_names_a_missing_argument() -> None:
-    with pytest.raises(TypeError, match=r"Child.*'x'"):
-        Child()
-
-
-def test_a_class_that_needs_attrs_inherits_the_fields_of_a_plain_class() -> None:
-    assert attrs.asdict(Grandchild(4)) == {"x": 4, "z": 1, "y": 2, "seen": []}
-
-
 def test_a_method_can_call_the_method_of_its_base_class() -> None:
     @value
-    class Loud(Plain):
+    class Loud(Point):
         def __repr__(self) -> str:
             return super().__repr__().upper()
 
     assert repr(Loud(1)) == "LOUD(X=1, Y=0)"
 
 
-def test_attrs_is_not_needed_to_define_a_plain_class(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delattr(attrs, "define")
-    monkeypatch.delattr(attrs, "make_class")
-
-    @value
-    class Pair:
-        left: int
-        right: int = 0
-
-    assert Pair(right=2, left=1) == Pair(1, 2)
+def test_an_object_that_both_instances_share_is_not_compared() -> None:
+    unequal_to_itself = float("nan")
+    assert Point(1, unequal_to_itself) == Point(1, unequal_to_itself)
