@@ -10,7 +10,6 @@ the files of a server are not flat, or if the recorded events need more than two
 
 import argparse
 import asyncio
-import subprocess
 import sys
 import tempfile
 import time
@@ -19,6 +18,7 @@ from pathlib import Path
 from statistics import median
 
 import attrs
+import psutil
 
 from raftviz.live.client import LiveClient
 from raftviz.live.cluster import LiveCluster
@@ -48,10 +48,7 @@ def size_mb(folder: Path) -> float:
 
 def memory_mb(process: int) -> float:
     """Return the physical memory that a process uses, in MB."""
-    answer = subprocess.run(
-        ["ps", "-o", "rss=", "-p", str(process)], capture_output=True, text=True, check=True
-    )
-    return int(answer.stdout) / 1e3
+    return psutil.Process(process).memory_info().rss / 1e6
 
 
 async def _run(cluster: LiveCluster, recording: Path, seconds: float) -> dict[str, list[float]]:

@@ -7,12 +7,10 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from raftviz.system.platforms.processes import end_with_this_process
+from raftviz.system.platforms.processes import end_with_this_process, set_paused
 from raftviz.system.platforms.python_command import console_flags
 
 if sys.platform == "win32":
-    from raftviz.system.platforms import windows_processes
-
     STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGBREAK)
 
     def own_group() -> dict[str, Any]:
@@ -38,7 +36,7 @@ if sys.platform == "win32":
                 return
             pid = self._find_pid()
             end_with_this_process(pid)  # a paused child cannot notice that its parent was killed
-            windows_processes.set_paused(pid, is_paused=True)
+            set_paused(pid, is_paused=True)
             self._paused_pid = pid
 
         def resume(self) -> None:
@@ -46,7 +44,7 @@ if sys.platform == "win32":
             pid, self._paused_pid = self._paused_pid, 0
             if pid and self._process.poll() is None:
                 with suppress(OSError):  # the process has just ended
-                    windows_processes.set_paused(pid, is_paused=False)
+                    set_paused(pid, is_paused=False)
 
 else:
     STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM)

@@ -1,7 +1,7 @@
 """Start a command, and measure and end it together with all processes that it starts.
 
 On Windows, the processes are in a Job Object. Elsewhere, they are in a process group with a small shell,
-which kills the group when its input closes. So they end even if raftviz is killed.
+which kills the group when its input closes. So they end even if raftviz is killed, which psutil cannot ensure.
 """
 
 import os
@@ -12,15 +12,21 @@ import sys
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from raftviz.system.platforms import IS_LINUX, IS_MACOS, IS_WINDOWS
 from raftviz.system.platforms.other_programs import without_app_folders
-from raftviz.system.platforms.processes import MACOS_LIBRARY, memory_of, processor_time_on_macos
+from raftviz.system.platforms.processes import memory_of, set_paused
 from raftviz.system.platforms.python_command import OWN_CONSOLE
+
+if TYPE_CHECKING:
+    import psutil
 
 if IS_WINDOWS:
     from raftviz.system.platforms import windows_processes
+
+# Some modules do not exist on all systems, and psutil is slow to import.
+# ruff: noqa: PLC0415
 
 _GUARD = ("/bin/sh", "-c", "trap '' HUP INT TERM; read line; kill -s KILL 0")
 _CREATE_SUSPENDED = 0x4
@@ -65,7 +71,7 @@ class ProcessTree:
         if IS_WINDOWS:
             with suppress(OSError):  # some sandboxes forbid further jobs
                 windows_processes.assign_to_job(self._job, self.root.pid)
-            windows_processes.set_paused(self.root.pid, is_paused=False)
+            set_paused(self.root.pid, is_paused=False)
 
     def processor_use(self) -> ProcessorUse:
         """Return the use of the processors so far. Processes and threads that have ended can be missing."""
@@ -74,15 +80,10 @@ class ProcessTree:
                 if not self._is_ended:
                     return ProcessorUse(windows_processes.processor_time_of_job(self._job))
             return ProcessorUse()
-        if IS_MACOS:
-            return ProcessorUse(sum(map(processor_time_on_macos, self._pids())))
-        running_ns, waiting_ns, is_runnable = 0, 0, False
-        for thread in (thread for pid in self._pids() for thread in _threads_of(pid)):
-            with suppress(OSError, ValueError):
-                is_runnable |= _read(f"{thread}/stat").rpartition(b") ")[2][:1] == b"R"
-                running, waiting, _ = map(int, _read(f"{thread}/schedstat").split())
-                running_ns, waiting_ns = running_ns + running, waiting_ns + waiting
-        return ProcessorUse(running_ns / 1e9, waiting_ns / 1e9, is_runnable)
+        if IS_LINUX:
+            is_running = self.root.poll() is None
+            return _processor_use_on_linux(self.root.pid) if is_running else ProcessorUse()
+        return ProcessorUse(sum(map(_processor_time_of, self._processes())))
 
     def memory(self) -> int:
         """Return the memory that the processes use, in bytes."""
@@ -90,19 +91,20 @@ class ProcessTree:
             with suppress(OSError):
                 if peak := windows_processes.peak_memory_of_job(self._job):
                     return peak
-        return sum(map(memory_of, self._pids()))
+        return sum(memory_of(process.pid) for process in self._processes())
 
     def end(self) -> None:
         """Kill all processes. A second call does nothing."""
         if self._is_ended:
             return
-        pids = self._pids()
+        import psutil
+
+        descendants = self._processes()[1:]
         self._is_ended = True
-        if sys.platform != "win32":
-            # Programs such as ``timeout`` leave the process group.
-            for pid in pids[1:]:
-                with suppress(OSError):
-                    os.kill(pid, signal.SIGKILL)
+        # Programs such as ``timeout`` leave the process group.
+        for process in descendants:
+            with suppress(psutil.Error, OSError):
+                process.kill()
         self._end_group()
         with suppress(OSError):
             self.root.kill()
@@ -116,19 +118,24 @@ class ProcessTree:
             with self._guard, suppress(OSError):
                 os.killpg(self._guard.pid, signal.SIGKILL)
 
-    def _pids(self) -> list[int]:
-        pids = [self.root.pid] if self.root.poll() is None else []
-        for pid in pids:
-            pids.extend(_children_of(pid))
-        return pids
+    def _processes(self) -> "list[psutil.Process]":
+        """Return the command and then its descendants, or nothing if the command has ended."""
+        import psutil
+
+        processes = []
+        if self.root.poll() is None:
+            with suppress(psutil.Error, OSError):
+                processes.append(psutil.Process(self.root.pid))
+                processes += processes[0].children(recursive=True)
+        return processes
 
 
 def unread_bytes(pipe: int) -> int:
     """Return how many bytes wait in a pipe, given its end for writing. On Windows, return 0."""
     count = os.fstat(pipe).st_size if IS_MACOS else 0
     if sys.platform == "linux":
-        import fcntl  # noqa: PLC0415 - missing on Windows
-        import termios  # noqa: PLC0415
+        import fcntl
+        import termios
 
         count = int.from_bytes(fcntl.ioctl(pipe, termios.FIONREAD, bytes(4)), sys.byteorder)
     return count
@@ -137,6 +144,34 @@ def unread_bytes(pipe: int) -> int:
 def _program_on_windows(name: str, folder: Path | None) -> str:
     """Windows itself would search the folder of raftviz instead of ``folder``, and find no ``.bat`` file."""
     return shutil.which(str((folder or Path()).absolute() / name)) or shutil.which(name) or name
+
+
+def _processor_time_of(process: "psutil.Process") -> float:
+    import psutil
+
+    with suppress(psutil.Error, OSError):
+        times = process.cpu_times()
+        return times.user + times.system
+    return 0.0
+
+
+def _processor_use_on_linux(root: int) -> ProcessorUse:
+    """Add up all threads of a process and of its descendants.
+
+    psutil knows neither the state of a thread nor its waiting time. And it finds children by reading all
+    processes of the computer, which is too slow for the many measurements during a check.
+    """
+    running_ns, waiting_ns, is_runnable = 0, 0, False
+    threads = _threads_of(root)
+    for thread in threads:
+        with suppress(OSError):
+            for child in _read(f"{thread}/children").split():
+                threads.extend(_threads_of(int(child)))
+        with suppress(OSError, ValueError):
+            is_runnable |= _read(f"{thread}/stat").rpartition(b") ")[2][:1] == b"R"
+            running, waiting, _ = map(int, _read(f"{thread}/schedstat").split())
+            running_ns, waiting_ns = running_ns + running, waiting_ns + waiting
+    return ProcessorUse(running_ns / 1e9, waiting_ns / 1e9, is_runnable)
 
 
 def _read(path: str) -> bytes:
@@ -148,19 +183,3 @@ def _threads_of(pid: int) -> list[str]:
     with suppress(OSError):
         return [f"/proc/{pid}/task/{name}" for name in os.listdir(f"/proc/{pid}/task")]  # noqa: PTH208
     return []
-
-
-def _children_of(pid: int) -> list[int]:
-    children: list[int] = []
-    if IS_LINUX:
-        for thread in _threads_of(pid):
-            with suppress(OSError):
-                children += map(int, _read(f"{thread}/children").split())
-    elif IS_MACOS:
-        import ctypes  # noqa: PLC0415 - slow to import
-
-        found = (ctypes.c_int * 1024)()
-        library = ctypes.CDLL(MACOS_LIBRARY)
-        library.proc_listchildpids(pid, found, ctypes.sizeof(found))
-        children += filter(None, found)
-    return children

@@ -27,8 +27,6 @@ if IS_WINDOWS:
 MAX_WORKERS = 61 if IS_WINDOWS else sys.maxsize
 """The maximum number of processes in a ``ProcessPoolExecutor``."""
 
-MACOS_LIBRARY = "/usr/lib/libSystem.B.dylib"
-
 _LOOK_S = 0.05
 
 
@@ -74,41 +72,49 @@ def start_resource_tracker() -> None:
         resource_tracker.ensure_running()
 
 
+def set_paused(pid: int, *, is_paused: bool) -> None:
+    """Pause or resume all threads of a process. Raises OSError."""
+    import psutil
+
+    try:
+        process = psutil.Process(pid)
+        (process.suspend if is_paused else process.resume)()
+    except psutil.Error as error:
+        raise OSError(str(error)) from error
+
+
 def memory_of(pid: int) -> int:
     """Return the memory that a process uses, in bytes. Return 0 if the process has ended."""
-    with suppress(OSError):
-        if IS_WINDOWS:
-            return windows_processes.memory_of(pid)
+    import psutil
+
+    with suppress(psutil.Error, OSError):
         if IS_MACOS:
-            return _usage_on_macos(pid)[9]  # ``ri_phys_footprint`` includes compressed memory
-        with open(f"/proc/{pid}/statm", "rb") as pages:  # noqa: PTH123
-            return int(pages.read().split()[1]) * os.sysconf("SC_PAGE_SIZE")
+            return _footprint_on_macos(pid)
+        memory = psutil.Process(pid).memory_info()
+        return memory.vms if IS_WINDOWS else memory.rss  # On Windows, ``vms`` is private memory.
     return 0
 
 
-def _usage_on_macos(pid: int) -> list[int]:
-    """Return the structure ``rusage_info_v0``, which has a UUID and ten numbers, or zeros."""
+def _footprint_on_macos(pid: int) -> int:
+    """Return the memory including its compressed part, which psutil omits. macOS compresses large processes."""
     import ctypes
 
-    usage = (ctypes.c_uint64 * 12)()
-    failed = ctypes.CDLL(MACOS_LIBRARY).proc_pid_rusage(pid, 0, usage)
-    return [0] * len(usage) if failed else [*usage]
+    usage = (ctypes.c_uint64 * 12)()  # ``rusage_info_v0`` has a UUID and ten numbers
+    failed = ctypes.CDLL("/usr/lib/libSystem.B.dylib").proc_pid_rusage(pid, 0, usage)
+    return 0 if failed else int(usage[9])  # ``ri_phys_footprint``
 
 
-def processor_time_on_macos(pid: int) -> float:
-    """Return the processor time of a process in seconds."""
-    import ctypes
+def _processor_time_of(pid: int, thread_id: int) -> float:
+    """Return the processor time of a thread in seconds, or 0 where ``limit_processor_time`` works.
 
-    tick_ns = (ctypes.c_uint32 * 2)(1, 1)  # a numerator and a denominator
-    ctypes.CDLL(MACOS_LIBRARY).mach_timebase_info(tick_ns)
-    return sum(_usage_on_macos(pid)[2:4]) * int(tick_ns[0]) / int(tick_ns[1]) / 1e9
+    Wine cannot measure another process as a whole.
+    """
+    if IS_WINDOWS and thread_id:
+        import psutil
 
-
-def _processor_time_of(thread_id: int) -> float:
-    """Return the processor time of a thread in seconds, or 0 where ``limit_processor_time`` works."""
-    with suppress(OSError):
-        if IS_WINDOWS and thread_id:
-            return windows_processes.processor_time_of(thread_id)
+        with suppress(psutil.Error, OSError):
+            threads = psutil.Process(pid).threads()
+            return sum(one.user_time + one.system_time for one in threads if one.id == thread_id)
     return 0.0
 
 
@@ -130,7 +136,7 @@ class Watchdog:
     ) -> None:
         self.exceeded_memory = False
         """Whether the process was ended because of its memory."""
-        until_s = _processor_time_of(thread_id) + processor_s
+        until_s = _processor_time_of(pid, thread_id) + processor_s
         self._is_stopped = threading.Event()
 
         def watch() -> None:
@@ -138,7 +144,7 @@ class Watchdog:
             end: Callable[[], object] = child.terminate
             while not self._is_stopped.wait(_LOOK_S):
                 self.exceeded_memory |= memory_of(pid) > memory
-                if self.exceeded_memory or _processor_time_of(thread_id) > until_s:
+                if self.exceeded_memory or _processor_time_of(pid, thread_id) > until_s:
                     end()
                     end = child.kill
 

@@ -1,11 +1,10 @@
-"""The calls of the Windows API for processes. They raise OSError if Windows refuses them.
+"""The calls of the Windows API for processes that psutil lacks. They raise OSError if Windows refuses them.
 
-A Job Object is a group of processes with common limits.
+A Job Object is a group of processes with common limits. It also knows the processes whose parent has ended,
+and ends its processes if raftviz is killed.
 """
 
 import ctypes
-from collections.abc import Iterator
-from contextlib import contextmanager
 from ctypes import byref, c_size_t, c_uint32, c_uint64, c_void_p, sizeof
 from functools import cache
 from typing import Any
@@ -15,9 +14,6 @@ _LIMIT_KILL_ON_JOB_CLOSE = 0x2000
 _BASIC_ACCOUNTING_INFORMATION = 1
 _EXTENDED_LIMIT_INFORMATION = 9
 _TERMINATE_AND_SET_QUOTA = 0x101
-_QUERY_AND_READ = 0x1010
-_SUSPEND_AND_RESUME = 0x800
-_QUERY_THREAD = 0x840
 _NO_ERROR_DIALOGS = 0x3
 _TICKS_PER_S = 10_000_000
 _PIPE_SIZE = 1 << 16
@@ -40,23 +36,10 @@ class _JobLimits(ctypes.Structure):
     )
 
 
-class _MemoryCounters(ctypes.Structure):
-    """PROCESS_MEMORY_COUNTERS."""
-
-    _fields_ = (
-        ("size", c_uint32),
-        ("page_faults", c_uint32),
-        ("working_set_and_pools", c_size_t * 6),
-        ("committed", c_size_t),
-        ("peak_committed", c_size_t),
-    )
-
-
 @cache
 def _kernel32() -> Any:
     library = ctypes.WinDLL("kernel32", use_last_error=True)  # type: ignore[attr-defined]
     library.CreateJobObjectW.restype = library.OpenProcess.restype = c_void_p
-    library.OpenThread.restype = c_void_p
     return library
 
 
@@ -65,15 +48,6 @@ def _call(name: str, *arguments: object) -> int:
     if not (result := getattr(_kernel32(), name)(*arguments)):
         raise ctypes.WinError(ctypes.get_last_error())  # type: ignore[attr-defined]
     return int(result)
-
-
-@contextmanager
-def _opened(number: int, access: int, function: str = "OpenProcess") -> Iterator[c_void_p]:
-    handle = c_void_p(_call(function, access, 0, number))
-    try:
-        yield handle
-    finally:
-        _call("CloseHandle", handle)
 
 
 def create_job(memory: int = 0) -> int:
@@ -92,8 +66,11 @@ _shared_job = cache(create_job)
 
 def assign_to_job(job: int, pid: int) -> None:
     """Put a process, and the processes that it will start, into a Job Object."""
-    with _opened(pid, _TERMINATE_AND_SET_QUOTA) as process:
+    process = c_void_p(_call("OpenProcess", _TERMINATE_AND_SET_QUOTA, 0, pid))
+    try:
         _call("AssignProcessToJobObject", c_void_p(job), process)
+    finally:
+        _call("CloseHandle", process)
 
 
 def add_to_job(pid: int, memory: int = 0) -> None:
@@ -125,30 +102,6 @@ def peak_memory_of_job(job: int) -> int:
 
 def _query_job(job: int, kind: int, result: Any) -> None:
     _call("QueryInformationJobObject", c_void_p(job), kind, byref(result), sizeof(result), None)
-
-
-def set_paused(pid: int, *, is_paused: bool) -> None:
-    """Pause or resume all threads of a process."""
-    ntdll = ctypes.WinDLL("ntdll")  # type: ignore[attr-defined]
-    with _opened(pid, _SUSPEND_AND_RESUME) as process:
-        if status := (ntdll.NtSuspendProcess if is_paused else ntdll.NtResumeProcess)(process):
-            raise ctypes.WinError(ntdll.RtlNtStatusToDosError(status))  # type: ignore[attr-defined]
-
-
-def memory_of(pid: int) -> int:
-    """Return the private memory of a process in bytes."""
-    counters = _MemoryCounters(size=sizeof(_MemoryCounters))
-    with _opened(pid, _QUERY_AND_READ) as process:
-        _call("K32GetProcessMemoryInfo", process, byref(counters), counters.size)
-    return int(counters.committed)
-
-
-def processor_time_of(thread_id: int) -> float:
-    """Return the processor time of a thread in seconds. Wine cannot measure another process as a whole."""
-    created, ended, kernel, user = (c_uint64() for _ in range(4))
-    with _opened(thread_id, _QUERY_THREAD, "OpenThread") as thread:
-        _call("GetThreadTimes", thread, *map(byref, (created, ended, kernel, user)))
-    return (kernel.value + user.value) / _TICKS_PER_S
 
 
 def disable_error_dialogs() -> None:

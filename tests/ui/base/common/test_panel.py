@@ -116,7 +116,7 @@ def test_the_first_frame_is_painted_without_importing_the_libraries_of_panels(cl
         "from raftviz.ui.shell.main_window import MainWindow; from raftviz.ui.base.session.controller import SessionController;"
         "from raftviz.core.session.session import Session; from raftviz.core.sim.settings import Settings;"
         "w = MainWindow(SessionController(Session.of_settings(Settings()))); w.show(); w.grab();"
-        "print([m for m in ('pyqtgraph', 'pygments', 'PIL', 'PySide6.QtSvg', 'regex') if m in sys.modules])"
+        "print([m for m in ('pyqtgraph', 'pygments', 'PIL', 'PySide6.QtSvg', 'regex', 'psutil') if m in sys.modules])"
     )
     done = subprocess.run(
         [sys.executable, "-c", code], capture_output=True, text=True, check=True, cwd=clone
