@@ -98,7 +98,8 @@ class MainWindow(WindowParts):
         self.cluster = register(ClusterController(context))
         self.requests = register(RequestController(context, self.canvas))
         self.network_timers = register(
-            NetworkTimersController(context, self.lessons.challenge_rules)
+            # The controller of the lessons does not exist yet.
+            NetworkTimersController(context, lambda: self.lessons.challenge_rules())  # noqa: PLW0108
         )
         self.mode_hint = ModeHint(self)
         self.updater = ViewUpdater(self, self.mode_hint)
