@@ -14,9 +14,12 @@ class Struct:
         attrs.define(cls, slots=False)
 
 
-sys.modules["msgspec"] = SimpleNamespace(Struct=Struct)
+sys.modules["msgspec"] = SimpleNamespace(
+    Struct=Struct, field=lambda default_factory: attrs.Factory(default_factory)
+)
 sys.modules["msgspec.structs"] = SimpleNamespace(replace=attrs.evolve)
 
 from raftviz.system import immutable  # noqa: E402 - it imports msgspec
 
 immutable.frequent_value = immutable.value
+immutable.Replaceable = object
