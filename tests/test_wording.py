@@ -24,7 +24,7 @@ REPLACEMENTS = {
 ALLOWED = {
     "raftviz/core/recordings": {"nobody", "anew"},  # words of the file format
     "assets/guides/recording-reference.md": {"nobody", "anew"},
-    "assets/guides/debug-your-raft.md": {"nobody"},
+    "assets/guides/log-file-reference.md": {"nobody"},
     "raftviz/tools/log_files/patterns/fact_values.py": {"nobody"},  # a word in logs
     "raftviz/ui/stage/ring": {"mend"},  # the id of a command
 }

@@ -65,7 +65,7 @@ LIMITS = {
         ),
         "highest term in a `server` line": ("core.scenario.cluster_grammar._MAX_TERM", ""),
     },
-    "Limits of logs": {
+    "Limits of log files": {
         "maximum number of files, including those in folders and archives": (
             "tools.log_files.reading.source_search.MAX_FILES",
             "",
@@ -81,7 +81,7 @@ LIMITS = {
             "system.packed_files.ANY_RATIO",
             "MB",
         ),
-        "maximum size of a line of a log; longer lines are skipped": (
+        "maximum size of a line of a log file; longer lines are skipped": (
             "tools.log_files.reading.log_blocks.LONGEST_LINE",
             "MB",
         ),
@@ -89,7 +89,7 @@ LIMITS = {
             "tools.log_files.reading.line_matching.LONGEST_MATCH",
             "",
         ),
-        "maximum size of a log for ShiViz": (
+        "maximum size of a log file for ShiViz": (
             "tools.log_files.reading.log_lines.LARGEST_SHIVIZ_LOG",
             "MB",
         ),

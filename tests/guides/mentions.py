@@ -118,7 +118,7 @@ class Project:
         first, *rest = parts = name.split(".")
         if first in ("raftviz", "tests"):
             place = self.clone / first
-            while rest and (place / rest[0]).is_dir() and any((place / rest[0]).glob("*.py")):
+            while rest and any((place / rest[0]).rglob("*.py")):
                 place /= rest.pop(0)
             is_module = rest and place / f"{rest[0]}.py" in self.code
             module = place / (f"{rest.pop(0)}.py" if is_module else "__init__.py")

@@ -1,4 +1,4 @@
-"""Run the recorders of the guide “Debug your own Raft” that are written in Go, Java and Rust.
+"""Run the recorders of the guide “Log file reference” that are written in Go, Java and Rust.
 
 ``python -m tests.guides.recorders`` compiles each recorder, lets it write a recording, and opens the
 recording. Languages whose compiler is missing are skipped.
@@ -64,7 +64,7 @@ fn main() {
 
 def main() -> None:
     """Run all recorders, and exit with 1 if a recording is wrong."""
-    guide = (GUIDES / "debug-your-raft.md").read_text(encoding="utf-8")
+    guide = (GUIDES / "log-file-reference.md").read_text(encoding="utf-8")
     for language, (name, program, steps) in PROGRAMS.items():
         if shutil.which(steps[0][0]) is None:
             click.echo(f"{language}: skipped, because {steps[0][0]} is not installed")

@@ -1,10 +1,15 @@
 """Tests that the way into the project stays short and complete."""
 
+import re
+import tomllib
 from pathlib import Path
 
 import pytest
 
 MOST_WORDS = 1500
+
+GROUPS = ("core", "tools", "teaching")
+"""The packages whose subpackages the second table lists."""
 
 
 @pytest.fixture
@@ -12,15 +17,16 @@ def contributing(clone: Path) -> str:
     return (clone / "CONTRIBUTING.md").read_text(encoding="utf-8")
 
 
-def packages_in(folder: Path) -> set[str]:
-    return {file.parent.name for file in folder.glob("*/__init__.py")}
+def packages_in(folder: Path, pattern: str = "*") -> set[str]:
+    files = folder.glob(f"{pattern}/__init__.py")
+    return {file.parent.relative_to(folder).as_posix() for file in files}
 
 
-def tables_of(text: str) -> list[set[str]]:
+def tables_of(text: str) -> list[list[str]]:
     """Return the folders that each table names in its first column."""
     tables = [block.splitlines()[2:] for block in text.split("\n\n") if block.startswith("|")]
     return [
-        {name.strip("`/ ") for row in rows for name in row.split("|")[1].split(",")}
+        [name.strip("`/ ") for row in rows for name in row.split("|")[1].split(",")]
         for rows in tables
     ]
 
@@ -29,6 +35,23 @@ def test_contributing_is_short(contributing: str) -> None:
     assert len(contributing.split()) <= MOST_WORDS
 
 
+def test_the_first_section_names_five_files(contributing: str) -> None:
+    section = contributing.split("\n## ")[1]
+    assert len(re.findall(r"^\d\. `[\w/]+\.py`", section, re.MULTILINE)) == 5
+
+
 def test_the_layout_lists_every_package_and_feature(contributing: str, clone: Path) -> None:
-    package = clone / "raftviz"
-    assert tables_of(contributing) == [packages_in(package), packages_in(package / "ui")]
+    package, ui = clone / "raftviz", clone / "raftviz" / "ui"
+    features = packages_in(ui, "*/*")
+    assert list(map(set, tables_of(contributing))) == [
+        packages_in(package),
+        {name for group in GROUPS for name in packages_in(package, f"{group}/*")},
+        features | (packages_in(ui) - {name.partition("/")[0] for name in features}),
+    ]
+
+
+def test_the_packages_have_the_order_of_the_import_contract(contributing: str, clone: Path) -> None:
+    project = tomllib.loads((clone / "pyproject.toml").read_text(encoding="utf-8"))
+    layers = " ".join(project["tool"]["importlinter"]["contracts"][0]["layers"]).split()
+    packages = tables_of(contributing)[0]
+    assert packages == [name for name in layers if name in packages]

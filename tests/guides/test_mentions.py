@@ -36,7 +36,7 @@ def test_guides_write_the_command_as_raftviz(guide: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    "name", ["writing-lessons", "scenario-language", "sessions-and-recordings"]
+    "name", ["writing-lessons", "scenario-language", "sessions-and-recordings", "debug-your-raft"]
 )
 def test_introductions_are_short(name: str) -> None:
     assert len((GUIDES / f"{name}.md").read_text("utf-8").split()) <= 600
@@ -47,7 +47,8 @@ def test_introductions_are_short(name: str) -> None:
     [
         "ui/widgets/link_label.py", "sim/rules.py", "no_such_file.py", "tests/nowhere", "ui/FEATURE/nothing.py",
         "NoSuchClass", "no_such_function()", "NO_SUCH_LIMIT", "Session.paintEvent", "raftviz.core.sim.Nothing", "raftviz.live.client.World",
-        "python -m tests.guides.nothing", "pytest tests/nowhere", "raftviz nothing", "raftviz lessons nothing",
+        "python -m tests.guides.nothing", "python -m tests.tools.nothing", "python -m tests.tools.check.nothing",
+        "pytest tests/nowhere", "raftviz nothing", "raftviz lessons nothing",
         "raftviz run --theme dark", "--no-such-option", "@no_such_decorator",
     ],
 )  # fmt: skip

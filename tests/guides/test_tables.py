@@ -21,10 +21,12 @@ def test_tables_belong_to_the_current_code(guide: Path) -> None:
 def test_each_limit_in_the_code_is_in_a_guide() -> None:
     known = {constant for rows in LIMITS.values() for constant, _ in rows.values()} | NOT_FOR_USERS
     package = Path(raftviz.__file__).parent
+    folders = [package / name for name in ("core/recordings", "core/scenario", "teaching/lessons")]
+    assert all(folder.is_dir() for folder in folders)
     found = {
         f"{'.'.join(file.relative_to(package).with_suffix('').parts)}.{constant}"
-        for folder in ("recordings", "scenario", "lessons")
-        for file in (package / folder).rglob("*.py")
+        for folder in folders
+        for file in folder.rglob("*.py")
         for constant in CONSTANT.findall(file.read_text(encoding="utf-8"))
     }
     assert found <= known

@@ -3,9 +3,9 @@
 import re
 from collections.abc import Callable
 
-from PySide6.QtCore import QEvent, QUrl
+from PySide6.QtCore import QEvent, Qt, QUrl
 from PySide6.QtGui import QTextCursor
-from PySide6.QtWidgets import QListWidget, QWidget
+from PySide6.QtWidgets import QListWidget, QListWidgetItem, QWidget
 
 from raftviz.resources import asset_path
 from raftviz.ui.base.common.default_program import open_in_default_program
@@ -16,48 +16,66 @@ from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.markdown import rich_text
 from raftviz.ui.base.widgets.safe_html import PageBrowser
 
-_FIRST = (
-    "teaching", "homework", "sharing", "writing-lessons", "lesson-reference", "write-raft", "python", "real-clusters", "debug-your-raft",
-    "check-your-raft", "sessions-and-recordings", "recording-reference", "scenario-language", "scenario-reference", "counterexample-search",
-    "what-if", "election-timeouts", "commands",
-)  # fmt: skip
-"""The guides for users, in the order of the list. All other files in the folder follow by name."""
+_READERS = {
+    "Student": (
+        "what-if", "write-raft", "counterexample-search", "scenario-language", "scenario-reference", "installing-the-app",
+    ),
+    "Teacher": ("teaching", "homework", "writing-lessons", "lesson-reference", "sharing", "building-the-app"),
+    "Implementer": ("check-your-raft", "sessions-and-recordings", "recording-reference", "python"),
+    "Operator": ("debug-your-raft", "log-file-reference", "election-timeouts", "real-clusters", "commands"),
+    "Contributor": ("architecture", "common-changes", "testing", "file-formats", "performance"),
+}  # fmt: skip
+"""The guides for each reader, in the order of the list. The README has the same groups."""
 
 _LINK = re.compile(r"((?P<guide>[\w-]+)\.md)?(#(?P<heading>[\w-]+))?")
 
 
-def guide_names() -> list[str]:
-    """Return the file names of the guides without the ending, in the order of the list."""
+def guides_by_reader() -> dict[str, list[str]]:
+    """Return the file names of the guides without the ending. Files without a reader are under “Other”."""
     names = {path.stem for path in asset_path("guides").glob("*.md")}
-    return [*(name for name in _FIRST if name in names), *sorted(names.difference(_FIRST))]
+    groups = {reader: [one for one in known if one in names] for reader, known in _READERS.items()}
+    groups["Other"] = sorted(names.difference(*groups.values()))
+    return {reader: guides for reader, guides in groups.items() if guides}
 
 
 class GuidesDialog(Dialog):
-    """Lists the guides and shows the selected one."""
+    """Lists the guides by reader, and shows the selected one."""
 
     def __init__(self, theme: Callable[[], Theme], parent: QWidget | None = None) -> None:
         """Create the dialog. The function ``theme`` returns the current theme of the window."""
         super().__init__("Guides", parent, width=1000, height=680)
         self._theme = theme
         self._shown: tuple[str, Theme] | None = None
-        self._guides = guide_names()
-        texts = [asset_path("guides", f"{guide}.md").read_text("utf-8") for guide in self._guides]
-        self._texts = dict(zip(self._guides, texts, strict=True))
+        self._texts: dict[str, str] = {}
+        self._items: dict[str, QListWidgetItem] = {}
         self.list = QListWidget()
         self.list.setAccessibleName("Guides")
-        self.list.addItems([text.splitlines()[0].removeprefix("# ") for text in texts])
+        for reader, guides in guides_by_reader().items():
+            self._add_group(reader, guides)
         self.list.setSpacing(3)
         self.list.setFixedWidth(self.list.sizeHintForColumn(0) + 40)
         self.page = PageBrowser("Guide")
         row_layout(self, self.list, (self.page, 1))
-        self.list.currentRowChanged.connect(lambda at: self._show(self._guides[at]))
+        self.list.currentRowChanged.connect(lambda _: self._show(self.guide))
         self.page.anchorClicked.connect(self._follow)
-        self.list.setCurrentRow(0)
+        self.list.setCurrentItem(next(iter(self._items.values())))
+
+    def _add_group(self, reader: str, guides: list[str]) -> None:
+        heading = QListWidgetItem(reader, self.list)
+        heading.setFlags(Qt.ItemFlag.NoItemFlags)
+        font = self.list.font()
+        font.setBold(True)
+        heading.setFont(font)
+        for guide in guides:
+            text = self._texts[guide] = asset_path("guides", f"{guide}.md").read_text("utf-8")
+            item = QListWidgetItem(text.splitlines()[0].removeprefix("# "), self.list)
+            item.setData(Qt.ItemDataRole.UserRole, guide)
+            self._items[guide] = item
 
     @property
     def guide(self) -> str:
         """The file name of the shown guide, without the ending."""
-        return self._guides[self.list.currentRow()]
+        return str(self.list.currentItem().data(Qt.ItemDataRole.UserRole))
 
     def _show(self, guide: str) -> None:
         theme = self._theme()
@@ -67,7 +85,7 @@ class GuidesDialog(Dialog):
     def _is_link(self, href: str) -> bool:
         """Return whether a link leads to a guide or a website. Links to other files become text."""
         link = _LINK.fullmatch(href)
-        return link["guide"] in (None, *self._guides) if link else href.startswith("https://")
+        return link["guide"] in (None, *self._items) if link else href.startswith("https://")
 
     @guarded
     def changeEvent(self, event: QEvent) -> None:
@@ -87,14 +105,14 @@ class GuidesDialog(Dialog):
         if link is None:
             open_in_default_program(url)
             return
-        self.list.setCurrentRow(self._guides.index(link["guide"] or self.guide))
+        self.list.setCurrentItem(self._items[link["guide"] or self.guide])
         self.page.moveCursor(QTextCursor.MoveOperation.Start)
         heading = link["heading"]
         if heading and not self._scroll_to(heading):
             # A guide links to each section of its reference, so a link can name either page.
             moved = re.search(rf"\]\(([\w-]+)\.md#{heading}\)", self._texts[self.guide])
-            if moved and moved[1] in self._guides:
-                self.list.setCurrentRow(self._guides.index(moved[1]))
+            if moved and moved[1] in self._items:
+                self.list.setCurrentItem(self._items[moved[1]])
                 self._scroll_to(heading)
 
     def _scroll_to(self, heading: str) -> bool:

@@ -4,16 +4,17 @@ import re
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QUrl
+from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QDesktopServices
+from PySide6.QtTest import QTest
 
 from raftviz.resources import asset_path
 from raftviz.ui.base.common.theme import DARK, LIGHT
 from raftviz.ui.teaching.help import guides_dialog
-from raftviz.ui.teaching.help.guides_dialog import GuidesDialog, anchor, guide_names
+from raftviz.ui.teaching.help.guides_dialog import GuidesDialog, anchor, guides_by_reader
 from tests.ui.user import Person, SharedWindow, quiet_session
 
-GUIDES = guide_names()
+GUIDES = [guide for guides in guides_by_reader().values() for guide in guides]
 
 PUBLISHED_LINKS = {
     ("writing-lessons", "writing-lessons"): "writing-lessons writing-in-the-window writing-in-another-editor",
@@ -24,6 +25,9 @@ PUBLISHED_LINKS = {
     ("scenario-language", "scenario-language"): "scenario-language",
     ("scenario-language", "scenario-reference"): """actions changing-the-members other-lines settings-of-the-cluster conditions
         properties limits""",
+    ("debug-your-raft", "debug-your-raft"): "check-your-program read-the-report",
+    ("debug-your-raft", "log-file-reference"): """violations-of-raft servers-clusters-and-clocks wrapped-lines-and-their-times
+        limits complete-recordings""",
     ("sessions-and-recordings", "sessions-and-recordings"): "sessions-and-recordings sessions recordings recording-your-own-cluster",
     ("sessions-and-recordings", "recording-reference"): "header events messages state-of-a-server explanations branches limits",
 }  # fmt: skip
@@ -48,9 +52,22 @@ def test_every_guide_is_listed() -> None:
 
 @pytest.mark.parametrize("guide", GUIDES)
 def test_every_guide_is_shown_with_its_title(dialog: GuidesDialog, guide: str) -> None:
-    at = GUIDES.index(guide)
-    dialog.list.setCurrentRow(at)
-    assert dialog.page.toPlainText().startswith(dialog.list.item(at).text())
+    click(dialog, f"{guide}.md")
+    assert dialog.page.toPlainText().startswith(dialog.list.currentItem().text())
+
+
+def test_each_reader_has_a_heading_that_cannot_be_selected(dialog: GuidesDialog) -> None:
+    items = map(dialog.list.item, range(dialog.list.count()))
+    headings = [item.text() for item in items if not item.flags() & Qt.ItemFlag.ItemIsSelectable]
+    assert headings == list(guides_by_reader())
+
+
+def test_the_down_key_shows_each_guide_and_skips_the_headings(dialog: GuidesDialog) -> None:
+    shown = [dialog.guide]
+    for _ in GUIDES[1:]:
+        QTest.keyClick(dialog.list, Qt.Key.Key_Down)
+        shown.append(dialog.guide)
+    assert shown == GUIDES
 
 
 def click(dialog: GuidesDialog, link: str) -> tuple[str, str]:
