@@ -3,9 +3,12 @@
 This package uses no clock, random numbers, network or files. So the simulator, the property checks, the
 lessons and the exhaustive search can all use it.
 
-To learn the algorithm, read the modules in this order: ``log``, ``messages``, ``server``, ``rules``,
-``election``, ``follower``, ``leader``, ``replication_requests``, ``algorithm``. The functions for requests have the
-same steps in the same order as Figure 2 of the paper.
+To learn the algorithm, read the modules in this order: ``server``, ``election``, ``follower``, ``leader``,
+``algorithm``. The functions for requests have the same steps in the same order as Figure 2 of the paper. The
+single conditions that they check are in ``rules``.
+
+Each decision names its reason. The sentences are in ``reasons`` and ``phrases``, and ``narration`` collects
+their values. You need none of these three modules to understand what a server does.
 
 In this project, "the paper" is Ongaro and Ousterhout, *In Search of an Understandable Consensus
 Algorithm* (extended version, 2014). "The dissertation" is Ongaro, *Consensus: Bridging Theory and

@@ -21,28 +21,23 @@ A message from another server passes these steps, in this order:
 
 from collections.abc import Callable, Iterator, Sequence
 
-from raftviz.raft import inputs, messages
+from raftviz.raft import inputs, messages, narration
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.apply import apply_waiting, compact
+from raftviz.raft.client_commands import accept_command, send_batch
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.disk_writes import note_durable
 from raftviz.raft.election import count_vote, handle_request_vote, start_election
 from raftviz.raft.extensions import check_quorum, leadership_transfer, membership, pre_vote, reads
 from raftviz.raft.extensions.leader_tasks import NO_TASKS, LeaderTasks
 from raftviz.raft.extensions.reasons import IGNORE_VOTE_REQUEST
 from raftviz.raft.follower import handle_append_entries, step_down
-from raftviz.raft.leader import (
-    accept_command,
-    handle_append_entries_response,
-    handle_install_snapshot_response,
-    note_durable,
-    send_batch,
-    send_heartbeats,
-)
+from raftviz.raft.leader import send_heartbeats
 from raftviz.raft.log import Command, Entry
-from raftviz.raft.reasons import explain
+from raftviz.raft.replication_responses import handle_append_entries_response
 from raftviz.raft.server import Follower, Leader, Server
-from raftviz.raft.snapshots import handle_install_snapshot
+from raftviz.raft.snapshots import handle_install_snapshot, handle_install_snapshot_response
 from raftviz.raft.state_machine import session_limit
 from raftviz.raft.transition import KEEP, Transition, without_messages
 from raftviz.system.immutable import replace
@@ -192,13 +187,7 @@ def receive_commands(
         entries = _entries_for_batch(cluster, server, commands, done)
         if entries:
             after = server.with_log(server.log.append(entries))
-            because = explain(
-                why.GATHER,
-                server.id,
-                index=entries[-1].index,
-                term=server.current_term,
-                batch=cluster.options.batch,
-            )
+            because = narration.command_batched(cluster, server.id, entries[-1])
             transition = _finished(cluster, server, Transition(after, because, batch=True))
             done += len(entries)
         else:

@@ -2,11 +2,11 @@
 
 import attrs
 
+from raftviz.raft import narration
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import ClientResponse, Outgoing
-from raftviz.raft.reasons import explain
 from raftviz.raft.server import Leader, Server, Snapshot
 from raftviz.raft.state_machine import ApplyFailed, Replica
 from raftviz.raft.transition import Transition, without_messages
@@ -47,10 +47,7 @@ def apply_waiting(cluster: Cluster, server: Server, through: int) -> Transition:
     """Apply the committed entries up to ``through``, which have waited for a slow state machine (§5.3)."""
     committed = server.commit_index
     after, answers = apply_committed(cluster, server, committed, min(through, committed))
-    has_failed = after.last_applied < through
-    index = after.last_applied + has_failed
-    because = explain(why.APPLY_LATE, server.id, index=index, exception=has_failed)
-    return Transition(after, because, answers)
+    return Transition(after, narration.applied_late(after, through), answers)
 
 
 def compact(cluster: Cluster, server: Server, through: int | None) -> Transition:
@@ -65,8 +62,7 @@ def compact(cluster: Cluster, server: Server, through: int | None) -> Transition
     replica, configuration = _replica_at(cluster, server, index), log.configuration_at(index)
     snapshot = Snapshot(index, log.snapshot_term, replica, configuration)
     after = attrs.evolve(server, log=log, snapshot=snapshot)
-    is_wrong = index > server.last_applied
-    return Transition(after, explain(why.COMPACT, server.id, index=index, exception=is_wrong))
+    return Transition(after, narration.compacted(server, index))
 
 
 def _replica_at(cluster: Cluster, server: Server, index: int) -> Replica:

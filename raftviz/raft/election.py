@@ -2,19 +2,13 @@
 
 import attrs
 
+from raftviz.raft import narration
 from raftviz.raft import reasons as why
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.extensions.reasons import (
-    DOES_NOT_CAMPAIGN,
-    HAS_NO_VOTE,
-    START_AFTER_PRE_VOTES,
-    TAKE_OVER,
-)
+from raftviz.raft.extensions.reasons import DOES_NOT_CAMPAIGN, HAS_NO_VOTE
 from raftviz.raft.leader import become_leader
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
-from raftviz.raft.quorum import is_quorum, majority_text
-from raftviz.raft.reasons import Explanation, explain
-from raftviz.raft.rules import log_is_up_to_date
+from raftviz.raft.reasons import explain
 from raftviz.raft.server import Candidate, Follower, Leader, Server
 from raftviz.raft.transition import ELECTION, KEEP, Transition, without_messages
 
@@ -48,13 +42,7 @@ def start_election(
         voted_for=server.id,
         role=Candidate(granted=frozenset({server.id})),
     )
-    term = server.current_term
-    if asked_by:
-        because = explain(TAKE_OVER, server.id, term=term, other=asked_by)
-    elif has_pre_votes:
-        because = explain(START_AFTER_PRE_VOTES, server.id, term=term)
-    else:
-        because = explain(why.START_ELECTION, server.id, term=term, exception=early)
+    because = narration.election_started(server, asked_by, early=early, has_pre_votes=has_pre_votes)
     requests = _vote_requests(cluster, server, transfer=bool(asked_by))
     # Each server draws a new random timeout for each election. Otherwise, candidates that once
     # started at the same time would split the votes again and again (§5.2).
@@ -114,7 +102,7 @@ def handle_request_vote(
     else:
         reason = why.GRANT_VOTE
     granted = reason is why.GRANT_VOTE
-    because = _explain_vote(server, request, reason)
+    because = narration.vote_request_handled(reason, server, request)
     if granted and server.voted_for != candidate:
         server = attrs.evolve(server, voted_for=candidate)
     # A server that votes for a candidate resets its timer, so that the candidate has time to win.
@@ -125,23 +113,6 @@ def handle_request_vote(
     return Transition(server, because, ((candidate, response),), timer)
 
 
-def _explain_vote(
-    server: Server, request: RequestVoteRequest, reason: why.Reason
-) -> tuple[Explanation, ...]:
-    me, other, term, log = server.id, request.candidate_id, server.current_term, server.log
-    if reason is why.REFUSE_VOTE_STALE_TERM:
-        return explain(reason, me, other=other, term=term, their_term=request.term)
-    if reason is why.REFUSE_VOTE_ALREADY_VOTED:
-        return explain(reason, me, voted_for=server.voted_for, term=term)
-    if reason is why.REFUSE_VOTE_LOG_BEHIND:
-        mine = {"last_index": log.last_index, "last_term": log.last_term}
-        theirs = {"their_index": request.last_log_index, "their_term": request.last_log_term}
-        return explain(reason, me, other=other, **mine, **theirs)
-    # If a bug is enabled, the server can vote for a candidate whose log is less up-to-date.
-    is_wrong = not log_is_up_to_date(log, request.last_log_index, request.last_log_term)
-    return explain(reason, me, other=other, term=term, exception=is_wrong)
-
-
 def count_vote(
     cluster: Cluster, server: Server, voter: int, response: RequestVoteResponse
 ) -> Transition:
@@ -149,32 +120,18 @@ def count_vote(
 
     If a majority has voted for this server, it becomes the leader (§5.2).
     """
-    role, term = server.role, server.current_term
+    role = server.role
     if not isinstance(role, Candidate):
         return without_messages(server, why.IGNORE_LATE_VOTE)
     if not response.vote_granted:
         server = server.with_role(attrs.evolve(role, refused=role.refused | {voter}))
-        because = explain(why.NOTE_REFUSAL, server.id, other=voter, term=term)
+        because = explain(why.NOTE_REFUSAL, server.id, other=voter, term=server.current_term)
         return Transition(server, because, _vote_requests(cluster, server))
     configuration = cluster.configuration_of(server)
     granted = cluster.rules.add_vote(role.granted, voter, configuration)
     server = server.with_role(attrs.evolve(role, granted=granted))
-    has_won = cluster.rules.quorum(granted, configuration)
-    # The following three cases happen only if a bug is enabled.
-    is_old = response.term < term
-    is_wrong = is_old or granted != role.granted | {voter}
-    is_wrong = is_wrong or (has_won and not is_quorum(granted, configuration))
-    needed = majority_text(configuration)
-    because = explain(
-        why.WIN_ELECTION if has_won else why.COUNT_VOTE,
-        server.id,
-        exception=is_wrong,
-        other=voter,
-        term=term,
-        granted=granted,
-        majority=needed if configuration.outgoing else int(needed),
-        **({"their_term": response.term} if is_old else {}),
-    )
-    if has_won:
+    if cluster.rules.quorum(granted, configuration):
+        because = narration.vote_counted(why.WIN_ELECTION, cluster, server, role, voter, response)
         return become_leader(cluster, server, because)
+    because = narration.vote_counted(why.COUNT_VOTE, cluster, server, role, voter, response)
     return Transition(server, because, _vote_requests(cluster, server))

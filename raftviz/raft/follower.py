@@ -1,16 +1,15 @@
 """What a follower does with AppendEntries requests, and how servers react to a higher term (§5.1, §5.3)."""
 
-from functools import lru_cache
-
 import attrs
 
+from raftviz.raft import narration
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.apply import apply_committed
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
-from raftviz.raft.reasons import Explanation, explain
-from raftviz.raft.rules import entries_match, first_conflict
+from raftviz.raft.reasons import Because, explain
+from raftviz.raft.rules import first_conflict
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.transition import ELECTION, FOLLOW, KEEP, Transition
 
@@ -29,7 +28,7 @@ def handle_append_entries(
     # A term has at most one leader, so this can happen only if a bug is enabled (§5.2).
     if type(server.role) is Leader:
         return _reject_leader(server, request, why.REJECT_SECOND_LEADER)
-    because: tuple[Explanation, ...] = ()
+    because: Because = ()
     # Only the winner of the election sends these requests. So other candidates give up (§5.2).
     if not isinstance(server.role, Follower) or server.role.leader_id != leader:
         because = explain(why.FOLLOW_LEADER, server.id, leader=leader, term=request.term)
@@ -44,8 +43,10 @@ def handle_append_entries(
         if not rules.keeps_committed(conflict, server.commit_index):
             because += explain(why.REJECT_COMMITTED, server.id, index=conflict)
             return _reject(server, request, because, server.commit_index + 1)
-        server, stored = _store(cluster, server, request, conflict)
-        because += stored
+        old, new = server.log, rules.merge_entries(server.log, request.entries)
+        if new is not old:
+            server = server.with_log(new)
+            because += narration.log_changed(cluster, server, old, request, conflict)
     # 5. Apply the entries that the leader has committed, but only up to the last entry of this request.
     # Later entries in this log may still conflict with the leader's log (§5.3).
     commit_index = rules.commit_index_from(request, server.log, server.commit_index)
@@ -56,7 +57,7 @@ def handle_append_entries(
     answer = AppendEntriesResponse(
         server.current_term, success=True, match_index=request.last_new_index, round=request.round
     )
-    because = because or _heartbeat_reason(server.id, leader, request.term)
+    because = because or narration.heartbeat_received(server.id, leader, request.term)
     # A message from the current leader resets the election timer (Figure 2, Followers).
     return Transition(server, because, ((leader, answer),), FOLLOW)
 
@@ -73,69 +74,31 @@ def _followed(cluster: Cluster, server: Server, leader: int) -> Server:
     return server.with_role(Follower(leader))
 
 
-@lru_cache(maxsize=4096)
-def _heartbeat_reason(me: int, leader: int, term: int) -> tuple[Explanation, ...]:
-    return explain(why.HEAR_HEARTBEAT, me, leader=leader, term=term)
-
-
-def _store(
-    cluster: Cluster, server: Server, request: AppendEntriesRequest, conflict: int | None
-) -> tuple[Server, tuple[Explanation, ...]]:
-    """Return the follower with the new entries in its log, and what happened to the log."""
-    old, new = server.log, cluster.rules.merge_entries(server.log, request.entries)
-    if new is old:
-        return server, ()
-    after = server.with_log(new)
-    me, leader, last = server.id, request.leader_id, request.last_new_index
-    if conflict is not None:
-        values: dict[str, object] = {"leader": leader, "index": last, "conflict": conflict}
-        changes = old.configurations
-        if changes and changes[-1][0] >= conflict:
-            values["members"] = cluster.configuration_of(after).text
-        because = explain(why.REPLACE_ENTRIES, me, **values)
-    elif new.last_index < old.last_index:
-        because = explain(why.DELETE_ENTRIES, me, leader=leader, index=new.last_index + 1)
-    else:
-        is_wrong = not entries_match(old, request.prev_log_index, request.prev_log_term)
-        first = old.last_index + 1
-        because = explain(
-            why.STORE_ENTRIES, me, leader=leader, index=last, first=first, exception=is_wrong
-        )
-    return after, because
-
-
 def _reject_leader(server: Server, request: AppendEntriesRequest, reason: why.Reason) -> Transition:
-    leader, term = request.leader_id, server.current_term
-    because = explain(reason, server.id, other=leader, term=term, their_term=request.term)
-    return Transition(server, because, ((leader, AppendEntriesResponse(term, success=False)),))
+    because = narration.leader_rejected(reason, server, request)
+    response = AppendEntriesResponse(server.current_term, success=False)
+    return Transition(server, because, ((request.leader_id, response),))
 
 
 def _reject_entries(
-    cluster: Cluster,
-    server: Server,
-    request: AppendEntriesRequest,
-    because: tuple[Explanation, ...],
+    cluster: Cluster, server: Server, request: AppendEntriesRequest, because: Because
 ) -> Transition:
     """Reject entries, because the log lacks the entry before them or has a different entry there.
 
     The response says with which entry the leader should try again.
     """
-    me, log, index = server.id, server.log, request.prev_log_index
-    leader, their_term, term = request.leader_id, request.prev_log_term, log.term_at(index)
-    if term is None:
-        last = log.last_index
-        because += explain(why.REJECT_MISSING, me, leader=leader, index=index, last_index=last)
-        return _reject(server, request, because, last + 1)
-    because += explain(
-        why.REJECT_MISMATCH, me, leader=leader, index=index, my_term=term, their_term=their_term
-    )
-    return _reject(server, request, because, *cluster.rules.conflict_at(log, index, their_term))
+    log, index = server.log, request.prev_log_index
+    because += narration.entries_rejected(server, request)
+    if log.term_at(index) is None:
+        return _reject(server, request, because, log.last_index + 1)
+    conflict = cluster.rules.conflict_at(log, index, request.prev_log_term)
+    return _reject(server, request, because, *conflict)
 
 
 def _reject(
     server: Server,
     request: AppendEntriesRequest,
-    because: tuple[Explanation, ...],
+    because: Because,
     conflict_index: int,
     conflict_term: int = 0,
 ) -> Transition:

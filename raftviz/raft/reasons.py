@@ -105,9 +105,11 @@ class Explanation:
         return f"Explanation({self.reason.id}, {dict(self.values)})"
 
 
-def explain(
-    reason: Reason, me: int, *, exception: object = False, **values: object
-) -> tuple[Explanation, ...]:
+Because = tuple[Explanation, ...]
+"""The explanations for one event."""
+
+
+def explain(reason: Reason, me: int, *, exception: object = False, **values: object) -> Because:
     """Return the explanation for what the server ``me`` did, as the only item of a tuple.
 
     If ``exception`` is true, the explanation shows ``Reason.exception``.

@@ -94,6 +94,14 @@ def next_requests(
     return requests, first, under_way
 
 
+def with_all_batched(server: Server) -> Server:
+    """End the leader's batch, so that its next requests can contain all entries of its log."""
+    role = server.as_leader
+    if role.batched == server.log.last_index:
+        return server
+    return server.with_role(replace(role, batched=server.log.last_index))
+
+
 def _has_room(options: Options, under_way: ReplicationWindow) -> bool:
     """Return whether the leader can send another request without waiting for a response."""
     in_flight = under_way.in_flight

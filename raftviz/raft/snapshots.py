@@ -1,14 +1,25 @@
-"""What a follower does with the parts of a snapshot: join them and install the snapshot (§7)."""
+"""The InstallSnapshot RPC: a follower joins the parts of a snapshot, and the leader handles its responses (§7)."""
 
 import attrs
 
+from raftviz.raft import narration
 from raftviz.raft import reasons as why
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.extensions.reasons import IGNORE_REMOVED
 from raftviz.raft.log import Log
-from raftviz.raft.messages import InstallSnapshotRequest, InstallSnapshotResponse
+from raftviz.raft.messages import InstallSnapshotRequest, InstallSnapshotResponse, Outgoing
 from raftviz.raft.reasons import explain
-from raftviz.raft.server import Follower, Leader, PartialSnapshot, Server, Snapshot
-from raftviz.raft.transition import FOLLOW, Transition
+from raftviz.raft.replication_requests import chunk_of
+from raftviz.raft.replication_responses import count_copy
+from raftviz.raft.server import (
+    Follower,
+    Leader,
+    PartialSnapshot,
+    ReplicationWindow,
+    Server,
+    Snapshot,
+)
+from raftviz.raft.transition import FOLLOW, Transition, without_messages
 
 
 def handle_install_snapshot(
@@ -22,7 +33,7 @@ def handle_install_snapshot(
     stale = not cluster.rules.accepts_leader(term, request.term)
     if stale or isinstance(server.role, Leader):
         reason = why.REJECT_STALE_LEADER if stale else why.REJECT_SECOND_LEADER
-        because = explain(reason, server.id, other=leader, term=term, their_term=request.term)
+        because = narration.leader_rejected(reason, server, request)
         answer = InstallSnapshotResponse(term, request.last_included_index, 0, installed=False)
         return Transition(server, because, ((leader, answer),))
     index = request.last_included_index
@@ -93,8 +104,43 @@ def _answer(
 ) -> Transition:
     leader, index = request.leader_id, request.last_included_index
     answer = InstallSnapshotResponse(server.current_term, index, offset, installed)
-    values = {"offset": offset} if reason is why.STORE_CHUNK else {}
-    because = explain(reason, server.id, leader=leader, index=index, **values)
+    because = narration.chunk_handled(reason, server.id, request, offset)
     # This message is from the current leader. So reset the election timer, as after an
     # AppendEntries request.
     return Transition(server, because, ((leader, answer),), FOLLOW)
+
+
+def handle_install_snapshot_response(
+    cluster: Cluster, server: Server, follower: int, response: InstallSnapshotResponse
+) -> Transition:
+    """Handle a follower's response to a part of a snapshot (§7)."""
+    role = server.role
+    if not isinstance(role, Leader):
+        return without_messages(server, why.IGNORE_LATE_ANSWER)
+    if follower not in role.flow:
+        return without_messages(server, IGNORE_REMOVED, other=follower)
+    index = response.last_included_index
+    if response.installed:
+        match = max(role.match_index[follower], index)
+        return count_copy(cluster, server, role, follower, match, index)
+    transfer, offset = role.flow[follower].transfer, response.offset
+    if (
+        transfer is None
+        or index != transfer.last_included_index  # the response belongs to an earlier snapshot
+        or offset == transfer.reported
+    ):
+        return Transition(server, narration.nothing_learned(server.id, follower))
+    messages: Outgoing = ()
+    if offset > transfer.offset:
+        reason = why.NEXT_CHUNK
+        transfer = attrs.evolve(transfer, offset=offset, reported=offset)
+        messages = ((follower, chunk_of(cluster.options, server, transfer)),)
+    else:
+        reason = why.CHUNK_MISSING
+        # This response may be a duplicate. If the leader sent the next part of the snapshot for
+        # each duplicate, the number of messages would grow. If a part was lost, the next heartbeat
+        # repeats it.
+        transfer = attrs.evolve(transfer, reported=offset)
+    role = attrs.evolve(role, flow={**role.flow, follower: ReplicationWindow(transfer=transfer)})
+    because = explain(reason, server.id, other=follower, offset=offset)
+    return Transition(server.with_role(role), because, messages)

@@ -8,7 +8,7 @@ import attrs
 from raftviz.raft import messages as message_types
 from raftviz.raft.addresses import Address
 from raftviz.raft.messages import AppendEntriesRequest, Message, Outgoing
-from raftviz.raft.reasons import Explanation, Reason, explain
+from raftviz.raft.reasons import Because, Reason, explain
 from raftviz.raft.server import Persistent, Server
 from raftviz.system.immutable import Replaceable, frequent_value
 
@@ -52,7 +52,7 @@ class Transition(Replaceable):
     """
 
     server: Server
-    because: tuple[Explanation, ...]
+    because: Because
     messages: Outgoing = ()
     timer: Timer = KEEP
     persist: Persistent | None = None

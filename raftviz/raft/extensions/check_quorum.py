@@ -5,11 +5,12 @@ To measure time without a clock, the leader counts its heartbeats.
 
 import attrs
 
+from raftviz.raft.client_commands import accept_command
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.extensions.leader_tasks import LeaderTasks
 from raftviz.raft.extensions.reads import with_new_round, without_lease
-from raftviz.raft.leader import accept_command, send_heartbeats
+from raftviz.raft.leader import send_heartbeats
 from raftviz.raft.messages import ClientRequest, Outgoing
 from raftviz.raft.reasons import explain
 from raftviz.raft.server import Follower, Leader, Server
@@ -38,8 +39,7 @@ def send_heartbeats_with_tasks(cluster: Cluster, server: Server) -> Transition:
     if cluster.options.check_quorum and tasks.beats % cluster.timeout_beats == 0:
         heard = tasks.heard | {server.id}
         if not cluster.rules.keeps_leading(heard, cluster.configuration_of(server)):
-            term = server.current_term
-            because = explain(why.LOSE_QUORUM, server.id, term=term, heard=heard)
+            because = explain(why.LOSE_QUORUM, server.id, term=server.current_term, heard=heard)
             return Transition(server.with_role(Follower()), because, timer=ELECTION)
         tasks = attrs.evolve(tasks, heard=frozenset())
     server = server.with_tasks(tasks)

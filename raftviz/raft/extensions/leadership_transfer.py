@@ -8,6 +8,7 @@ import attrs
 
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.election import start_election
+from raftviz.raft.extensions import narration
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.extensions.leader_tasks import LeadershipTransfer
 from raftviz.raft.log import Command
@@ -27,8 +28,7 @@ def transfer_leadership(cluster: Cluster, server: Server, target: int) -> Transi
         return without_messages(server, why.TRANSFER_WITHOUT_LEADER, other=target)
     members = cluster.configuration_of(server)
     if target == server.id or not members.has_vote(target):
-        values = {"is_learner": 1} if target in members.permanent else {}
-        return without_messages(server, why.TRANSFER_REFUSED, other=target, **values)
+        return Transition(server, narration.transfer_refused(server, target, members))
     pending = role.tasks.transfer
     # The same leadership transfer is already in progress. Do not extend its time limit.
     if pending is not None and pending.target == target:

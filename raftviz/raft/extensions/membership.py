@@ -9,6 +9,7 @@ in its log.
 import attrs
 
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.extensions import narration
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.extensions.leader_tasks import MembersChange
 from raftviz.raft.log import Entry
@@ -79,9 +80,7 @@ def _refusal(cluster: Cluster, server: Server) -> Transition | None:
         other = role.tasks.transfer.target
         return without_messages(server, why.CHANGE_DURING_TRANSFER, leader=leader, other=other)
     if not _may_change(cluster, server):
-        committed_term = server.log.term_at(server.commit_index)
-        values = {"term": server.current_term, "committed_term": committed_term}
-        return without_messages(server, why.CHANGE_TOO_EARLY, leader=leader, **values)
+        return Transition(server, narration.change_too_early(server))
     return None
 
 
@@ -136,12 +135,7 @@ def _take_over_change(
     unavailable, the new leader cancels the change, like any other leader.
     """
     change = MembersChange(current.next_voters, 1, server.log.last_index, role.tasks.beats)
-    because = explain(
-        why.CONTINUE_CHANGE,
-        server.id,
-        learners=frozenset(current.joining),
-        exception=_may_change(cluster, server),  # only with a bug: the leader is new
-    )
+    because = narration.change_continued(server, current, at_once=_may_change(cluster, server))
     return Transition(server.with_tasks(attrs.evolve(role.tasks, change=change)), because)
 
 
@@ -156,20 +150,19 @@ def next_round(
     match = min(role.match_index[learner] for learner in current.joining)
     beats, timeout = role.tasks.beats, cluster.timeout_beats
     duration = beats - change.began
-    learners = frozenset(current.joining)
     if cluster.rules.has_caught_up(match, change.until, duration, timeout):
         voters, reason = change.voters, why.LEARNER_CAUGHT_UP
     elif match >= change.until and change.round < MAX_ROUNDS:
         following = MembersChange(change.voters, change.round + 1, server.log.last_index, beats)
         server = server.with_tasks(attrs.evolve(role.tasks, change=following))
-        return without_messages(server, why.NEXT_ROUND, learners=learners)
+        return Transition(server, narration.round_ended(why.NEXT_ROUND, server, current))
     elif match >= change.until or duration >= MAX_ROUNDS * timeout:
         voters, reason = current.voters, why.LEARNER_TOO_SLOW
     else:
         return None
     ended = server.with_tasks(attrs.evolve(role.tasks, change=None))
     appended = _append(cluster, ended, _next_configuration(cluster, current, voters))
-    because = explain(reason, server.id, learners=learners)
+    because = narration.round_ended(reason, server, current)
     return attrs.evolve(appended, because=because + appended.because)
 
 
@@ -194,6 +187,5 @@ def _append(cluster: Cluster, server: Server, configuration: Configuration) -> T
         attrs.evolve(server, log=log, role=role),
         cluster.others(attrs.evolve(server, log=log)),
     )
-    members = configuration.text
-    because = explain(why.APPEND_CONFIGURATION, server.id, index=index, members=members)
+    because = explain(why.APPEND_CONFIGURATION, server.id, index=index, members=configuration.text)
     return Transition(server, because, messages)

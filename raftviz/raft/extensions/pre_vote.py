@@ -8,6 +8,7 @@ import attrs
 
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.election import start_election, voters_to_ask
+from raftviz.raft.extensions import narration
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.messages import PreVoteRequest, PreVoteResponse
 from raftviz.raft.reasons import explain
@@ -43,26 +44,23 @@ def handle_pre_vote_request(
 ) -> Transition:
     """Tell another server whether this server would vote for it, without changing any state."""
     rules, other = cluster.rules, request.candidate_id
-    values: dict[str, object] = {"other": other, "term": request.term}
     # If no server has moved to a higher term, a leader can continue after a pause. Its heartbeats then
     # arrive earlier than the end of an election.
     leads = isinstance(server.role, Leader) and request.term == server.current_term + 1
     if rules.hears_from_leader(server, heard_recently or leads):
-        values["leader"] = server.leader_id
         reason = why.REFUSE_PRE_VOTE_LEADER
     elif not rules.accepts_term(server.current_term, request.term) or (
         request.term == server.current_term and not rules.may_vote(server.voted_for, other)
     ):
-        values |= {"my_term": server.current_term, "voted_for": server.voted_for}
         reason = why.REFUSE_PRE_VOTE_TERM
     elif not rules.log_is_up_to_date(server.log, request.last_log_index, request.last_log_term):
         reason = why.REFUSE_PRE_VOTE_LOG
     else:
-        response = PreVoteResponse(request.term, vote_granted=True)
-        because = explain(why.GRANT_PRE_VOTE, server.id, **values)
-        return Transition(server, because, ((other, response),))
-    response = PreVoteResponse(server.current_term, vote_granted=False)
-    return Transition(server, explain(reason, server.id, **values), ((other, response),))
+        reason = why.GRANT_PRE_VOTE
+    granted = reason is why.GRANT_PRE_VOTE
+    response = PreVoteResponse(request.term if granted else server.current_term, granted)
+    because = narration.pre_vote_request_handled(reason, server, request)
+    return Transition(server, because, ((other, response),))
 
 
 def count_pre_vote(

@@ -17,16 +17,12 @@ import attrs
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.extensions import narration
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.extensions.leader_tasks import LeaderTasks, PendingRead
 from raftviz.raft.log import Command
-from raftviz.raft.messages import (
-    ClientResponse,
-    Message,
-    ReadIndexRequest,
-    ReadIndexResponse,
-)
-from raftviz.raft.reasons import Explanation, Reason, explain
+from raftviz.raft.messages import ClientResponse, Message, ReadIndexRequest, ReadIndexResponse
+from raftviz.raft.reasons import Because, Reason, explain
 from raftviz.raft.replication_requests import heartbeats_to
 from raftviz.raft.server import Follower, FollowerRead, Leader, Server
 from raftviz.raft.transition import Transition, without_messages
@@ -56,22 +52,22 @@ def accept_read(cluster: Cluster, server: Server, reader: Address, command: Comm
     ):
         return _answer(server, command, why.READ_WITH_LEASE)
     read = PendingRead(reader, command, index, tasks.round + 1)
-    values = {"command": command.text, "index": index}
     # The leader may have sent heartbeats before this read request arrived. The responses to those
     # heartbeats do not prove that the server is still the leader now. So wait for the next round of
     # heartbeats.
     if tasks.reads:
         tasks = attrs.evolve(tasks, reads=(*tasks.reads, read))
-        return Transition(server.with_tasks(tasks), explain(why.QUEUE_READ, server.id, **values))
+        because = narration.read_postponed(why.QUEUE_READ, server, read)
+        return Transition(server.with_tasks(tasks), because)
     server = server.with_tasks(attrs.evolve(tasks, reads=(read,)))
-    return _begin_round(cluster, server, explain(why.CONFIRM_LEADER, server.id, **values))
+    return _begin_round(cluster, server, narration.read_postponed(why.CONFIRM_LEADER, server, read))
 
 
 def _is_ready(cluster: Cluster, server: Server, index: int) -> bool:
     return cluster.rules.read_is_ready(index, server.commit_index, server.last_applied)
 
 
-def _begin_round(cluster: Cluster, server: Server, because: tuple[Explanation, ...]) -> Transition:
+def _begin_round(cluster: Cluster, server: Server, because: Because) -> Transition:
     server = with_new_round(cluster, server)
     messages = heartbeats_to(cluster, server, cluster.others(server))
     return Transition(server, because, messages)
@@ -133,10 +129,9 @@ def answer_reads(cluster: Cluster, server: Server) -> Transition | None:
         return None
     server = server.with_tasks(tasks)
     messages = tuple((read.reader, _response(server, read)) for read in ready)
-    because = explain(why.ANSWER_READS, server.id, count=len(ready)) if ready else ()
+    because = narration.reads_answered(server, len(ready))
     if tasks.reads and tasks.reads[0].round > tasks.round:
-        command = tasks.reads[0].command.text
-        confirms = explain(why.CONFIRM_LEADER, server.id, command=command)
+        confirms = explain(why.CONFIRM_LEADER, server.id, command=tasks.reads[0].command.text)
         following = _begin_round(cluster, server, confirms)
         return attrs.evolve(
             following,
@@ -235,5 +230,5 @@ def answer_own_reads(cluster: Cluster, server: Server) -> Transition | None:
         (read.command.client, ClientResponse(read.command.serial, _result(server, read.command)))
         for read in ready
     )
-    because = explain(why.ANSWER_READS, server.id, count=len(ready))
+    because = narration.reads_answered(server, len(ready))
     return Transition(server.with_role(attrs.evolve(role, reads=waiting)), because, messages)

@@ -6,7 +6,7 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.raft import rules
 from raftviz.raft.apply import apply_committed, compact
-from raftviz.raft.leader import accept_command
+from raftviz.raft.client_commands import accept_command
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.state_machine import Replica
 

@@ -4,9 +4,13 @@ from raftviz.core.reference.rulebook.rule import Chapter, Rule
 from raftviz.raft import rules
 from raftviz.raft.election import handle_request_vote
 from raftviz.raft.follower import handle_append_entries
-from raftviz.raft.leader import handle_install_snapshot_response
 from raftviz.raft.replication_requests import chunk_of, next_transfer
-from raftviz.raft.snapshots import handle_install_snapshot, install_snapshot, received_parts
+from raftviz.raft.snapshots import (
+    handle_install_snapshot,
+    handle_install_snapshot_response,
+    install_snapshot,
+    received_parts,
+)
 
 APPEND_ENTRIES = Chapter(
     "AppendEntries RPC · rules for the receiver",

@@ -1,13 +1,21 @@
 """The rules for servers in each role (Figure 2, Rules for Servers)."""
 
 from raftviz.core.reference.rulebook.rule import Chapter, Rule, changes
-from raftviz.raft import leader, rules
+from raftviz.raft import rules
 from raftviz.raft.algorithm import handle_server_message
 from raftviz.raft.apply import apply_committed
+from raftviz.raft.client_commands import accept_command, send_batch
+from raftviz.raft.commit import advance_commit_index
 from raftviz.raft.election import count_vote, start_election
 from raftviz.raft.follower import handle_append_entries, step_down
+from raftviz.raft.leader import become_leader, send_heartbeats
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.replication_requests import append_entries_request, next_requests
+from raftviz.raft.replication_responses import (
+    backtrack_next_index,
+    count_copy,
+    handle_append_entries_response,
+)
 
 ALL_SERVERS = Chapter(
     "Rules for Servers · all servers",
@@ -81,7 +89,7 @@ CANDIDATES = Chapter(
             "win",
             "If a majority of the servers has voted for this candidate, become the leader and send "
             "heartbeats to all other servers at once.",
-            (rules.quorum, rules.wins_at_once, leader.become_leader, rules.begins_with_no_op),
+            (rules.quorum, rules.wins_at_once, become_leader, rules.begins_with_no_op),
         ),
         Rule(
             "late-vote",
@@ -98,13 +106,13 @@ LEADERS = Chapter(
             "heartbeat",
             "Send heartbeats to all followers at regular intervals, so that no follower starts an "
             "election. A leader has no election timeout.",
-            (leader.send_heartbeats, rules.heartbeat_to, start_election),
+            (send_heartbeats, rules.heartbeat_to, start_election),
         ),
         Rule(
             "take-command",
             "Append each command from a client to the log as an entry of the current term, and send "
             "the entry to the followers.",
-            (leader.accept_command, rules.entry_term),
+            (accept_command, rules.entry_term),
         ),
         Rule(
             "send-entries",
@@ -124,7 +132,7 @@ LEADERS = Chapter(
             (
                 rules.match_index_after_success,
                 rules.next_index_after_success,
-                leader.count_copy,
+                count_copy,
             ),
         ),
         Rule(
@@ -132,13 +140,13 @@ LEADERS = Chapter(
             "If a follower rejects the entries because its log does not match, decrease next_index for "
             "this follower and try again. To save time, skip all entries of a term at once instead of one "
             "entry at a time.",
-            (rules.back_off, leader.backtrack_next_index),
+            (rules.back_off, backtrack_next_index),
         ),
         Rule(
             "commit",
             "If a majority of the servers stores an entry of the leader's current term on disk, commit "
             "this entry and all entries before it.",
-            (rules.leader_commit_index, rules.replicated_index, leader.advance_commit_index),
+            (rules.leader_commit_index, rules.replicated_index, advance_commit_index),
         ),
         Rule(
             "own-term-only",
@@ -149,12 +157,12 @@ LEADERS = Chapter(
         Rule(
             "late-answer",
             "A server that is no longer the leader ignores responses to its AppendEntries requests.",
-            (leader.handle_append_entries_response,),
+            (handle_append_entries_response,),
         ),
         Rule(
             "batch",
             "A leader may collect several commands for a short time and send them together.",
-            (leader.accept_command, leader.send_batch),
+            (accept_command, send_batch),
         ),
     ),
 )

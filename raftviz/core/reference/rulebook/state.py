@@ -4,8 +4,10 @@ from collections.abc import Callable, Mapping
 
 from raftviz.core.reference.rulebook.rule import Chapter, Rule, changes
 from raftviz.raft import rules
-from raftviz.raft.leader import become_leader, forget_match_index, note_durable
+from raftviz.raft.disk_writes import note_durable
+from raftviz.raft.leader import become_leader
 from raftviz.raft.log import Entry, Log
+from raftviz.raft.replication_responses import forget_match_index
 from raftviz.raft.server import Leader, Persistent, Server, Snapshot, server_after_restart
 from raftviz.raft.transition import must_wait, split_new_entries
 

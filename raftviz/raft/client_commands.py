@@ -1,0 +1,58 @@
+"""What a server does with the commands of clients: a leader appends them and sends them on (§5.3, §8)."""
+
+import attrs
+
+from raftviz.raft import narration
+from raftviz.raft import reasons as why
+from raftviz.raft.cluster import Cluster
+from raftviz.raft.log import Entry
+from raftviz.raft.messages import ClientRequest, ClientResponse, NotLeader, Outgoing
+from raftviz.raft.reasons import explain
+from raftviz.raft.replication_requests import send_to, with_all_batched
+from raftviz.raft.server import Leader, Server
+from raftviz.raft.state_machine import session_limit
+from raftviz.raft.transition import Transition, without_messages
+from raftviz.system.immutable import replace
+
+
+def accept_command(cluster: Cluster, server: Server, request: ClientRequest) -> Transition:
+    """Append a client's command to the log, and send it to the followers (§5.3, §8).
+
+    If this server is not the leader, tell the client which server is the leader.
+    """
+    command, role = request.command, server.role
+    if not isinstance(role, Leader):
+        redirect = NotLeader(command.serial, server.leader_id)
+        answers: Outgoing = ((command.client, redirect),) if command.client else ()
+        because = explain(why.SEND_TO_LEADER, server.id, leader=server.leader_id)
+        return Transition(server, because, answers)
+    index = server.log.last_index + 1
+    result = "ok"
+    if session_limit(command.text):
+        session = cluster.rules.session_id(index, command.client)
+        command, result = attrs.evolve(command, session=session), str(session)
+    entry = Entry(index, cluster.rules.entry_term(server.current_term, command), command)
+    log = server.log.append((entry,))
+    answers = ()
+    # Usually, the response must wait until the entry is committed. Otherwise, a later leader could
+    # replace an entry whose client believes that its command was executed.
+    if cluster.rules.may_answer(index, server.commit_index):
+        answers = ((command.client, ClientResponse(command.serial, result)),)
+    if index - role.batched < cluster.options.batch:
+        because = narration.command_batched(cluster, server.id, entry)
+        return Transition(server.with_log(log), because, answers, batch=True)
+    server = replace(server, log=log, role=replace(role, batched=index))
+    followers = cluster.others(server)
+    server, messages = send_to(cluster, server, followers)
+    because = narration.command_appended(server.id, entry, followers, messages)
+    return Transition(server, because, answers + messages)
+
+
+def send_batch(cluster: Cluster, server: Server) -> Transition:
+    """Send all commands that the leader has collected to the followers."""
+    role = server.role
+    if not isinstance(role, Leader) or role.batched == server.log.last_index:
+        return without_messages(server, why.NOTHING_GATHERED)
+    because = explain(why.SEND_BATCH, server.id, count=server.log.last_index - role.batched)
+    server, messages = send_to(cluster, with_all_batched(server), cluster.others(server))
+    return Transition(server, because, messages)
