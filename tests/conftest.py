@@ -70,6 +70,19 @@ def _is_wine() -> bool:
     return IS_WINDOWS and hasattr(ctypes.CDLL("ntdll"), "wine_get_version")
 
 
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--slow", action="store_true", help="Run the slow tests instead of the quick ones.")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    """Choose the quick or the slow tests. A path, -k, -m and a campaign choose from all tests."""
+    option = config.option
+    if option.slow:
+        option.markexpr = f"slow and ({option.markexpr})" if option.markexpr else "slow"
+    elif not (option.file_or_dir or option.keyword or option.markexpr or option.hypothesis_profile):
+        option.markexpr = "not slow"
+
+
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Skip the tests that this system cannot run, with the reasons in their marks."""
     lacks = {"posix": IS_WINDOWS, "not_in_wine": _is_wine()}

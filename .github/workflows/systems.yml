@@ -88,7 +88,10 @@ jobs:
         if: matrix.task == 'test'
         env:
           RAFTVIZ_REQUIRE_GO: 1 # A test that finds no Go fails instead of being skipped.
-        run: python3 -m raftviz test
+        shell: bash
+        run: |
+          python3 -m raftviz test
+          python3 -m raftviz test --slow
 
       - name: Build and check the app
         if: matrix.task == 'build'
