@@ -114,14 +114,16 @@ class RuleProcess(SearchProcess):
         """Return why the process ended without a report. Blame the student's code only with evidence."""
         _, has_started, text = read_crash_pipe(self._crash).partition(_STARTED)
         if not has_started:
-            return SearchFailed(INTERRUPTED)
+            return SearchFailed(f"{INTERNAL}the process ended before it ran the rule")
         own_line = own_rule.line_of_crash(text, self.request.file_name)
         line = own_line or self.request.line
         if self._watchdog.exceeded_memory:
             return SearchFailed(TOO_MUCH_MEMORY, line)
         if text.startswith(_EXITED):
             return SearchFailed(VANISHED, line)
-        # The last three words begin the report of a process that another program has terminated.
+        if not own_line and text.startswith(("Fatal", "Windows fatal")):
+            return SearchFailed(f"{INTERNAL}{text.splitlines()[0]}")
+        # These words begin the report of a process that another program has terminated.
         if not own_line or text.startswith(("Current thread", "Thread", "Stack")):
             return SearchFailed(INTERRUPTED)
         return SearchFailed(ENDLESS if text.startswith("Timeout") else CRASHED, line)

@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator
 from contextlib import suppress
 
+import attrs
 import pytest
 
 from raftviz.core.properties.checker import Checker
@@ -57,7 +58,12 @@ def test_each_included_scenario_is_the_same_after_writing_and_reading(name: str)
     found = read_bytes(write_recording(player.history, scenario.title))
 
     assert_same_histories(found.history, player.history)
-    assert (found.title, found.violations) == (scenario.title, checker.violations)
+    # A recording cannot be repeated, so it only suspects a cause.
+    violations = [
+        attrs.evolve(one, explanation=one.explanation.replace("cause is", "cause can be"))
+        for one in checker.violations
+    ]
+    assert (found.title, found.violations) == (scenario.title, violations)
 
 
 @pytest.mark.parametrize("seed", range(runs(4, 200)))

@@ -66,7 +66,7 @@ def test_the_accessible_name_of_a_server_contains_role_term_and_commit_index(
     names = [one.text(NAME) for one in spoken(person.window.canvas)]
     assert "S4, leader, term 2, commit index 3" in names
     assert "S2, crashed" in names
-    assert "log entries" in thing(person, "S4").text(MORE)
+    assert "3 entries" in thing(person, "S4").text(MORE)
 
 
 def test_messages_and_clients_are_accessible_objects(person: Person) -> None:
