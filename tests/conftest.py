@@ -71,7 +71,9 @@ def _is_wine() -> bool:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--slow", action="store_true", help="Run the slow tests instead of the quick ones.")
+    parser.addoption(
+        "--slow", action="store_true", help="Run the slow tests instead of the quick ones."
+    )
 
 
 def pytest_configure(config: pytest.Config) -> None:

@@ -13,11 +13,11 @@ ALLOWED = {
     "core/scenario/statement_grammar.py": {"STATEMENTS"},
     # Each item belongs to one object, and is deleted with this object.
     "core/scenario/condition_functions.py": {"_RESPONSE_READERS"},
-    "ui/base/common/accessibility.py": {"_kept"},
+    "ui/base/qt/accessibility.py": {"_kept"},
     # A cache that changes only the speed: it is used only for the same messages, layout and names.
     "ui/stage/ring/scene.py": {"_latest_ways"},
     # The text size is a setting of the application, like its font.
-    "ui/base/common/fonts.py": {"_scale"},
+    "ui/base/theme/fonts.py": {"_scale"},
 }
 
 # This code sees only simulations and clusters that raftviz has started. Their servers are S1, S2 and so on.

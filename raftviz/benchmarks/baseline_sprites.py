@@ -14,8 +14,8 @@ from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent, QPixmap
 from PySide6.QtWidgets import QWidget
 
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.ring.layout_types import arc_room
 from raftviz.ui.stage.ring.message_data import MessageSign
 from raftviz.ui.stage.ring.picture import ClusterPicture

@@ -23,7 +23,7 @@ window.show()
 _RUNNING_CLUSTER = """
 from raftviz.system.garbage_collection import relax_gc
 relax_gc()
-from raftviz.ui.base.common.faster_imports import make_imports_faster
+from raftviz.ui.base.qt.faster_imports import make_imports_faster
 make_imports_faster()
 from raftviz.ui.qapplication import application
 from raftviz.files.startup_document import open_session

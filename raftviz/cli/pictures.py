@@ -22,8 +22,8 @@ from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import run_with_progress
 from raftviz.teaching.lessons.catalog import find_lesson
 from raftviz.teaching.lessons.source import LessonNotFoundError
-from raftviz.ui.base.common.layout_names import LAYOUTS
-from raftviz.ui.base.common.theme import LIGHT, THEMES
+from raftviz.ui.base.layout_names import LAYOUTS
+from raftviz.ui.base.theme.theme import LIGHT, THEMES
 
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QApplication
 from raftviz.resources import asset_path
 from raftviz.system.garbage_collection import limit_pauses
 from raftviz.system.platforms import desktop
-from raftviz.ui.base.common.faster_imports import make_imports_faster
+from raftviz.ui.base.qt.faster_imports import make_imports_faster
 
 _SCREENLESS = ("offscreen", "minimal", "vnc")
 

@@ -14,10 +14,10 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.catalog import find_lesson, read_with_pictures
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.source import LessonNotFoundError
-from raftviz.ui.base.common.image_file import save_png
-from raftviz.ui.base.common.layout_names import EXPLORE, LESSON, PRESENTER
-from raftviz.ui.base.common.theme import LIGHT, PROJECTOR, Theme
+from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
+from raftviz.ui.base.qt.image_file import save_png
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
 from raftviz.ui.qapplication import application
 from raftviz.ui.shell.main_window import MainWindow
 

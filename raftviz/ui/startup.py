@@ -17,9 +17,9 @@ from raftviz.system.input_copy import InputName
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import without_control_characters
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.base.common.preferences import Preferences, saved_settings
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.preferences import Preferences, saved_settings
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.qapplication import application, dead_display_sentence, has_screen
 from raftviz.ui.shell.main_window import MainWindow
 

@@ -21,7 +21,7 @@ from raftviz.core.explain.story import Story
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.addresses import STANDARD_NAMING, name
-from raftviz.ui.base.common.theme import DARK, LIGHT
+from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.layout import entry_words
 from raftviz.ui.stage.logs.model import cells, table_of

@@ -104,8 +104,8 @@ class RandomUser:
         from raftviz.core.session.session import Session
         from raftviz.core.sim.settings import Settings
         from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-        from raftviz.ui.base.common.preferences import Preferences
         from raftviz.ui.base.files.autosave import AutosaveController
+        from raftviz.ui.base.preferences import Preferences
         from raftviz.ui.base.session.controller import SessionController
         from raftviz.ui.shell.main_window import MainWindow
 

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication
 from raftviz.system.platforms import IS_MACOS
 from raftviz.system.platforms.desktop import NoFontError
 from raftviz.teaching.lessons.parsing.pictures import paint_svgs
-from raftviz.ui.base.common.fonts import CODE_POINTS, changed_font, mono_font
+from raftviz.ui.base.theme.fonts import CODE_POINTS, changed_font, mono_font
 
 
 @pytest.fixture

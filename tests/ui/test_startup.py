@@ -17,7 +17,7 @@ from raftviz.teaching.lessons.catalog import find_lesson
 from raftviz.teaching.lessons.source import read_bytes
 from raftviz.ui import screenshot as still
 from raftviz.ui import startup as app
-from raftviz.ui.base.common.preferences import Preferences, saved_settings
+from raftviz.ui.base.preferences import Preferences, saved_settings
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.shell.main_window import MainWindow
 from tests.files.test_backups import abandon

@@ -28,10 +28,10 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.server import Leader
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.base.common.theme import LIGHT, Theme
 from raftviz.ui.base.files.autosave import AutosaveController
 from raftviz.ui.base.files.controller import SessionCopies
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.dock import Dock
 from raftviz.ui.shell.context_menu import context_actions

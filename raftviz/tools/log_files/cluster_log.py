@@ -9,8 +9,6 @@ from itertools import combinations
 from typing import Any, NamedTuple
 
 from raftviz.tools.log_files.attribution import clusters
-from raftviz.tools.log_files.attribution.causes import CAUSE_FACTS, Causes
-from raftviz.tools.log_files.attribution.clocks import SET_CLOCK_US, Clocks, in_other_zones
 from raftviz.tools.log_files.attribution.log_parts import STEP, LogPart, parts_of
 from raftviz.tools.log_files.attribution.name_forms import members_in, names_in
 from raftviz.tools.log_files.attribution.own_logs import hints_of
@@ -21,6 +19,8 @@ from raftviz.tools.log_files.observations import Sight
 from raftviz.tools.log_files.patterns.log_facts import IDENTITY, SERVERS, role_in
 from raftviz.tools.log_files.reading.log_file import LogFile
 from raftviz.tools.log_files.reading.source_names import some_names
+from raftviz.tools.log_files.times.cause_pairs import CAUSE_FACTS, Causes
+from raftviz.tools.log_files.times.clocks import SET_CLOCK_US, Clocks, in_other_zones
 
 NO_SERVERS = "no line says which server wrote it. Write a pattern with the group “server”."
 

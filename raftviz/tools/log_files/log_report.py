@@ -8,7 +8,6 @@ from typing import Any
 
 from raftviz.core.sim.units import US_PER_S
 from raftviz.system.plurals import counted
-from raftviz.tools.log_files.attribution.clocks import ROUGH_CLOCK_US
 from raftviz.tools.log_files.conclusions.evidence import Statement
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.proofs import Finding
@@ -27,6 +26,7 @@ from raftviz.tools.log_files.sentences.wording import (
     span_text,
 )
 from raftviz.tools.log_files.story import Story, spoken_name
+from raftviz.tools.log_files.times.clocks import ROUGH_CLOCK_US
 
 GUESS = "Guess: "
 

@@ -4,10 +4,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QFont, QGuiApplication
 from PySide6.QtWidgets import QApplication, QWidget
 
-from raftviz.ui.base.common.fonts import changed_font, set_word_scale
-from raftviz.ui.base.common.preferences import SCALES, Preferences
-from raftviz.ui.base.common.theme import DARK, LIGHT, THEMES, Theme
+from raftviz.ui.base.preferences import SCALES, Preferences
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.theme.fonts import changed_font, set_word_scale
+from raftviz.ui.base.theme.theme import DARK, LIGHT, THEMES, Theme
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.layouts import Layouts
 from raftviz.ui.shell.window_parts import WindowParts

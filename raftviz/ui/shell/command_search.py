@@ -17,7 +17,7 @@ from PySide6.QtWidgets import (
 )
 
 from raftviz.system.platforms.keyboard import key_text, native_keys
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import Command
 from raftviz.ui.base.widgets.dialog import Dialog

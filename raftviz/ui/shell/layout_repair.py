@@ -8,8 +8,8 @@ from PySide6.QtCore import QByteArray, Qt
 from PySide6.QtWidgets import QMainWindow
 
 from raftviz.core.reference.panel_titles import PANEL_TITLES
-from raftviz.ui.base.common.layout_names import LESSON
-from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.layout_names import LESSON
+from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.shell import docks
 from raftviz.ui.shell.panel_table import PANELS, Place
 from raftviz.ui.shell.window_parts import WindowParts

@@ -5,9 +5,9 @@ from time import monotonic
 
 from PySide6.QtCore import QByteArray, QSize, QTimer
 
-from raftviz.ui.base.common.layout_names import EXPLORE, LESSON, PRESENTER
-from raftviz.ui.base.common.screens import place
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
+from raftviz.ui.base.qt.screens import place
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.shell.docks import VERSION, new_state, restore_state, save_state
 from raftviz.ui.shell.layout_repair import dock_missing_panels, open_former_layout, version_of
 from raftviz.ui.shell.panel_sizes import PanelSizes

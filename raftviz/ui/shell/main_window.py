@@ -8,16 +8,16 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.core.session.selection import PickedEvent, PickedMessage, PickedServer
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.base.common import accessibility as accessible
-from raftviz.ui.base.common.menu_keys import keep_for_text
-from raftviz.ui.base.common.preferences import Preferences
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.recent_menu import RecentMenu
 from raftviz.ui.base.files.session_opener import SessionOpener, dropped_files
+from raftviz.ui.base.preferences import Preferences
+from raftviz.ui.base.qt import accessibility as accessible
+from raftviz.ui.base.qt.menu_keys import keep_for_text
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets import plain_text as plain
 from raftviz.ui.panels.branches.controller import BranchController
 from raftviz.ui.panels.compare.controller import CompareController

@@ -4,9 +4,9 @@ from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QMenu, QMenuBar
 
 from raftviz.files.scenario_files import COMPARISONS, shipped_scenarios
-from raftviz.ui.base.common.menu_keys import MENUS, keep_from_shortcuts
-from raftviz.ui.base.common.qt_guard import guarded
 from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.qt.menu_keys import MENUS, keep_from_shortcuts
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 
 ENTRIES = {

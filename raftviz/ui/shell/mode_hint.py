@@ -3,7 +3,7 @@
 from PySide6.QtCore import QEvent, QObject, QRect, Qt, QTimer
 from PySide6.QtWidgets import QLabel
 
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.window_parts import WindowParts

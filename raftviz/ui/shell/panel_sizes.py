@@ -7,7 +7,7 @@ stage. If the user drags a separator, the new size is kept as a factor of the de
 from PySide6.QtCore import Qt
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.layout_names import EXPLORE, LESSON, PRESENTER
+from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.base.widgets.dock import GAP, SEPARATOR, Dock
 from raftviz.ui.shell.docks import area_size, is_docked, least_area_height, resize_docks, settle
 from raftviz.ui.shell.panel_table import PANELS, Place

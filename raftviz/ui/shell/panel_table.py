@@ -8,9 +8,9 @@ from collections.abc import Callable
 from enum import Enum, auto
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.panel import View
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.branches.controller import BranchController
 from raftviz.ui.shell.highlights import Highlights
 from raftviz.ui.teaching.lessons.controller import LessonController

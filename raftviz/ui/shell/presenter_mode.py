@@ -8,10 +8,10 @@ from PySide6.QtGui import QGuiApplication, QPainterPath
 from PySide6.QtWidgets import QLabel
 
 from raftviz.core.session.edits import bookmarks_on
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.screens import distinct_screens, fill, place
-from raftviz.ui.base.common.theme import PROJECTOR, Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.screens import distinct_screens, fill, place
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.theme.theme import PROJECTOR, Theme
 from raftviz.ui.base.widgets.dock import GAP
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout

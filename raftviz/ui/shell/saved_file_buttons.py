@@ -4,7 +4,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QStatusBar, QWidget
 
-from raftviz.ui.base.common.default_program import open_in_default_program
+from raftviz.ui.base.qt.default_program import open_in_default_program
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.layouts import row_layout
 

@@ -8,9 +8,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFormLayout, QPushButton
 
 from raftviz.core.session.playback import SPEEDS, speed_text
-from raftviz.ui.base.common.preferences import SCALES
-from raftviz.ui.base.common.theme import THEMES
+from raftviz.ui.base.preferences import SCALES
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import THEMES
 from raftviz.ui.base.widgets.buttons import action_check_box, push_button
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ScrollingDialog

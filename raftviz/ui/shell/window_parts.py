@@ -6,14 +6,14 @@ from PySide6 import QtWidgets
 from PySide6.QtGui import QFont
 
 from raftviz.core.reference.panel_titles import panel_title
-from raftviz.ui.base.common.icons import icon
-from raftviz.ui.base.common.panel import LazyPanel
-from raftviz.ui.base.common.stylesheet import palette_of, sheet_of
-from raftviz.ui.base.common.theme import Theme
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.icons import icon
+from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.dock import Dock
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import FixedHeightContainer, column_layout
+from raftviz.ui.base.widgets.panel import LazyPanel
 from raftviz.ui.panels.branches.controller import BranchController
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.panels.why.reason_band import ReasonBand

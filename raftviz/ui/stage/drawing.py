@@ -6,8 +6,8 @@ from PySide6.QtGui import QFont, QPainter
 
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
-from raftviz.ui.base.common.chart_style import Style
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.logs.layout import grid_for

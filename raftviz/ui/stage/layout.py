@@ -4,7 +4,7 @@ The window, comparisons, animations, handouts and pages all use this division.
 """
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.theme.geometry import Box
 
 _LOGS_WIDTH = 400
 """The width in pixels of the names and six entries, at normal text size."""

@@ -10,8 +10,8 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.session.selection import Picked, PickedEntry, server_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import UNNAMED_VIOLATION
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.ring.widget import ClusterCanvas

@@ -36,7 +36,7 @@ from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.messages import MESSAGE_TYPES
 from raftviz.resources import asset_path
 from raftviz.system.input_errors import ScriptError
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.panels.clients.model import Operations, verdict_words
 from raftviz.ui.panels.inspector.model import inspect
 from raftviz.ui.panels.state_machines.model import applications, machines_table, standing_words

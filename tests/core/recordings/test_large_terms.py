@@ -8,7 +8,7 @@ from raftviz.core.session.int_columns import Columns
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.history import Moment
 from raftviz.system.input_errors import ScriptError
-from raftviz.ui.base.common.short_terms import short_terms
+from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.panels.plots.data_series import Steps, origin_of, stairs
 from tests.core.recordings.recording_builder import (
     assert_same_histories,

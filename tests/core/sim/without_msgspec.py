@@ -14,9 +14,11 @@ class Struct:
         attrs.define(cls, slots=False)
 
 
-sys.modules["msgspec"] = SimpleNamespace(
-    Struct=Struct, field=lambda default_factory: attrs.Factory(default_factory)
-)
+def field(*, default_factory):
+    return attrs.Factory(default_factory)
+
+
+sys.modules["msgspec"] = SimpleNamespace(Struct=Struct, field=field)
 sys.modules["msgspec.structs"] = SimpleNamespace(replace=attrs.evolve)
 
 from raftviz.system import immutable  # noqa: E402 - it imports msgspec

@@ -18,7 +18,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.shell.main_window import MainWindow
 

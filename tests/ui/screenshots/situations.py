@@ -26,8 +26,8 @@ from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import InstallSnapshotRequest
 from raftviz.raft.server import Leader, Persistent, PreCandidate
-from raftviz.ui.base.common.layout_names import PRESENTER
-from raftviz.ui.base.common.theme import DARK, LIGHT, Theme
+from raftviz.ui.base.layout_names import PRESENTER
+from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 from raftviz.ui.qapplication import application
 from raftviz.ui.screenshot import still_window
 from raftviz.ui.shell.main_window import MainWindow

@@ -10,7 +10,7 @@ from PySide6.QtCore import QCoreApplication, QEvent
 from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QApplication
 
-from raftviz.ui.base.common.theme import DARK, LIGHT, Theme
+from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 from raftviz.ui.shell.main_window import MainWindow
 from tests.ui.screenshots.misfits import misfits
 from tests.ui.screenshots.situations import (

@@ -7,8 +7,8 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.base.common.layout_names import EXPLORE
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.layout_names import EXPLORE
+from raftviz.ui.base.theme.theme import LIGHT
 from tests.ui.user import Person, SharedWindow, open_window
 
 

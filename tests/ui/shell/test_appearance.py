@@ -6,9 +6,9 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.base.common.preferences import Preferences, saved_settings
-from raftviz.ui.base.common.theme import CONTRAST, DARK, LIGHT, PROJECTOR
+from raftviz.ui.base.preferences import Preferences, saved_settings
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.theme import CONTRAST, DARK, LIGHT, PROJECTOR
 from raftviz.ui.shell.main_window import MainWindow
 from tests.ui.user import Person
 

@@ -22,7 +22,7 @@ from raftviz.raft.cluster import Options
 from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.tools.search.results import Finding
-from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.command_type import Command
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.background_job import BackgroundJob

@@ -12,7 +12,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch, Record, Recording
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
-from raftviz.ui.base.common.indexed_panel import IndexedView
+from raftviz.ui.base.widgets.indexed_panel import IndexedView
 from raftviz.ui.panels.why.panel import WhyView
 from tests.ui.user import Person, open_window
 

@@ -11,7 +11,7 @@ from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMenu
 
-from raftviz.ui.base.common.menu_keys import _LETTERS, MENUS
+from raftviz.ui.base.qt.menu_keys import _LETTERS, MENUS
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.main_window import MainWindow
 from tests.ui.user import Person

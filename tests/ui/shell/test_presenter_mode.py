@@ -6,7 +6,7 @@ from PySide6.QtGui import QColor
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.edits import add_bookmark
-from raftviz.ui.base.common.theme import DARK, LIGHT, PROJECTOR
+from raftviz.ui.base.theme.theme import DARK, LIGHT, PROJECTOR
 from tests.ui.user import Person
 
 

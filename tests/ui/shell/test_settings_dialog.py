@@ -10,8 +10,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel
 
 from raftviz.core.session.playback import SPEEDS
-from raftviz.ui.base.common.preferences import SCALES
-from raftviz.ui.base.common.theme import DARK, THEMES
+from raftviz.ui.base.preferences import SCALES
+from raftviz.ui.base.theme.theme import DARK, THEMES
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.shell.settings_dialog import SettingsDialog
 from tests.ui.user import Person

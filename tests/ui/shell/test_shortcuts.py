@@ -15,8 +15,8 @@ from raftviz.resources import asset_path
 from raftviz.system.platforms import keyboard
 from raftviz.system.platforms.keyboard import SHORTCUT_IN_TEXT, native_keys
 from raftviz.teaching.lessons.catalog import shipped_folder
-from raftviz.ui.base.common.menu_keys import MENUS
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.qt.menu_keys import MENUS
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.markdown import rich_text
 from raftviz.ui.shell.command_actions import create_actions
 from raftviz.ui.shell.command_search import matches_shortcut

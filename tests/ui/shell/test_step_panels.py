@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell import presenter_mode
 from raftviz.ui.shell.docks import is_docked, tabify

@@ -11,7 +11,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.docks import resize_docks, save_state
 from raftviz.ui.shell.layout_repair import MOVED_PANELS

@@ -1,1 +1,1 @@
-"""Which server wrote a line, in which cluster, and by which clock."""
+"""Which server wrote a line, and in which cluster."""

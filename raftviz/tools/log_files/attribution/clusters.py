@@ -11,9 +11,9 @@ from collections.abc import Generator, Iterable, Sequence
 from itertools import combinations, groupby
 from operator import attrgetter
 
-from raftviz.tools.log_files.attribution.clocks import ALL_ZONES_US
 from raftviz.tools.log_files.attribution.log_parts import LogPart, Signature
 from raftviz.tools.log_files.attribution.server_names import ServerNames
+from raftviz.tools.log_files.times.clocks import ALL_ZONES_US
 
 _PROCESS_EVENTS = ("start", "stop", "panic")
 

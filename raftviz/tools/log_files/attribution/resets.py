@@ -13,10 +13,10 @@ from typing import Literal, NamedTuple
 
 import attrs
 
-from raftviz.tools.log_files.attribution.clocks import ALL_ZONES_US, SET_CLOCK_US
 from raftviz.tools.log_files.attribution.clusters import FIRST_ELECTION, has_dates
 from raftviz.tools.log_files.attribution.log_parts import STEP, LogPart
 from raftviz.tools.log_files.attribution.server_names import ServerNames
+from raftviz.tools.log_files.times.clocks import ALL_ZONES_US, SET_CLOCK_US
 from raftviz.tools.log_files.times.log_times import HOUR_US
 
 

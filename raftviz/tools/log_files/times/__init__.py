@@ -1,1 +1,1 @@
-"""Read the times of lines, and put the lines in order."""
+"""Read the times of lines, compare the clocks of servers, and put the lines in order."""

@@ -4,10 +4,10 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QFileDialog
 
-from raftviz.ui.base.common.image_file import save_png
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.recent_menu import RecentMenu
 from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.qt.image_file import save_png
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import Command, requires
 

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from raftviz.system.platforms.desktop import open_text_editor
-from raftviz.ui.base.common.default_program import open_in_default_program
+from raftviz.ui.base.qt.default_program import open_in_default_program
 
 
 def edit_file(path: Path) -> str:

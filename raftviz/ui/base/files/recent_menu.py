@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QMenu, QWidget
 from raftviz.files.backups import UnsavedSession
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.preferences import Preferences
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.widgets.plain_text import literal
 
 

@@ -13,12 +13,12 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QDialog, QFileDialog, QMainWindow, QWidget
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.panel import LazyPanel
-from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.modes import Modes
 from raftviz.ui.base.widgets.chunked_task import ChunkedTask
 from raftviz.ui.base.widgets.dock import Dock
+from raftviz.ui.base.widgets.panel import LazyPanel
 
 Feature = TypeVar("Feature")
 

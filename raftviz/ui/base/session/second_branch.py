@@ -15,7 +15,7 @@ from raftviz.core.session.selection import PickedMessage
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Edit
 from raftviz.core.sim.history import Branch
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.player import SessionPlayer
 
 if TYPE_CHECKING:

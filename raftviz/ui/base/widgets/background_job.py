@@ -8,11 +8,11 @@ from PySide6.QtWidgets import QProgressBar, QWidget
 
 from raftviz.tools.search.results import Progress
 from raftviz.tools.search.search_process import SearchProcess
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout
+from raftviz.ui.base.widgets.panel import View
 
 LOOK_MS = 50
 """The time in ms between two checks for new reports of the other processes."""

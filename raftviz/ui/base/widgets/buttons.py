@@ -7,9 +7,9 @@ from PySide6 import QtWidgets
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QAction, QKeyEvent, QPainter, QPaintEvent, QResizeEvent
 
-from raftviz.ui.base.common.fonts import CODE_POINTS, mono_font
-from raftviz.ui.base.common.menu_keys import keep_keys
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.menu_keys import keep_keys
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
 from raftviz.ui.base.widgets.plain_text import literal
 
 

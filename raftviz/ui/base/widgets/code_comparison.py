@@ -4,8 +4,8 @@ from html import escape
 
 from PySide6.QtGui import QFontMetricsF
 
-from raftviz.ui.base.common.fonts import CODE_POINTS, mono_font
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.theme.theme import Theme
 
 _PADDING, _GAP = 8, 6
 """The distances in pixels from the edge of a block of code to its text, and between two blocks."""

@@ -6,9 +6,9 @@ from PySide6.QtCore import QEvent, QObject, QPoint, QRect, QSize, Qt
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QLayout, QPushButton, QWidget
 
-from raftviz.ui.base.common.fonts import word_scale
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.screens import place
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.screens import place
+from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import Item, PageArea, add_items, column_layout, row_layout
 

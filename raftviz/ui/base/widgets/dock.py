@@ -6,7 +6,7 @@ Each panel is on a *card*, which is a frame with rounded corners.
 from PySide6.QtGui import QMoveEvent, QResizeEvent
 from PySide6.QtWidgets import QDockWidget, QFrame, QMainWindow, QSizePolicy, QWidget
 
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.layouts import column_layout
 
 GAP, SEPARATOR = 6, 6

@@ -7,7 +7,7 @@ from PySide6.QtCore import QEvent, Qt, Signal
 from PySide6.QtGui import QEnterEvent
 
 from raftviz.core.reference.glossary import Entry, entry_of, linked, plain_meaning
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.labels import TEXT_LINK, LinkLabel
 
 SCHEME = "word:"

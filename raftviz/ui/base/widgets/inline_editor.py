@@ -7,8 +7,8 @@ from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from raftviz.system.text_rules import LONGEST_NAME
-from raftviz.ui.base.common.menu_keys import keep_from_shortcuts
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.menu_keys import keep_from_shortcuts
+from raftviz.ui.base.qt.qt_guard import guarded
 
 
 class KeyField(QLineEdit):

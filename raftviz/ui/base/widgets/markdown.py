@@ -14,7 +14,7 @@ from markdown_it.utils import EnvType, OptionsDict
 
 from raftviz.system.platforms.keyboard import native_code, native_keys
 from raftviz.teaching.lessons.parsing.markdown import is_safe_link, markdown
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.theme import Theme
 
 _ATTRIBUTES: dict[str, dict[str, str | int | float]] = {
     "paragraph_open": {"style": "line-height: 135%"},

@@ -7,8 +7,8 @@ from PySide6.QtGui import QFocusEvent, QKeyEvent, QPainter, QPaintEvent, QValida
 from PySide6.QtWidgets import QLineEdit, QSpinBox, QStyle, QStyleOptionSpinBox
 
 from raftviz.core.scenario.typed_text import whole_number
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.wheel import WheelSteps, is_momentum
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.wheel import WheelSteps, is_momentum
 
 _ARROWS = {"▴": QStyle.SubControl.SC_SpinBoxUp, "▾": QStyle.SubControl.SC_SpinBoxDown}
 _STEPS = {Qt.Key.Key_Up: 1, Qt.Key.Key_Down: -1}

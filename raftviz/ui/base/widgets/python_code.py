@@ -10,8 +10,8 @@ from pygments.style import Style
 from pygments.token import Comment, Keyword, Name, Number, Operator, String, Token
 
 from raftviz.core.reference.source_code import Source
-from raftviz.ui.base.common.fonts import CODE_POINTS, mono_font
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.theme.theme import Theme
 
 
 def colored(source: Source, theme: Theme, *, wraps: bool = False) -> str:

@@ -15,10 +15,10 @@ from PySide6.QtCore import (
 from PySide6.QtGui import QColor, QPainter, QResizeEvent
 from PySide6.QtWidgets import QListView, QStyle, QStyledItemDelegate
 
-from raftviz.ui.base.common.chart_style import pen
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.chart_style import pen
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 
 AnyIndex = QModelIndex | QPersistentModelIndex
 

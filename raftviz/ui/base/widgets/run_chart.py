@@ -4,9 +4,9 @@ import pyqtgraph as pg
 from PySide6.QtCore import QEvent, QPointF, Qt, Signal
 from PySide6.QtGui import QColor, QMouseEvent, QResizeEvent, QWheelEvent
 
-from raftviz.ui.base.common.hover import show_clickable, show_tooltip
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.hover import show_clickable, show_tooltip
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 
 # Qt deletes the chart together with the window. pyqtgraph must not delete it again at exit.
 pg.setConfigOptions(exitCleanup=False)

@@ -5,7 +5,7 @@ from math import ceil
 from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtWidgets import QListView, QTextBrowser
 
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 
 
 class WholeContents(QObject):

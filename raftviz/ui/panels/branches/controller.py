@@ -20,10 +20,10 @@ from raftviz.core.session.undo import EditError, free_name
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, BranchLabel
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import LONGEST_NAME
-from raftviz.ui.base.common.icons import branch_icon
-from raftviz.ui.base.common.theme import BRANCH_COLORS, LIGHT, Theme, shape_words
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.theme.icons import branch_icon
+from raftviz.ui.base.theme.theme import BRANCH_COLORS, LIGHT, Theme, shape_words
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ConfirmDialog, ScrollingDialog
 from raftviz.ui.base.widgets.labels import field_label, text_label

@@ -14,8 +14,8 @@ from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.core.sim.units import ms_text
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.time_axis import Tick, TimeScale, ticks
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.time_axis import Tick, TimeScale, ticks
 
 _GRAIN = 4
 """Positions are rounded to 1/4 pixel, because smaller changes are invisible."""

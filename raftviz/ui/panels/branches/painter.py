@@ -3,9 +3,9 @@
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter, QPainterPath, QPen
 
-from raftviz.ui.base.common.chart_style import LEFT, Style, pen, write
-from raftviz.ui.base.common.icons import paint_flag, paint_shape
-from raftviz.ui.base.common.time_axis import Tick
+from raftviz.ui.base.theme.chart_style import LEFT, Style, pen, write
+from raftviz.ui.base.theme.icons import paint_flag, paint_shape
+from raftviz.ui.base.theme.time_axis import Tick
 from raftviz.ui.panels.branches.layout import TreePicture, TreeRow, TreeSizes
 
 

@@ -14,15 +14,15 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.units import ms_text
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.icons import branch_icon
-from raftviz.ui.base.common.menu_keys import keep_keys
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.menu_keys import keep_keys
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.icons import branch_icon
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import action_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.one_scroll_bar import OneScrollBar
+from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.branches.controller import BranchController
 from raftviz.ui.panels.branches.tree_widget import OWN_KEYS, BranchTree
 

@@ -18,13 +18,13 @@ from raftviz.core.session.branch_tree import shape_of
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.accessibility import Thing
-from raftviz.ui.base.common.chart_style import Style
-from raftviz.ui.base.common.hover import show_clickable
-from raftviz.ui.base.common.menu_keys import keep_keys
-from raftviz.ui.base.common.painted_area import PaintedArea
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.accessibility import Thing
+from raftviz.ui.base.qt.hover import show_clickable
+from raftviz.ui.base.qt.menu_keys import keep_keys
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.inline_editor import InlineEditor
+from raftviz.ui.base.widgets.painted_area import PaintedArea
 from raftviz.ui.panels.branches import layout
 from raftviz.ui.panels.branches.controller import BranchController
 from raftviz.ui.panels.branches.painter import paint_tree, tree_sizes

@@ -20,14 +20,14 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.history import Moment
 from raftviz.raft.variants import PROGRESS, VARIANTS, Variant
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.code_comparison import comparison_html, fits_side_by_side
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.safe_html import PageBrowser
 
 _HIDDEN = f"{HIDDEN_BUG} Until then, you cannot enable or disable bugs."

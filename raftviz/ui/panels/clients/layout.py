@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.addresses import Address, Naming
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.time_axis import TimeScale
+from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.panels.clients.model import Operation, Operations
 
 MOST_BARS = 400

@@ -7,8 +7,8 @@ from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.raft.addresses import Naming
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.chart_style import LEFT, RIGHT, Style, clipped, colored, pen, write
-from raftviz.ui.base.common.time_axis import Lanes, Tick, TimeScale, ticks
+from raftviz.ui.base.theme.chart_style import LEFT, RIGHT, Style, clipped, colored, pen, write
+from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
 from raftviz.ui.panels.clients.layout import Bar, Chart, Crowd
 from raftviz.ui.panels.clients.model import Operation
 from raftviz.ui.panels.clients.words import WAITS_PX, placed_words

@@ -12,15 +12,15 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.time_display import SINCE_START
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.indexed_panel import IndexedPage
-from raftviz.ui.base.common.painted_area import set_scroll_range
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
-from raftviz.ui.base.common.theme import Theme
-from raftviz.ui.base.common.time_chart import TimeChart
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.indexed_panel import IndexedPage
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.base.widgets.painted_area import set_scroll_range
+from raftviz.ui.base.widgets.time_chart import TimeChart
 from raftviz.ui.panels.clients.layout import (
     Chart,
     bar_at,

@@ -14,8 +14,8 @@ from PySide6.QtWidgets import (
 )
 
 from raftviz.core.sim.units import ms_text
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout

@@ -13,9 +13,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch
 from raftviz.files.scenario_files import UnreadableError, read_scenario
 from raftviz.system.input_errors import ScriptError
-from raftviz.ui.base.common.theme import LIGHT, Theme
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.stage.timeline.widget import TimelineView
 
 if TYPE_CHECKING:

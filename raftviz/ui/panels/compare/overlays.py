@@ -14,11 +14,11 @@ from raftviz.core.session.int_columns import Columns
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import Record
 from raftviz.raft.log import Log
-from raftviz.ui.base.common.chart_style import Style, pen
-from raftviz.ui.base.common.entry_tile import write_fitted
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.chart_style import Style, pen
+from raftviz.ui.base.theme.entry_tile import write_fitted
+from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.logs.scene import LogsScene

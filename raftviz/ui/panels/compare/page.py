@@ -26,9 +26,9 @@ from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
 from raftviz.core.session.selection import Picked
-from raftviz.ui.base.common.stylesheet import set_style_property
-from raftviz.ui.base.common.theme import Theme
-from raftviz.ui.base.common.time_axis import TimeScale
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.base.widgets.buttons import action_button, push_button
 from raftviz.ui.base.widgets.dock import GAP
 from raftviz.ui.base.widgets.labels import text_label

@@ -8,10 +8,10 @@ from raftviz.core.compare.event_differences import Comparison, Side
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.selection import Picked, PickedMessage, server_of
 from raftviz.core.sim.history import Moment, hosts_at
-from raftviz.ui.base.common.icons import branch_icon
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.icons import branch_icon
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.labels import ElidedLabel
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.panels.compare.overlays import DifferenceMarks, EntryMarks, EventMarks, ServerMarks

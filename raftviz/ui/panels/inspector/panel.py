@@ -23,10 +23,9 @@ from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import SetOption
 from raftviz.core.sim.history import Moment
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import CheckBox, action_button
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.flow_row import FlowRow
@@ -34,6 +33,7 @@ from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
+from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.inspector.cluster_model import ClusterState, cluster_state
 from raftviz.ui.panels.inspector.inspection import Inspection, without_terms
 from raftviz.ui.panels.inspector.model import inspect

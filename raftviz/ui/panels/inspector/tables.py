@@ -7,9 +7,9 @@ from PySide6.QtGui import QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from raftviz.core.session.selection import PickedField
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.panels.inspector.inspection import FollowerRow, InspectorRow
 

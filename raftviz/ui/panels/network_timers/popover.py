@@ -17,12 +17,12 @@ from PySide6.QtWidgets import (
 
 from raftviz.core.sim.actions.types import Request
 from raftviz.teaching.lessons.model import ChallengeRules
-from raftviz.ui.base.common.accessibility import announce
-from raftviz.ui.base.common.icons import icon
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.qt.accessibility import announce
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
+from raftviz.ui.base.theme.icons import icon
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import PageArea, add_items, column_layout, row_layout

@@ -6,9 +6,9 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_rules import without_control_characters
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.command_type import obstacle_text
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.plain_text import with_full_stop

@@ -16,8 +16,8 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QSizePolicy, QSlider, QWidget
 
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.wheel import WheelSteps
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.wheel import WheelSteps
 from raftviz.ui.panels.network_timers.scale import Scale
 
 SETTLE_MS = 600

@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QStyleOptionViewItem
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.pending_events import PendingEvent, PendingEventKind
 from raftviz.raft.addresses import name
-from raftviz.ui.base.common.chart_style import write
-from raftviz.ui.base.common.message_symbols import shape_of
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.chart_style import write
+from raftviz.ui.base.theme.message_symbols import shape_of
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
 from raftviz.ui.panels.next_events.model import Next, about, due_words, sentence
 from raftviz.ui.stage.ring import glyphs as signs

@@ -16,15 +16,15 @@ from raftviz.core.sim.pending_events import PendingEvent
 from raftviz.raft.addresses import name
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import action_button, push_button
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.next_events.list import NextList
 from raftviz.ui.panels.next_events.model import (
     Next,

@@ -13,10 +13,10 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.image_file import save_png
-from raftviz.ui.base.common.indexed_panel import IndexedPage
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.image_file import save_png
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import tool_button
+from raftviz.ui.base.widgets.indexed_panel import IndexedPage
 from raftviz.ui.panels.plots.data_series import Measures, csv, summary
 from raftviz.ui.panels.plots.plot_grid import PlotGrid
 

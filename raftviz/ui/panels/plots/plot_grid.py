@@ -10,11 +10,11 @@ from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QResizeEvent, QWheelEv
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.int_columns import Floats
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
-from raftviz.ui.base.common.hover import show_tooltip
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
-from raftviz.ui.base.common.time_axis import VisibleTimeRange
-from raftviz.ui.base.common.time_chart import turn_wheel
+from raftviz.ui.base.qt.hover import show_tooltip
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.base.theme.time_axis import VisibleTimeRange
+from raftviz.ui.base.widgets.time_chart import turn_wheel
 from raftviz.ui.panels.plots.data_series import (
     FAR_BELOW,
     PLOTS,

@@ -4,8 +4,8 @@ import pyqtgraph as pg
 from PySide6.QtGui import QFontMetricsF
 
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.time_axis import Tick, TimeScale, ticks
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.time_axis import Tick, TimeScale, ticks
 
 _LONGEST = 24
 """No label has this number of characters."""

@@ -14,9 +14,9 @@ from raftviz.core.sim.units import ms
 from raftviz.system.immutable import value
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.hover import show_clickable, show_tooltip
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.hover import show_clickable, show_tooltip
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
 
 RECENT_US = ms(40)

@@ -17,12 +17,12 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.raft import rules as functions
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.fonts import mono_font
-from raftviz.ui.base.common.indexed_panel import IndexedView
-from raftviz.ui.base.common.theme import LIGHT, Theme
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.fonts import mono_font
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import action_button, tool_button
 from raftviz.ui.base.widgets.glossary_label import word_link, word_of, word_tip
+from raftviz.ui.base.widgets.indexed_panel import IndexedView
 from raftviz.ui.base.widgets.labels import LinkLabel, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.one_scroll_bar import OneScrollBar

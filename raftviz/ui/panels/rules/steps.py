@@ -14,7 +14,7 @@ from raftviz.core.explain.decision_steps import (
     hides_steps,
 )
 from raftviz.core.sim.history import Moment
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.safe_html import PageBrowser
 
 NO_EVENT = "Nothing has happened yet. Press Space to play."

@@ -15,11 +15,11 @@ from raftviz.raft.addresses import standard_name
 from raftviz.system.immutable import value
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.text_rules import for_display
-from raftviz.ui.base.common.chart_style import LEFT, colored, write
-from raftviz.ui.base.common.indexed_panel import IndexedPage
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.chart_style import LEFT, colored, write
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import tool_button
+from raftviz.ui.base.widgets.indexed_panel import IndexedPage
 from raftviz.ui.base.widgets.row_list import NO_DATA, ROOT, AnyIndex
 from raftviz.ui.panels.state_machines import model
 from raftviz.ui.panels.state_machines.table import WholeColumnsTable

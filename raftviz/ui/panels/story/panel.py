@@ -15,14 +15,14 @@ from raftviz.core.explain.termless_text import story_without_terms
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.session import Session
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.panel import View
 
 EMPTY = "Nothing has happened yet. Press Space to play. Elections, commands and failures then appear here."
 

@@ -7,9 +7,9 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QLabel, QLayout, QSizePolicy, QWidget
 
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import set_plain
 

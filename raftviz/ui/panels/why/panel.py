@@ -29,10 +29,10 @@ from raftviz.core.sim.events import Acted, Woke
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, Moment
 from raftviz.core.sim.links.network import Flight
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.indexed_panel import IndexedView
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import push_button, tool_button
+from raftviz.ui.base.widgets.indexed_panel import IndexedView
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.panels.why.widgets import Heading, PresentCard, StepList, StepRow, linked_text, say

@@ -16,9 +16,9 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
 from raftviz.raft.reasons import Explanation
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout

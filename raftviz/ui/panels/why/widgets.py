@@ -10,9 +10,9 @@ from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QWidget
 
 from raftviz.core.explain.pages.page import ExplanationPage, PageLink, ReasonText
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.glossary_label import SCHEME, with_words, word_of, word_tip
 from raftviz.ui.base.widgets.labels import LinkLabel, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout

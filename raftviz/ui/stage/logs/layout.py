@@ -12,7 +12,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.state_machine import command_words
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.model import Cell, LogRow, LogsTable, cells
 
 _MOST_COLUMNS = 5_000_000

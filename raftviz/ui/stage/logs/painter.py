@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QFontMetricsF, QPainter
 
-from raftviz.ui.base.common.chart_style import (
+from raftviz.ui.base.theme.chart_style import (
     CENTER,
     LEFT,
     RIGHT,
@@ -15,8 +15,8 @@ from raftviz.ui.base.common.chart_style import (
     paint_selection,
     pen,
 )
-from raftviz.ui.base.common.entry_tile import paint_tile, sized_font, write_fitted
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.entry_tile import paint_tile, sized_font, write_fitted
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.model import LogsTable

@@ -8,7 +8,7 @@ from typing import Literal
 
 from raftviz.raft.log import Entry
 from raftviz.system.immutable import frequent_value
-from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.theme.geometry import Box
 
 Ink = Literal["text", "muted", "good", "accent", "raised", "accent_soft"]
 """The name of a color of the theme."""

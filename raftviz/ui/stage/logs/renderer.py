@@ -6,7 +6,7 @@ from itertools import filterfalse
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QColor, QPainter, QPixmap
 
-from raftviz.ui.base.common.chart_style import Style
+from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.logs.painter import paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece

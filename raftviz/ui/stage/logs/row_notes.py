@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import groupby
 
 from raftviz.core.sim.host import Status
-from raftviz.ui.base.common.geometry import Box, text_width
+from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.model import Cell, LogRow
 from raftviz.ui.stage.logs.pieces import Ink, Piece, SignLook, TextLook

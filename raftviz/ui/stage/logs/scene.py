@@ -10,7 +10,7 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import NEVER, ms
 from raftviz.raft.log import Command, Entry
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.geometry import Box, text_width
+from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.layout import ONE_LINE_BELOW, LogGrid
 from raftviz.ui.stage.logs.model import (
     Cell,

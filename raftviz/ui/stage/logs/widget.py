@@ -11,12 +11,12 @@ from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.selection import Picked, PickedEntry, PickedServer
 from raftviz.core.sim.history import Moment
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.accessibility import Thing
-from raftviz.ui.base.common.chart_style import Style
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.painted_area import PaintedArea, set_scroll_range
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.accessibility import Thing
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.buttons import tool_button
+from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
 from raftviz.ui.stage.logs.goto_entry import GoToEntry
 from raftviz.ui.stage.logs.model import (

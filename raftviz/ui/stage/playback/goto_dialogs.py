@@ -14,8 +14,8 @@ from raftviz.core.session.event_search import EventPosition, TimePosition, parse
 from raftviz.core.sim.time_display import TimeDisplay
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.fonts import mono_font
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import LinkLabel, text_label

@@ -14,11 +14,11 @@ from raftviz.core.session.playback import SPEEDS, Playback, speed_text
 from raftviz.core.session.session import LiveState, Session
 from raftviz.core.sim.units import US_PER_S
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.fonts import mono_font
-from raftviz.ui.base.common.icons import branch_icon
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import mono_font
+from raftviz.ui.base.theme.icons import branch_icon
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import literal

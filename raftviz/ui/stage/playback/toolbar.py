@@ -7,10 +7,10 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QSizePolicy, QToolButton, QWi
 from raftviz.core.session.event_search import EVENT_FILTERS, EventFilter
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.session.session import Session
-from raftviz.ui.base.common.icons import icon
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.icons import icon
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import action_button
 from raftviz.ui.base.widgets.dock import GAP
 from raftviz.ui.base.widgets.layouts import row_layout

@@ -7,7 +7,7 @@ from raftviz.core.sim.links.partition import PartitionSide
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.quorum import Configuration, is_quorum, majority
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.geometry import Box, text_width
+from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.ring.free_space import ATTEMPTS, SMALLEST_TEXT, FreeSpace, near_servers
 from raftviz.ui.stage.ring.layout_types import Layout, line_height
 from raftviz.ui.stage.ring.symbol_data import Label, RulesMark, Tone, VoterSets, VotersKey

@@ -13,9 +13,9 @@ from operator import itemgetter
 
 from raftviz.core.explain.message_words import MessageWords
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.common.geometry import Box, Line, text_width
-from raftviz.ui.base.common.message_symbols import Shape
-from raftviz.ui.base.common.short_terms import short_terms
+from raftviz.ui.base.theme.geometry import Box, Line, text_width
+from raftviz.ui.base.theme.message_symbols import Shape
+from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.stage.ring.layout_types import Layout
 from raftviz.ui.stage.ring.message_data import Caption, CaptionFace, CaptionSign, Messages
 from raftviz.ui.stage.ring.symbol_data import TIMER_REACH

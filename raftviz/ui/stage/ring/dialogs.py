@@ -8,7 +8,7 @@ from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.actions.types import BY_WORD
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_rules import without_control_characters
-from raftviz.ui.base.common.fonts import mono_font
+from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import add_items

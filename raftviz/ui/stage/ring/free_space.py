@@ -8,7 +8,7 @@ from math import atan2, cos, hypot, pi, sin
 import attrs
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.geometry import Box, Line
+from raftviz.ui.base.theme.geometry import Box, Line
 from raftviz.ui.stage.ring.layout_types import Layout, arc_room
 
 GAP = 5.0

@@ -10,10 +10,10 @@ from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter, QPainterPath, 
 
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
-from raftviz.ui.base.common import chart_style
-from raftviz.ui.base.common.chart_style import LEFT, colored, paint_not_durable, write
-from raftviz.ui.base.common.short_terms import short_terms
-from raftviz.ui.base.common.theme import TermColor, Theme
+from raftviz.ui.base.theme import chart_style
+from raftviz.ui.base.theme.chart_style import LEFT, colored, paint_not_durable, write
+from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.theme import TermColor, Theme
 from raftviz.ui.stage.ring import symbol_data
 from raftviz.ui.stage.ring.badges import MARK
 

@@ -12,7 +12,7 @@ from typing import NamedTuple
 import attrs
 
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.common.geometry import Box, Line
+from raftviz.ui.base.theme.geometry import Box, Line
 from raftviz.ui.stage.ring.layout_types import Layout, Position, Ring, arc_room
 
 _MARGIN = 3.0

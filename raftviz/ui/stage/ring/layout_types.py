@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from raftviz.raft.addresses import Address
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.theme.geometry import Box
 
 
 def arc_room(radius: float) -> float:

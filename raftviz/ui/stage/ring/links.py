@@ -13,7 +13,7 @@ from raftviz.core.sim.links.network import Link, LinkQuality, Network
 from raftviz.core.sim.links.partition import separate_groups
 from raftviz.raft.addresses import Address, name
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.geometry import Line
+from raftviz.ui.base.theme.geometry import Line
 from raftviz.ui.stage.ring.layout_types import Layout
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import CutMark, LinkLine

@@ -10,8 +10,8 @@ from raftviz.core.session import selection
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Entry
 from raftviz.system.immutable import frequent_value, value
-from raftviz.ui.base.common.geometry import Box, Line
-from raftviz.ui.base.common.message_symbols import Shape
+from raftviz.ui.base.theme.geometry import Box, Line
+from raftviz.ui.base.theme.message_symbols import Shape
 from raftviz.ui.stage.ring.symbol_data import Sign
 
 DOT, HELD_BARS = 0.4, 0.55

@@ -6,11 +6,11 @@ The color shows the term of a message. Requests are filled, and responses are ho
 from PySide6.QtCore import QLineF, QPointF, QRectF
 from PySide6.QtGui import QPainter
 
-from raftviz.ui.base.common.chart_style import colored
-from raftviz.ui.base.common.entry_tile import paint_tile
-from raftviz.ui.base.common.geometry import text_width
-from raftviz.ui.base.common.message_symbols import REFUSALS, REQUESTS
-from raftviz.ui.base.common.theme import Theme, blend
+from raftviz.ui.base.theme.chart_style import colored
+from raftviz.ui.base.theme.entry_tile import paint_tile
+from raftviz.ui.base.theme.geometry import text_width
+from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS
+from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.ring.captions import PADDING, TAG, TILE, tag_lines, tag_width
 from raftviz.ui.stage.ring.glyphs import CENTER, font_of, pen, words
 from raftviz.ui.stage.ring.message_data import DOT, LOST, CaptionFace, MessageFace, Route

@@ -22,8 +22,8 @@ from raftviz.core.sim.units import NEVER, ms
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.messages import VOTE_REQUESTS, PreVoteResponse, RequestVoteResponse
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.geometry import Line
-from raftviz.ui.base.common.message_symbols import REQUESTS, Shape, shape_of
+from raftviz.ui.base.theme.geometry import Line
+from raftviz.ui.base.theme.message_symbols import REQUESTS, Shape, shape_of
 from raftviz.ui.stage.ring import captions
 from raftviz.ui.stage.ring.layout_types import Layout
 from raftviz.ui.stage.ring.links import partition_crossing, rim_to_rim

@@ -11,8 +11,8 @@ from PySide6.QtCore import QLineF, QPointF, QRect, QRectF, Qt
 from PySide6.QtGui import QColor, QPainter, QPixmap, QPolygonF
 
 from raftviz.core.session.selection import PickedLink
-from raftviz.ui.base.common.chart_style import colored
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.chart_style import colored
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import glyphs as signs
 from raftviz.ui.stage.ring import message_data, shapes, symbol_data
 from raftviz.ui.stage.ring.message_data import marker_opacity

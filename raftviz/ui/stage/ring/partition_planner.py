@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QBoxLayout, QFrame, QWidget
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.geometry import Line
+from raftviz.ui.base.theme.geometry import Line
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout

@@ -6,7 +6,7 @@ from operator import itemgetter
 
 from raftviz.core.session import selection
 from raftviz.system.immutable import Replaceable, frequent_value
-from raftviz.ui.base.common.geometry import Box, Line
+from raftviz.ui.base.theme.geometry import Box, Line
 from raftviz.ui.stage.ring.message_data import (
     CaptionSign,
     JumpSign,

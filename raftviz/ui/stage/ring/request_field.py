@@ -10,9 +10,9 @@ from raftviz.core.sim.history import Moment
 from raftviz.raft.state_machine import commands_text
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_rules import without_control_characters
-from raftviz.ui.base.common.fonts import mono_font
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.base.widgets.buttons import OptionButton, action_check_box, push_button, tool_button
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout

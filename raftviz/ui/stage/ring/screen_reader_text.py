@@ -16,8 +16,8 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import message_name
 from raftviz.raft.server import role_name
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.accessibility import Thing
-from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.qt.accessibility import Thing
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.ring.picture import ClusterPicture
 
 Commands = tuple[tuple[str, str], ...]

@@ -16,7 +16,7 @@ from raftviz.raft.quorum import majority
 from raftviz.raft.server import Follower, Leader, PreCandidate, Server
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.geometry import Box, text_width
+from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.ring.free_space import ATTEMPTS, SMALLEST_TEXT, FreeSpace, beside_server
 from raftviz.ui.stage.ring.layout_types import Layout, line_height
 from raftviz.ui.stage.ring.symbol_data import BADGE_PADDING, Label, Pip, Tone

@@ -12,9 +12,9 @@ from typing import NamedTuple, TypeVar
 from PySide6.QtCore import QLineF, QPointF, QRectF
 from PySide6.QtGui import QBrush, QColor, QFont, QFontMetricsF, QLinearGradient, QPainter
 
-from raftviz.ui.base.common.chart_style import colored, paint_selection
-from raftviz.ui.base.common.geometry import Box, Line
-from raftviz.ui.base.common.theme import Theme, blend, first_with_color
+from raftviz.ui.base.theme.chart_style import colored, paint_selection
+from raftviz.ui.base.theme.geometry import Box, Line
+from raftviz.ui.base.theme.theme import Theme, blend, first_with_color
 from raftviz.ui.stage.ring import glyphs, message_data, message_glyphs, symbol_data
 from raftviz.ui.stage.ring.glyphs import CENTER, pen
 from raftviz.ui.stage.ring.picture import ClusterPicture

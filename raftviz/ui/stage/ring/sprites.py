@@ -16,7 +16,7 @@ from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QPainter, QPixmap
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.message_data import Messages, Way
 from raftviz.ui.stage.ring.shapes import Shape

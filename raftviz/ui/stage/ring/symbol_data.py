@@ -12,7 +12,7 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.raft.addresses import Address
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.geometry import Box, Line
+from raftviz.ui.base.theme.geometry import Box, Line
 
 Tone = Literal["text", "muted", "broken", "good", "accent"]
 """What the color of a label means, such as "good". The theme defines a color for each meaning.

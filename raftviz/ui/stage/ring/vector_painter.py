@@ -8,7 +8,7 @@ from math import cos, pi, sin
 
 from PySide6.QtGui import QPainter
 
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.message_data import marker_opacity
 from raftviz.ui.stage.ring.picture import ClusterPicture

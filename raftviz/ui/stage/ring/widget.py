@@ -19,12 +19,12 @@ from raftviz.core.session.selection import (
 )
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.common.accessibility import Thing, say_selected
-from raftviz.ui.base.common.chart_style import colored
-from raftviz.ui.base.common.geometry import Line
-from raftviz.ui.base.common.hover import show_clickable, show_tooltip
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.accessibility import Thing, say_selected
+from raftviz.ui.base.qt.hover import show_clickable, show_tooltip
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.chart_style import colored
+from raftviz.ui.base.theme.geometry import Line
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.stage.ring import glyphs as signs
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.partition_planner import PartitionPlanner

@@ -14,7 +14,7 @@ from raftviz.core.session.selection import PickedEvent, PickedMessage, Subject
 from raftviz.core.sim.history import Branch
 from raftviz.system.immutable import value
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.common.time_chart import DRAG_PX
+from raftviz.ui.base.widgets.time_chart import DRAG_PX
 
 HINT = native_keys(
     "Drag to move through time. Scroll to zoom. Double-click to show the whole branch.\n"

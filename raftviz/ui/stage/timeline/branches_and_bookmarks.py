@@ -12,8 +12,8 @@ from raftviz.core.sim.lineage import divergence, lineage_of
 from raftviz.core.sim.units import ms_text
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 
 
 @value

@@ -9,7 +9,7 @@ from math import floor
 from PySide6.QtCore import QRectF, QSize
 from PySide6.QtGui import QColor, QPainter, QPixmap
 
-from raftviz.ui.base.common.time_axis import TimeScale
+from raftviz.ui.base.theme.time_axis import TimeScale
 
 EDGE_PX = 12.0
 """How far arrowheads and symbols can extend to the left and right of their position, in pixels."""

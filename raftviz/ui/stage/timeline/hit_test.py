@@ -13,9 +13,9 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.event_codes import DOWN, ROLE_WORDS, Fate, RoleCode, StatusCode
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.theme.event_codes import DOWN, ROLE_WORDS, Fate, RoleCode, StatusCode
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import LabelSizes, Pill
 from raftviz.ui.stage.timeline.scene import Arrows, Band, Mark, TimelinePicture, arrows, legs_in

@@ -21,8 +21,8 @@ from raftviz.core.sim.members import members_of, role_in_cluster
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import AppendEntriesRequest, Message
 from raftviz.raft.quorum import Configuration
-from raftviz.ui.base.common.event_codes import ROLE_WORDS, Fate, Kind, RoleCode, StatusCode
-from raftviz.ui.base.common.message_symbols import SHAPES, shape_of
+from raftviz.ui.base.theme.event_codes import ROLE_WORDS, Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.theme.message_symbols import SHAPES, shape_of
 
 WHOLE_WAY = 1_000_000
 """If the column ``part`` of ``legs`` has this value, the message has reached the receiver."""

@@ -4,10 +4,10 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Literal
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.event_codes import ROLE_WORDS, RoleCode, StatusCode
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.short_terms import short_terms
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.theme.event_codes import ROLE_WORDS, RoleCode, StatusCode
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.timeline.branches_and_bookmarks import Measure
 
 if TYPE_CHECKING:

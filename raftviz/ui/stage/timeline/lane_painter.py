@@ -10,8 +10,8 @@ from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QImage, QPainter, QPen
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.chart_style import Style, colored, pen
-from raftviz.ui.base.common.event_codes import DOWN, Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.theme.chart_style import Style, colored, pen
+from raftviz.ui.base.theme.event_codes import DOWN, Fate, Kind, RoleCode, StatusCode
 from raftviz.ui.stage.timeline.marker_painter import crosses, paint_clearly
 from raftviz.ui.stage.timeline.scene import DENSE_ABOVE, Arrows, Band, Density, TimelinePicture
 

@@ -10,10 +10,10 @@ from PySide6.QtGui import QColor, QFontMetricsF, QPainter, QPainterPath
 from raftviz.core.sim.time_display import TimeDisplay
 from raftviz.raft.addresses import Naming
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.chart_style import LEFT, RIGHT, Style, colored, pen, write
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.icons import paint_flag, paint_shape
-from raftviz.ui.base.common.time_axis import Lanes, Tick, TimeScale
+from raftviz.ui.base.theme.chart_style import LEFT, RIGHT, Style, colored, pen, write
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.icons import paint_flag, paint_shape
+from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.timeline.branch_drag import Pull
 from raftviz.ui.stage.timeline.labels import Pill, Violation, Word, note_box

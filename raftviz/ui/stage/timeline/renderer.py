@@ -12,9 +12,9 @@ from raftviz.core.session.bookmarks import bookmarks_text
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
-from raftviz.ui.base.common.chart_style import Style, colored, paint_selection, pen
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.theme.chart_style import Style, colored, paint_selection, pen
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.timeline import branches_and_bookmarks, hit_test, labels, marker_painter
 from raftviz.ui.stage.timeline.branch_drag import BRANCH_HINT, HINT, Control, Pull, Spot

@@ -12,9 +12,9 @@ from raftviz.core.sim.history import History
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.core.sim.units import NEVER
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.event_codes import Fate
-from raftviz.ui.base.common.geometry import text_width
-from raftviz.ui.base.common.time_axis import Lanes, Tick, TimeScale, ticks
+from raftviz.ui.base.theme.event_codes import Fate
+from raftviz.ui.base.theme.geometry import text_width
+from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
 from raftviz.ui.stage.timeline import branches_and_bookmarks
 from raftviz.ui.stage.timeline.index import WHOLE_WAY, TimelineIndex
 

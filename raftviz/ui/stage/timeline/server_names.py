@@ -7,9 +7,9 @@ from PySide6.QtGui import QFont, QFontMetricsF
 
 from raftviz.raft.addresses import Naming
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.chart_style import Style
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.time_axis import Lanes
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.time_axis import Lanes
 
 
 @value(eq=False)

@@ -13,12 +13,12 @@ from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_index import SLICE, Indexes
 from raftviz.core.sim.history import History, Moment
-from raftviz.ui.base.common.accessibility import Thing
-from raftviz.ui.base.common.hover import show_clickable
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.time_axis import TimeScale
-from raftviz.ui.base.common.time_chart import TimeChart
+from raftviz.ui.base.qt.accessibility import Thing
+from raftviz.ui.base.qt.hover import show_clickable
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
+from raftviz.ui.base.widgets.time_chart import TimeChart
 from raftviz.ui.stage.timeline.branch_drag import HINT, BranchDrag, Control, Spot
 from raftviz.ui.stage.timeline.branches_and_bookmarks import (
     FlagSign,

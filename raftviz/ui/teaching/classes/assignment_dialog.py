@@ -31,10 +31,10 @@ from raftviz.teaching.lessons.slides.class_plan import (
     read_plan,
     read_plan_bytes,
 )
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT
 from raftviz.ui.base.files.controller import nothing
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
 from raftviz.ui.base.widgets.labels import field_label, text_label

@@ -7,10 +7,10 @@ from PySide6.QtWidgets import QLabel, QWidget
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.model import Notes
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import palette_of, sheet_of
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout

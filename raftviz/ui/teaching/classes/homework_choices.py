@@ -17,7 +17,7 @@ from raftviz.teaching.lessons.final_test.numbers import MINUTES, QUESTIONS
 from raftviz.teaching.lessons.model import Lesson, LessonStep
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.write_raft.exercises import EXERCISES
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 
 _POINTS = 3
 """The points that a lesson or an exercise gives, until the teacher changes them."""

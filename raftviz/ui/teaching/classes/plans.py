@@ -12,9 +12,9 @@ from PySide6.QtWidgets import QMenu
 from raftviz.files.scenario_files import file_name_for, path_exists
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
-from raftviz.ui.base.common.file_watcher import FileWatcher
-from raftviz.ui.base.common.qt_guard import guarded
 from raftviz.ui.base.files.controller import DocumentController, nothing
+from raftviz.ui.base.qt.file_watcher import FileWatcher
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import literal, with_full_stop
 from raftviz.ui.teaching.classes.slide_history import PlanVersion, SlideHistory

@@ -12,9 +12,9 @@ from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.slides.class_plan import ENDING, Slide
 from raftviz.teaching.lessons.slides.slides import lesson_slide
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout

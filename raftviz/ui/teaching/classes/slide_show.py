@@ -12,9 +12,9 @@ from raftviz.files.session_file import SessionFile
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.slides import PreparedSlide, SlideError, Stop, preparing
-from raftviz.ui.base.common.theme import LIGHT
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.panels.compare.controller import CompareController

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QListWidget, QWidget
 from raftviz.teaching.lessons.model import Lesson, LessonStep, Prose, Question, Task
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.slides import lesson_slide
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout

@@ -11,7 +11,7 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.labels import text_label

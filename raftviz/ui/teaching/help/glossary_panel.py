@@ -10,10 +10,10 @@ from PySide6.QtWidgets import QLineEdit
 from raftviz.core.reference.glossary import Entry, entry_of, search
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.session import Session
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.glossary_label import SCHEME
 from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.safe_html import PageBrowser
 
 NOTHING_FOUND = "No entry contains this text. Try a shorter text."

@@ -8,9 +8,9 @@ from PySide6.QtGui import QTextCursor
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QWidget
 
 from raftviz.resources import asset_path
-from raftviz.ui.base.common.default_program import open_in_default_program
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.default_program import open_in_default_program
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.markdown import rich_text

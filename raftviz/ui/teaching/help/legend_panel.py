@@ -9,12 +9,12 @@ from PySide6.QtWidgets import QStyle, QStyleOptionViewItem
 
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.session import Session
-from raftviz.ui.base.common.chart_style import Style
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
 from raftviz.ui.stage.logs.layout import LogGrid

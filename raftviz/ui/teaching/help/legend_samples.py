@@ -18,10 +18,10 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import new_history
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.quorum import Configuration
-from raftviz.ui.base.common.event_codes import Fate, Kind, RoleCode, StatusCode
-from raftviz.ui.base.common.geometry import Box, Line
-from raftviz.ui.base.common.message_symbols import SHAPES, Shape
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.theme.geometry import Box, Line
+from raftviz.ui.base.theme.message_symbols import SHAPES, Shape
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.logs.model import LogRow, LogsTable
 from raftviz.ui.stage.logs.replication import Arrival, ConsistencyCheck, Replication, Tally
 from raftviz.ui.stage.ring import message_layout as flying

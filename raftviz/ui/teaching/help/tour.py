@@ -7,8 +7,8 @@ from PySide6.QtGui import QKeyEvent, QPainterPath, QResizeEvent
 from PySide6.QtWidgets import QFrame, QWidget
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.menu_keys import keep_from_shortcuts
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.menu_keys import keep_from_shortcuts
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.buttons import push_button

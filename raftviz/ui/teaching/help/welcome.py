@@ -17,11 +17,11 @@ from raftviz.teaching.lessons.parsing.outline import (
     shipped_summaries,
 )
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.base.common.menu_keys import keep_from_shortcuts
-from raftviz.ui.base.common.qt_guard import guarded
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.recent_menu import session_label
 from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.qt.menu_keys import keep_from_shortcuts
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import OptionButton, action_check_box
 from raftviz.ui.base.widgets.labels import text_label

@@ -22,7 +22,7 @@ from raftviz.system.text_rules import alphabetical
 from raftviz.teaching.homework.grade_table import TableForm, as_csv
 from raftviz.teaching.homework.gradebook import Effort, Gradebook, QuestionSummary
 from raftviz.teaching.lessons.progress.evidence import Forfeit
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import Dialog

@@ -16,8 +16,8 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Departure
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, exercise_of
 from raftviz.teaching.write_raft.starting_code import signature_of
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.code_comparison import comparison_html, fits_side_by_side
 from raftviz.ui.base.widgets.labels import text_label

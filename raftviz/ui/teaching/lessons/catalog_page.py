@@ -23,9 +23,9 @@ from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.progress.student_progress import LessonProgress
 from raftviz.teaching.lessons.source import weekly_bug_source
-from raftviz.ui.base.common.fonts import word_scale
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.widgets.buttons import WrappingButton, link_button, push_button
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.flow_row import FlowRow

@@ -2,8 +2,8 @@
 
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.ui.base.common.file_watcher import FileWatcher
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.file_watcher import FileWatcher
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 

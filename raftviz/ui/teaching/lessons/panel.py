@@ -10,13 +10,13 @@ from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.answers import result_of_test
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.theme import LIGHT, Theme
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.markdown import rich_text
+from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.plain_text import set_html
 from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.catalog_page import LessonCatalog

@@ -14,7 +14,7 @@ from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import MOST_HANDS, Answer, Poll
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import CodeButton, OptionButton, WrappingButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout

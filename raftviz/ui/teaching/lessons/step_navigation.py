@@ -15,9 +15,9 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QGridLayout, QPushButton, QWidget
 
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.base.common.hover import show_tooltip
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.hover import show_tooltip
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import BUTTON_PADDING_PX, link_button, push_button
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import literal

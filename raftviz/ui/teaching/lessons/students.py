@@ -102,7 +102,7 @@ class Students:
     def show_report(self) -> None:
         """Show the students' wrong beliefs about Raft, and how many of their answers are correct."""
         from raftviz.teaching.lessons.progress.class_report import class_report, report_text
-        from raftviz.ui.base.common.theme import LIGHT
+        from raftviz.ui.base.theme.theme import LIGHT
         from raftviz.ui.base.widgets.markdown import rich_text
         from raftviz.ui.base.widgets.safe_html import PageBrowser
 

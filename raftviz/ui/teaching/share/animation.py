@@ -14,9 +14,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.system.atomic_write import write_atomically
-from raftviz.ui.base.common.fonts import changed_font, word_scale
-from raftviz.ui.base.common.stylesheet import palette_of, sheet_of
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.fonts import changed_font, word_scale
+from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.panels.why.reason_band import ReasonBand
 from raftviz.ui.stage.widget import Stage

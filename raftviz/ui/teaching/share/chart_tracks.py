@@ -10,10 +10,10 @@ from raftviz.core.session.branch_index import SLICE
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.units import NEVER
-from raftviz.ui.base.common.chart_style import Style
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.theme import Theme
-from raftviz.ui.base.common.time_axis import TimeScale
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.timeline import marker_painter
 from raftviz.ui.stage.timeline.branches_and_bookmarks import TimelineContext

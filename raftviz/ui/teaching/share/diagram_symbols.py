@@ -5,8 +5,8 @@ from itertools import islice
 
 import attrs
 
-from raftviz.ui.base.common.geometry import Box, Line
-from raftviz.ui.base.common.theme import first_with_color
+from raftviz.ui.base.theme.geometry import Box, Line
+from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.ring import message_data, shapes, symbol_data
 from raftviz.ui.stage.ring.message_data import Way
 from raftviz.ui.stage.ring.picture import ClusterPicture

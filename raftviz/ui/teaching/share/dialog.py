@@ -14,9 +14,9 @@ from raftviz.core.sim.units import US_PER_MS
 from raftviz.system.progress_bar import Work
 from raftviz.teaching.lessons.sharing.picture_pages import PICTURE_SUFFIXES, PicturePage, shown_page
 from raftviz.teaching.lessons.sharing.shared_run import ShareError
-from raftviz.ui.base.common.theme import LIGHT, THEMES, Theme
 from raftviz.ui.base.files.controller import EXPORT_CANCELED
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import LIGHT, THEMES, Theme
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ScrollingDialog

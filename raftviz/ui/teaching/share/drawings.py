@@ -15,8 +15,8 @@ from PySide6.QtCore import QBuffer
 from PySide6.QtGui import QFont, QFontMetricsF, QPainter
 from PySide6.QtSvg import QSvgGenerator
 
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.theme import DARK, LIGHT, Theme
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 
 THEMES = (LIGHT, DARK)
 """A page uses the theme that the reader's system prefers."""

@@ -15,8 +15,8 @@ from PySide6.QtCore import QRectF
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Log
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.theme import first_with_color
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.logs.layout import LogGrid, entry_words, grid_for
 from raftviz.ui.stage.logs.model import (
     Cell,

@@ -40,7 +40,7 @@ from raftviz.resources import asset_path
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.parsing.markdown import markdown
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, ShareError
-from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.model import LogsTable

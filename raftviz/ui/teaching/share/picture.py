@@ -12,7 +12,7 @@ from PySide6.QtSvg import QSvgGenerator
 
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, PictureSide
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import stage_layout
 

@@ -6,7 +6,7 @@ from raftviz.core.scenario.typed_text import TypedTextError
 from raftviz.core.session.event_search import TimePosition, parse_position
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay, time_of_day_text
 from raftviz.core.sim.units import US_PER_MS
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.number_input import SpinBox
 
 _INVALID = (QValidator.State.Invalid, "", 0)

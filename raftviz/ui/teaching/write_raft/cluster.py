@@ -8,8 +8,8 @@ from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.session.session import Session
 from raftviz.files.startup_document import FIRST_CLUSTER
-from raftviz.ui.base.common.qt_guard import guarded
 from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.command_type import REQUESTS_US
 from raftviz.ui.base.session.controller import SessionController
 

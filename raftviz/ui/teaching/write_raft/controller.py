@@ -13,12 +13,12 @@ from PySide6.QtWidgets import QFileDialog
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import ms
-from raftviz.ui.base.common.file_watcher import FileWatcher, version_of
-from raftviz.ui.base.common.qt_guard import guarded
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.files.editor import edit_file
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.files.trust import ask_to_run
+from raftviz.ui.base.qt.file_watcher import FileWatcher, version_of
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.teaching.write_raft.cluster import OwnCluster

@@ -9,8 +9,8 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
 from raftviz.teaching.write_raft.duel import SIZES, Record, attempt_on, code_to_read
 from raftviz.teaching.write_raft.exercises import exercise_of
-from raftviz.ui.base.common.theme import Theme
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.labels import field_label, text_label

@@ -9,15 +9,15 @@ from PySide6.QtWidgets import QWidget
 from raftviz.core.session.session import Session
 from raftviz.teaching.write_raft.exercises import MARKS, correct_results, exercise_of
 from raftviz.teaching.write_raft.starting_code import signature_of
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button, small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.base.widgets.python_code import code_block
 from raftviz.ui.base.widgets.safe_html import PageBrowser

@@ -7,8 +7,8 @@ from PySide6.QtGui import QColor
 from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem
 
 from raftviz.teaching.write_raft.exercises import ERROR, MARKS, SURVIVED, UNTRIED, VIOLATES
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowList, RowModel
 from raftviz.ui.teaching.write_raft.model import RuleRow
 

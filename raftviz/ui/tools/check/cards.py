@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy, QWidget
 
 from raftviz.tools.check.report import Finding, Problem, Severity
 from raftviz.tools.check.report_text import plain, plain_lines, rule_section, rule_text
-from raftviz.ui.base.common.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
 from raftviz.ui.base.widgets.buttons import link_button, small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label

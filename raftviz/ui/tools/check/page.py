@@ -6,8 +6,8 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.tools.check.report import Report, Verdict
 from raftviz.tools.check.report_text import LEGEND, LIMITS, needs_mapping, omission_text, summary
-from raftviz.ui.base.common.stylesheet import set_style_property
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.background_job import ThinProgressBar
 from raftviz.ui.base.widgets.buttons import link_button, small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow

@@ -6,8 +6,8 @@ from pathlib import Path
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.tools.check.report import Progress, Report
-from raftviz.ui.base.common.file_watcher import FileWatcher, version_of
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.file_watcher import FileWatcher, version_of
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.background_job import BackgroundJob
 from raftviz.ui.tools.check.process import CheckProcess
 from raftviz.ui.tools.check.target import CheckTarget

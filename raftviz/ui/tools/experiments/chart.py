@@ -7,7 +7,7 @@ from PySide6.QtCore import QPointF, QSize
 
 from raftviz.tools.experiments.failover import GRAPHS, Elections, Graph
 from raftviz.tools.experiments.failover_trial import Trial
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.run_chart import RunChart
 from raftviz.ui.tools.experiments import model
 

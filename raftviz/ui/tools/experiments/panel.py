@@ -17,9 +17,9 @@ from raftviz.core.session.session import Session
 from raftviz.system.plurals import counted
 from raftviz.tools.experiments import failover
 from raftviz.tools.experiments.failover_trial import Trial
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.background_job import BackgroundJob, JobPanel
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.flow_row import FlowRow

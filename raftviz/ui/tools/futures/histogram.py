@@ -8,7 +8,7 @@ from PySide6.QtCore import QPointF, QSize
 from PySide6.QtWidgets import QSizePolicy
 
 from raftviz.tools.futures.summary import HistogramBin
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.run_chart import RunChart
 from raftviz.ui.tools.futures.bars import bar_color
 from raftviz.ui.tools.futures.groups import Bar, TypicalRun, histogram_bars

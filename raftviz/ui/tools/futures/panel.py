@@ -13,11 +13,11 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.tools.futures.question import FollowedEntry, FuturesError, FuturesQuestion
 from raftviz.tools.futures.summary import Summary
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.player import FRAME_MS
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.background_job import BackgroundJob, JobPanel
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout

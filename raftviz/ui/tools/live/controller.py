@@ -7,10 +7,10 @@ from PySide6.QtCore import QObject, QTimer
 
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.units import US_PER_S
-from raftviz.ui.base.common.time_axis import TimeScale
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.player import FRAME_MS
+from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.stage.timeline.widget import TimelineView
 
 if TYPE_CHECKING:

@@ -33,9 +33,9 @@ from raftviz.tools.log_files.reading.log_file import possible_patterns, read_log
 from raftviz.tools.log_files.reading.log_source import LogSource
 from raftviz.tools.log_files.reading.source_names import inputs_title
 from raftviz.tools.log_files.reading.source_search import SourceSearch
-from raftviz.ui.base.common.fonts import CODE_POINTS, mono_font
-from raftviz.ui.base.common.theme import LIGHT, THEMES
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.theme.theme import LIGHT, THEMES
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.combo_box import ComboBox

@@ -10,13 +10,13 @@ from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.tools.log_files.log_report import LogReport
-from raftviz.ui.base.common.fonts import changed_font
-from raftviz.ui.base.common.panel import View
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import CheckBox, link_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
 from raftviz.ui.tools.log_files.controller import LogController
 from raftviz.ui.tools.log_files.rows import ReportRow, ReportRows

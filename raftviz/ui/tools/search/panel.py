@@ -11,9 +11,9 @@ from raftviz.tools.search.exhaustive.bounds import MOST_STATES, estimate
 from raftviz.tools.search.results import SHRINKING, Finding, Progress, stopped
 from raftviz.tools.search.run_plan import NO_VARIANT
 from raftviz.tools.search.search_process import SearchFailed, SearchRequest
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.stylesheet import set_style_property
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.background_job import BackgroundJob, JobPanel
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.flow_row import FlowRow

@@ -31,11 +31,11 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files import session_file as filed
 from raftviz.files.scenario_files import shipped_scenarios
-from raftviz.ui.base.common.preferences import MOST_RECENT
 from raftviz.ui.base.files.autosave import AutosaveController
 from raftviz.ui.base.files.controller import UNTITLED
 from raftviz.ui.base.files.new_cluster_dialog import NewCluster
 from raftviz.ui.base.files.session_opener import CANCELLED, NO_TEXT
+from raftviz.ui.base.preferences import MOST_RECENT
 from tests.files.test_backups import abandon
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.user import Person, SharedWindow

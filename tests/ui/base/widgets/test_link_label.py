@@ -5,7 +5,7 @@ from PySide6.QtCore import QPointF
 from PySide6.QtGui import QEnterEvent
 from PySide6.QtWidgets import QApplication, QLabel
 
-from raftviz.ui.base.common.theme import DARK, LIGHT, Theme
+from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.panels.why.panel import WhyView
 from tests.ui.user import Person, SharedWindow, quiet_session

@@ -2,7 +2,7 @@
 
 from PySide6.QtGui import QTextDocument
 
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.markdown import rich_text
 
 

@@ -31,7 +31,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.system.platforms.terminal import file_name_fault
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.layouts import PageArea
 from raftviz.ui.base.widgets.safe_html import PageBrowser, PageDocument

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.variants import VARIANTS
-from raftviz.ui.base.common.theme import DARK
+from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.bugs.panel import VariantsView
 from raftviz.ui.panels.rules.panel import RulesView
 from tests.ui.user import Person, SharedWindow

@@ -12,7 +12,7 @@ from raftviz.raft.log import Log
 from raftviz.raft.server import Persistent
 from raftviz.raft.variants import variant_rules
 from raftviz.tools.search.random.campaign import expects_stale_reads, run_seed
-from raftviz.ui.base.common.time_axis import TimeScale, VisibleTimeRange
+from raftviz.ui.base.theme.time_axis import TimeScale, VisibleTimeRange
 from raftviz.ui.panels.clients.layout import (
     MOST_BARS,
     bar_at,

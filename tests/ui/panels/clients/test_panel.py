@@ -10,8 +10,8 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.variants import variant_rules
 from raftviz.tools.search.random.campaign import CampaignRun, run_seed
-from raftviz.ui.base.common.layout_names import LESSON
-from raftviz.ui.base.common.theme import DARK
+from raftviz.ui.base.layout_names import LESSON
+from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.clients.model import Operation
 from raftviz.ui.panels.clients.panel import ClientsChart, ClientsView
 from tests.ui.user import Person, SharedWindow

@@ -26,7 +26,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.raft.messages import AppendEntriesResponse
-from raftviz.ui.base.common.theme import DARK
+from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.compare.cause_cards import MOST_CARDS, ChainView
 from raftviz.ui.panels.compare.controller import FIRST_CAUSE
 from raftviz.ui.panels.compare.difference_summary import COMMITS, IDENTICAL, LEADERS

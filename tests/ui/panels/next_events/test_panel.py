@@ -19,7 +19,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.server import Candidate
-from raftviz.ui.base.common.theme import DARK, LIGHT, Theme
+from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 from raftviz.ui.panels.next_events import model as words_of
 from raftviz.ui.panels.next_events.panel import BUTTONS, NOTHING, NextView
 from tests.ui.user import Person, SharedWindow, by_id, open_window

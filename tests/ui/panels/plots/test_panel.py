@@ -16,7 +16,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
-from raftviz.ui.base.common.theme import DARK
+from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.plots.data_series import PLOTS
 from raftviz.ui.panels.plots.panel import PlotsView, with_ending
 from raftviz.ui.panels.plots.plot_grid import Panel, PlotGrid

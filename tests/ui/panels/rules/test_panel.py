@@ -15,7 +15,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.trace_files import open_recording
 from raftviz.resources import asset_path
-from raftviz.ui.base.common.theme import DARK, LIGHT, Theme, contrast
+from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme, contrast
 from raftviz.ui.base.widgets.python_code import colored
 from raftviz.ui.panels.rules.list import ROW_OF, STANDING, Heat, Standing
 from raftviz.ui.panels.rules.panel import FIRST_TIME, NO_RULE, RulesView

@@ -7,7 +7,7 @@ from PySide6.QtTest import QTest
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.base.common.theme import DARK
+from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.state_machines.panel import LOOK, MachinesView
 from tests.ui.user import Person, SharedWindow
 

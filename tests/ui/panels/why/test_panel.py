@@ -31,7 +31,7 @@ from raftviz.files.scenario_files import read_scenario
 from raftviz.raft import reasons as why
 from raftviz.raft.messages import AppendEntriesResponse, ClientRequest
 from raftviz.raft.server import Candidate
-from raftviz.ui.base.common.theme import DARK, LIGHT, Theme
+from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 from raftviz.ui.panels.rules.panel import RulesView
 from raftviz.ui.panels.why.panel import NOTHING_YET, WhyView
 from raftviz.ui.panels.why.widgets import StepRow

@@ -18,7 +18,7 @@ from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.server import Persistent
-from raftviz.ui.base.common.theme import DARK, LIGHT, Theme
+from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.widget import LogsView
 from tests.core.sim.worlds import led_by

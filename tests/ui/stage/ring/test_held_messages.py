@@ -11,7 +11,7 @@ from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.panels.inspector.model import inspect
 from raftviz.ui.stage.ring.message_data import MessageSign
 from raftviz.ui.stage.ring.message_layout import FALL_US

@@ -16,7 +16,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.world import World
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.ring import sprites as atlas
 from raftviz.ui.stage.ring.glyphs import pen
 from raftviz.ui.stage.ring.painter import Painter

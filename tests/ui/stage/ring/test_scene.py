@@ -15,7 +15,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
-from raftviz.ui.base.common.geometry import Box, Line, text_width
+from raftviz.ui.base.theme.geometry import Box, Line, text_width
 from raftviz.ui.stage.ring import layout as ring
 from raftviz.ui.stage.ring.links import groups_split_by
 from raftviz.ui.stage.ring.message_data import Messages

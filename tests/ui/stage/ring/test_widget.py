@@ -13,8 +13,8 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
-from raftviz.ui.base.common.geometry import text_width
-from raftviz.ui.base.common.theme import THEMES
+from raftviz.ui.base.theme.geometry import text_width
+from raftviz.ui.base.theme.theme import THEMES
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.partition_planner import PartitionBar
 from raftviz.ui.stage.ring.widget import ClusterCanvas

@@ -13,8 +13,8 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.units import ms
-from raftviz.ui.base.common.geometry import Box, text_width
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.timeline.branches_and_bookmarks import (
     TimelineContext,
     context_key,

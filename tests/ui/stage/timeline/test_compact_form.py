@@ -12,9 +12,9 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import STANDARD_NAMING
-from raftviz.ui.base.common.chart_style import Style
-from raftviz.ui.base.common.theme import LIGHT
-from raftviz.ui.base.common.time_axis import TimeScale
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.stage.timeline import hit_test
 from raftviz.ui.stage.timeline.branches_and_bookmarks import TimelineContext
 from raftviz.ui.stage.timeline.labels import Saying, placed_words

@@ -12,7 +12,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.timeline.hit_test import EarlierAction, earlier_action
 from raftviz.ui.stage.timeline.labels import LabelSizes
 from raftviz.ui.stage.timeline.widget import TimelineView

@@ -5,7 +5,7 @@ from itertools import groupby
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
-from raftviz.ui.base.common.event_codes import RoleCode
+from raftviz.ui.base.theme.event_codes import RoleCode
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from tests.core.sim.worlds import do, run, wait
 from tests.ui.worlds import timeline_index

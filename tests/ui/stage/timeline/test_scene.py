@@ -17,8 +17,8 @@ from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Follower
-from raftviz.ui.base.common.event_codes import Fate, Kind, RoleCode, StatusCode
-from raftviz.ui.base.common.time_axis import Lanes, TimeScale, tick_step_us, ticks
+from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.theme.time_axis import Lanes, TimeScale, tick_step_us, ticks
 from raftviz.ui.stage.timeline.hit_test import Pointer, hit, leg_words, mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import merged_violations

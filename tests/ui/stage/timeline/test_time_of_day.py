@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.session.event_search import TimePosition, parse_position
 from raftviz.core.sim.time_display import DAY_US, UNKNOWN_TIME, TimeDisplay
-from raftviz.ui.base.common.time_axis import TimeScale, ticks
+from raftviz.ui.base.theme.time_axis import TimeScale, ticks
 
 LATE = TimeDisplay(DAY_US - 1_500_000)
 """A history that begins 1.5 s before midnight."""

@@ -14,8 +14,8 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
-from raftviz.ui.base.common.chart_style import Style
-from raftviz.ui.base.common.theme import DARK, LIGHT
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.stage.timeline.branch_drag import HINT
 from raftviz.ui.stage.timeline.chart_cache import Chart
 from raftviz.ui.stage.timeline.scene import arrows, legs_in

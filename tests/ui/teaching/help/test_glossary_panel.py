@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.base.common.theme import DARK, contrast
+from raftviz.ui.base.theme.theme import DARK, contrast
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel, with_words
 from raftviz.ui.panels.rules.panel import RulesView
 from raftviz.ui.teaching.help.glossary_panel import NOTHING_FOUND, GlossaryView

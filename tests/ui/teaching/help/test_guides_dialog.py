@@ -9,7 +9,7 @@ from PySide6.QtGui import QDesktopServices
 from PySide6.QtTest import QTest
 
 from raftviz.resources import asset_path
-from raftviz.ui.base.common.theme import DARK, LIGHT
+from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.teaching.help import guides_dialog
 from raftviz.ui.teaching.help.guides_dialog import GuidesDialog, anchor, guides_by_reader
 from tests.ui.user import Person, SharedWindow, quiet_session

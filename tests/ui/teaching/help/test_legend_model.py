@@ -7,8 +7,8 @@ import attrs
 from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
-from raftviz.ui.base.common.event_codes import Fate, Kind, RoleCode, StatusCode
-from raftviz.ui.base.common.message_symbols import SHAPES
+from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.theme.message_symbols import SHAPES
 from raftviz.ui.stage.logs.model import Cell, LogRow
 from raftviz.ui.stage.ring.message_data import MessageFace
 from raftviz.ui.stage.ring.picture import ClusterPicture

@@ -9,7 +9,7 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.base.common.theme import THEMES, Theme
+from raftviz.ui.base.theme.theme import THEMES, Theme
 from raftviz.ui.base.widgets.row_list import ROW
 from raftviz.ui.teaching.help import legend_samples
 from raftviz.ui.teaching.help.legend_model import LEGEND, Row

@@ -15,7 +15,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.base.common.preferences import Preferences
+from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.safe_html import PageBrowser
 from raftviz.ui.shell.main_window import MainWindow

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QLabel
 from raftviz.cli.run_source import RunSource
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.teaching.share.animation import SIZE, AnimationPicture
 from raftviz.ui.teaching.share.picture import PICTURE_SIZE
 from tests.cli.test_run import raftviz

@@ -9,7 +9,7 @@ from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.reasons import ALREADY_DURABLE
-from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.model import TableSequence, table_at
 from raftviz.ui.stage.logs.scene import empty_note, logs_pieces

@@ -13,7 +13,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.system.worker_pools import InlinePool
 from raftviz.tools.experiments.failover import GRAPHS, Measurement, measure
 from raftviz.tools.experiments.failover_trial import Trial
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.background_job import BackgroundJob
 from raftviz.ui.tools.experiments.panel import FailoverView
 from tests.ui.user import SharedWindow

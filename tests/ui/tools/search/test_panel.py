@@ -16,7 +16,7 @@ from raftviz.tools.search.counterexample_session import BROKEN, WHOLE
 from raftviz.tools.search.exhaustive.bounds import Bounds, default_bounds
 from raftviz.tools.search.results import SHRINKING, Finding, Progress
 from raftviz.tools.search.search_process import News, SearchFailed, SearchRequest, search_of
-from raftviz.ui.base.common.theme import DARK
+from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.bugs.panel import VariantsView
 from raftviz.ui.tools.search.panel import FindView
 from tests.ui.user import Person, SharedWindow

@@ -18,7 +18,7 @@ from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.write_raft.exercises import exercise_of
 from raftviz.teaching.write_raft.starting_code import starting_code_of
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.code_comparison import comparison_html
 from raftviz.ui.base.widgets.markdown import rich_text
 from raftviz.ui.base.widgets.python_code import code_block

@@ -7,8 +7,8 @@ from PySide6.QtCore import QBuffer, QIODevice, QSize
 from PySide6.QtGui import QImage, QPainter
 
 from raftviz.core.sim.history import Moment
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.model import table_at

@@ -6,9 +6,9 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QPlainTextEdit
 
 from raftviz.system.plurals import counted
-from raftviz.ui.base.common.fonts import mono_font
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import Dialog

@@ -21,10 +21,10 @@ from raftviz.teaching.lessons.authoring import templates
 from raftviz.teaching.lessons.authoring.needed_files import FileCopy, copies_for_text
 from raftviz.teaching.lessons.authoring.remarks import Remarks, send_remarks
 from raftviz.tools.search.search_process import SearchFailed, SearchProcess
-from raftviz.ui.base.common.file_watcher import FileWatcher
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.qt.file_watcher import FileWatcher
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.background_job import BackgroundJob
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog, Dialog

@@ -7,8 +7,8 @@ left edge of the main window, whose contents move aside. This also works with a 
 from PySide6.QtCore import QEvent, QObject, QRect
 from PySide6.QtWidgets import QMainWindow, QWidget
 
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.screens import place
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.screens import place
 
 _SHARE = 0.34
 """The part of the main window's width that the editor takes at first."""

@@ -5,9 +5,9 @@ from PySide6.QtGui import QColor, QPainter, QResizeEvent, QTextCursor, QTextForm
 from PySide6.QtWidgets import QPlainTextEdit, QTextEdit, QWidget
 
 from raftviz.teaching.lessons.parsing.outline import front_matter_lines, split_title, step_headings
-from raftviz.ui.base.common.fonts import CODE_POINTS, mono_font
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.theme import LIGHT, Theme
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.theme.theme import LIGHT, Theme
 
 ERROR, WARNING = "✕", "!"
 """The symbols of the checker's remarks."""

@@ -6,8 +6,8 @@ from PySide6.QtGui import QImage, QPainter
 
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
-from raftviz.ui.base.common.entry_tile import paint_tile
-from raftviz.ui.base.common.theme import LIGHT
+from raftviz.ui.base.theme.entry_tile import paint_tile
+from raftviz.ui.base.theme.theme import LIGHT
 
 SIZES = [(46, 24), (32, 32), (52, 46)]
 pytestmark = pytest.mark.usefixtures("qapp")

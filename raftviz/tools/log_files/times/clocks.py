@@ -12,7 +12,7 @@ from itertools import product
 from math import copysign, inf
 
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
-from raftviz.tools.log_files.attribution.causes import Causes
+from raftviz.tools.log_files.times.cause_pairs import Causes
 from raftviz.tools.log_files.times.log_times import DAY_US
 
 ROUGH_CLOCK_US = 100 * US_PER_MS

@@ -8,8 +8,8 @@ from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtGui import QWheelEvent
 from pytestqt.qtbot import QtBot
 
-from raftviz.ui.base.common.time_chart import turn_wheel
 from raftviz.ui.base.widgets.number_input import NumberInput, SpinBox
+from raftviz.ui.base.widgets.time_chart import turn_wheel
 
 
 def swipe(phase: Qt.ScrollPhase) -> list[QWheelEvent]:

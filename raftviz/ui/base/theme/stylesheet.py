@@ -6,7 +6,7 @@ import attrs
 from PySide6.QtGui import QColor, QPalette
 from PySide6.QtWidgets import QWidget
 
-from raftviz.ui.base.common.theme import Theme, blend
+from raftviz.ui.base.theme.theme import Theme, blend
 
 
 def palette_of(theme: Theme) -> QPalette:

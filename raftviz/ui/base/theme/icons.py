@@ -6,7 +6,7 @@ from collections.abc import Callable
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QColor, QIcon, QPainter, QPainterPath, QPen, QPixmap, QPolygonF
 
-from raftviz.ui.base.common.theme import Shape, Theme, branch_color
+from raftviz.ui.base.theme.theme import Shape, Theme, branch_color
 
 _GRID = 24.0
 """The width and height of the coordinate system in which all icons are drawn."""

@@ -138,8 +138,8 @@ def test_the_id_of_a_deleted_accessible_object_is_invalid(clone: Path) -> None:
 from PySide6.QtGui import QAccessible
 from PySide6.QtWidgets import QApplication, QWidget
 from shiboken6 import Shiboken
-from raftviz.ui.base.common.accessibility import Thing, install
-from raftviz.ui.base.common.geometry import Box
+from raftviz.ui.base.qt.accessibility import Thing, install
+from raftviz.ui.base.theme.geometry import Box
 
 class View(QWidget):
     shown = ["S1", "S2"]

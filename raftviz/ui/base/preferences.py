@@ -8,7 +8,7 @@ from typing import Any, Generic, TypeVar
 from PySide6.QtCore import QByteArray, QRect, QSettings, QStandardPaths, Qt
 
 from raftviz.core.session.playback import SPEEDS
-from raftviz.ui.base.common.theme import THEMES
+from raftviz.ui.base.theme.theme import THEMES
 
 SCALES = (0.8, 0.9, 1.0, 1.15, 1.3, 1.5, 1.75, 2.0)
 """The text sizes that users can choose. 1.0 is the normal size."""

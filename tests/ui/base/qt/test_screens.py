@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtCore import QMargins, QRect
 
-from raftviz.ui.base.common.screens import fitted
+from raftviz.ui.base.qt.screens import fitted
 
 FRAME = QMargins(2, 30, 2, 2)
 LAPTOP = QRect(0, 0, 1366, 740)

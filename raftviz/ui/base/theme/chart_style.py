@@ -7,9 +7,9 @@ from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QFont, QFontInfo, QFontMetricsF, QPainter, QPen
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.event_codes import Kind
-from raftviz.ui.base.common.theme import Theme, blend
-from raftviz.ui.base.common.time_axis import Lanes
+from raftviz.ui.base.theme.event_codes import Kind
+from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.base.theme.time_axis import Lanes
 
 _USUAL_FONT_PX = 12.0
 _LOW_PITCH_PX = 15.0

@@ -6,9 +6,9 @@ from PySide6.QtGui import QFont, QFontMetricsF, QPainter
 from raftviz.raft.log import Entry
 from raftviz.raft.quorum import Configuration
 from raftviz.system.text_rules import for_display
-from raftviz.ui.base.common.chart_style import CENTER, LEFT, colored, pen, write
-from raftviz.ui.base.common.short_terms import short_terms
-from raftviz.ui.base.common.theme import Theme, blend, contrast
+from raftviz.ui.base.theme.chart_style import CENTER, LEFT, colored, pen, write
+from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.theme import Theme, blend, contrast
 
 _SMALLEST_PX = 9
 """A text that does not fit in this size is shortened."""

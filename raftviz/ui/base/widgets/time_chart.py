@@ -3,12 +3,12 @@
 from PySide6.QtCore import QPointF, Qt, QTimer, Signal
 from PySide6.QtGui import QMouseEvent, QResizeEvent, QWheelEvent
 
-from raftviz.ui.base.common.chart_style import Style
-from raftviz.ui.base.common.hover import show_clickable
-from raftviz.ui.base.common.painted_area import PaintedArea
-from raftviz.ui.base.common.qt_guard import guarded
-from raftviz.ui.base.common.time_axis import FIRST_US_PER_PX, VisibleTimeRange
-from raftviz.ui.base.common.wheel import NOTCH, is_momentum
+from raftviz.ui.base.qt.hover import show_clickable
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.wheel import NOTCH, is_momentum
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.time_axis import FIRST_US_PER_PX, VisibleTimeRange
+from raftviz.ui.base.widgets.painted_area import PaintedArea
 
 _EDGE_PX = 24
 """If the user drags the time cursor closer to an edge than this distance in pixels, the chart scrolls."""

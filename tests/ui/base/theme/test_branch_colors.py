@@ -5,7 +5,7 @@ from math import dist
 
 import pytest
 
-from raftviz.ui.base.common.theme import BRANCH_COLORS, THEMES, Theme, branch_color, contrast
+from raftviz.ui.base.theme.theme import BRANCH_COLORS, THEMES, Theme, branch_color, contrast
 
 Color = tuple[float, float, float]
 Matrix = tuple[Color, Color, Color]

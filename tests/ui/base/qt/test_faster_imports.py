@@ -6,7 +6,7 @@ from types import ModuleType
 
 import pytest
 
-from raftviz.ui.base.common.faster_imports import make_imports_faster
+from raftviz.ui.base.qt.faster_imports import make_imports_faster
 
 
 def test_pyside6_does_not_read_the_source_of_new_modules(

@@ -5,7 +5,7 @@ from itertools import combinations, pairwise
 
 import pytest
 
-from raftviz.ui.base.common.theme import TERM_COLORS, THEMES, Theme, contrast
+from raftviz.ui.base.theme.theme import TERM_COLORS, THEMES, Theme, contrast
 
 # Matrices that simulate colour blindness in linear RGB. Protanopia and deuteranopia: Viénot,
 # Brettel and Mollon (1999). Tritanopia: simplified from Brettel and others (1997).

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.ui.base.common.preferences import Preferences, saved_settings
+from raftviz.ui.base.preferences import Preferences, saved_settings
 
 
 @pytest.mark.parametrize("in_memory", [True, False])

@@ -1,7 +1,7 @@
 """The kinds of messages: each has a row in the legend, and a line on the timeline."""
 
 from raftviz.raft import messages as raft
-from raftviz.ui.base.common.event_codes import Kind
+from raftviz.ui.base.theme.event_codes import Kind
 
 Shape = str
 """The name of a kind of message: a key of ``SHAPES``."""

@@ -16,8 +16,8 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.trace_files import open_recording
 from raftviz.resources import asset_path
-from raftviz.ui.base.common.panel import LazyPanel, View
-from raftviz.ui.base.common.theme import DARK, THEMES
+from raftviz.ui.base.theme.theme import DARK, THEMES
+from raftviz.ui.base.widgets.panel import LazyPanel, View
 from raftviz.ui.shell.panel_table import PANELS
 from tests.ui.user import Person, open_window
 

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QGridLayout, QLabel, QStackedLayout, QWidget
 from raftviz.core.session.branch_index import SLICE, BranchIndex, Indexes
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch, History, Moment
-from raftviz.ui.base.common.panel import View
+from raftviz.ui.base.widgets.panel import View
 
 Index = TypeVar("Index", bound=BranchIndex)
 

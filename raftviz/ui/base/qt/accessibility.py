@@ -19,8 +19,8 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QAccessibleWidget, QWidget
 
 from raftviz.system.immutable import value
-from raftviz.ui.base.common.geometry import Box
-from raftviz.ui.base.common.qt_guard import guarded
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.geometry import Box
 
 _NONE = cast("QAccessibleInterface", None)
 """None, for methods that may return None although PySide's type hints do not allow it."""

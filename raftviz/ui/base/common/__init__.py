@@ -1,1 +1,0 @@
-"""Code that several panels share: themes, icons, charts, settings and accessibility."""

@@ -1,0 +1,1 @@
+"""Helpers for Qt itself: guards for overrides, screens, the mouse and screen readers."""

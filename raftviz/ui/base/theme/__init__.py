@@ -1,0 +1,1 @@
+"""How the window looks: its colors, fonts, icons, and the symbols that charts share."""
