@@ -11,7 +11,7 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.shell.docks import VERSION, new_state, restore_state, save_state
 from raftviz.ui.shell.layout_repair import dock_missing_panels, open_former_layout, version_of
 from raftviz.ui.shell.panel_sizes import PanelSizes
-from raftviz.ui.shell.presenter_mode import PresenterMode
+from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.shell.side_panel import SidePanel
 from raftviz.ui.shell.step_panels import StepPanels
 from raftviz.ui.shell.window_parts import WindowParts

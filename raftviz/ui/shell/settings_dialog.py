@@ -18,7 +18,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.shell.appearance import AppearanceController
 from raftviz.ui.shell.layouts import Layouts
-from raftviz.ui.shell.presenter_mode import PresenterMode
+from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.students import Students, visible_name
 

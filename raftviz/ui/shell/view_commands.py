@@ -15,7 +15,7 @@ from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.appearance import AppearanceController
 from raftviz.ui.shell.layouts import Layouts
 from raftviz.ui.shell.menu_bar import MenuBar
-from raftviz.ui.shell.presenter_mode import PresenterMode
+from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage

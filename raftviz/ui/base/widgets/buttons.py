@@ -196,3 +196,11 @@ def code_lines(code: str, letters: int) -> list[str]:
 
 
 _CHOOSES = (Qt.Key.Key_Space, Qt.Key.Key_Return, Qt.Key.Key_Enter)
+
+
+def option_button(text: str, run: Callable[[], object], name: str = "") -> OptionButton:
+    """Return a button that calls ``run``. ``name`` is the text for screen readers."""
+    button = OptionButton(text)
+    button.setAccessibleName(name or text)
+    button.clicked.connect(lambda _=False: run())
+    return button

@@ -20,7 +20,7 @@ from raftviz.ui.teaching.classes.console_stage import ACTIONS, ConsoleStage
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.cards import StepCard, linked_label
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.question_card import PollForm
+from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 
 _COMMANDS = (
     "present-next", "present-back", "present", "next-part", "blank", "spotlight", "poll",

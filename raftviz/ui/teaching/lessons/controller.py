@@ -12,10 +12,10 @@ from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
-from raftviz.ui.teaching.lessons.audience import Audience
 from raftviz.ui.teaching.lessons.belief_runs import BeliefRuns
 from raftviz.ui.teaching.lessons.file_reloader import FileReloader
 from raftviz.ui.teaching.lessons.links import follow_link
+from raftviz.ui.teaching.lessons.polls.audience import Audience
 from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.session_follower import SessionFollower
 from raftviz.ui.teaching.lessons.step_controller import StepController

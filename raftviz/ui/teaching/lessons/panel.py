@@ -22,7 +22,8 @@ from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.catalog_page import LessonCatalog
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.homework_step import first_tries, open_steps, tasks_note
-from raftviz.ui.teaching.lessons.question_card import PollForm, PredictCard
+from raftviz.ui.teaching.lessons.polls.widgets import PollForm
+from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.teaching.lessons.scrolling import (
     StepArea,
     next_to_do,

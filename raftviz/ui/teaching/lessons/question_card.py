@@ -1,35 +1,33 @@
-"""The card with a question: the possible answers, the votes of a class, and the correct answer."""
+"""The card with a question: the possible answers, and the correct answer."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QLabel, QProgressBar, QPushButton, QWidget
+from PySide6.QtWidgets import QGridLayout, QPushButton, QWidget
 
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.raft.addresses import name
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.system.plurals import counted
 from raftviz.teaching.homework.assignment import OWN_LESSON
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.running.step_progress import MOST_HANDS, Answer, Poll
+from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.base.widgets.buttons import CodeButton, OptionButton, WrappingButton
+from raftviz.ui.base.widgets.buttons import CodeButton, OptionButton, WrappingButton, option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
-from raftviz.ui.base.widgets.number_input import DigitsInput, NumberInput
+from raftviz.ui.base.widgets.number_input import NumberInput
 from raftviz.ui.teaching.lessons.cards import StepCard, mark_icon, restart_button
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.homework_step import first_tries, question_note
+from raftviz.ui.teaching.lessons.polls.widgets import PollForm, PollResult
 
 YOUR_ANSWER = "your answer"
 
 _LARGEST_NUMBER = 1_000_000
 
 _SERVERS_IN_A_ROW = 5
-
-_SHORT_ANSWER = 8
 
 TASK_FIRST = "Finish the task above first. Then you can answer."
 NO_MISTAKE = "So the explanation does not apply, and your answer does not count as a mistake."
@@ -54,14 +52,6 @@ def _name_for_order(run: LessonRun, lessons: LessonController) -> str:
     """Return the name that determines the order of the answers."""
     stand_in = lessons.stand_in_name if run.lesson.name.startswith(OWN_LESSON) else ""
     return lessons.progress.store.student or stand_in
-
-
-def _option(text: str, run: Callable[[], object], name: str = "") -> OptionButton:
-    """Return a button that calls ``run``. ``name`` is the text for screen readers."""
-    button = OptionButton(text)
-    button.setAccessibleName(name or text)
-    button.clicked.connect(lambda _=False: run())
-    return button
 
 
 class PredictCard(StepCard):
@@ -157,7 +147,7 @@ class PredictCard(StepCard):
             button = self._choice(OptionButton(text), value)
             grid.addWidget(button, *divmod(at, _SERVERS_IN_A_ROW))
         grid.setColumnStretch(_SERVERS_IN_A_ROW, 1)
-        self.pointed = _option("", lambda: self._lessons.steps.answer(float(self._server)))
+        self.pointed = option_button("", lambda: self._lessons.steps.answer(float(self._server)))
         self.pointed.setProperty("primary", "true")
         self.pointed.hide()
         self.add(grid, self.pointed)
@@ -176,7 +166,7 @@ class PredictCard(StepCard):
     def _choice(self, button: OptionButton, value: float) -> OptionButton:
         """Set up the button of an answer. Mark the student's choice and the correct answer."""
         button.setProperty("choice", "true")
-        button.setProperty("waits", self._waits)
+        button.setProperty("waits", self._answer is None and not self._is_open)
         button.setEnabled(self._is_open)
         if self._answer is not None:
             self._mark(button, value, self._answer)
@@ -203,9 +193,9 @@ class PredictCard(StepCard):
     def _ask_for_number(self) -> None:
         number = self.number = NumberInput(_LARGEST_NUMBER)
         number.setAccessibleName("Your answer as a number")
-        less = _option("−", lambda: number.step(-1), "Decrease by 1")
-        more = _option("+", lambda: number.step(1), "Increase by 1")
-        go = _option("Answer", lambda: self._lessons.steps.answer(float(number.value())))
+        less = option_button("−", lambda: number.step(-1), "Decrease by 1")
+        more = option_button("+", lambda: number.step(1), "Increase by 1")
+        go = option_button("Answer", lambda: self._lessons.steps.answer(float(number.value())))
         number.returnPressed.connect(go.click)
         for widget in (less, number, more, go):
             widget.setEnabled(self._is_open)
@@ -267,119 +257,3 @@ def _numbers(answer: Answer | None) -> dict[float, str]:
     if _is_judged(answer) and answer.correct.value is not None:
         numbers.append(answer.correct.value)
     return {number: f"{number:g}" for number in numbers}
-
-
-class PollForm(QWidget):
-    """A form in which a teacher enters how many students chose each answer to the current question.
-
-    The lesson stores each number at once, so that no number is lost.
-    """
-
-    def __init__(self, answers: Mapping[float, str], lessons: LessonController) -> None:
-        super().__init__()
-        run = lessons.run
-        assert run is not None
-        first = run.progress.poll.first
-        self.task = (
-            "After the students have discussed the question, enter how many students choose each answer."
-            if first
-            else "Enter how many students chose each answer."
-        )
-        """A sentence that tells the teacher what to do."""
-        grid = _grid(self, 1)
-        self.hands: list[NumberInput] = []
-
-        def store() -> Poll:
-            run.progress.poll = Poll(tuple(hands.value() for hands in self.hands), first)
-            return run.progress.poll
-
-        def submit() -> None:
-            """Answer the question with the answer that most students chose."""
-            most = store().favourite
-            lessons.steps.answer(-1.0 if most is None else [*answers][most], run.progress.poll)
-
-        for row, answer in enumerate(answers.values()):
-            words = text_label(answer)
-            hands = DigitsInput(MOST_HANDS)
-            hands.setValue(sum(run.progress.poll.hands[row : row + 1]))
-            hands.setAccessibleName(f"Number of students for: {answer}")
-            words.setBuddy(hands)
-            hands.returnPressed.connect(self.focusNextChild)
-            hands.textChanged.connect(store)
-            grid.addWidget(words, row, 0)
-            if first is not None:
-                before = text_label(f"first vote: {first.hands[row]}", tone="muted", wraps=False)
-                grid.addWidget(before, row, 1)
-            grid.addWidget(hands, row, 2)
-            self.hands.append(hands)
-        self.setFocusProxy(self.hands[0])
-        self.done = _option("Show what happens", submit)
-        self.again = _option("Vote again", lambda: lessons.audience.vote_again(run, store()))
-        self.again.setToolTip(
-            "Keep these numbers, and let the students vote a second time after a discussion."
-        )
-        self.again.setHidden(first is not None)
-        for row, button in enumerate((self.done, self.again), len(answers)):
-            grid.addWidget(button, row, 0, 1, 3)
-
-
-def _grid(widget: QWidget, stretch: int) -> QGridLayout:
-    """Give a widget a layout whose first column contains the answers."""
-    grid = QGridLayout(widget)
-    grid.setContentsMargins(0, 0, 0, 0)
-    grid.setColumnStretch(0, stretch)
-    return grid
-
-
-class PollResult(QWidget):
-    """Shows how many students chose each answer. If the correct answer is known, mark this answer.
-
-    If the class voted twice, the results of both votes are side by side.
-    """
-
-    def __init__(
-        self, answers: Mapping[float, str], poll: Poll, theme: Theme, truth: float | None
-    ) -> None:
-        super().__init__()
-        # A long answer gets a line of its own, above its bars.
-        is_long = any(len(answer) > _SHORT_ANSWER for answer in answers.values())
-        grid = _grid(self, 0 if is_long else 1)
-        grid.setVerticalSpacing(2)
-        grid.setHorizontalSpacing(12)
-        votes = (
-            {"": poll} if poll.first is None else {"First vote": poll.first, "Second vote": poll}
-        )
-        for column, title in enumerate(votes):
-            grid.setColumnStretch(1 + 2 * column, 2)
-            if title:
-                grid.addWidget(text_label(title, tone="muted"), 0, 1 + 2 * column, 1, 2)
-        self.rows: list[str] = []
-        for row, (value, answer) in enumerate(answers.items()):
-            is_right = value == truth
-            self.rows.append(f"✓  {answer}" if is_right else answer)
-            words = text_label(self.rows[row], tone="strong" if is_right else "")
-            line = 2 * row + 1 + is_long
-            grid.addWidget(words, 2 * row + 1, 0, 1, -1 if is_long else 1)
-            for column, (title, vote) in enumerate(votes.items()):
-                bar = _bar(theme, vote.share(row), right=is_right)
-                grid.addWidget(bar, line, 1 + 2 * column)
-                count = QLabel(str(vote.hands[row]))
-                count.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
-                students = f"{counted(vote.hands[row], 'student')} for: {answer}"
-                count.setAccessibleName(f"{title}: {students}" if title else students)
-                grid.addWidget(count, line, 2 + 2 * column)
-
-
-def _bar(theme: Theme, share: float, *, right: bool) -> QProgressBar:
-    """Return a bar whose length shows how many students chose an answer."""
-    bar = QProgressBar()
-    bar.setRange(0, 1000)
-    bar.setValue(round(1000 * share))
-    bar.setTextVisible(False)
-    bar.setFixedHeight(bar.fontMetrics().height() - 4)
-    rounded = "border: none; border-radius: 4px"
-    bar.setStyleSheet(
-        f"QProgressBar {{ background: {theme.edge}; {rounded} }}"
-        f"QProgressBar::chunk {{ background: {theme.good if right else theme.muted}; {rounded} }}"
-    )
-    return bar

@@ -22,7 +22,7 @@ from raftviz.ui.teaching.classes import exports
 from raftviz.ui.teaching.classes.slide_dialog import SlideDialog, edit_slide
 from raftviz.ui.teaching.classes.slide_list import SlideList
 from raftviz.ui.teaching.classes.slide_show import SlideShow
-from raftviz.ui.teaching.lessons.question_card import PollForm, PollResult
+from raftviz.ui.teaching.lessons.polls.widgets import PollForm, PollResult
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
 from tests.ui.base.files.test_save_and_open import choose_file
 from tests.ui.teaching.share.pages import block_of, everything_in

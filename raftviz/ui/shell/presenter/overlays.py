@@ -1,0 +1,148 @@
+"""What covers the window in a presentation: the blank screen, a title, the spotlight and the notes."""
+
+from collections.abc import Callable
+
+from PySide6.QtCore import QEvent, QObject, QPoint, QPointF, QRectF, Qt, QTimer
+from PySide6.QtGui import QPainterPath
+from PySide6.QtWidgets import QLabel
+
+from raftviz.core.session.edits import bookmarks_on
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.overlay import Overlay
+from raftviz.ui.base.widgets.plain_text import set_html, set_plain
+from raftviz.ui.shell.window_parts import WindowParts
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.lessons.controller import LessonController
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+_DIMMED, _BLACK = 150, 255
+"""The darkness of the area outside the spotlight, and of the blank screen."""
+
+_NOTE_WIDTH = 520
+
+
+class BlankScreen(Overlay):
+    """The blank screen. It stays in front when a slide or a poll shows or raises other widgets."""
+
+    def __init__(self, window: WindowParts) -> None:
+        super().__init__(window, _BLACK)
+        self.setAccessibleName("The screen is blank")
+        self._window = window
+
+    def cover(self) -> None:
+        """Show the blank screen, and watch the widgets that it covers."""
+        for other in self._window.children():
+            if other is not self and other.isWidgetType():
+                other.installEventFilter(self)
+        super().cover()
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if self.isVisible() and event.type() in (QEvent.Type.ZOrderChange, QEvent.Type.ChildAdded):
+            QTimer.singleShot(0, self, self._cover_again)
+            self.raise_()
+        return watched is self._window and super().eventFilter(watched, event)
+
+    def _cover_again(self) -> None:
+        if self.isVisible():
+            self.cover()
+
+
+class TitleCard(Overlay):
+    """Covers the window with the title of a slide that has no cluster."""
+
+    def __init__(self, window: WindowParts) -> None:
+        super().__init__(window)
+        self.setAutoFillBackground(True)
+        self.words = text_label(scale=2, bold=True)
+        self.words.setAlignment(Qt.AlignmentFlag.AlignCenter)
+        self.fault = text_label(tone="muted")
+        column_layout(self, (self.words, 1), self.fault, margins=80)
+
+    def show_title(self, title: str, fault: str) -> None:
+        """Show a title. If it is empty, show the window again."""
+        self.words.setText(title)
+        self.fault.setText(fault)
+        (self.cover if title else self.hide)()
+
+
+class Spotlight(Overlay):
+    """The spotlight of the presenter mode. It darkens everything except the selected server."""
+
+    def __init__(self, window: WindowParts) -> None:
+        super().__init__(window.stage, _DIMMED)
+        self._window = window
+        self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+
+    def bright_area(self) -> QPainterPath:
+        """Return a circle around the selected server. If no server is selected, return everything."""
+        picture, server = self._window.canvas.picture, self._window.context.session.selected_server
+        path = QPainterPath()
+        for sign in picture.servers if picture else ():
+            if sign.id == server:
+                reach = sign.radius * 2.1
+                path.addEllipse(QPointF(sign.x, sign.y), reach, reach)
+        if path.isEmpty():
+            path.addRect(QRectF(self.rect()))
+        return path
+
+
+class SpeakerNotes(QLabel):
+    """Shows the speaker notes of the lesson step, or the note of the last bookmark.
+
+    The speaker notes of a lesson are visible only to a teacher: in presenter mode or in a class plan.
+    """
+
+    def __init__(self, window: WindowParts, is_presenting: Callable[[], bool]) -> None:
+        super().__init__(window)
+        self._window = window
+        self._is_presenting = is_presenting
+        self.setObjectName("note")
+        self.setAccessibleName("Speaker notes")
+        self.setWordWrap(True)
+        self.setTextFormat(Qt.TextFormat.PlainText)
+        self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        self.hide()
+
+    def toggle(self) -> None:
+        """Show or hide the speaker notes."""
+        self.setVisible(not self.isVisible())
+        self.update_text()
+
+    def update_text(self) -> None:
+        """Show the speaker notes of the current lesson step, or the note of the last bookmark."""
+        from raftviz.ui.base.widgets.markdown import rich_text
+        from raftviz.ui.teaching.classes.console import note_of
+
+        context = self._window.context
+        plans, lessons = context.get(ClassPlans), context.get(LessonController)
+        if plans.show is not None or (lessons.run is not None and self._is_presenting()):
+            time = f"**{plans.show.progress_text}**\n\n" if plans.show else ""
+            note = note_of(plans, lessons) or "There are no speaker notes here."
+            set_html(self, rich_text(time + note, self._window.theme, {}))
+        else:
+            set_plain(self, self._of_bookmark())
+        self.setFixedWidth(min(_NOTE_WIDTH, max(200, self._window.stage.width() // 3)))
+        self.adjustSize()
+        canvas = self._window.canvas
+        self.move(
+            canvas.mapTo(self._window, QPoint(16, 16)) if canvas.isVisible() else QPoint(28, 28)
+        )
+        self.raise_()
+
+    def _of_bookmark(self) -> str:
+        session = self._window.context.session.session
+        passed = [
+            mark
+            for mark in bookmarks_on(session, session.branch)
+            if (mark.count, mark.time_us) <= (session.count, session.time_us)
+        ]
+        words = f"{passed[-1].name}\n{passed[-1].note}".strip() if passed else ""
+        return words or (
+            "There is no note yet. When the playback reaches a bookmark, this box shows the note of the "
+            "bookmark."
+        )
