@@ -46,6 +46,13 @@ def test_without_a_majority_the_whole_future_has_no_leader():
     assert (counts(summary.leaders), summary.median_us) == ({None: 3}, 700_000)
 
 
+def test_an_event_at_the_very_end_belongs_to_the_future():
+    session = session_at_end("cluster 3")
+    first_us = min(host.timer_us for host in session.moment.state.hosts.values())
+    starts = (start_of(session, duration_us=first_us - less_us) for less_us in (1, 0))
+    assert [start.outcome(1).events for start in starts] == [0, 1]
+
+
 def test_an_election_that_is_running_counts_as_one_term():
     assert counts(summary_of("cluster 3\ntimeout S2", 5).terms) == {1: 5}
 
@@ -192,6 +199,11 @@ def test_futures_call_the_rules_of_the_user_as_the_session_does():
     session = session_at_end(CRASH)
     session.set_own_rules({"may_vote": lambda *_: False})
     assert counts(summary_of(session, 2, duration_us=600_000).leaders) == {None: 2}
+
+
+def test_a_future_can_have_the_maximum_number_of_events(monkeypatch):
+    monkeypatch.setattr(starting, "MAX_EVENTS", 8)
+    assert start_of(session_at_end("cluster 3\ntimeout S1\nrun 100ms")).outcome(1).events == 8
 
 
 def test_a_future_with_too_many_events_is_refused(monkeypatch):
