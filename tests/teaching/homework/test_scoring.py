@@ -9,13 +9,14 @@ import attrs
 import pytest
 
 from raftviz.benchmarks.simulated_class import simulated_work
-from raftviz.teaching.homework import code_checks
-from raftviz.teaching.homework.gradebook import Cause
+from raftviz.teaching.homework import code_checks, scoring
+from raftviz.teaching.homework.gradebook import Cause, Effort
 from raftviz.teaching.homework.hand_in import submission_with
-from raftviz.teaching.homework.scoring import score
-from raftviz.teaching.homework.submission import read_submission, submission_bytes
+from raftviz.teaching.homework.scoring import codes_of, score
+from raftviz.teaching.homework.submission import SeenResult, read_submission, submission_bytes
 from raftviz.teaching.lessons.final_test.generator import final_test, unclear_places
-from raftviz.teaching.lessons.progress.evidence import Evidence
+from raftviz.teaching.lessons.progress.evidence import Evidence, Forfeit
+from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer
 from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
 from raftviz.teaching.write_raft import rule_search
 from raftviz.teaching.write_raft.rule_search import RuleRequest
@@ -77,6 +78,79 @@ def test_unanswered_questions_of_a_test_count_as_asked():
     first = next(at for at, move in enumerate(attempt.moves) if move.kind == "answer")
     begun = attrs.evolve(attempt, moves=attempt.moves[: first + 1])
     assert [points(one, TEST).points for one in (Evidence(), Evidence((begun,)))] == [0, 2]
+
+
+@pytest.mark.parametrize(("code", "is_checked"), [("", True), (CORRECT, False)])
+def test_an_exercise_has_no_points_before_its_code_has_passed(code, is_checked):
+    result = points(Evidence(code=code), EXERCISE)
+    assert (result.correct_parts, result.parts, result.is_checked) == (0, 1, is_checked)
+
+
+def test_only_an_exercise_with_code_is_checked():
+    found = (
+        len(codes_of(assignment(text), submission(evidence=Evidence(code=code), text=text)))
+        for text, code in [(EXERCISE, CORRECT), (EXERCISE, ""), (PLAN, CORRECT)]
+    )
+    assert [*found] == [1, 0, 0]
+
+
+@pytest.mark.parametrize(("edition", "more_parts"), [("", 0), ("other", 0), ("", 1)])
+def test_a_result_has_a_fault_if_the_student_has_seen_another_one(edition, more_parts):
+    [item] = assignment().items
+    seen = SeenResult(edition or item.edition("1"), points(work()).correct_parts + more_parts)
+    [result] = score(assignment(), submission(results={item.id: seen})).items
+    assert bool(result.fault) == bool(edition or more_parts)
+
+
+def test_an_exercise_has_no_fault_although_the_student_has_seen_its_points():
+    homework = assignment(EXERCISE)
+    results = {homework.items[0].id: SeenResult("", 1)}
+    made = submission(evidence=Evidence(code=CORRECT), text=EXERCISE, results=results)
+    assert not score(homework, made).items[0].fault
+
+
+def test_a_test_that_was_not_begun_has_no_points_and_is_not_generated():
+    result = points(Evidence(), TEST)
+    assert (result.points, result.answers) == (0, ())
+
+
+def test_a_lesson_that_was_not_begun_has_all_its_parts():
+    result, whole = points(Evidence()), points(work())
+    assert (result.points, result.effort, whole.effort) == (0, Effort.NONE, Effort.OWN)
+    assert (result.parts, len(result.answers)) == (whole.parts, len(whole.answers))
+
+
+def test_a_solution_that_was_seen_is_noted_only_if_the_student_has_not_answered_before():
+    seen = ((points(work()).answers[0].key, Forfeit.VOTE),)
+    results = [points(attrs.evolve(one, forfeits=seen)) for one in (work(), Evidence())]
+    assert [(one.effort, one.forfeits, one.answers[0].is_shown) for one in results] == [
+        (Effort.OWN, (), False),
+        (Effort.SHOWN, (Forfeit.VOTE,), True),
+    ]
+
+
+def a_question(**changes):
+    steps = assignment().items[0].lesson_for("1").steps
+    return attrs.evolve(next(one for step in steps for one in step.predictions), **changes)
+
+
+def test_a_question_without_a_topic_keeps_its_text_in_a_personal_test():
+    question = a_question()
+    result = scoring._answer_result(assignment(TEST).items[0], question, None)
+    assert result.question == question.question
+
+
+@pytest.mark.parametrize(("is_right", "has_advice"), [(None, False), (True, False), (False, True)])
+def test_a_personal_test_names_the_topic_and_hides_which_wrong_answer_was_given(
+    is_right, has_advice
+):
+    question = a_question(id="q7", lesson="some-topic")
+    first = None if is_right is None else FirstAnswer(question, 0, is_right)
+    result = scoring._answer_result(assignment(TEST).items[0], question, first)
+    assert "7" in result.question
+    assert "some-topic" in result.question
+    assert bool(result.misconception) is has_advice
+    assert (result.answer == scoring._WRONG_IN_TEST) is has_advice
 
 
 def test_code_does_not_run_without_agreement(monkeypatch, tmp_path):

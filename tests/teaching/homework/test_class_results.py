@@ -1,0 +1,122 @@
+"""The sums, the order and the counted mistakes of a gradebook, from given scores."""
+
+import attrs
+import pytest
+
+from raftviz.teaching.homework.class_results import ClassResults, GradedFile
+from raftviz.teaching.homework.code_checks import RuleCode
+from raftviz.teaching.homework.gradebook import (
+    AnswerResult,
+    Cause,
+    Gradebook,
+    GradeColumn,
+    GradeRow,
+    ItemScore,
+    Score,
+    WrongAnswer,
+)
+from raftviz.teaching.write_raft.exercises import NOT_CHECKED, SURVIVED, VIOLATES
+from raftviz.teaching.write_raft.rule_search import RuleResult
+from tests.teaching.homework.graded_class import assignment
+
+
+def graded(name, *answers, correct_parts=0, student_id=None, **changes):
+    item = ItemScore("item", 6, 3, correct_parts, answers, **changes)
+    return GradedFile(f"{name}.file", student_id or name, name, Score((item,)), {}, ())
+
+
+def gradebook_of(*files):
+    results = ClassResults(assignment())
+    for file in files:
+        results.add(file)
+    return results.gradebook()
+
+
+def answer(text, key="first", **changes):
+    return AnswerResult(key, f"{key}?", text, text == "right", **changes)
+
+
+@pytest.mark.parametrize(
+    ("parts", "correct_parts", "points"), [(3, 2, 3.33), (4, 1, 1.25), (0, 0, 0)]
+)
+def test_points_are_the_share_of_correct_parts_with_two_decimal_places(
+    parts, correct_parts, points
+):
+    assert ItemScore("item", 5, parts, correct_parts).points == points
+
+
+def test_the_total_is_the_sum_of_the_rounded_points():
+    assert Score((ItemScore("item", 1, 3, 1),) * 3).total == 0.99
+
+
+def test_each_sum_has_two_decimal_places():
+    numbers = 0.1, 0.2, 1.014
+    sums = (
+        Score(tuple(ItemScore("item", one, 1, 1) for one in numbers)).possible,
+        GradeRow("1", "Ada", numbers, "").total,
+        Gradebook("", tuple(GradeColumn("item", "", one) for one in numbers), (), (), ()).possible,
+    )
+    assert sums == (1.31, 1.31, 1.31)
+
+
+def test_a_row_with_unchecked_code_has_a_sum_but_no_final_total():
+    row = GradeRow("1", "Ada", (2, None, 0), "")
+    assert (row.total, row.final_total) == (2, None)
+
+
+def test_each_student_is_counted_as_correct_wrong_or_unanswered():
+    given = [*map(answer, ["right", "right", "a", "b", "b", ""]), answer("", is_shown=True)]
+    [one] = gradebook_of(*(graded(str(at), one) for at, one in enumerate(given))).questions
+    assert (one.asked, one.correct, one.wrong, one.unanswered, one.shown) == (7, 2, 3, 2, 1)
+    assert one.wrong_answers == (WrongAnswer("b", 2, ""), WrongAnswer("a", 1, ""))
+
+
+def test_the_question_with_the_most_wrong_answers_comes_first():
+    book = gradebook_of(graded("Ada", answer("right"), answer("a", key="second")))
+    assert [one.question for one in book.questions] == ["second?", "first?"]
+
+
+def test_ids_that_differ_only_in_case_and_spaces_belong_to_one_student():
+    book = gradebook_of(graded("Ada", student_id="ab 1"), graded("Bob", student_id="AB1"))
+    assert len(book.rows) == 1
+
+
+@pytest.mark.parametrize("better", [{"correct_parts": 3}, {"is_checked": False}])
+def test_of_two_files_the_one_that_can_have_more_points_counts(better):
+    files = graded("Ada", correct_parts=2, student_id="1"), graded("Bob", student_id="1", **better)
+    assert [row.name for row in gradebook_of(*files).rows] == ["Bob"]
+
+
+def test_all_files_of_a_student_are_listed_and_the_graded_one_is_last():
+    files = [graded(name, student_id="x") for name in ("Ada", "Bob", "Cem")]
+    problems = gradebook_of(*files).problems
+    assert [(one.file, one.cause, one.is_graded) for one in problems] == [
+        ("Bob.file", Cause.DUPLICATE, False),
+        ("Cem.file", Cause.DUPLICATE, False),
+        ("Ada.file", Cause.DUPLICATE, True),
+    ]
+    assert "3" in problems[-1].sentence
+
+
+@pytest.mark.parametrize(
+    ("verdict", "points", "causes"),
+    [
+        (SURVIVED, 6, []),
+        (VIOLATES, 0, [Cause.FAILED_CODE]),
+        (NOT_CHECKED, None, [Cause.UNCHECKED_CODE]),
+    ],
+)
+def test_a_file_is_graded_whatever_the_check_of_its_code_says(verdict, points, causes):
+    homework = assignment()
+    items = tuple(
+        attrs.evolve(homework.items[0], id=id_) for id_ in ("empty", "checked", "correct")
+    )
+    results = ClassResults(attrs.evolve(homework, items=items))
+    score = Score(tuple(ItemScore(one.id, 6, 1, 0, is_checked=one.id == "empty") for one in items))
+    codes = {id_: RuleCode("rule", id_) for id_ in ("checked", "correct")}
+    results.add(GradedFile("file", "1", "Ada", score, codes, ()))
+    results.add_check(codes["checked"], RuleResult("rule", verdict))
+    results.add_check(codes["correct"], RuleResult("rule", SURVIVED))
+    book = results.gradebook()
+    assert book.rows[0].points == (0, points, 6)
+    assert [one.cause for one in book.problems if one.is_graded] == causes
