@@ -2,7 +2,8 @@
 
 A line is ``WRAPPER > PROGRAM; WORDS``, with the times of the wrapper and of the program. Only the
 second time is required, and ``-`` means that it is missing. The words are a server such as ``S1``,
-a term such as ``t2``, and an event such as ``start``.
+a term such as ``t2``, a host such as ``@b``, an event such as ``start``, and ``?`` if no pattern
+recognizes the line.
 """
 
 from raftviz.tools.log_files.observations import Writer
@@ -18,7 +19,8 @@ def ordered(*lines: str, pid: str = "") -> tuple[LineTimes, LineOrder]:
         times, _, words = line.partition(";")
         outer, _, own = times.encode().rpartition(b">")
         facts = dict(map(_fact, words.split()))
-        rows.add(number, Writer(pid=pid), read_time(own), read_time(outer), facts)
+        writer = Writer(host=facts.pop("host", ""), pid=pid)
+        rows.add(number, writer, read_time(own), read_time(outer), None if "?" in words else facts)
     order = LineOrder(rows)
     list(order.working())
     return rows, order
@@ -27,7 +29,7 @@ def ordered(*lines: str, pid: str = "") -> tuple[LineTimes, LineOrder]:
 def _fact(word: str) -> tuple[str, str]:
     if word.startswith("t"):
         return "term", word[1:]
-    return "server" if word.startswith("S") else "event", word
+    return {"S": "server", "@": "host"}.get(word[0], "event"), word
 
 
 def known_us(rows: LineTimes) -> list[int | None]:

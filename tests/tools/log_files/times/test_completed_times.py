@@ -36,6 +36,7 @@ def test_the_program_supplies_the_zone_for_lines_that_have_only_the_time_of_the_
     ("lines", "hours"),
     [
         ([f"{DAY} 10:00:00Z > {DAY} 12:00:00"], 2),
+        ([f"{DAY} 10:00:00Z > {DAY} 12:00:00", f"{DAY} 10:00:01Z > {DAY} 13:00:01"], 2),
         ([f"{DAY} 10:00:00+03:00 > 10:00:00"], 3),
         ([f"{DAY} 10:00:00+03:00 > -"], 3),
         ([f"{DAY} 10:00:00+03:00 > {DAY} 08:00:00+01:00"], 1),
@@ -50,7 +51,11 @@ def test_the_zone_of_a_log_is_that_of_its_program(lines, hours):
 
 @pytest.mark.parametrize(
     ("lines", "zones"),
-    [(["1.0"], set()), (["10:00:00Z"], {True}), (["10:00:00", "10:00:01Z"], {False, True})],
+    [
+        (["1.0"], set()),
+        (["10:00:00Z", "10:00:01 > -"], {True}),
+        (["10:00:00", "10:00:01Z"], {False, True}),
+    ],
 )
 def test_a_log_knows_whether_its_times_of_day_have_zones(lines, zones):
     assert ordered(*lines)[0].zones() == zones
@@ -66,6 +71,31 @@ def test_a_log_knows_whether_its_times_of_day_have_zones(lines, zones):
 )
 def test_a_line_after_new_year_gets_the_next_year(lines):
     assert known_us(ordered(*lines)[0]) == times_us("2026-12-31 23:59:59", "2027-01-01 00:00:01")
+
+
+@pytest.mark.parametrize(
+    ("lines", "completed"),
+    [
+        ([f"{DAY} 10:00:00Z > 10:00:00", "2026-03-09 10:00:01Z > 10:00:01"], "2026-03-09 10:00:01"),
+        ([f"{DAY} 10:00:00Z > Mar 04 10:00:00", "Mar 04 10:00:01"], f"{DAY} 10:00:01"),
+        ([f"{DAY} 10:00:00Z > 12:00:00", "12:00:01; @b"], f"{DAY} 10:00:01"),
+        (["2026-05-01 00:00:00", "Jan 01 00:00:01"], "2026-01-01 00:00:01"),
+        (["2026-05-01 00:00:00", "Jan 01 00:00:00"], "2027-01-01 00:00:00"),
+    ],
+)
+def test_a_line_gets_its_date_from_its_wrapper_or_from_the_line_before(lines, completed):
+    assert known_us(ordered(*lines)[0])[1:] == times_us(completed)
+
+
+@pytest.mark.parametrize("wrapper", ["1.0", f"{DAY} 10:07:00Z"])
+def test_midnight_is_noticed_although_the_clock_of_the_wrapper_is_unrelated(wrapper):
+    before_us, after_us = known_us(ordered(f"{wrapper} > 23:59:59", f"{wrapper} > 00:00:01")[0])
+    assert after_us - before_us == 2_000_000
+
+
+def test_the_times_of_an_unset_clock_are_unknown_even_if_most_lines_have_them():
+    rows, _ = ordered("1970-01-01 00:00:01", "1970-01-01 00:00:02", f"{DAY} 10:00:00")
+    assert known_us(rows) == times_us("-", "-", f"{DAY} 10:00:00")
 
 
 def test_a_date_among_times_of_day_is_ignored():
@@ -98,6 +128,7 @@ def test_relative_times_can_be_decades_apart():
     ("lines", "kind", "known"),
     [
         (["1", "2", "10:00:00"], "relative", ["1", "2", "-"]),
+        (["-", "1 > -"], "relative", ["-", "1"]),
         (["10:00:00 > -", "10:00:01 > -", "1"], "relative", ["-", "-", "1"]),
         (["1 > -", "10:00:00 > -"], "time of day", ["-", "10:00:00"]),
     ],
@@ -119,8 +150,20 @@ def test_a_fifth_of_the_lines_can_omit_the_zeros_at_the_end(precise_lines, preci
 
 
 def test_lines_with_another_precision_are_listed():
-    rows, _ = ordered("1.5", "-", *["2.123"] * 4, "2.123456")
+    rows, _ = ordered("1.5", "-", *["2.123"] * 4, "2.123456", "3.5; ?")
     assert [*rows.other_precisions()] == [(1, 100_000)]
+
+
+def test_a_line_without_a_time_has_no_other_precision():
+    assert not [*ordered("1.5", "-")[0].other_precisions()]
+
+
+@pytest.mark.parametrize(
+    ("lines", "precision_us"),
+    [(["-"], 0), (["1; ?", "2.123"], 1_000), (["1", *["2.123"] * 9], 1_000_000)],
+)
+def test_one_recognized_line_with_whole_seconds_decides_the_precision(lines, precision_us):
+    assert ordered(*lines)[0].precision_us == precision_us
 
 
 @pytest.mark.parametrize(

@@ -85,6 +85,7 @@ def jump_in(*lines: str, pid: str = "") -> str:
         (["20.000", "19.951; start"], "thread"),
         (["20.000", "19.950; start"], "log"),
         (["20", "19; start"], "thread"),
+        (["20.5", "19; start"], "thread"),
         (["20", "18; start"], "log"),
         (["20.000", "19.001"], "thread"),
         (["20.000", "19.000", "19.500"], "log"),
@@ -93,6 +94,7 @@ def jump_in(*lines: str, pid: str = "") -> str:
         (["20.000", "15.000", "-; start", "21.000"], "log"),
         (["20.000", "15.000", "30.000 > -"], "log"),
         (["20.000; t1", "15.000; t1", "21.000"], "clock"),
+        (["15.000; t1", "20.000", "16.000", "-; t1", "21.000"], "thread"),
         (["15.000; t1", "20.000", "15.000; t1", "21.000"], "thread"),
     ],
 )
@@ -105,7 +107,7 @@ def test_a_thread_can_write_a_few_lines_late(lines, cause):
     [
         (["20.000; t0", "15.000; t0"], "clock"),
         (["20.000; t1", "15.000; t0"], "log"),
-        (["20.000; t2", "15.000; t1", "16.000; t3"], "log"),
+        (["20.000; t2", "15.000; t0", "16.000; t3"], "log"),
         (["20.000; t2", "5.000; t2"], "log"),
         (["20.000; t2", "5.000; t3"], "clock"),
         (["20.000; t2", "5.000; t2", "10.000"], "clock"),
@@ -131,8 +133,8 @@ def test_times_are_known_again_as_soon_as_the_clock_has_caught_up():
 
 
 def test_a_coarse_time_does_not_precede_the_precise_time_before_it():
-    rows, _ = ordered(*FORWARD, "20.500", "20", "21.000", "20")
-    assert known_us(rows)[3:] == times_us("20.5", "20.5", "21", "20")
+    rows, _ = ordered(*FORWARD, "20.000001", "20", "21.000", "20")
+    assert known_us(rows)[3:] == times_us("20.000001", "20.000001", "21", "20")
 
 
 def notes_of(day: str, *times: str):
@@ -158,6 +160,7 @@ def notes_of(day: str, *times: str):
         ("", "02:50:00; S1 t2", "02:10:00; S1 t1", True),
         ("", "02:50:00; S1 t2", "02:10:00; S1 t0", False),
         ("", "02:50:00; t2", "02:10:00; t0", True),
+        ("", "02:50:00; S1 t2", "02:10:00; S1 t-", True),
     ],
 )
 def test_summer_time_ends_at_a_usual_hour_or_with_a_jump_of_an_hour(day, before, after, expected):
@@ -191,6 +194,11 @@ def test_summer_time_can_begin_in_the_night_of_a_sunday_in_march(day, before, af
     ("lines", "places"),
     [
         (["1.0", "-", "5.0"], "1 5 5"),
+        (["0.5", "-", "5.0"], "0.5 5 5"),
+        (["5.0", "-", "4.1 > -", "9.0"], "5 5 5 9"),
+        (["5.0", "-", "4.0 > -", "9.0"], "5 9 9 9"),
+        (["1.0", "9.0; @b", "-"], "1 9 1"),
+        (["-; @b", "5.0", "-; @b"], "5 5 5"),
         (["1.0", "-"], "1 1"),
         (["-; stop", "5.0"], "5 5"),
         (["1.0", "-", "-; stop", "-", "5.0"], "1 1 1 5 5"),
@@ -215,13 +223,13 @@ def test_the_lines_of_a_log_without_times_keep_their_order():
 
 @pytest.mark.parametrize(
     ("wrapper", "known"),
-    [("1.0", "1.05"), ("0.9", "-"), ("3.0", "3"), ("5.0", "5"), ("5.1", "-"), ("3", "-")],
+    [("1.1", "1.1"), ("1.0", "-"), ("3.0", "3"), ("5.0", "5"), ("5.1", "-"), ("3", "-")],
 )
 def test_the_time_of_a_wrapper_counts_if_it_is_precise_and_fits_between_its_neighbors(
     wrapper, known
 ):
-    rows, _ = ordered("1.050", f"{wrapper} > -", "5.000")
-    assert known_us(rows) == times_us("1.05", known, "5")
+    rows, _ = ordered("1.100", f"{wrapper} > -", "5.000")
+    assert known_us(rows) == times_us("1.1", known, "5")
 
 
 def test_whole_seconds_of_a_wrapper_count_if_the_program_is_not_more_precise():
@@ -231,3 +239,23 @@ def test_whole_seconds_of_a_wrapper_count_if_the_program_is_not_more_precise():
 def test_a_time_that_is_ignored_does_not_limit_the_time_of_a_wrapper():
     rows, _ = ordered("1.0", "2.0", "10:00:00", "3.0 > -")
     assert known_us(rows) == times_us("1", "2", "-", "3")
+
+
+def test_a_coarse_time_of_a_wrapper_does_not_precede_the_line_before_it():
+    assert known_us(ordered("1.050", "1.0 > -")[0]) == times_us("1.05", "1.05")
+
+
+def test_a_line_without_a_time_does_not_hide_the_start_of_summer_time():
+    assert SUMMER_TIME_BEGINS in notes_of("2026-03-29", "01:59:59", "-", "03:00:00")
+
+
+@pytest.mark.parametrize(
+    ("lines", "sections"),
+    [
+        (["-", "-; start", "5.000"], [1, 1, 1]),
+        (["-; stop", "5.000"], [0, 1]),
+        (["-; boundary", "-; boundary", "13.000"], [1, 1, 1]),
+    ],
+)
+def test_lines_without_a_time_belong_to_the_next_section_unless_they_end_a_program(lines, sections):
+    assert [*ordered(*FORWARD, *lines)[1].sections[3:]] == sections

@@ -76,13 +76,17 @@ def test_a_time_outside_its_limits_is_not_read(text: str) -> None:
     assert read_time(text.encode()) is None
 
 
+def test_a_time_can_have_80_characters() -> None:
+    assert read_time(b"10:00:00" + b" x" * 36) == read_time(b"10:00:00")
+
+
 def test_a_date_whose_order_is_unclear_is_ignored() -> None:
     assert read_time(b"03/04/26 10:00:00") == read_time(b"10:00:00")
 
 
 @pytest.mark.parametrize(
     ("text", "duration_us"),
-    [("250", 250_000), ("5", 5_000), ("1h1m", 3_660_000_000), ("(3µs)", 3), ("", None), ("3 days", None)],
+    [("250", 250_000), ("1.5", 1_500), ("1h1m", 3_660_000_000), ("(3µs)", 3), ("", None), ("3 days", None)],
 )  # fmt: skip
 def test_forms_of_a_duration(text: str, duration_us: int | None) -> None:
     assert read_duration(text) == duration_us
