@@ -111,6 +111,13 @@ def test_the_table_has_no_newest_leader_if_the_leader_has_crashed():
     assert (table.newest_leader, table.rows[0].leads) == (0, False)
 
 
+def test_the_indexes_are_shown_only_if_a_leader_is_selected():
+    world = led_by(1, 3)
+    assert [table_at(now(world), server).shows_indexes for server in (1, 2)] == [True, False]
+    do(world, "crash S1")
+    assert not table_at(now(world)).shows_indexes
+
+
 def test_a_missing_leader_is_not_mentioned_if_all_entries_are_committed():
     table = attrs.evolve(table_with_unknown(), replication=Replication(lacks_leader=True))
     assert commit_words(table) == []
