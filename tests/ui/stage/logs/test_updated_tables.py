@@ -116,3 +116,16 @@ def test_each_event_after_a_loss_of_entries_changes_the_table():
     assert is_unchanged_by(table_at(now(world)), heartbeat)
     do(world, "crash S1")
     assert not is_unchanged_by(table_at(now(world)), heartbeat)
+
+
+def test_a_sequence_updates_the_roles_if_a_partition_changes_the_members_of_a_side():
+    world = led_by(1, 5, members=3)
+    do(world, "partition S1 S2 S4 | S3 S5", "members S1 S2 S4")
+    run(world, 200)
+    wait(world, "messages == 0")
+    do(world, "partition S1 S2 S3 S4 | S5")
+    start, *later = moments(world)
+    tables = TableSequence(start)
+    for moment in later:
+        tables.follow(moment)
+        assert tables.table == table_at(moment), moment.count
