@@ -11,6 +11,9 @@ MOST_WORDS = 1500
 GROUPS = ("core", "tools", "teaching")
 """The packages whose subpackages the second table lists."""
 
+UI_GROUPS = ("base", "stage", "panels", "tools", "teaching")
+"""The packages of ``ui/`` whose subpackages the third table lists."""
+
 
 @pytest.fixture
 def contributing(clone: Path) -> str:
@@ -42,11 +45,11 @@ def test_the_first_section_names_five_files(contributing: str) -> None:
 
 def test_the_layout_lists_every_package_and_feature(contributing: str, clone: Path) -> None:
     package, ui = clone / "raftviz", clone / "raftviz" / "ui"
-    features = packages_in(ui, "*/*")
+    features = {name for group in UI_GROUPS for name in packages_in(ui, f"{group}/*")}
     assert list(map(set, tables_of(contributing))) == [
         packages_in(package),
         {name for group in GROUPS for name in packages_in(package, f"{group}/*")},
-        features | (packages_in(ui) - {name.partition("/")[0] for name in features}),
+        features | packages_in(ui).difference(UI_GROUPS),
     ]
 
 
