@@ -322,8 +322,13 @@ class ProgressStore:
         return name
 
     def remove_student(self, name: str) -> None:
-        """Delete a student from the list, and delete the student's progress."""
-        for table in STUDENT_TABLES:
+        """Delete a student from the list, and delete the student's progress.
+
+        The student without a name always exists. So this student is only reset, as by ``forget``.
+        """
+        if not name:
+            EvidenceStore(self._file.execute, name).forget(None)
+        for table in (one for one in STUDENT_TABLES if name or one != "reset"):
             self._file.execute(f"DELETE FROM {table} WHERE student = ?", name)
         self._file.execute("DELETE FROM student WHERE name = ?", name)
 

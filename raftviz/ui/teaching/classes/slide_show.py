@@ -160,7 +160,15 @@ class SlideShow(QObject):
 
     def fresh(self, slide: Slide) -> Generator[None, None, PreparedSlide | None]:
         """Prepare a slide that no window shows. Raises SlideError."""
-        return preparing(slide, self._folder(), self._context.preferences.lesson_folders)
+        folders = self._context.preferences.lesson_folders
+        prepared = yield from preparing(slide, self._folder(), folders)
+        run = prepared.run if prepared and prepared.text else None
+        if run is not None and self._lessons.is_open_homework(run.lesson):
+            raise SlideError(
+                f"“{run.lesson.title}” gives points in the open homework, and a slide shows its "
+                "solutions. Close the homework first"
+            )
+        return prepared
 
     def _preparing(self, slide: Slide) -> Generator[None, None, None]:
         key = slide.content

@@ -21,6 +21,7 @@ from raftviz.ui.teaching.lessons.step_controller import Loss
 
 if TYPE_CHECKING:
     from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
+    from raftviz.teaching.lessons.model import Lesson
     from raftviz.ui.teaching.homework.bar import HomeworkBar
     from raftviz.ui.teaching.homework.model import ItemState
 
@@ -49,9 +50,10 @@ class HomeworkController(QObject):
         self._lessons, self._filing = context.get(LessonController), context.get(DocumentController)
         self.assignment: Assignment | None = None
         self.bar: HomeworkBar | None = None
-        self._lessons.homework_steps = self._counted_steps
+        self._lessons.homework_steps = lambda: self._counted_steps(self._own_lesson)
+        self._lessons.is_open_homework = lambda lesson: bool(self._steps_at_stake(lesson))
         self._lessons.steps.confirm_loss = self._confirm_loss
-        self._lessons.steps.steps_at_stake = self._steps_at_stake
+        self._lessons.steps.steps_at_stake = lambda: self._steps_at_stake(self._own_lesson)
         if self._preferences.homework and path_exists(self._preferences.homework):
             self._show_bar(_title_of(Path(self._preferences.homework)))
         elif self._preferences.homework:
@@ -83,6 +85,7 @@ class HomeworkController(QObject):
         from raftviz.teaching.homework.assignment import read_assignment
         from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 
+        was_at_stake = self._lessons.hides_solutions
         try:
             data = read_plan_bytes(path)
             if self.assignment is None or data != self.assignment.data:
@@ -101,6 +104,8 @@ class HomeworkController(QObject):
             )
             return False
         self._preferences.homework = str(path)
+        if was_at_stake and not self._lessons.hides_solutions:
+            self._lessons.close()  # It belongs to the previous assignment. See ``close``.
         self._show_bar(self.assignment.title)
         self._lessons.changed.emit()
         return True
@@ -214,10 +219,18 @@ class HomeworkController(QObject):
 
     # Ask before the student loses points
 
-    def _counted_steps(self) -> set[int]:
-        """Return the indexes of the steps of the open lesson that give points."""
-        lessons, path = self._lessons, self._preferences.homework
-        if not path or lessons.run is None or lessons.active.text is None or lessons.run.is_slide:
+    @property
+    def _own_lesson(self) -> "Lesson | None":
+        """The open lesson, unless a slide shows it."""
+        run = self._lessons.run
+        return (
+            None if run is None or self._lessons.active.text is None or run.is_slide else run.lesson
+        )
+
+    def _counted_steps(self, lesson: "Lesson | None") -> set[int]:
+        """Return the indexes of the steps of a lesson that give points."""
+        path = self._preferences.homework
+        if not path or lesson is None:
             return set()
         from raftviz.teaching.homework.assignment import read_assignment
         from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
@@ -227,20 +240,19 @@ class HomeworkController(QObject):
             self.assignment = self.assignment or read_assignment(read_plan_bytes(Path(path)))
         except (OSError, ScriptError):
             return set()  # The list of the homework reports the error.
-        student_id = lessons.progress.store.student_id()
-        return counted_steps(self.assignment, lessons.run.lesson, student_id)
+        return counted_steps(self.assignment, lesson, self._lessons.progress.store.student_id())
 
-    def _steps_at_stake(self) -> set[int]:
+    def _steps_at_stake(self, lesson: "Lesson | None") -> set[int]:
         from raftviz.ui.teaching.lessons.homework_step import open_steps
 
-        run, counted_steps = self._lessons.run, self._counted_steps()
-        if run is None or not counted_steps:
+        counted_steps = self._counted_steps(lesson)
+        if lesson is None or not counted_steps:
             return set()
-        return counted_steps & open_steps(self._lessons.progress.store, run.lesson)
+        return counted_steps & open_steps(self._lessons.progress.store, lesson)
 
     def _confirm_loss(self, loss: Loss, steps: set[int], go_on: Callable[[], None]) -> None:
         """Call ``go_on``. If one of these steps can still give points, ask first."""
-        if steps.isdisjoint(self._steps_at_stake()):
+        if steps.isdisjoint(self._steps_at_stake(self._own_lesson)):
             go_on()
             return
         self._context.session.pause()

@@ -69,6 +69,7 @@ class IdentityDialog(ScrollingDialog):
 
     def _identify(self) -> None:
         takes_over = self.takes_over.isChecked()
+        keeps_work, old_id = takes_over or bool(self._store.student), self._store.student_id()
         try:
             name = self._store.identify(
                 self.name.text(), self.student_id.text(), takes_unnamed_work=takes_over
@@ -77,6 +78,8 @@ class IdentityDialog(ScrollingDialog):
             self.error.setText(as_sentence(str(error)))
             return
         self.accept()
+        if not keeps_work or old_id not in ("", self._store.student_id()):
+            self._context.get(LessonController).leave_to_next_student()
         self._context.get(Students).choose(name)
         self._then()
 

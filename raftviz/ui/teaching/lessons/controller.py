@@ -63,6 +63,8 @@ class LessonController(QObject):
         """The item that was opened last from the list of the homework."""
         self.homework_steps: Callable[[], set[int]] = set
         """Returns the indexes of the open lesson's steps that give points, however the lesson was opened."""
+        self.is_open_homework: Callable[[Lesson], bool] = lambda _: False
+        """Returns whether a lesson, which need not be open, can still give points."""
         for signal in (
             active.changed,
             steps.hint_shown,
@@ -171,6 +173,17 @@ class LessonController(QObject):
     def close(self) -> None:
         """Close the lesson, but keep its cluster open."""
         self.active.close()
+
+    def leave_to_next_student(self) -> None:
+        """Close a test or a lesson with work, because this work would be stored for the next student."""
+        run = self.run
+        if run is None or run.is_slide:
+            return
+        steps = run.steps.values()
+        if run.lesson.is_test or any(
+            s.answers or s.done_tasks or s.is_solved_by_lesson for s in steps
+        ):
+            self.close()
 
     # List lessons
 

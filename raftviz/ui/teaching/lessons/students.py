@@ -51,6 +51,8 @@ class Students:
 
     def choose(self, name: str) -> None:
         """Make a student the current student."""
+        if name != self.progress.student:
+            self._lessons.leave_to_next_student()
         self.progress.student = self._context.preferences.student = name
         self._lessons.changed.emit()
         self._context.session.show_status(f"Current student: {visible_name(name)}.")

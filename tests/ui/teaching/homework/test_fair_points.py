@@ -4,14 +4,17 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QFileDialog
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.teaching.classes.console import note_of
 from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.question_card import NO_MISTAKE
 from raftviz.ui.teaching.share.page_dialog import ShareDialog
@@ -132,3 +135,77 @@ def test_finished_homework_has_a_handout(person: Person) -> None:
     steps.go(4)
     person.answer("skip")
     assert person.window.context.actions["handout"].isEnabled()
+
+
+def test_a_wrong_answer_does_not_pass_to_the_next_student(person: Person) -> None:
+    lessons = person.window.lessons
+    open_item(person, 1)
+    lessons.steps.answer(0)
+    person.window.students.choose(lessons.progress.store.add_student("Bob"))
+    if lessons.run is not None:
+        lessons.active.update()
+    assert state(person, 1).reason == ""
+
+
+def test_answers_that_a_student_leaves_out_do_not_return(person: Person) -> None:
+    lessons = person.window.lessons
+    open_item(person, 1)
+    lessons.steps.answer(0)
+    person.window.homework.hand_in()
+    shown(person, IdentityDialog).takes_over.setChecked(False)
+    identify(person, "Bob", "8")
+    shown(person, QFileDialog).reject()
+    if lessons.run is not None:
+        lessons.active.update()
+    assert state(person, 1).reason == ""
+
+
+def test_another_student_gets_no_handout_of_a_running_test(in_test: Person) -> None:
+    in_test.window.students.choose("")
+    assert not in_test.window.context.actions["handout"].isEnabled()
+
+
+def test_another_id_gives_no_handout_of_a_running_test(in_test: Person) -> None:
+    in_test.window.homework.hand_in()
+    identify(in_test, "Ada", "8")
+    shown(in_test, QFileDialog).reject()
+    assert not in_test.window.context.actions["handout"].isEnabled()
+
+
+def test_handing_in_keeps_the_running_test(in_test: Person) -> None:
+    in_test.window.homework.hand_in()
+    identify(in_test, "Ada Lovelace", "7")
+    shown(in_test, QFileDialog).reject()
+    assert in_test.window.lessons.run is not None
+
+
+def test_another_assignment_gives_no_handout_of_a_running_test(
+    in_test: Person, tmp_path: Path
+) -> None:
+    other = tmp_path / "other.plan.md"
+    other.write_text(ASSIGNMENT.replace("Week 3", "Week 4"), encoding="utf-8")
+    in_test.drop(other)
+    shown(in_test, ItemList).reject()
+    assert not in_test.window.context.actions["handout"].isEnabled()
+
+
+@pytest.mark.parametrize(("lesson", "is_shown"), [("a-leader-falls", False), ("why-agree", True)])
+def test_a_class_plan_shows_no_open_homework(
+    person: Person, tmp_path: Path, lesson: str, is_shown: bool
+) -> None:
+    shown(person, ItemList).reject()
+    plan, plans = tmp_path / "class.plan.md", person.window.context.get(ClassPlans)
+    plan.write_text(
+        f"---\ntitle: Class\n---\n\n- 5 min: [A lesson](lesson:{lesson})\n", encoding="utf-8"
+    )
+    plans.open(str(plan))
+    assert (plans.show.shown is not None) == is_shown
+
+
+def test_removing_the_student_without_a_name_leaves_a_trace(person: Person) -> None:
+    store = person.window.lessons.progress.store
+    open_item(person, 1)
+    person.window.lessons.steps.answer(0)
+    store.remove_student("")
+    store.identify("Ada", "7")
+    assert submission_of(store, person.window.homework.assignment, "Ada", "7").left_out
