@@ -57,3 +57,12 @@ def test_the_story_counts_the_time_with_an_isolated_leader():
     session = after("partition S1\nrun 600ms")
     lines = Story(session.milestones, session.branch).lines(session.moment)
     assert any("without a leader" in line.note for line in lines)
+
+
+@pytest.mark.parametrize("link", ["S1 -> S2", "S2 -> S1"])
+def test_a_loss_in_one_direction_counts_like_a_cut(link):
+    sessions = (
+        after(f"crash S3\n{fault}\nrun 100ms") for fault in (f"cut {link}", f"loss 100% on {link}")
+    )
+    times = [LeaderlessTime(one.history, one.branch).between(ms(200), ms(300)) for one in sessions]
+    assert times == [ms(100), ms(100)]
