@@ -132,8 +132,16 @@ class ClassResults:
 
 def _rank(file: GradedFile) -> tuple[float, str, str]:
     """Sort by the points that a file can have. Otherwise, code that was not checked would count as 0."""
-    unchecked = sum(item.possible for item in file.score.items if not item.is_checked)
-    return -file.score.total - unchecked, file.file, file.name
+    return -_most_points(file), file.file, file.name
+
+
+def _most_points(file: GradedFile) -> float:
+    return file.score.total + sum(item.possible for item in file.score.items if not item.is_checked)
+
+
+def _points_text(file: GradedFile) -> str:
+    most = _most_points(file)
+    return f"{most:g}" if most == file.score.total else f"up to {most:g}"
 
 
 def _row(file: GradedFile) -> GradeRow:
@@ -153,6 +161,6 @@ def _duplicates(best: GradedFile, others: list[GradedFile]) -> Iterator[FileProb
     for one in others:
         words = (
             f"this file of {one.name} has the same student id {one.student_id} as {best.file}, which "
-            f"counts instead. Points: {one.score.total:g} here, and {best.score.total:g} there"
+            f"counts instead. Points: {_points_text(one)} here, and {_points_text(best)} there"
         )
         yield problem(one.file, Cause.DUPLICATE, words)

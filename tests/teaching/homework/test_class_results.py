@@ -120,3 +120,9 @@ def test_a_file_is_graded_whatever_the_check_of_its_code_says(verdict, points, c
     book = results.gradebook()
     assert book.rows[0].points == (0, points, 6)
     assert [one.cause for one in book.problems if one.is_graded] == causes
+
+
+def test_a_file_with_unchecked_code_is_not_said_to_have_fewer_points():
+    unchecked = graded("Ada", student_id="x", is_checked=False)
+    problems = gradebook_of(unchecked, graded("Bob", student_id="x", correct_parts=1)).problems
+    assert "2 here, and up to 6 there" in problems[0].sentence
