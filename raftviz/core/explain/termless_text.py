@@ -18,7 +18,7 @@ _TERM_NUMBER = re.compile(
 )
 _BETWEEN_SENTENCES = re.compile(r"(?<=[.?]) (?=[A-Z])")
 
-_LATER_LESSON = "A later lesson explains this event"
+LATER_LESSON = "A later lesson explains this event"
 
 _PLAIN = {
     fault_reasons.CRASH: "{me} crashed.",
@@ -58,7 +58,7 @@ def page_without_terms(page: ExplanationPage, moment: Moment) -> ExplanationPage
     reasons = (attrs.evolve(one, sentence=plain(one.sentence)) for one in page.reasons)
     return attrs.evolve(
         page,
-        title=plain(page.title) or _LATER_LESSON,
+        title=plain(page.title) or LATER_LESSON,
         about=plain(page.about),
         answer=plain(page.answer),
         reasons=tuple(one for one in reasons if one.sentence),

@@ -13,6 +13,7 @@ from raftviz.core.compare.state_differences import (
     value_of,
 )
 from raftviz.core.explain.field_text import field_words, value_words
+from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import NETWORK, Moment, Part, hosts_at
@@ -109,8 +110,11 @@ def difference_groups(left: Moment, right: Moment) -> Groups:
     found: dict[str, dict[tuple[StateField, str, str], tuple[Address, ...]]]
     found = {title: {} for title in _GROUPS}
     for part, a, b in parts_at(left, right):
-        for group, field, here, there in _differences(a, b, left.naming):
-            is_hidden = field == RULES and left.history.hidden_variants
+        for group, field, *texts in _differences(a, b, left.naming):
+            here, there = (text_without_terms(text, left) for text in texts)
+            is_hidden = (field == RULES and left.history.hidden_variants) or (
+                group == TERMS and left.secrecy.hides_terms
+            )
             if here != there and not is_hidden:
                 alike = found[group]
                 alike[field, here, there] = (*alike.get((field, here, there), ()), part)

@@ -10,10 +10,11 @@ from raftviz.core.compare.state_differences import RULES, differing_fields, valu
 from raftviz.core.explain.action_text import act_sentence, event_words
 from raftviz.core.explain.event_text import capitalized, event_sentence, lost_words, message_words
 from raftviz.core.explain.field_text import field_words, value_words, whose_words
+from raftviz.core.explain.termless_text import LATER_LESSON, text_without_terms
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.types import Action, MessageAction
 from raftviz.core.sim.events import Acted, Delivered, Lost
-from raftviz.core.sim.history import Record
+from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.units import ms_text
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Command, Entry
@@ -112,6 +113,13 @@ def _settings_words(comparison: Comparison, unlike: tuple[str, ...], sides: Side
 def steps(comparison: Comparison, sides: Sides, index: int) -> Iterator[Step]:
     """Yield a difference, its cause, the cause of this cause, and so on."""
     return (_step(comparison, sides, at, link) for at, link in cause_chain(comparison, index))
+
+
+def step_without_terms(step: Step, moment: Moment) -> Step:
+    """If a lesson hides terms, remove them from a cause."""
+    texts = step.sentence, step.reason, step.link
+    sentence, reason, link = (text_without_terms(text, moment) for text in texts)
+    return attrs.evolve(step, sentence=sentence or f"{LATER_LESSON}.", reason=reason, link=link)
 
 
 def _step(comparison: Comparison, sides: Sides, index: int, link: CauseLink) -> Step:

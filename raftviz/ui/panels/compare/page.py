@@ -17,7 +17,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from raftviz.core.compare.event_differences import Comparison, Side
+from raftviz.core.compare.event_differences import Side
 from raftviz.core.compare.leaderless_time import LeaderlessTime, differ_visibly, leaderless_text
 from raftviz.core.compare.root_cause import cause_of_field
 from raftviz.core.explain.termless_text import text_without_terms
@@ -46,6 +46,7 @@ from raftviz.ui.panels.compare.difference_text import (
     divergence_label,
     divergence_text,
     first_cause,
+    step_without_terms,
     steps,
 )
 from raftviz.ui.panels.compare.pane import Pane
@@ -231,10 +232,10 @@ class CompareView(QWidget):
         servers = frozenset(
             part for rows in groups.values() for row in rows for part in row.parts if part > 0
         )
-        label = divergence_label(comparison, sides)
+        label = text_without_terms(divergence_label(comparison, sides), left)
         for kind, pane in self.panes.items():
             pane.show_differences(servers, beside.cursor(kind.other).moment, comparison, label)
-        if self._chosen is not None and self._explained != _version(comparison):
+        if self._chosen is not None and self._explained != _version(beside):
             self.explain(self._chosen)
         self.chain.mark(passed - 1)
 
@@ -301,8 +302,10 @@ class CompareView(QWidget):
             self.show_list()
             return
         is_new = chosen != self._chosen
-        self._chosen, self._explained = chosen, _version(comparison)
-        self.chain.show_steps(head, () if index is None else steps(comparison, sides, index))
+        self._chosen, self._explained = chosen, _version(beside)
+        moment = beside.session.moment
+        causes = () if index is None else steps(comparison, sides, index)
+        self.chain.show_steps(head, (step_without_terms(one, moment) for one in causes))
         self.chain.mark(beside.passed_differences - 1)
         self._list.setCurrentWidget(self.chain)
         if is_new:
@@ -353,9 +356,10 @@ def _side_by_side(*widgets: QWidget) -> QWidget:
     return page
 
 
-def _version(comparison: Comparison) -> tuple[object, ...]:
-    """Return a value that changes when the differences get new indexes."""
-    return comparison, comparison.taken_back
+def _version(beside: LinkedCursors) -> tuple[object, ...]:
+    """Return a value that changes when the differences get new indexes or other texts."""
+    comparison = beside.comparison
+    return comparison, comparison.taken_back, beside.session.moment.secrecy.hides_terms
 
 
 _DIFFERENCE = Qt.ItemDataRole.UserRole

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
 
+from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.properties.properties import PROPERTIES
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import US_PER_MS, ms_words
@@ -83,11 +84,11 @@ def hides_violations(moment: Moment) -> bool:
     return moment.history.is_bug_hunt or bool(moment.history.hidden_variants)
 
 
-def followed_words(followed: FollowedEntry | FollowedCommand) -> str:
+def followed_words(followed: FollowedEntry | FollowedCommand, moment: Moment) -> str:
     """Return the name of a followed entry or command."""
     if isinstance(followed, FollowedCommand):
         return f"the command {followed.text}"
-    return f"entry {followed.index} of term {followed.term}"
+    return text_without_terms(f"entry {followed.index} of term {followed.term}", moment)
 
 
 def sections_of(
@@ -97,7 +98,8 @@ def sections_of(
     question = summaries[0].question
     titles = {
         Topic.CONDITION: f"Is “{question.condition.strip()}” true?",
-        Topic.FATE: question.followed and f"Does {followed_words(question.followed)} survive?",
+        Topic.FATE: question.followed
+        and f"Does {followed_words(question.followed, moment)} survive?",
         Topic.VIOLATIONS: "Which property is violated?",
         Topic.OLD_LEADER: "Is the present leader lost?",
         Topic.LEADERS: "Which server is elected next?",
@@ -154,7 +156,7 @@ def _asked_rows(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Row]:
         yield _Row(Topic.CONDITION, "At the end", f"{text} at the end", at_end)
     if question.followed:
         for fate, title in _FATES.items():
-            name = f"{followed_words(question.followed)} is {fate.value}"
+            name = f"{followed_words(question.followed, moment)} is {fate.value}"
             yield _Row(Topic.FATE, title, name, [one.fates[fate] for one in summaries])
     for checked in () if hides_violations(moment) else PROPERTIES:
         found = [one.violations.get(checked.name) for one in summaries]
@@ -177,6 +179,8 @@ def _leader_rows(
     without = [one.leaders[None] for one in summaries]
     if any(group.share.count for group in without):
         yield _Row(Topic.LEADERS, NO_NEW_LEADER, "no new leader", without)
+    if moment.secrecy.hides_terms:
+        return
     for terms in sorted({min(terms, _TERMS) for one in summaries for terms in one.terms}):
         title = counted(terms, "term") if terms < _TERMS else f"{terms}+ terms"
         groups = [_with_terms(one, terms) for one in summaries]

@@ -107,7 +107,7 @@ def _asked(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Measure]:
         yield f"{verb} “{text}”", [group.share for group in groups if group]
     if question.followed:
         shares = [one.fates[Fate.COMMITTED].share for one in summaries]
-        yield f"commit {followed_words(question.followed)}", shares
+        yield f"commit {followed_words(question.followed, moment)}", shares
     for checked in () if hides_violations(moment) else PROPERTIES:
         found = [one.violations.get(checked.name) for one in summaries]
         if any(found):

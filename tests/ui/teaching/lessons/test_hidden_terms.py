@@ -7,12 +7,20 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.linked_cursors import BOTH_SIDES
 from raftviz.core.session.selection import PickedEntry, PickedMessage, PickedServer
 from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash, Restart
 from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.units import ms
+from raftviz.tools.futures.question import FollowedEntry
+from raftviz.ui.panels.compare.difference_summary import difference_groups
+from raftviz.ui.panels.compare.pane import Pane
 from raftviz.ui.panels.next_events.model import sentence, what_is_next
 from raftviz.ui.stage.ring.request_text import target_note
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.tools.futures.groups import Topic, sections_of
+from tests.tools.futures.moments import summary_of
 
 RUN = "raft 1\ncluster 3\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 100ms\ncrash S3\nuntil messages > 0\n"
 
@@ -68,3 +76,69 @@ def test_the_plots_name_no_term(shared_window, session):
     QApplication.processEvents()
     assert view.canvas.accessibleDescription()
     assert not terms_in(view.canvas.accessibleDescription())
+
+
+def test_the_futures_of_an_entry_name_no_term(session):
+    session.dispatch(Restart(3))
+    session.dispatch(Crash(1))
+    found = summary_of(session, 2, duration_us=ms(800), followed=FollowedEntry(2, 1))
+    sections = sections_of([found], session.moment)
+    bars = (bar for one in sections.values() for group in one.groups for bar in group.bars)
+    texts = [*(one.title for one in sections.values()), *(bar.run.name for bar in bars if bar.run)]
+    assert Topic.FATE in sections
+    assert not [text for text in texts if "term" in text]
+
+
+TWO_BRANCHES = """raft 1
+cluster 3
+timeout S1
+run 100ms
+request x=1 to S1
+run 3ms
+bookmark "sent"
+run 200ms
+branch "other" from "sent"
+timeout S2
+run 200ms
+"""
+
+
+@pytest.fixture
+def compared(shared_window):
+    """Return a window that compares the ends of two branches with different terms."""
+    session = Session.of_scenario(parse_scenario(TWO_BRANCHES))
+    session.go_to_end()
+    session.spoilers.of_lesson = lambda: Secrecy(hides_terms=True)
+    window = shared_window.open(session).window
+    other = next(one for one in session.history.visible if one is not session.branch)
+    window.controller.comparing.start(other)
+    window.controller.go(session.branch, len(session.branch), ms(300))
+    QApplication.processEvents()
+    return window
+
+
+def test_the_causes_of_a_difference_name_no_term(compared):
+    view, texts = compared.compare.view, []
+    for index in range(len(compared.controller.comparing.beside.comparison)):
+        view.explain(index)
+        texts += (card.words for card in view.chain.cards)
+    assert len(texts) > len(view.chain.cards)
+    assert not [text for text in texts if "term" in text.lower()]
+
+
+def test_the_list_of_differences_names_no_term(compared):
+    beside = compared.controller.comparing.beside
+    groups = difference_groups(*(beside.cursor(kind).moment for kind in BOTH_SIDES))
+    assert groups
+    assert not terms_in(*(f"{row.left} {row.right}" for rows in groups.values() for row in rows))
+
+
+def test_the_label_of_the_first_difference_names_no_term(compared, monkeypatch):
+    labels = []
+    monkeypatch.setattr(Pane, "show_differences", lambda *parts: labels.append(parts[-1]))
+    monkeypatch.setattr(
+        "raftviz.ui.panels.compare.page.divergence_label", lambda *_: "S2 received a vote (term 2)"
+    )
+    compared.compare.view.show_differences(compared.controller.comparing.beside)
+    assert labels
+    assert not terms_in(*labels)
