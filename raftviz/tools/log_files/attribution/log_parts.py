@@ -53,6 +53,10 @@ class Signature:
     role: str
     is_campaign: bool
     """Whether only a candidate writes such a line."""
+    voted_for: tuple[str, ...]
+    """The names of the server for which the writer has voted."""
+    is_voting: bool
+    """Whether the writer grants, requests or receives a vote at this moment."""
     is_leading: bool
     """Whether only a leader writes such a line: it measures how long a follower has not responded."""
     has_led: bool
@@ -90,11 +94,20 @@ def _signature(facts: Mapping[str, str], trust: str) -> Signature:
         event=event,
         role=role,
         is_campaign=role == "leader" or event == "pre-vote" or "voter" in facts,
+        voted_for=names_in(facts.get("voted_for", "")),
+        is_voting=_is_voting(facts, role),
         is_leading=event == "no-majority" or {"unreachable", "duration"} <= facts.keys(),
         has_led="unreachable" in facts and facts.get("message") == "AppendEntries",
         has_state=has_state,
         is_topic="topic" in facts,
     )
+
+
+def _is_voting(facts: Mapping[str, str], role: str) -> bool:
+    if "voter" in facts or (role == "candidate" and "to" in facts):
+        return True
+    # A line with a role or a leader can repeat the state of a server for months.
+    return bool(names_in(facts.get("voted_for", ""))) and not (role or "leader" in facts)
 
 
 class Stream(NamedTuple):

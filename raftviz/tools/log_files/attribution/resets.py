@@ -8,7 +8,7 @@ from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Generator, Iterator, Sequence
 from heapq import merge
-from itertools import groupby, pairwise
+from itertools import chain, groupby, pairwise
 from typing import Literal, NamedTuple
 
 import attrs
@@ -25,12 +25,14 @@ class _TermUse(NamedTuple):
 
     server: str
     term: int
-    kind: Literal["victory", "candidate", "proposal", "contact", "state"]
+    kind: Literal["victory", "candidate", "vote", "proposal", "contact", "state"]
     """A “proposal” can be only a pre-vote. A “contact” names another server."""
     other: str
     """The first server that the line mentions, or ""."""
     leader: str
     """The leader of the term according to the line, or ""."""
+    candidate: str = ""
+    """The server that has the vote of this server according to the line, or ""."""
 
     @property
     def reached(self) -> int:
@@ -58,6 +60,8 @@ class _Terms:
         self._won_terms: set[int] = set()
         self._leaders: dict[int, str] = {}
         self._contacts: set[tuple[str, int, str]] = set()
+        self._candidacies: set[tuple[int, str]] = set()
+        self._votes: dict[tuple[str, int], str] = {}
         self._highest = -1
 
     def add(self, period: _Period) -> None:
@@ -70,13 +74,17 @@ class _Terms:
             if use.leader:
                 self._leaders[use.term] = use.leader
             self._contacts.add((use.server, use.term, use.other))
+            if use.candidate:
+                self._candidacies.add((use.term, use.candidate))
+                self._votes[use.server, use.term] = use.candidate
 
     def are_reset(self, period: _Period, pause_us: int) -> bool:
         """Return whether a period after a pause belongs to another cluster."""
         firsts = {use.server: use for use in reversed(period.uses)}
         is_long = pause_us > ALL_ZONES_US
         leaders = ((use.leader, self._leaders.get(use.term)) for use in period.uses)
-        if is_long and any(new and old not in (None, new) for new, old in leaders):
+        votes = ((use.candidate, self._votes.get((use.server, use.term))) for use in period.uses)
+        if is_long and any(new and old not in (None, new) for new, old in chain(leaders, votes)):
             return True
         if any(map(self._goes_on, firsts.values())) or self._is_other_clock(period):
             return False
@@ -89,7 +97,7 @@ class _Terms:
 
     def _goes_on(self, use: _TermUse) -> bool:
         """Return whether the first line of a known server continues the terms."""
-        least = self._highest + (use.kind in ("victory", "candidate"))
+        least = self._highest + (use.kind in ("victory", "candidate", "vote"))
         is_known = use.server in self._reached and self._highest > FIRST_ELECTION
         return is_known and use.reached >= least
 
@@ -110,6 +118,9 @@ class _Terms:
         last = self._reached.get(use.server, self._highest)
         if use.kind == "state" or use.term > last:
             return False
+        if use.term == last and use.kind == "vote" and use.server not in self._reached:
+            # A vote for a known candidate can be from a server with a wrong clock.
+            return (use.term, use.candidate) not in self._candidacies
         if use.term == last:
             return use.kind != "contact"
         return is_behind or use.term <= FIRST_ELECTION or use.server in self._reached
@@ -153,6 +164,11 @@ def _uses(part: LogPart, names: ServerNames) -> Iterator[tuple[int, _TermUse]]:
         for one, time_us in part.first_us.items()
         if one.mentioned
     }
+    votes = {
+        one: names.key_of(one.voted_for, time_us)
+        for one, time_us in part.first_us.items()
+        if one.voted_for and not (pattern.is_own or pattern.vote_can_move)
+    }
     for one, told, time_us in zip(part.signatures, part.terms, part.times, strict=True):
         term = asked if one.role == "leader" and told < 0 else told
         if one.role:
@@ -165,7 +181,13 @@ def _uses(part: LogPart, names: ServerNames) -> Iterator[tuple[int, _TermUse]]:
             use = use._replace(kind="proposal")
         elif one.role in ("leader", "candidate") and not one.mentioned:
             # Lines with further names can repeat the state of a server for months.
-            use = use._replace(kind="victory" if one.role == "leader" else "candidate")
+            use = use._replace(
+                kind="victory" if one.role == "leader" else "candidate", candidate=part.server
+            )
+        elif one.is_voting and not (pattern.is_own or pattern.vote_can_move):
+            use = use._replace(kind="vote", candidate=votes.get(one, part.server))
+        elif one in votes:
+            use = use._replace(candidate=votes[one])
         yield time_us, use._replace(leader=part.server) if use.kind == "victory" else use
 
 

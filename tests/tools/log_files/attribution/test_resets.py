@@ -20,6 +20,15 @@ def follows(server, leader, term):
     return f"raft.node: {server} elected leader {leader} at term {term}"
 
 
+def votes(server, candidate, term):
+    log = "[logterm: 1, index: 3"
+    return f"{server} {log}, vote: 0] cast MsgVote for {candidate} {log}] at term {term}"
+
+
+def asks(server, other, term):
+    return f"{server} [logterm: 1, index: 3] sent MsgVote request to {other} at term {term}"
+
+
 @pytest.fixture
 def read(tmp_path):
     def reading(*texts):
@@ -34,6 +43,15 @@ RESETS = {
     "the same winner": (wins("a1", 7), WINTER, wins("a1", 7)),
     "a lower term": (wins("a1", 40), WINTER, wins("b2", 3)),
     "only candidates": (wins("a1", 7)[:1], WINTER, wins("b2", 7)[:1]),
+    "votes of one server": ([votes("c3", "a1", 7)], WINTER, [votes("c3", "b2", 7)]),
+    "votes for two candidates": ([votes("c3", "a1", 7)], WINTER, [votes("d4", "b2", 7)]),
+    "a candidate and a vote": (wins("a1", 7)[:1], WINTER, [votes("c3", "b2", 7)]),
+    "only requests": ([asks("a1", "c3", 7)], WINTER, [asks("b2", "c3", 7)]),
+    "a voter becomes a candidate": (
+        [votes("c3", "a1", 7)],
+        WINTER,
+        [asks("c3", "b2", 7), *wins("c3", 7)[:1]],
+    ),
     "only a follower": ([follows("c3", "a1", 9)], WINTER, [follows("c3", "b2", 4)]),
     "another leader": ([follows("c3", "a1", 9)], WINTER, [follows("c3", "b2", 9)]),
     "the first term on the same day": (wins("a1", 2), LATER, wins("b2", 2)),
@@ -50,6 +68,8 @@ ONE_CLUSTER = {
     "the next term": (WINTER, wins("b2", 8)),
     "the same leader": (WINTER, [follows("c3", "a1", 7)]),
     "a server that catches up": (WINTER, [wins("c3", 4)[0], follows("c3", "a1", 7)]),
+    "a voter with a wrong clock": (WINTER, [votes("c3", "a1", 7)]),
+    "a vote in the next term": (WINTER, [votes("a1", "b2", 8)]),
     "a server without data": (WINTER, ["c3 became follower at term 0"]),
     "another time zone": (LATER, wins("b2", 7)[:1]),
 }
@@ -88,3 +108,11 @@ def test_a_limit_of_many_days_still_holds():
     duration_us = (10 * 24 * 60 + 1) * 60_000_000
     limits = [limit_text(duration_us, is_upper=one) for one in (False, True)]
     assert limits == ["10 days 0 h", "10 days 1 h"]
+
+
+@pytest.mark.parametrize(("candidate", "count"), [(2, 0), (3, 1)])
+def test_only_another_vote_in_a_state_begins_a_cluster(read, candidate, count):
+    line = (
+        "[{}:00,000] INFO [RaftManager id=1] Completed transition to Voted(epoch=8, votedId={})\n"
+    )
+    assert len(read(line.format(SPRING, 2), line.format(WINTER, candidate)).earlier) == count
