@@ -59,6 +59,11 @@ class Continuity:
         """Return whether the writers of two lines have started in clusters with the same id."""
         return self._clusters.get(first.server, "") == self._clusters.get(second.server)
 
+    def is_one_run(self, first: Sight, second: Sight) -> bool:
+        """Return whether two lines are from a named cluster, and one of their writers ran all the time."""
+        runs = (self._runs_through(line.server, first, second) for line in (first, second))
+        return self.is_named(first, second) and any(runs)
+
     def leaders_doubt(self, first: Sight, second: Sight, term: int) -> str:
         """Return why the lines of two leaders of one term can be from different runs, or ""."""
         file = self._log.files[first.file]

@@ -303,6 +303,8 @@ class ProofFinder:
         if one.property is properties.ELECTION_SAFETY:
             if self._pattern.is_own:
                 lost = []
+            elif self._continuity.is_one_run(one.first, one.second):
+                return 0  # a cluster that is set up again or restored starts all its servers
             elif self._continuity.is_named(one.first, one.second):
                 # If both leaders have older data, the whole cluster can be restored from a backup.
                 lost = [min(self._lost_terms[line.server] for line in (one.first, one.second))]

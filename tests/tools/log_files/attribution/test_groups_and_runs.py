@@ -65,6 +65,8 @@ NAMED = [*member(0, "a1"), *member(0, "c3"), *FIRST, at(1, "c3 became follower a
         [*member(3, "c3", 3), wins(5)],
         [*member(2, "a1", 4), *member(3, "c3", 3), wins(5)],
         [*member(900, "c3"), wins(905)],
+        [*member(3, "c3", 0), wins(5), at(6, "a1 became follower at term 5")],
+        [*member(3, "a1", 0), wins(5)],
     ],
 )
 def test_two_leaders_of_a_named_cluster_are_a_violation_across_a_restart(tmp_path, rest):
