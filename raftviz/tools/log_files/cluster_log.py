@@ -61,12 +61,11 @@ def clusters_in(files: Sequence[LogFile]) -> Generator[None, None, list["Cluster
             writers = Writers(group, hints)
             yield from writers.finding()
             first = len(found)
-            for members in clusters.by_members(writers.parts, writers.names):
-                for period in (yield from by_resets(members, writers.names)):
-                    lives = yield from clusters.by_fresh_starts(period)
-                    found += [ClusterLog(files, own, writers, name) for own in lives]
+            found += [ClusterLog(files, own, writers, name) for own in (yield from _lives(writers))]
             for part in writers.left_out if found[first:] else ():
                 min(found[first:], key=partial(_distance, part)).strays.append(part)
+            if writers.is_mixed and not found[first:]:
+                found.append(ClusterLog(files, (), writers, name))
     if not found:
         pattern = files[0].pattern
         raise files[0].error(
@@ -74,6 +73,15 @@ def clusters_in(files: Sequence[LogFile]) -> Generator[None, None, list["Cluster
         )
     if len(found) == 1:
         found[0].title = ""
+    return found
+
+
+def _lives(writers: Writers) -> Generator[None, None, list[list[LogPart]]]:
+    """Divide the lines with a known server by their members, and where a cluster begins again."""
+    found: list[list[LogPart]] = []
+    for members in clusters.by_members(writers.parts, writers.names):
+        for period in (yield from by_resets(members, writers.names)):
+            found += yield from clusters.by_fresh_starts(period)
     return found
 
 
@@ -101,6 +109,7 @@ class ClusterLog:
     def __init__(
         self, files: Sequence[LogFile], parts: Sequence[LogPart], writers: Writers, name: str
     ) -> None:
+        """Without ``parts``, the cluster has only the lines whose writer is unknown."""
         self.files = files
         """All files, including those of other clusters."""
         self._list = ServerList(parts, writers)
@@ -109,9 +118,11 @@ class ClusterLog:
             self._parts[self._list.number([part.server])].append(part)
         self.servers: Sequence[str] = self._list.shown
         """The names of the servers. The first one has the number 1."""
-        self.title = f"cluster {name}" if name else _place_of(parts)
+        self.strays: list[LogPart] = [] if parts else list(writers.left_out)
+        """The lines whose writer is unknown."""
+        self.title = f"cluster {name}" if name else _place_of(parts or self.strays)
         """What distinguishes this cluster from the others in the files, or "" if there is no other."""
-        self.precision_us = max(part.log.precision_us for part in parts)
+        self.precision_us = max(part.log.precision_us for part in parts or self.strays)
         """How much later than its time a line can have been written."""
         self.notes = list(writers.notes)
         """Sentences about what could not be decided."""
@@ -119,8 +130,6 @@ class ClusterLog:
         self.distinct_servers = [self.servers[server - 1] for server in distinct]
         """The names of the servers, without those that may only be other names of them."""
         self.notes += self._doubles(distinct)
-        self.strays: list[LogPart] = []
-        """The lines whose writer is unknown."""
         self._set_clock_us: int | None = None
         """If a clock was not set, earlier times than this one are unknown."""
         self._clocks = Clocks(Causes(), (), 0)
@@ -288,7 +297,7 @@ class ClusterLog:
         """Return the times of the first and of the last line about Raft."""
         every = [
             (part, self._offset_us(server)) for server, own in self._parts.items() for part in own
-        ]
+        ] or [(part, 0) for part in self.strays]
         timed = [
             (part, offset_us)
             for part, offset_us in every

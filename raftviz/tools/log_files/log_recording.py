@@ -28,6 +28,9 @@ Told = dict[str, Any]
 _UNTIMED_US = ms(20)
 """The distance between two events on the timeline if their times are unknown."""
 
+_UNKNOWN_SERVER = "unknown"
+"""A recording needs a server, also if no line names one."""
+
 
 def quote_start(file: str, line: int) -> str:
     """Return how the first explanation of an event begins if it quotes this line."""
@@ -41,7 +44,7 @@ def recording_of(story: Story, title: str, *, has_events: bool = True) -> Iterat
         "schema": SCHEMA,
         "version": VERSION,
         "title": title,
-        "servers": list(story.log.servers),
+        "servers": list(story.log.servers) or [_UNKNOWN_SERVER],
         "logs": encode_log_times(times),
     }
     yield json.dumps(header, ensure_ascii=False)

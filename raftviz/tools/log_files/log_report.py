@@ -84,6 +84,8 @@ class LogReport:
         )
         self._leading_topics = 0 if is_eventful else _LEADING_TOPICS
         """If nothing else happened, the topics are what the logs are about."""
+        self._leading_strays = 0 if len(story.log) else _HEADLINES
+        """If no line has a known writer, the problems of unknown servers are all that the logs show."""
 
     def _violations(self) -> Iterator[Statement]:
         yield from map(self._proofs.violation, self.story.violations)
@@ -112,6 +114,7 @@ class LogReport:
         longest.sort(key=lambda one: one.first.time_us)
         return [
             *islice(self._violations(), _HEADLINES),
+            *islice(self._lines.strays(), self._leading_strays),
             *islice(self._lines.topics(), self._leading_topics),
             *self._leaders.state(),
             *map(self._leaders.outage, longest),
@@ -120,7 +123,8 @@ class LogReport:
     def problems(self) -> list[Statement]:
         """Return what can have caused the outages, the most serious problem first."""
         topics = islice(self._lines.topics(), self._leading_topics, None)
-        kinds = problems(self._words), self._lines.strays(), topics
+        strays = islice(self._lines.strays(), self._leading_strays, None)
+        kinds = problems(self._words), strays, topics
         return [one for kind in kinds for one in islice(kind, _MOST_PROBLEMS)]
 
     def sentences(self) -> list[Statement]:
@@ -129,6 +133,7 @@ class LogReport:
         termless = [one for one in self.story.leaderships if not one.term]
         found += map(self._leaders.victory, termless[-_MOST_SENTENCES:])
         found += self._leaders.step_downs(termless[-_MOST_SENTENCES:])
+        found += self._leaders.lost_roles()
         found += self._leaders.group_victories()
         found += history(self._words)
         found = sorted(found, key=lambda one: one.time_us)[-_MOST_SENTENCES:]
@@ -138,6 +143,8 @@ class LogReport:
     def summary(self) -> Sequence[str]:
         """Return sentences about the logs themselves."""
         story, log = self.story, self.story.log
+        if not len(log) and log.strays:
+            return ["raftviz cannot tell the servers apart, so it lists only problems."]
         if not len(log):
             return ["The logs contain no line about Raft."]
         servers = names_text([*map(spoken_name, log.distinct_servers)])

@@ -42,6 +42,12 @@ def spoken_name(name: str) -> str:
     return f"Server {name}" if name.isdecimal() or len(name) == 1 else name
 
 
+def _has_lost_role(sight: Sight) -> bool:
+    event = sight.facts.get("event")
+    is_itself = sight.facts.get("last_leader") == sight.server
+    return event == "not-leader" or (event == "lost-leader" and is_itself)
+
+
 class Story:
     """What happened in a cluster, according to its logs. Run the generator ``reading`` until it ends."""
 
@@ -69,6 +75,8 @@ class Story:
         self.causes = LikelyCauses(log.precision_us)
         self.newer_terms: list[tuple[Evidence, int]] = []
         """The lines in which a leader learns of a newer term, each with the server that has this term."""
+        self.lost_roles: list[Evidence] = []
+        """The lines in which a server says that it has lost the role of the leader."""
         self.last_lines: dict[int, Evidence] = {}
         """For each server, its last line about Raft."""
         self.shows_roles: set[int] = set()
@@ -95,6 +103,8 @@ class Story:
             self.causes.note(line, sight.facts)
             if newer := sight.facts.get("newer"):
                 self.newer_terms.append((line, newer))
+            if _has_lost_role(sight):
+                self.lost_roles.append(line)
             if "role" in whole.facts or "leader" in whole.facts:
                 self.shows_roles.add(sight.server)
             if number % STEP == 0:
@@ -120,7 +130,7 @@ class Story:
         for number, sight in enumerate(self.log.stray_sights()):
             line = self.evidence(sight)
             self.causes.note(line._replace(is_certain=False), sight.facts)
-            if sight.facts.get("event") in WITHOUT_LEADER:
+            if sight.facts.get("event") in WITHOUT_LEADER or sight.facts.get("role") == "candidate":
                 losses = [line]
             if number % STEP == 0:
                 yield

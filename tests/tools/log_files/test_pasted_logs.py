@@ -7,7 +7,7 @@ from raftviz.tools.log_files.reading.log_file import UnknownLogError, find_patte
 from raftviz.tools.log_files.reading.log_source import LogSource
 from raftviz.tools.log_files.sentences.event_sentences import HOW
 from tests.tools.log_files.patterns.test_line_facts import KAFKA, META, facts_of
-from tests.tools.log_files.sample_logs import _patterns, _result
+from tests.tools.log_files.sample_logs import _patterns, _result, opened
 from tests.tools.log_files.test_short_logs import story_of
 
 LEADS = 'raft: entering leader state: leader="Node at a:8300 [Leader]"'
@@ -148,3 +148,42 @@ def test_a_leader_that_learns_of_a_newer_term_is_no_leader(tmp_path):
 def test_a_row_copied_from_kibana_has_the_time_of_its_line(tmp_path):
     line = f"Jan 6, 2026 @ 12:00:01.000\t2026-01-06T10:00:01.000Z [INFO]  {LEADS}"
     assert story_of(tmp_path, "hashicorp-raft", line).has_dates
+
+
+UNNAMED_ROLES = [
+    text.replace("a:8300", "[::]:8300") for text in (FOLLOWS, ASKS + "2", LEADS, ASKS + "3")
+]
+
+
+@pytest.mark.parametrize("others", [[], [FAILS("EOF")]], ids=["no name", "a name"])
+def test_a_panic_is_reported_if_the_roles_fit_no_single_server(tmp_path, others):
+    texts = enumerate([*UNNAMED_ROLES, *others])
+    lines = [f"2026-01-06T10:00:0{at}.000Z [INFO]  {text}\n" for at, text in texts]
+    (tmp_path / "paste.txt").write_text("".join(lines) + "panic: no space\n", encoding="utf-8")
+    found = opened(tmp_path / "paste.txt").report
+    assert "no space" in next(found.as_text())
+    assert "no space" in found.as_json()["statements"][0]["text"]
+
+
+@pytest.mark.parametrize(
+    ("program", "line"),
+    [
+        ("hashicorp-raft", "2026/01/06 10:00:01 [INFO] nomad: cluster leadership lost"),
+        ("etcd", "2026-01-06 10:00:01.000000 I | raft: raft.node: a1 lost leader a1 at term 4"),
+    ],
+)
+def test_an_excerpt_that_begins_with_the_loss_of_the_role_tells_it(tmp_path, program, line):
+    (told,) = LogReport(story_of(tmp_path, program, line)).sentences()
+    assert "lost the role" in told.text
+
+
+@pytest.mark.parametrize(
+    ("program", "line", "key", "value"),
+    [
+        ("etcd", "tocommit(9) is out of range [lastIndex(0)]", "event", "lost-data"),
+        ("nats", "[WRN] RAFT [aaaa - _meta_] Resetting WAL state", "subject", "_meta_"),
+        ("kafka-kraft", "[MetadataLoader id=4] we don't know the high water mark yet", "id", "4"),
+    ],
+)
+def test_a_line_about_a_problem_is_read(program, line, key, value):
+    assert value in values(program, line, key)

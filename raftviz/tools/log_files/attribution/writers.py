@@ -10,8 +10,6 @@ from itertools import combinations, pairwise
 
 import attrs
 
-from raftviz.system.input_errors import ScriptError
-from raftviz.system.text_rules import for_display
 from raftviz.tools.log_files.attribution.log_parts import LogPart, Stream
 from raftviz.tools.log_files.attribution.mixed_lines import divide, has_impossible_roles
 from raftviz.tools.log_files.attribution.name_forms import allowed_name, form_of, is_server_file
@@ -44,8 +42,6 @@ ONE_WRITER = "No line in {} names its server. raftviz assumes that one server wr
 
 _GRAVE = ("lost-data", "panic", "slow-disk")
 
-_LONGEST_QUOTE = 200
-
 _MOST_UNNAMED = 9
 """If the time jumps back more often in a file without names, its sections are not the logs of servers."""
 
@@ -65,10 +61,12 @@ class Writers:
         """Parts that have the key of their ``server``. No line is in two parts."""
         self.left_out: list[LogPart] = []
         """The lines whose server is unknown."""
+        self.is_mixed = False
+        """Whether the servers of a whole stream cannot be told apart, so that all its lines are left out."""
         self.notes: list[str] = []
 
     def finding(self) -> Generator[None, None, None]:
-        """Find the writers, in small steps. Raises ScriptError if servers cannot be told apart."""
+        """Find the writers, in small steps. Raises ScriptError: see ``_leave_out``."""
         parts = [part for own in self._streams.values() for part in own]
         self.names = ServerNames(parts)
         if shared := self._shared_names():
@@ -76,15 +74,12 @@ class Writers:
         divided: list[LogPart] = []
         for own in self._without_unnamed_sections():
             yield
-            if server := self._only_writer(own):
+            if self._has_hidden_writers(own):
+                divided += self._leave_out(own)
+            elif server := self._only_writer(own):
                 self.logs.append(self._own_log(own, server))
             else:
-                found = yield from divide(own, self.names)
-                if any(map(_has_roles, own)) and not any(
-                    one.is_certain and _has_roles(one) for one in found
-                ):
-                    raise _no_writers(own)
-                divided += found
+                divided += yield from self._divide(own)
         yield from self._join_logs()
         for log in [log for log in self.logs if self._is_stray(log)]:
             self.logs.remove(log)
@@ -105,6 +100,27 @@ class Writers:
         for part in self.parts:
             part.server = self.names.key(part.server)
         yield from self._remove_copies()
+
+    def _has_hidden_writers(self, parts: Sequence[LogPart]) -> bool:
+        """Return whether several servers wrote some lines, and no names tell them apart."""
+        is_unnamed = not any(map(self._servers_in, parts))
+        return has_impossible_roles(parts) or (
+            is_unnamed and len({one.stream for one in parts}) > 1
+        )
+
+    def _divide(self, parts: Sequence[LogPart]) -> Generator[None, None, list[LogPart]]:
+        """Return the lines of each server, unless no role has a certain server."""
+        found = yield from divide(parts, self.names)
+        has_role = any(one.is_certain and _has_roles(one) for one in found)
+        return found if has_role or not any(map(_has_roles, parts)) else self._leave_out(parts)
+
+    def _leave_out(self, parts: Sequence[LogPart]) -> list[LogPart]:
+        """Return the lines without a server. Raises ScriptError if the logs show no grave problem to report."""
+        every = (part for own in self._streams.values() for part in own)
+        if not any(one.event in _GRAVE for part in every for one in part.first_us):
+            raise parts[0].log.error(NO_WRITERS)
+        self.is_mixed = True
+        return [attrs.evolve(part, server="", is_certain=False, is_alone=False) for part in parts]
 
     def _assumptions(self) -> list[str]:
         """Return a note if only the file makes its lines those of one server."""
@@ -178,8 +194,6 @@ class Writers:
         servers = sorted(set().union(*each))
         signatures = {one for part in parts for one in part.first_us}
         others = {names.key(name) for one in signatures for name in one.others}
-        if has_impossible_roles(parts) or (not servers and len({one.stream for one in parts}) > 1):
-            raise _no_writers(parts)
         if not servers:
             if first.log.pattern.trust != "exact" and not first.stream.writer.name:
                 return ""
@@ -377,22 +391,6 @@ def _has_state(part: LogPart) -> bool:
 
 def _has_only_topics(log: OwnLog) -> bool:
     return all(one.is_topic for part in log.parts for one in part.first_us)
-
-
-def _no_writers(parts: Sequence[LogPart]) -> ScriptError:
-    """Return the error for lines whose servers cannot be told apart. It quotes their gravest problem."""
-    log, text = parts[0].log, NO_WRITERS
-    found = [
-        (_GRAVE.index(one.event), part.line(part.signatures.index(one)))
-        for part in parts
-        for one in part.first_us
-        if one.event in _GRAVE
-    ]
-    if found:
-        _, line = min(found)
-        quote = log.quotes.get(line, b"")[:_LONGEST_QUOTE].decode("utf-8", "replace").strip()
-        text += f" Line {line} shows a problem" + (f": “{for_display(quote)}”" if quote else ".")
-    return log.error(text)
 
 
 def _has_roles(part: LogPart) -> bool:

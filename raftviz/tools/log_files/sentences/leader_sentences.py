@@ -316,6 +316,15 @@ class LeaderSentences:
                 text = f"{self._name(one.leader)} was no longer the leader."
                 yield Statement(text, "seen", [one.end], one.leader)
 
+    def lost_roles(self) -> Iterator[Statement]:
+        """Say that a server lost the role of the leader, if the logs begin too late to show it in this role."""
+        told = {one.leader for one in self._story.leaderships}
+        for line in self._story.lost_roles:
+            if line.server not in told:
+                told.add(line.server)
+                text = f"{self._name(line.server)} logged that it had lost the role of the leader."
+                yield Statement(text, "seen", [line], line.server)
+
     def group_victories(self) -> Iterator[Statement]:
         """Say which terms the servers won, if their groups cannot be told apart."""
         for line, term in self._story.group_victories:

@@ -2,7 +2,6 @@
 
 import pytest
 
-from raftviz.files.scenario_files import UnreadableError
 from raftviz.tools.log_files.sentences.line_sentences import WRITER_UNKNOWN
 from tests.tools.log_files.sample_logs import report
 
@@ -119,13 +118,3 @@ def test_a_panic_that_go_repeats_counts_once(pasted):
     error = "tocommit(9) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?"
     found = pasted(ELECTION[0], f"2026-02-03 08:00:01.001000 C | raft: {error}", f"panic: {error}")
     assert [one.count for one in found.story.events if one.kind == "panic"] == [1]
-
-
-def test_a_file_that_is_refused_for_its_writers_still_shows_its_panic(pasted):
-    enters = '2026-02-03T08:00:0{}.000Z [INFO]  raft: entering {} state: node="Node at [::]:1 [X]"'.format
-    roles = (enters(*pair) for pair in enumerate(["follower", "leader", "candidate"]))
-    with pytest.raises(UnreadableError, match="bad page"):
-        pasted(
-            *(line.replace("follower state: node", "follower state: follower") for line in roles),
-            "panic: bad page",
-        )
