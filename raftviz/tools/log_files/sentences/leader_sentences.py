@@ -317,7 +317,7 @@ class LeaderSentences:
                 yield Statement(text, "seen", [one.end], one.leader)
 
     def lost_roles(self) -> Iterator[Statement]:
-        """Say that a server lost the role of the leader, if the logs begin too late to show it in this role."""
+        """Say that a server lost the role of the leader, if no line shows it in this role."""
         told = {one.leader for one in self._story.leaderships}
         for line in self._story.lost_roles:
             if line.server not in told:

@@ -51,7 +51,8 @@ class ReportRows:
         """Yield the state at the end, and then the other parts of the report with their titles."""
         report = self._report
         yield from (self._row(one, is_strong=True) for one in report.headlines())
-        about = [*report.summary(), *report.caveats(), *[TOO_LONG] * (not len(self._branch))]
+        is_too_long = len(report.story.log) > 0 and not len(self._branch)
+        about = [*report.summary(), *report.caveats(), *[TOO_LONG] * is_too_long]
         for title, rows in (
             (SUSPICIONS, [self._row(one) for one in report.suspicions()]),
             ("Problems", [self._row(one) for one in report.problems()]),

@@ -208,3 +208,12 @@ class TestFollowing:
         person.window.controller.open(Session.of_settings(Settings()))
         person.window.cluster_logs._look()
         assert not person.window.cluster_logs.follows
+
+
+def test_a_paste_without_known_writers_shows_its_panic(person: Person, tmp_path: Path) -> None:
+    line = '2026-02-03T08:00:0{0}.000Z [INFO]  raft: entering {1} state: {1}="Node at [::]:1 [X]"\n'
+    roles = (line.format(*pair) for pair in enumerate(["follower", "leader", "candidate"]))
+    (tmp_path / "paste.log").write_text("".join(roles) + "panic: bad page\n", encoding="utf-8")
+    assert person.drop(tmp_path / "paste.log")
+    click(person, row_with(person, "bad page"))
+    assert TOO_LONG not in texts(person)
