@@ -17,7 +17,7 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.files.page_file import PageOpening
 from raftviz.teaching.lessons.slides.class_plan import read_plan
-from raftviz.ui.shell import presenter_mode
+from raftviz.ui.shell.presenter import mode as presenter_mode
 from raftviz.ui.teaching.classes import exports
 from raftviz.ui.teaching.classes.slide_dialog import SlideDialog, edit_slide
 from raftviz.ui.teaching.classes.slide_list import SlideList
