@@ -11,9 +11,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.controller import SessionController
-from raftviz.ui.shell import presenter_mode
 from raftviz.ui.shell.docks import is_docked, tabify
 from raftviz.ui.shell.main_window import MainWindow
+from raftviz.ui.shell.presenter import mode as presenter_mode
 from tests.ui.shell.test_layouts import tabs
 from tests.ui.user import ManualClock, Person
 
