@@ -22,6 +22,7 @@ FORBIDDEN = {
 FORBIDDEN_CALLS = {"__import__", "exec", "eval", "open", "print", "input"}
 
 
+@pytest.mark.slow
 def test_the_modules_keep_the_import_contracts(
     clone: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -30,6 +31,7 @@ def test_the_modules_keep_the_import_contracts(
     assert status == EXIT_STATUS_SUCCESS, capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_no_modules_import_each_other_in_a_cycle() -> None:
     # grimp, which import-linter installs, counts imports under TYPE_CHECKING and in functions too.
     graph = grimp.build_graph("raftviz", cache_dir=None)

@@ -463,6 +463,7 @@ def start(small_clone: Path) -> Start:
     return Start(small_clone)
 
 
+@pytest.mark.slow
 def test_the_first_start_installs_dependencies_and_runs_the_command(start: Start) -> None:
     code, out, err = start("run", "x.raft")
 
@@ -472,6 +473,7 @@ def test_the_first_start_installs_dependencies_and_runs_the_command(start: Start
     assert venv_folder.venv_state(start.clone) is Venv.READY
 
 
+@pytest.mark.slow
 def test_later_starts_print_and_install_nothing(start: Start) -> None:
     start()
     code, out, err = start()
@@ -485,6 +487,7 @@ def change_dependencies(clone: Path) -> None:
         pyproject.write("# changed\n")
 
 
+@pytest.mark.slow
 def test_a_change_of_the_dependencies_starts_another_installation(start: Start) -> None:
     start()
     change_dependencies(start.clone)
@@ -497,6 +500,7 @@ def test_a_change_of_the_dependencies_starts_another_installation(start: Start) 
 SCRIPT = "from raftviz.cli.entry_point import main\nmain()\n"
 
 
+@pytest.mark.slow
 def test_the_installed_command_also_updates_an_outdated_environment(start: Start) -> None:
     start()
     change_dependencies(start.clone)
@@ -519,6 +523,7 @@ def test_the_installed_command_also_updates_an_outdated_environment(start: Start
     assert venv_folder.venv_state(start.clone) is Venv.READY
 
 
+@pytest.mark.slow
 def test_a_failed_update_keeps_the_environment(start: Start) -> None:
     start()
     change_dependencies(start.clone)
@@ -527,6 +532,7 @@ def test_a_failed_update_keeps_the_environment(start: Start) -> None:
     assert venv_folder.venv_state(start.clone) is Venv.OUTDATED
 
 
+@pytest.mark.slow
 def test_printing_the_version_does_not_change_the_metadata_of_pip(start: Start) -> None:
     start()
     packages = venv_folder.site_packages(start.clone)
@@ -540,6 +546,7 @@ def test_printing_the_version_does_not_change_the_metadata_of_pip(start: Start) 
     assert metadata.Distribution.at(installed).version == "0.1"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_first_start", [True, False])
 def test_the_tests_install_their_tools_once(start: Start, is_first_start: bool) -> None:
     before = [] if is_first_start else [str(start.clone)]
@@ -551,6 +558,7 @@ def test_the_tests_install_their_tools_once(start: Start, is_first_start: bool) 
     assert start.installed() == [*before, f"{start.clone}[test]"]
 
 
+@pytest.mark.slow
 def test_an_environment_of_an_earlier_release_needs_no_installation(start: Start) -> None:
     venv = start.clone / ".venv"
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", venv], check=True)
@@ -561,6 +569,7 @@ def test_an_environment_of_an_earlier_release_needs_no_installation(start: Start
     assert (start()[0], start("test")[0], start.installs()) == (0, 0, 0)
 
 
+@pytest.mark.slow
 def test_the_app_still_starts_if_the_tools_for_the_tests_cannot_be_installed(start: Start) -> None:
     start()
 
@@ -569,6 +578,7 @@ def test_the_app_still_starts_if_the_tools_for_the_tests_cannot_be_installed(sta
     assert venv_folder.venv_state(start.clone, Goal.TEST) is Venv.WITHOUT_TEST_TOOLS
 
 
+@pytest.mark.slow
 def test_after_an_update_for_the_app_the_tests_update_their_tools(start: Start) -> None:
     start("test")
     change_dependencies(start.clone)
@@ -578,6 +588,7 @@ def test_after_an_update_for_the_app_the_tests_update_their_tools(start: Start) 
     assert start.installed()[1:] == [str(start.clone), f"{start.clone}[test]"]
 
 
+@pytest.mark.slow
 def test_a_failed_installation_is_reported_and_repeated_by_the_next_start(start: Start) -> None:
     code, out, err = start(PIP_EXITS="1", PIP_SAYS="... NameResolutionError ...\nERROR: No match")
 
@@ -590,6 +601,7 @@ def test_a_failed_installation_is_reported_and_repeated_by_the_next_start(start:
     assert start.installs() == 2
 
 
+@pytest.mark.slow
 @posix
 def test_a_killed_installation_is_repeated_by_the_next_start(start: Start) -> None:
     with start.begin_installation() as process:
@@ -604,6 +616,7 @@ def test_a_killed_installation_is_repeated_by_the_next_start(start: Start) -> No
     assert venv_folder.venv_state(start.clone) is Venv.READY
 
 
+@pytest.mark.slow
 @posix
 def test_interrupting_the_installation_prints_no_traceback(start: Start) -> None:
     with start.begin_installation() as process:
@@ -617,6 +630,7 @@ def test_interrupting_the_installation_prints_no_traceback(start: Start) -> None
     assert venv_folder.venv_state(start.clone) is Venv.UNFINISHED
 
 
+@pytest.mark.slow
 def test_a_second_start_waits_for_the_installation_of_the_first_start(start: Start) -> None:
     with start.begin_installation("first") as first:
         code, out = start.wait_for_pip("second")
@@ -628,6 +642,7 @@ def test_a_second_start_waits_for_the_installation_of_the_first_start(start: Sta
     assert start.installs() == 1
 
 
+@pytest.mark.slow
 def test_an_environment_of_another_program_is_not_changed(start: Start) -> None:
     subprocess.run(
         [sys.executable, "-m", "venv", "--without-pip", start.clone / ".venv"], check=True
@@ -653,6 +668,7 @@ def test_a_read_only_clone_is_reported(start: Start) -> None:
     assert "Cannot write to" in err
 
 
+@pytest.mark.slow
 def test_the_bootstrap_imports_only_the_standard_library(clone: Path) -> None:
     # -S: without site-packages, only the standard library can be imported.
     script = "import sys; from raftviz import bootstrap; print(*sys.modules)"
@@ -668,6 +684,7 @@ def test_the_bootstrap_imports_only_the_standard_library(clone: Path) -> None:
     assert imported <= sys.stdlib_module_names | {"raftviz", "__main__", "__mp_main__"}
 
 
+@pytest.mark.slow
 def test_an_old_python_is_reported(small_clone: Path) -> None:
     script = (
         "import runpy, sys; sys.version_info = (3, 8, 1, 'final', 0);"
@@ -741,6 +758,7 @@ sys.exit(installation.become([sys.executable, "-c", "raise SystemExit(7)"]))
 """
 
 
+@pytest.mark.slow
 def test_on_windows_the_child_decides_what_ctrl_c_means(clone: Path) -> None:
     command = [sys.executable, "-c", WAITING_PARENT]
 

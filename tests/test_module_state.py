@@ -54,12 +54,14 @@ def modules() -> dict[str, ast.Module]:
     }
 
 
+@pytest.mark.slow
 def test_no_function_changes_a_variable_of_a_module_or_class(modules):
     found = {path: set(changed_variables(module)) for path, module in modules.items()}
 
     assert {path: names for path, names in found.items() if names} == ALLOWED
 
 
+@pytest.mark.slow
 def test_code_that_can_describe_a_recording_takes_the_names_from_the_run(modules):
     found = [
         path
@@ -92,6 +94,7 @@ def test_the_check_finds_each_kind_of_state(source):
     assert set(changed_variables(ast.parse(source))) == {"x"}
 
 
+@pytest.mark.slow
 def test_the_check_accepts_local_variables_and_attributes_of_objects():
     source = "x = {}\nclass A:\n def f(self, x):\n  x[1] = self.y = []\n  self.y.append(x)"
 

@@ -35,6 +35,7 @@ def test_examples_do_not_depend_on_imported_modules(
     assert examples() == before
 
 
+@pytest.mark.slow
 def test_a_failure_with_large_arguments_is_reported() -> None:
     @settings(settings.get_profile("dev"))
     @given(st.just("x" * 100_000), st.data())

@@ -42,6 +42,7 @@ def version_of(project: Path) -> str:
     return runpy.run_path(str(project / "raftviz" / "version.py"))["version"]()
 
 
+@pytest.mark.slow
 def test_each_commit_increases_the_version(project: Path) -> None:
     commit(project, 9)
     assert version_of(project) == f"{RELEASE}.post9"
@@ -49,6 +50,7 @@ def test_each_commit_increases_the_version(project: Path) -> None:
     assert version_of(project) == f"{RELEASE}.post10"
 
 
+@pytest.mark.slow
 def test_a_worktree_has_the_version_of_its_own_commit(project: Path) -> None:
     commit(project, 2)
     git(project, "worktree", "add", "../older", "HEAD~1")
@@ -56,6 +58,7 @@ def test_a_worktree_has_the_version_of_its_own_commit(project: Path) -> None:
     assert version_of(project.with_name("older")) == f"{RELEASE}.post1"
 
 
+@pytest.mark.slow
 def test_a_shallow_clone_has_the_id_of_the_commit_instead_of_a_number(project: Path) -> None:
     commit(project, 3)
     git(project, "clone", "--depth=1", project.as_uri(), "../shallow")

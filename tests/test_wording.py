@@ -7,6 +7,10 @@ import tokenize
 from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 REPLACEMENTS = {
     r"whoever|somebody|nobody|anybody": "a name, such as the server or the user",
     r"foretell|foretold": "predict",

@@ -16,6 +16,7 @@ def entries(*sources: str) -> list[contents.Entry]:
     return [(source.rpartition("/")[2], source, "BINARY") for source in sources]
 
 
+@pytest.mark.slow
 def test_the_app_contains_modules_that_no_statement_imports() -> None:
     modules = set(contents.hidden_modules())
 
@@ -61,6 +62,7 @@ def test_a_missing_x11_helper_stops_the_build() -> None:
         contents.without_desktop_libraries([plugin], lambda _: [("libxcb-cursor.so.0", None)])
 
 
+@pytest.mark.slow
 def test_the_icon_has_all_formats(tmp_path: Path) -> None:
     write_icons(tmp_path)
 

@@ -1,8 +1,11 @@
 """Tests of the benchmark for grading."""
 
+import pytest
+
 from raftviz.benchmarks import grading
 
 
+@pytest.mark.slow
 def test_the_files_of_the_benchmark_are_graded_without_problems():
     figures = grading.measure(students=1)
     assert (figures["students"], figures["problems"]) == (1, 0)

@@ -1,8 +1,11 @@
 """The check of many overlapping operations."""
 
+import pytest
+
 from raftviz.benchmarks.linearizability import lines, measure
 
 
+@pytest.mark.slow
 def test_ten_thousand_operations_are_checked_in_two_seconds() -> None:
     figures = measure(repeats=1)
 

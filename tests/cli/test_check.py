@@ -123,6 +123,7 @@ def test_each_finding_is_saved_as_a_recording(fake):
     assert len([*Path("new/runs").iterdir()]) == 2
 
 
+@pytest.mark.slow
 def test_the_printed_commands_export_a_page_and_find_a_counterexample(fake):
     fake.report = faults("vote-for-shorter-log")
     text = raftviz("check", "lab", "--save", "runs").stdout.replace("\\", "/")

@@ -64,6 +64,7 @@ def start(monkeypatch: pytest.MonkeyPatch):
     return run
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", [name for name in COMMANDS if not name.startswith("desktop") or sys.platform == "linux"]
 )
@@ -101,6 +102,7 @@ def fail_in_worker(*_: object, **__: object) -> None:
     raise EOFError
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("quick_processes")
 def test_an_error_in_a_worker_is_no_violation(monkeypatch) -> None:
     monkeypatch.setattr(campaign, "outcome_of", fail_in_worker)
@@ -126,6 +128,7 @@ def work_with_a_bug_in_the_search(*arguments) -> None:
     rule_search._work(*arguments)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("quick_processes")
 @pytest.mark.parametrize(
     "work",
@@ -138,6 +141,7 @@ def test_an_error_of_raftviz_is_no_mistake_of_the_student(tmp_path, monkeypatch,
     assert raftviz("lab", "check", rules).exit_code == INTERNAL_ERROR
 
 
+@pytest.mark.slow
 def test_a_closed_pipe_ends_a_command_quietly() -> None:
     reader, writer = os.pipe()
     os.close(reader)

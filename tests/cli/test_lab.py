@@ -61,12 +61,14 @@ def test_a_new_file_is_not_finished(file: Path) -> None:
     assert all(rule in result.output for rule in EXERCISES)
 
 
+@pytest.mark.slow
 def test_the_exit_code_is_0_if_all_rules_survive(file: Path) -> None:
     result = check(file, RIGHT)
     assert result.exit_code == 0
     assert "may_vote" in result.output
 
 
+@pytest.mark.slow
 def test_a_rule_that_is_wrong_only_for_an_example_does_not_pass(file: Path) -> None:
     result = check(file, VOTES.format("voted_for == 0"))
     assert result.exit_code == 1
@@ -87,6 +89,7 @@ def test_the_json_output_for_a_wrong_rule_contains_a_recording(file: Path) -> No
     assert [branch.name for branch in branches] == [OWN, CORRECT]
 
 
+@pytest.mark.slow
 def test_the_json_output_has_the_same_keys_for_each_verdict(file: Path) -> None:
     rules = RIGHT + "def quorum(v, c):\n    return c.x\ndef last_log(log): pass\n"
     result = check(file, rules, "--json")
@@ -98,11 +101,13 @@ def test_the_json_output_has_the_same_keys_for_each_verdict(file: Path) -> None:
     assert (unwritten["verdict"], unwritten["line"]) == ("error", 5)
 
 
+@pytest.mark.slow
 def test_only_the_chosen_rules_are_tried(file: Path) -> None:
     other = "def quorum(v, c): return c.x\n"
     assert check(file, RIGHT + other, "--rule", "may_vote").exit_code == 0
 
 
+@pytest.mark.slow
 def test_counterexamples_are_saved_in_a_folder(file: Path) -> None:
     folder = file.parent / "runs" / "today"
     check(file, WRONG + "def quorum(v, c): return c.x\n", "--save", folder)
@@ -136,6 +141,7 @@ def test_invalid_python_has_the_exit_code_2(file: Path) -> None:
     assert f"{file}, line 1" in result.stderr
 
 
+@pytest.mark.slow
 def test_a_rule_that_was_tested_less_than_requested_is_marked(file: Path) -> None:
     assert "--limit" not in check(file, RIGHT).output
     result = lab("check", file, "--runs", 10**7, "--limit", 0.1)

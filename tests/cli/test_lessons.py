@@ -36,6 +36,7 @@ def test_the_json_list_contains_invalid_lessons_with_their_errors(tmp_path: Path
     assert rows["bad"]["fault"].startswith(f"{tmp_path / 'bad.md'}:1: the file must begin")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [(), ("--challenge",)])
 def test_a_newly_created_lesson_passes_the_check(tmp_path: Path, kind: tuple[str, ...]) -> None:
     path = tmp_path / "mine.md"

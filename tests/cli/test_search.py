@@ -62,6 +62,7 @@ def test_a_search_without_variant_and_without_violation_has_exit_code_0() -> Non
     assert output["property"] == output["session"] == ""
 
 
+@pytest.mark.slow
 def test_a_search_that_does_not_find_the_bug_has_exit_code_1() -> None:
     # The bug of this variant never leads to two leaders in a term.
     result = search(

@@ -196,6 +196,7 @@ def test_a_line_that_is_too_long_is_rejected(
         open_recording(str(endless))
 
 
+@pytest.mark.slow
 def test_opening_a_recording_reports_the_progress(tmp_path: Path) -> None:
     raftviz("trace", "quiet-cluster", tmp_path / "run.jsonl")
     opening = RecordingOpening(str(tmp_path / "run.jsonl"))

@@ -67,6 +67,7 @@ def from_the_clone(clone: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PYTHONPATH", os.fspath(clone))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kept", [1, 2, 7, 30])
 def test_a_process_that_is_killed_at_any_time_leaves_a_complete_copy(
     tmp_path: Path, kept: int
@@ -87,6 +88,7 @@ def test_a_process_that_is_killed_at_any_time_leaves_a_complete_copy(
     assert int(numbers[0]) >= kept
 
 
+@pytest.mark.slow
 def test_a_process_killed_before_any_file_operation_leaves_only_complete_copies(
     tmp_path: Path,
 ) -> None:

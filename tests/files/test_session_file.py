@@ -40,6 +40,7 @@ def test_opening_a_file_in_steps_gives_the_same_session_as_opening_it_at_once() 
     assert in_steps.cursor.count == at_once.cursor.count
 
 
+@pytest.mark.slow
 def test_the_progress_of_opening_a_file_grows_evenly_to_1() -> None:
     opening = SessionLoader(written(long_session()))
     seen = [opening.progress for _ in opening.working()]

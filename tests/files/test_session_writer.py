@@ -81,6 +81,7 @@ def session() -> Session:
 
 
 class TestRandomSessions:
+    @pytest.mark.slow
     @given(st.integers(0, 100_000), st.integers(0, 60))
     def test_random_sessions_survive_saving_and_opening(self, seed: int, count: int) -> None:
         session = RandomEditor(seed).perform(count)
@@ -98,6 +99,7 @@ class TestRandomSessions:
         assert trace_hash(again.history) == trace_hash(player.history)
         assert written(again) == text
 
+    @pytest.mark.slow
     @given(st.integers(0, 100_000), st.integers(1, 40))
     def test_an_incremental_session_writer_writes_the_same_text(
         self, seed: int, count: int
@@ -108,6 +110,7 @@ class TestRandomSessions:
             editor.perform(count)
             assert writer.write(outline_of(editor.session)) == written(editor.session)
 
+    @pytest.mark.slow
     @given(st.integers(0, 100_000))
     def test_edits_during_writing_do_not_change_the_file(self, seed: int) -> None:
         editor = RandomEditor(seed)
@@ -123,6 +126,7 @@ TEXT = st.text(max_size=200)
 NAME = TEXT.filter(lambda it: not name_fault(it) and '"' not in it)
 
 
+@pytest.mark.slow
 @given(title=TEXT, name=NAME, note=TEXT)
 @example(title=f"Élection\N{NO-BREAK SPACE}: {EMOJI}", name=PERSIAN, note="One\n\nThree")
 def test_a_saved_session_keeps_texts_in_any_language(title: str, name: str, note: str) -> None:

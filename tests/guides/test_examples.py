@@ -153,6 +153,7 @@ def terminal(clone: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
     terminal.stop()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
 def test_commands_and_programs_run(page: Path, terminal: Terminal) -> None:
     for kind, text in blocks(page):

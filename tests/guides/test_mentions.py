@@ -25,6 +25,7 @@ def test_links_lead_to_existing_files_and_headings(page: Path) -> None:
     assert list(broken_links(page)) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
 def test_paths_commands_and_names_exist(project: Project, page: Path) -> None:
     assert list(project.unknown(page)) == []

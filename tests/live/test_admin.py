@@ -19,6 +19,7 @@ from raftviz.live.database import Database
 from tests.live.running_servers import new_folder, running
 
 
+@pytest.mark.slow
 def test_the_members_of_a_running_cluster_change(tmp_path: Path) -> None:
     async def main() -> None:
         folder = new_folder(tmp_path / "cluster", "members=3", servers=4)
@@ -35,6 +36,7 @@ def test_the_members_of_a_running_cluster_change(tmp_path: Path) -> None:
     asyncio.run(main())
 
 
+@pytest.mark.slow
 def test_a_change_of_the_members_ends_although_the_leader_stops(tmp_path: Path) -> None:
     async def main() -> None:
         folder = new_folder(tmp_path / "cluster", "members=3", servers=4)

@@ -19,6 +19,8 @@ from raftviz.live.folder import create_or_open
 from raftviz.live.replay import LiveWorld, read_beginning
 from raftviz.live.settings import live_settings
 
+pytestmark = pytest.mark.slow
+
 SETTINGS = live_settings(3)
 
 LIMIT_S = 300

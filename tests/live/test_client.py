@@ -37,6 +37,7 @@ def test_values_are_stored_read_and_deleted(tmp_path: Path) -> None:
     asyncio.run(main())
 
 
+@pytest.mark.slow
 def test_no_command_is_lost_or_executed_twice_when_leaders_stop(tmp_path: Path) -> None:
     async def main() -> None:
         folder = new_folder(tmp_path / "cluster", "machine=counter snapshot_every=50", servers=3)
@@ -242,6 +243,7 @@ def test_a_client_finds_the_leader_despite_wrong_hints(
     with_scripted_cluster(new_folder(tmp_path / "cluster", servers=3), answer, test)
 
 
+@pytest.mark.slow
 def test_a_client_leaves_a_server_that_answers_only_local_reads(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -305,6 +307,7 @@ def test_an_error_says_whether_the_command_can_still_be_executed(tmp_path: Path)
     assert len({sent, read, not_sent}) == 3
 
 
+@pytest.mark.slow
 def test_a_client_sends_nothing_to_a_program_without_the_token(tmp_path: Path) -> None:
     seen: list[Command] = []
 

@@ -48,6 +48,7 @@ def error_of_client(folder: Folder) -> str:
     return str(error.value)
 
 
+@pytest.mark.slow
 def test_a_server_without_a_process_is_stopped(folder: Folder) -> None:
     (status,) = admin.read_status(folder)
 
@@ -56,6 +57,7 @@ def test_a_server_without_a_process_is_stopped(folder: Folder) -> None:
     assert "S1 runs" not in error_of_client(folder)
 
 
+@pytest.mark.slow
 def test_a_server_that_locks_its_database_runs(folder: Folder) -> None:
     with closing(Database(folder.database_path(1), folder.settings.options.blank)):
         assert admin.read_status(folder)[0].role == "no response"

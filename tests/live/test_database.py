@@ -221,6 +221,7 @@ def test_a_new_database_contains_nothing_of_the_old_write_ahead_log(tmp_path: Pa
     assert [folder.name for folder in tmp_path.iterdir()] == ["S1"]
 
 
+@pytest.mark.slow
 def test_an_interrupted_replacement_leaves_the_data_lost(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -4,6 +4,7 @@ import tempfile
 from pathlib import Path
 
 import attrs
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -46,6 +47,7 @@ def _changed(state: Persistent, change: tuple[int, list[tuple[object, object]], 
     return attrs.evolve(state, log=log, snapshot=snapshot)
 
 
+@pytest.mark.slow
 @given(st.lists(CHANGES, max_size=8))
 def test_after_a_restart_the_state_is_the_last_saved_one(
     changes: list[tuple[int, list[tuple[object, object]], int]],

@@ -10,6 +10,8 @@ from raftviz.live.client import LiveClient, Unavailable
 from raftviz.live.message_format import CommandFields
 from tests.live.running_servers import new_folder, running
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_server_with_a_full_disk_stops_and_loses_no_acknowledged_value(tmp_path: Path) -> None:
     folder = new_folder(tmp_path / "cluster")

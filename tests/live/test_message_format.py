@@ -36,6 +36,7 @@ def test_a_frame_can_arrive_in_parts() -> None:
     assert found == [(message_format.GREETING, GREETING)]
 
 
+@pytest.mark.slow
 def test_the_largest_request_fits_into_a_frame() -> None:
     size, length = 512, max_command_bytes(512)
     command = Command(

@@ -38,6 +38,7 @@ def test_the_limit_becomes_as_high_as_the_system_permits(
     assert limits[-1] == (soft if math.isinf(raised) else raised, hard)
 
 
+@pytest.mark.slow
 def test_a_client_says_that_a_server_has_too_many_connections(tmp_path: Path) -> None:
     async def main() -> None:
         folder = new_folder(tmp_path / "cluster", servers=3)
@@ -75,6 +76,7 @@ def test_on_windows_a_server_counts_its_connections(
     asyncio.run(main())
 
 
+@pytest.mark.slow
 def test_a_client_says_that_its_program_has_too_many_open_files(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -9,6 +9,7 @@ from raftviz.live.client import LiveClient
 from tests.live.running_servers import new_folder, running
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     [

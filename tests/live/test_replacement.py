@@ -55,6 +55,7 @@ def test_a_member_that_has_lost_its_data_does_not_begin_again(tmp_path: Path) ->
     asyncio.run(main())
 
 
+@pytest.mark.slow
 def test_a_removed_server_begins_again_without_a_vote_in_the_current_term(tmp_path: Path) -> None:
     async def main() -> None:
         folder = new_folder(tmp_path / "cluster", servers=3)
@@ -68,6 +69,7 @@ def test_a_removed_server_begins_again_without_a_vote_in_the_current_term(tmp_pa
     asyncio.run(main())
 
 
+@pytest.mark.slow
 def test_a_leader_that_may_have_been_replaced_cannot_confirm_the_removal(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -83,6 +85,7 @@ def test_a_leader_that_may_have_been_replaced_cannot_confirm_the_removal(
     asyncio.run(main())
 
 
+@pytest.mark.slow
 def test_a_replaced_server_votes_again_and_has_all_data(tmp_path: Path) -> None:
     async def main() -> None:
         folder = new_folder(tmp_path / "cluster", servers=3)
@@ -104,6 +107,7 @@ def test_a_replaced_server_votes_again_and_has_all_data(tmp_path: Path) -> None:
     asyncio.run(main())
 
 
+@pytest.mark.slow
 def test_a_server_with_its_data_is_not_replaced(tmp_path: Path) -> None:
     async def main() -> None:
         folder = new_folder(tmp_path / "cluster", servers=3)
@@ -142,6 +146,7 @@ def test_the_advice_depends_on_whether_a_majority_is_left() -> None:
     assert "raftviz replace" in replacement_advice(path, (1, 2, 3), [3, 4, 5])
 
 
+@pytest.mark.slow
 def test_the_remaining_data_continues_in_a_new_cluster(tmp_path: Path) -> None:
     folder = new_folder(tmp_path / "cluster", servers=3)
 

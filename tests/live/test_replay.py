@@ -89,6 +89,7 @@ def test_one_event_can_answer_more_clients_than_a_record_has_messages(
     assert [client.answered for client in world.clients.values()] == [1] * 9
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("clocks_us", [{}, {1: -3_000_000, 3: 500_000}], ids=["equal", "different"])
 def test_a_recording_of_a_real_cluster_can_be_read(
     clocks_us: dict[int, int], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -173,6 +174,7 @@ def test_a_process_that_was_killed_while_it_started_does_not_change_the_order_of
     assert servers == [2, 1, 1, 2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lag_us", [0, ms(2)])
 def test_a_reader_that_follows_the_servers_computes_the_same_states(
     lag_us: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -73,6 +73,7 @@ class LoadedCluster:
             self.longest_log = max(self.longest_log, len(self.servers[1].server.log))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("load", [5, 20])
 def test_a_restarted_server_catches_up_under_constant_load(load: int) -> None:
     cluster = LoadedCluster(load)

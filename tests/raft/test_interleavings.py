@@ -179,6 +179,7 @@ MANY_OPTIONS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", MANY_OPTIONS.values(), ids=MANY_OPTIONS)
 @pytest.mark.parametrize("size", [3, 4, 5])
 def test_the_properties_of_figure_3_hold_with_optimizations(size: int, options: Options) -> None:
@@ -189,6 +190,7 @@ def test_the_properties_of_figure_3_hold_with_optimizations(size: int, options: 
     assert committed > RUNS / 2, "the simulations committed too few entries to test the properties"
 
 
+@pytest.mark.slow
 def test_simulations_with_all_optimizations_use_batches_snapshots_and_back_off() -> None:
     reasons: set[str] = set()
 

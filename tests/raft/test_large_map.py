@@ -53,6 +53,7 @@ def test_a_map_has_the_same_items_in_the_same_order_as_a_dictionary(
     assert "missing" not in items
 
 
+@pytest.mark.slow
 @given(size=st.integers(0, 200), changes=CHANGES)
 def test_a_change_leaves_the_earlier_map_unchanged(size: int, changes: list[Change]) -> None:
     items: Mapping[object, int] = {key: -key for key in range(size)}

@@ -28,6 +28,7 @@ def test_a_garbage_collection_excludes_surviving_objects_from_the_next_collectio
     assert len(gc.get_objects()) < len(history)
 
 
+@pytest.mark.slow
 def test_opening_a_session_frees_the_history_of_the_previous_session(qtbot: QtBot) -> None:
     controller = SessionController(Session.of_settings(Settings(seed=1)))
     last = weakref.ref(controller.session.history)

@@ -166,6 +166,7 @@ def test_replace_copies_every_class_that_its_type_accepts() -> None:
     assert replace(Undecorated(1), x=2) == Undecorated(2)
 
 
+@pytest.mark.slow
 def test_mypy_refuses_to_replace_a_field_of_another_class(clone, tmp_path) -> None:
     mypy = pytest.importorskip("mypy.api")
     program = """if True:

@@ -63,6 +63,7 @@ def add_modules(folder: Path, names: frozenset[str]) -> None:
         )
 
 
+@pytest.mark.slow
 def test_new_processes_import_no_modules_from_the_current_folder(
     run: Callable[[Path, str], str], tmp_path: Path
 ) -> None:
@@ -71,6 +72,7 @@ def test_new_processes_import_no_modules_from_the_current_folder(
     assert run(tmp_path, POOL) == "2\n"
 
 
+@pytest.mark.slow
 def test_a_lesson_can_lie_beside_files_with_the_names_of_modules(
     run: Callable[[Path, str], str], tmp_path: Path
 ) -> None:
@@ -85,6 +87,7 @@ def test_a_lesson_can_lie_beside_files_with_the_names_of_modules(
     assert "plan.svg" not in output, "the picture could not be painted"
 
 
+@pytest.mark.slow
 def test_a_progress_bar_starts_no_process(run: Callable[[Path, str], str], tmp_path: Path) -> None:
     program = """
 from multiprocessing.resource_tracker import _resource_tracker

@@ -9,6 +9,8 @@ from raftviz.system.platforms import process_tree
 from raftviz.system.platforms.process_tree import ProcessTree
 from raftviz.system.platforms.processes import memory_of, set_paused
 
+pytestmark = pytest.mark.slow
+
 DATA_BYTES = 64 << 20
 WORK_S = 0.3
 

@@ -82,6 +82,7 @@ def test_repeated_worker_failures_end_the_search() -> None:
         list(TaskDispatcher(FailingPool(), doubled, iter(range(3))).results())
 
 
+@pytest.mark.slow
 def test_all_tasks_are_completed_after_a_worker_process_was_killed(tmp_path: Path) -> None:
     parts = [
         str(tmp_path / f"{number}.{'lethal' if number == 1 else 'harmless'}") for number in range(6)
@@ -95,6 +96,7 @@ def test_all_tasks_are_completed_after_a_worker_process_was_killed(tmp_path: Pat
     assert done == parts
 
 
+@pytest.mark.slow
 def test_two_workers_give_the_same_result_as_one() -> None:
     alone = search_for("commit_min_log_len")
     assert alone.seed >= 16, (
@@ -104,6 +106,7 @@ def test_two_workers_give_the_same_result_as_one() -> None:
     assert (together.seed, together.session) == (alone.seed, alone.session)
 
 
+@pytest.mark.slow
 def test_the_lowest_seed_wins_in_any_completion_order(monkeypatch: pytest.MonkeyPatch) -> None:
     class Backwards(InlinePool):
         """A pool of four workers in which the last task finishes first."""

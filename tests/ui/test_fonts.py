@@ -38,6 +38,7 @@ def test_code_grows_with_the_font_of_the_system(qapp: QApplication) -> None:
     assert after == pytest.approx(1.5 * before)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("no_fonts")
 def test_without_fonts_a_command_fails_and_saves_no_picture(tmp_path: Path) -> None:
     out = tmp_path / "window.png"
@@ -47,6 +48,7 @@ def test_without_fonts_a_command_fails_and_saves_no_picture(tmp_path: Path) -> N
     assert not out.exists()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("no_fonts")
 def test_without_fonts_the_drawings_of_a_lesson_are_not_painted() -> None:
     with pytest.raises(NoFontError):

@@ -35,6 +35,7 @@ def seen(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str, 
 SMALL = ScreenshotOptions(size=(1000, 700))
 
 
+@pytest.mark.slow
 def test_a_screenshot_shows_the_requested_step_of_a_lesson(
     seen: list[tuple[str, str, str, int]], tmp_path: Path
 ) -> None:
@@ -44,6 +45,7 @@ def test_a_screenshot_shows_the_requested_step_of_a_lesson(
     assert QImage(str(tmp_path / "x.png")).width() == 1000
 
 
+@pytest.mark.slow
 def test_a_screenshot_in_the_presenter_layout_uses_the_projector_theme(
     seen: list[tuple[str, str, str, int]], tmp_path: Path
 ) -> None:

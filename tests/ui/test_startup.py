@@ -57,6 +57,7 @@ def started(
     return start
 
 
+@pytest.mark.slow
 def test_several_logs_open_as_one_run(
     started: Callable[..., None], qtbot: QtBot, tmp_path: Path
 ) -> None:
@@ -85,6 +86,7 @@ def test_without_a_screen_the_report_is_printed(
     assert "n2 became the leader of term 3" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_saved_session_opens_at_its_stored_time(
     started: Callable[[str | None, See], None], clone: Path
 ) -> None:
@@ -101,6 +103,7 @@ def test_a_saved_session_opens_at_its_stored_time(
     started(str(clone / FILE), see)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["split-vote", str(shipped_scenarios()["split-vote"])])
 def test_a_shipped_scenario_opens_without_a_file_to_save_to(
     started: Callable[[str | None, See], None], name: str
@@ -112,6 +115,7 @@ def test_a_shipped_scenario_opens_without_a_file_to_save_to(
     started(name, see)
 
 
+@pytest.mark.slow
 def test_a_start_from_the_desktop_shows_file_errors_in_the_window(
     started: Callable[[str | None, See], None], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
@@ -125,6 +129,7 @@ def test_a_start_from_the_desktop_shows_file_errors_in_the_window(
     started(str(tmp_path / "bad.raft"), see)
 
 
+@pytest.mark.slow
 def test_without_a_file_the_window_opens_a_new_cluster(
     started: Callable[[str | None, See], None],
 ) -> None:
@@ -135,6 +140,7 @@ def test_without_a_file_the_window_opens_a_new_cluster(
     started(None, see)
 
 
+@pytest.mark.slow
 def test_a_file_with_a_different_history_opens_with_a_message(
     started: Callable[[str | None, See], None], clone: Path, tmp_path: Path
 ) -> None:
@@ -148,6 +154,7 @@ def test_a_file_with_a_different_history_opens_with_a_message(
     started(str(other), see)
 
 
+@pytest.mark.slow
 def test_after_a_crash_the_window_offers_to_restore_the_session(
     started: Callable[[str | None, See], None], tmp_path: Path
 ) -> None:
@@ -161,6 +168,7 @@ def test_after_a_crash_the_window_offers_to_restore_the_session(
     started(None, see)
 
 
+@pytest.mark.slow
 def test_the_window_opens_with_the_saved_playback_speed(
     started: Callable[[str | None, See], None],
 ) -> None:
@@ -172,6 +180,7 @@ def test_the_window_opens_with_the_saved_playback_speed(
     started(None, see)
 
 
+@pytest.mark.slow
 def test_the_window_opens_and_reports_that_settings_cannot_be_saved(
     started: Callable[[str | None, See], None], tmp_path: Path
 ) -> None:
@@ -197,6 +206,7 @@ def test_an_invalid_file_raises_an_error_before_the_window_opens(
         app.show(str(tmp_path / "bad.raft"))
 
 
+@pytest.mark.slow
 def test_a_screenshot_of_a_saved_session_shows_its_stored_time(
     qtbot: QtBot, monkeypatch: pytest.MonkeyPatch, clone: Path, tmp_path: Path
 ) -> None:
@@ -227,6 +237,7 @@ def own_lesson(tmp_path: Path) -> Path:
     return lesson
 
 
+@pytest.mark.slow
 def test_a_lesson_opens_by_its_path(
     started: Callable[[str | None, See], None], own_lesson: Path
 ) -> None:
@@ -238,6 +249,7 @@ def test_a_lesson_opens_by_its_path(
     started(str(own_lesson), see)
 
 
+@pytest.mark.slow
 def test_a_lesson_in_the_custom_folder_opens_by_its_name(
     started: Callable[[str | None, See], None], own_lesson: Path
 ) -> None:
@@ -249,6 +261,7 @@ def test_a_lesson_in_the_custom_folder_opens_by_its_name(
     started("my-lesson.md", see)
 
 
+@pytest.mark.slow
 def test_an_invalid_lesson_is_reported_with_its_line(
     started: Callable[[str | None, See], None], own_lesson: Path
 ) -> None:

@@ -85,6 +85,7 @@ def test_the_same_action_in_both_branches_is_not_a_difference() -> None:
     assert not len(compare_worlds(world, other))
 
 
+@pytest.mark.slow
 def test_clusters_with_different_seeds_diverge_at_the_first_event() -> None:
     worlds = [a_world(seed=seed) for seed in (4, 5)]
     for world in worlds:
@@ -252,6 +253,7 @@ def test_comparing_during_the_simulation_gives_the_same_differences_as_comparing
     assert len(comparison) > 1
 
 
+@pytest.mark.slow
 def test_a_long_comparison_can_be_split_into_short_steps() -> None:
     world = busy_world(every_ms=10)
     other, _ = compare_with_actions(world, "crash leader", later_ms=20_000)
@@ -299,6 +301,7 @@ def _all(comparison: Comparison) -> list[tuple[int, int, int]]:
     return [(int(each.kind), each.left, each.right) for each in found]
 
 
+@pytest.mark.slow
 @example(6, 6, 0, 6).via("One of two equal copies is held.")
 @example(4915, 8, 3, 6).via("One of two equal responses is held.")
 @example(9897, 4, 3, 6).via("The leaders have different followers.")

@@ -53,6 +53,7 @@ def test_a_checker_can_start_at_any_state() -> None:
     assert checker.violations == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(runs(3, 200)))
 def test_branches_of_random_runs_violate_no_property(seed: int) -> None:
     settings = random_settings(seed)
@@ -76,6 +77,7 @@ def test_branches_of_random_runs_violate_no_property(seed: int) -> None:
     assert unexpected_violations(checker) == []
 
 
+@pytest.mark.slow
 def test_a_new_branch_is_not_checked_from_the_start() -> None:
     it = watched_with_leader(requests_us=20_000)
     run(it.world, 20_000)

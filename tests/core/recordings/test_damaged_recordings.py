@@ -164,6 +164,7 @@ def read_or_reject(data: bytes) -> None:
     assert refused.message.isprintable()
 
 
+@pytest.mark.slow
 def test_undamaged_recordings_can_be_shown_in_all_views() -> None:
     for data in RECORDINGS.values():
         show_in_all_views(read_bytes(data))
@@ -184,6 +185,7 @@ def test_recordings_with_changed_bytes_are_read_or_rejected(name: str, draw: st.
     read_or_reject(bytes(changed))
 
 
+@pytest.mark.slow
 @given(NAMES, st.data())
 def test_recordings_with_missing_repeated_or_swapped_lines_are_read_or_rejected(
     name: str, draw: st.DataObject
@@ -201,6 +203,7 @@ def test_recordings_with_missing_repeated_or_swapped_lines_are_read_or_rejected(
     read_or_reject(b"".join(lines))
 
 
+@pytest.mark.slow
 @given(NAMES, st.data())
 def test_recordings_with_changed_values_are_read_or_rejected(
     name: str, draw: st.DataObject
@@ -277,6 +280,7 @@ LINES = st.fixed_dictionaries(
 )
 
 
+@pytest.mark.slow
 @given(st.lists(LINES, max_size=14), st.booleans())
 def test_random_recordings_are_read_or_rejected(events: list[JsonObject], ours: bool) -> None:
     settings = {"settings": {"options": {"machine": "map"}}} if ours else {}

@@ -87,6 +87,7 @@ def servers_of(history: History) -> Iterator[Server]:
 # Round trips
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", RUNS)
 def test_a_run_with_extensions_is_the_same_after_writing_and_reading(
     histories: dict[str, History], recordings: dict[str, bytes], name: str

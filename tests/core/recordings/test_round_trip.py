@@ -66,6 +66,7 @@ def test_each_included_scenario_is_the_same_after_writing_and_reading(name: str)
     assert (found.title, found.violations) == (scenario.title, violations)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(runs(4, 200)))
 def test_a_run_with_random_actions_is_the_same_after_writing_and_reading(seed: int) -> None:
     history = new_history(random_settings(seed))
@@ -103,6 +104,7 @@ VARIANTS = {
 """Variants that together violate nearly every property, and the first seed to try. These runs are short."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variant", VARIANTS)
 def test_violations_are_the_same_after_writing_and_reading(variant: str) -> None:
     broken = next(run for run in _runs(variant) if run.violations)

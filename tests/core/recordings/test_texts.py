@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
@@ -26,6 +27,7 @@ WORD = st.text(min_size=1).filter(lambda it: it.split() == [it] and "=" not in i
 TYPED = st.text(max_size=100).filter(lambda it: '"' not in it)
 
 
+@pytest.mark.slow
 @given(
     title=TEXT,
     note=TEXT,

@@ -180,6 +180,7 @@ class TestConditions:
         assert holds(session, "leader.term >= 2")
         assert not holds(session, "leader.term >= 2", session.count - 1)
 
+    @pytest.mark.slow
     def test_a_condition_that_is_true_must_first_become_false(self) -> None:
         session = recorded()
         until(session, "any_leader")

@@ -226,6 +226,7 @@ def test_a_side_whose_branch_is_deleted_shows_the_nearest_branch() -> None:
     time_ms(beside)
 
 
+@pytest.mark.slow
 def test_a_long_simulation_of_one_side_does_not_block_the_window() -> None:
     session = opened(until_ms=20_000, requests_us=ms(20))
     old = session.branch

@@ -60,6 +60,7 @@ def test_predicted_events_are_outdated_after_a_change_of_the_rules() -> None:
     assert not events.are_current()
 
 
+@pytest.mark.slow
 def test_slow_rules_do_not_block_the_window() -> None:
     def slow(voted_for: int, candidate_id: int) -> bool:
         time.sleep(0.2)

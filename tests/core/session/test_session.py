@@ -444,6 +444,7 @@ def test_after_a_long_delay_between_two_frames_playback_advances_only_a_little()
     assert session.time_us == round(LONGEST_TICK_S * 1_000_000)
 
 
+@pytest.mark.slow
 def test_each_frame_simulates_a_limited_number_of_events_at_the_highest_speed() -> None:
     session = Session.of_settings(Settings(servers=9, latency_us=(0, 0), disk_us=(0, 0)))
     session.playback.playing = True

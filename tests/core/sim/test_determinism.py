@@ -56,6 +56,7 @@ def _here() -> dict[str, str]:
     return hashes()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("python", "hash_seed"),
     [
@@ -101,6 +102,7 @@ def test_every_process_has_the_same_trace(
     assert json.loads(done.stdout) == _here()
 
 
+@pytest.mark.slow
 def test_the_same_seed_gives_the_same_trace_again() -> None:
     assert hashes() == _here()
 

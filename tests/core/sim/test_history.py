@@ -298,6 +298,7 @@ def test_a_world_uses_the_cluster_that_is_passed_to_it() -> None:
     assert World.at(world.history, cluster=cluster).cluster is cluster
 
 
+@pytest.mark.slow
 def test_a_long_history_has_a_checkpoint_at_least_every_300_events() -> None:
     """The checkpoints contain the messages in flight, which makes it fast to read a state."""
     world = led_by(1)

@@ -88,10 +88,12 @@ FOUND = [
 """Variants that violate a property. ``test_progress`` tests the variants that only slow a cluster down."""
 
 
+@pytest.mark.slow
 def test_random_simulations_without_a_variant_violate_no_property() -> None:
     assert [seed for seed in range(runs(3, 500)) if first_violated(seed) is not None] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variant", FOUND, ids=[variant.name for variant in FOUND])
 def test_random_simulations_find_the_variant(variant: Variant) -> None:
     seeds = (KNOWN_SEEDS.get(variant.name, 0), *range(RUNS))

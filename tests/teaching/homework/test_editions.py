@@ -65,10 +65,12 @@ def old_homework(tmp_path_factory):
 
 
 class TestOldFiles:
+    @pytest.mark.slow
     def test_the_files_belong_to_the_assignment(self, old_homework):
         homework, files, _ = old_homework
         assert {one.fingerprint for one in files} == {homework.fingerprint}
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("item_id", POINTS)
     def test_files_and_stored_progress_keep_their_points(self, old_homework, item_id):
         homework, files, stores = old_homework
@@ -85,6 +87,7 @@ class TestOldFiles:
     def test_the_hash_of_an_edition_never_changes(self):
         assert edition_of(FIRST_TEXT.encode()) == "56a9b0f7e984eec1"
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("number", "edition"),
         [
@@ -174,6 +177,7 @@ class TestImpossibleReplays:
         book = grade(hand_in(tmp_path, made))
         return book.rows, [(one.cause, one.is_graded) for one in book.problems]
 
+    @pytest.mark.slow
     def test_a_file_with_an_impossible_move_is_not_graded(self, tmp_path):
         evidence = Evidence((*work().attempts, Attempt((), (Move("next", 99),))))
         assert self.problems(tmp_path, submission(evidence=evidence)) == (

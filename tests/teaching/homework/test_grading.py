@@ -109,6 +109,7 @@ def test_an_error_in_one_replay_does_not_stop_the_others(tmp_path, monkeypatch):
     assert (len(book.rows), causes(book)) == (1, [(Cause.REPLAY, False)])
 
 
+@pytest.mark.slow
 def test_wrong_answers_are_counted_with_their_misconceptions(tmp_path):
     text = f"{HEAD}- 1 point: [Log](lesson:replicating-a-command)\n"
     for number, skill in enumerate((1, 0, 0)):
@@ -118,6 +119,7 @@ def test_wrong_answers_are_counted_with_their_misconceptions(tmp_path):
     assert any(answer.misconception for one in questions for answer in one.wrong_answers)
 
 
+@pytest.mark.slow
 def test_workers_give_the_same_gradebook_and_report_their_progress(tmp_path):
     for number in range(3):
         hand_in(tmp_path, submission(str(number), evidence=work(number % 2)))
@@ -138,6 +140,7 @@ def test_files_are_read_only_as_far_as_the_grading_has_come(tmp_path, monkeypatc
     assert (isinstance(first, Gradebook), len(names)) == (False, 1)
 
 
+@pytest.mark.slow
 def test_after_canceling_the_workers_end(tmp_path):
     for number in range(8):
         hand_in(tmp_path, submission(str(number)))

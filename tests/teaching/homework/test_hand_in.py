@@ -166,6 +166,7 @@ class TestEarlierVersions:
             *step_ids(challenge.steps[0])
         }
 
+    @pytest.mark.slow
     def test_a_student_of_version_2_keeps_all_progress_with_an_id(self, tmp_path: Path) -> None:
         old = Path(__file__).parents[2] / "files" / "progress" / "version-2.sqlite"
         store = ProgressStore(Path(shutil.copy(old, tmp_path)), "Ada")

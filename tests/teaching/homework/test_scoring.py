@@ -73,6 +73,7 @@ def test_a_solved_challenge_is_one_part():
     assert (result.points, result.parts) == (5, 1)
 
 
+@pytest.mark.slow
 def test_unanswered_questions_of_a_test_count_as_asked():
     attempt = work(1, TEST).attempts[0]
     first = next(at for at, move in enumerate(attempt.moves) if move.kind == "answer")
@@ -160,6 +161,7 @@ def test_code_does_not_run_without_agreement(monkeypatch, tmp_path):
     assert (book.rows[0].points, book.has_unchecked_code) == ((None,), True)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("short_check")
 def test_after_agreement_only_a_correct_rule_gives_points(tmp_path):
     codes = CORRECT, CORRECT.replace(" in ", " not in "), "def may_vote(:"
@@ -169,6 +171,7 @@ def test_after_agreement_only_a_correct_rule_gives_points(tmp_path):
     assert [row.points for row in book.rows] == [(2,), (0,), (0,)]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("short_check")
 def test_code_writes_only_in_its_temporary_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
@@ -202,12 +205,14 @@ def graded_with_killed_workers(tmp_path, monkeypatch, count: int):
     return grade(tmp_path, text=EXERCISE, runs_code=True)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("short_check")
 def test_code_whose_worker_dies_once_is_checked_again(tmp_path, monkeypatch):
     book = graded_with_killed_workers(tmp_path, monkeypatch, 1)
     assert (book.rows[0].points, book.problems) == ((2,), ())
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("short_check")
 def test_code_whose_workers_always_die_is_listed_and_has_no_points(tmp_path, monkeypatch):
     book = graded_with_killed_workers(tmp_path, monkeypatch, 99)
@@ -215,6 +220,7 @@ def test_code_whose_workers_always_die_is_listed_and_has_no_points(tmp_path, mon
     assert [one.cause for one in book.problems] == [Cause.UNCHECKED_CODE]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("short_check")
 def test_code_that_fails_only_for_the_teacher_is_listed(tmp_path):
     code = "def may_vote(voted_for, candidate_id):\n    import os\n    os._exit(0)\n"
@@ -226,6 +232,7 @@ def test_code_that_fails_only_for_the_teacher_is_listed(tmp_path):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", [22, 23])
 def test_checking_only_the_unclear_places_gives_the_same_test(number):
     assert final_test(number, unclear_places(number)) == final_test(number)
@@ -235,6 +242,7 @@ def test_an_unclear_place_changes_the_test():
     assert final_test(23, ()) != final_test(23)
 
 
+@pytest.mark.slow
 def test_a_handed_in_test_gives_the_same_points_without_the_search_for_unclear_questions():
     homework = assignment(TEST)
     [item] = homework.items
@@ -244,6 +252,7 @@ def test_a_handed_in_test_gives_the_same_points_without_the_search_for_unclear_q
     assert (made.unclear_places, score(homework, made).items[0].points) == ({item.id: (6,)}, 20)
 
 
+@pytest.mark.slow
 def test_grading_keeps_only_a_few_tests_in_memory():
     def parsed(number):
         source = GeneratedLesson(f"final-test-{number}", lambda: final_test(22))

@@ -208,6 +208,7 @@ class TestChecker:
         )
         return " ".join(fault.sentence for fault in found)
 
+    @pytest.mark.slow
     def test_the_lesson_checker_tries_the_solution_for_each_bug(self) -> None:
         assert self.check(TASK + QUESTIONS) == ""
         without = TASK.replace("crash S2\nrestart S2\n", "")

@@ -113,6 +113,7 @@ def test_two_leaders_of_the_same_term_never_agree_on_an_entry() -> None:
     assert holds(run, 'value(S2, "x") == "1" and value(S4, "x") == "2" and leaders == 2')
 
 
+@pytest.mark.slow
 def test_two_groups_of_members_have_different_leaders_and_commit_different_commands():
     run = step_of("changing-members", "add-two-servers-at-once")
     for _ in run.solving(run.current.step):

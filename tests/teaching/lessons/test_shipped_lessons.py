@@ -31,6 +31,7 @@ def _name(found: LessonFile) -> str:
     return found.name
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("found", SHIPPED, ids=_name)
 def test_the_lesson_checker_finds_no_errors_in_the_included_lessons(found: LessonFile) -> None:
     faults = check_file(found.path, names_of(SHIPPED))
@@ -43,6 +44,7 @@ def _lessons(*, challenges: bool) -> list[LessonFile]:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("found", _lessons(challenges=False), ids=_name)
 def test_the_included_lessons_have_a_normal_length_and_at_least_two_tasks(
     found: LessonFile,
@@ -54,6 +56,7 @@ def test_the_included_lessons_have_a_normal_length_and_at_least_two_tasks(
     assert sum(len(step.tasks) for step in lesson.steps) >= 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("found", SHIPPED, ids=_name)
 def test_a_solution_completes_a_step_only_after_its_events_were_shown(found: LessonFile) -> None:
     assert found.lesson is not None

@@ -48,6 +48,7 @@ def last_news(
     pytest.fail("the process sent no result")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("body", "line"),
     [
@@ -63,12 +64,14 @@ def test_a_call_that_does_not_end_is_reported(body: str, line: int | None) -> No
     assert line is None or news.line == line
 
 
+@pytest.mark.slow
 def test_code_that_waits_for_a_busy_computer_is_not_endless() -> None:
     # While a process sleeps, it uses no processor time, as if other processes used the processor.
     text = "import time\ntime.sleep(0.8)\ndef may_vote(v, c): return v in (0, c)"
     assert isinstance(last_news(text, call_s=0.6), Finding)
 
 
+@pytest.mark.slow
 def test_a_calculation_that_blocks_all_threads_is_reported() -> None:
     text = "def may_vote(v, c):\n import itertools\n return sum(itertools.count()) > v"
     assert last_news(text, blocked_s=BLOCKED_S) == SearchFailed(ENDLESS, 3)
@@ -93,6 +96,7 @@ def test_code_that_needs_too_much_memory_is_reported() -> None:
     assert news.line == 2
 
 
+@pytest.mark.slow
 def test_memory_is_also_limited_if_the_system_does_not_limit_it(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -102,6 +106,7 @@ def test_memory_is_also_limited_if_the_system_does_not_limit_it(
     assert last_news(text) == SearchFailed(TOO_MUCH_MEMORY, 1 if IS_WINDOWS else 3)
 
 
+@pytest.mark.slow
 def test_an_endless_loop_outside_of_the_rule_is_reported() -> None:
     text = "x = 1\nwhile x:\n pass\ndef may_vote(v, c): return True"
     assert last_news(text, call_s=0.2) in (SearchFailed(ENDLESS, 2), SearchFailed(ENDLESS, 3))
@@ -112,6 +117,7 @@ def test_the_name_of_the_file_can_contain_any_characters() -> None:
     assert last_news(text, "Übung “3”.py") == SearchFailed(CRASHED, 3)
 
 
+@pytest.mark.slow
 def test_printed_text_is_discarded(capfd: pytest.CaptureFixture[str]) -> None:
     text = """
 import os
@@ -125,6 +131,7 @@ def may_vote(v, c):
     assert capfd.readouterr() == ("", "")
 
 
+@pytest.mark.slow
 def test_a_thread_of_the_student_does_not_keep_the_process_alive() -> None:
     text = """
 import threading

@@ -14,6 +14,8 @@ from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.teaching.write_raft.rule_file import find_rules
 from raftviz.teaching.write_raft.rule_server import RuleServer
 
+pytestmark = pytest.mark.slow
+
 LIMIT_S = 300
 
 Start = Callable[[str], RuleServer]

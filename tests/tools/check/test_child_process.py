@@ -63,6 +63,7 @@ def test_lines_arrive_without_their_ends_and_the_last_needs_none():
         assert [line.text for line in all_lines(child)] == [b"a", b"b", b"c"]
 
 
+@pytest.mark.slow
 def test_a_long_line_is_cut_and_the_next_is_whole():
     with started(f"print('x' * {3 * LONGEST_LINE}); print('y')") as child:
         found = [(len(line.text), line.is_cut) for line in all_lines(child)]
@@ -104,6 +105,7 @@ def test_line_by_line_a_buffered_reader_with_select_overlooks_nothing():
         assert [child.lines.get(HANGS_S).text for _ in range(2)] == [b"a", b"b"]
 
 
+@pytest.mark.slow
 def test_closing_ends_a_grandchild(tmp_path):
     path = tmp_path / "lock"
     with started(STARTS_ITS_ARGUMENTS, *python_command("-c", LOCKS_A_FILE, str(path))) as child:
@@ -111,6 +113,7 @@ def test_closing_ends_a_grandchild(tmp_path):
     assert becomes_unlocked(path)
 
 
+@pytest.mark.slow
 @pytest.mark.posix("starts a session")
 def test_closing_ends_a_grandchild_that_left_the_process_group(tmp_path):
     path, code = tmp_path / "lock", f"import os; os.setsid(){LOCKS_A_FILE}"
@@ -119,6 +122,7 @@ def test_closing_ends_a_grandchild_that_left_the_process_group(tmp_path):
     assert becomes_unlocked(path)
 
 
+@pytest.mark.slow
 def test_a_child_ends_when_raftviz_is_killed(tmp_path):
     path = tmp_path / "lock"
     command = python_command("-c", OWNS_A_CHILD, *python_command("-c", LOCKS_A_FILE, str(path)))

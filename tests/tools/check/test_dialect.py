@@ -105,6 +105,7 @@ DIALECTS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DIALECTS)
 def test_correct_program_is_clean_in_any_words(name):
     report = check_program(DIALECTS[name])
@@ -112,6 +113,7 @@ def test_correct_program_is_clean_in_any_words(name):
     assert len(report.passed) > 0.9 * len(all_situations())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DIALECTS)
 def test_learned_mapping_changes_nothing_when_it_is_stated(name):
     text = mapping_text(learn(DIALECTS[name]))
@@ -129,6 +131,7 @@ def essentials(dialect):
     }
 
 
+@pytest.mark.slow
 def test_no_bug_changes_the_mapping():
     expected = essentials(learn(PLAIN))
     for situation in all_situations():
@@ -139,6 +142,7 @@ def test_no_bug_changes_the_mapping():
             assert essentials(dialect) == expected, situation.id
 
 
+@pytest.mark.slow
 def test_each_way_to_follow_the_paper_has_the_same_mapping():
     expected = essentials(learn(PLAIN))
     for name, program in correct_programs().items():
@@ -238,6 +242,7 @@ def test_program_in_real_time_has_enough_timeouts():
     assert all(2 <= one <= 4 for one in timeouts_s)
 
 
+@pytest.mark.slow
 def test_program_that_ignores_commands_has_no_entries():
     dialect = learn(program_with(lambda turn: turn.gets(ClientRequest) and turn.ignored()))
     assert (dialect.has_heartbeats, dialect.has_entries) == (True, False)
@@ -329,6 +334,7 @@ def test_crash_at_each_vote_request_is_reported_as_a_crash():
     assert caught.value.trouble is Trouble.CRASH
 
 
+@pytest.mark.slow
 def test_crash_at_the_first_command_is_reported_and_the_votes_are_judged():
     report = check_program(program_with(lambda turn: turn.gets(ClientRequest) and int("crash")))
     assert [problem.trouble for problem in report.problems] == [Trouble.CRASH]

@@ -53,6 +53,7 @@ def test_an_old_go_is_refused(monkeypatch):
     assert (error.trouble, "1.9" in str(error)) == (Trouble.MISSING, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("year", [2025, 2026])
 def test_a_lab_runs_without_downloads_and_its_folder_stays_unchanged(tmp_path, monkeypatch, year):
     require_go()
@@ -71,6 +72,7 @@ def test_a_lab_runs_without_downloads_and_its_folder_stays_unchanged(tmp_path, m
     assert contents(tmp_path) == before
 
 
+@pytest.mark.slow
 def test_a_compile_error_has_the_line_of_the_student(tmp_path):
     require_go()
     raft = copy_lab(tmp_path) / "raft.go"
@@ -83,6 +85,7 @@ def test_a_compile_error_has_the_line_of_the_student(tmp_path):
     assert "raftviz-" not in line
 
 
+@pytest.mark.slow
 def test_a_lab_can_use_names_that_the_packages_of_the_driver_lack(tmp_path):
     require_go()
     edit(copy_lab(tmp_path) / "raft.go", r"\Z", "var _ = time.Kitchen\n")
@@ -90,6 +93,7 @@ def test_a_lab_can_use_names_that_the_packages_of_the_driver_lack(tmp_path):
         assert Ability.EXACT_TIME in program.abilities
 
 
+@pytest.mark.slow
 def test_a_missing_module_is_named(tmp_path):
     require_go()
     edit(copy_lab(tmp_path) / "raft.go", '"bytes"', '"bytes"\n_ "example.invalid/colors"')
@@ -97,6 +101,7 @@ def test_a_missing_module_is_named(tmp_path):
     assert (error.trouble, "example.invalid/colors" in str(error)) == (Trouble.BUILD, True)
 
 
+@pytest.mark.slow
 def test_a_lab_that_stops_virtual_time_runs_in_real_time(monkeypatch):
     require_go()
     monkeypatch.setenv(SWITCH, "global-channel")

@@ -52,6 +52,7 @@ def dialect_and_pace(program):
     return dialect, check.pace_of(program, dialect)
 
 
+@pytest.mark.slow
 def test_a_correct_lab_has_no_finding(monkeypatch):
     require_go()
     monkeypatch.setenv(SWITCH, "no-op")
@@ -60,6 +61,7 @@ def test_a_correct_lab_has_no_finding(monkeypatch):
     assert len(report.passed) > 0.9 * len(all_situations())
 
 
+@pytest.mark.slow
 def test_a_lab_with_one_bug_has_one_finding(monkeypatch):
     require_go()
     monkeypatch.setenv(SWITCH, "commit-old-terms")
@@ -70,6 +72,7 @@ def test_a_lab_with_one_bug_has_one_finding(monkeypatch):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("bug", "rule"), RULES_OF_BUGS.items())
 def test_a_bug_fails_a_situation_of_its_rule(program, dialect_and_pace, monkeypatch, bug, rule):
     monkeypatch.setenv(SWITCH, bug)
@@ -92,6 +95,7 @@ def test_a_trouble_is_no_finding_and_names_its_line(program, monkeypatch, switch
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("switch", ["unfinished", "only-elections"])
 def test_an_unfinished_lab_is_not_accused(program, monkeypatch, switch):
     monkeypatch.setenv(SWITCH, switch)
@@ -100,11 +104,13 @@ def test_an_unfinished_lab_is_not_accused(program, monkeypatch, switch):
     assert [one.trouble for one in report.problems] == [Trouble.UNFINISHED]
 
 
+@pytest.mark.slow
 def test_a_lab_that_sleeps_until_its_deadline_starts_elections(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "sleep-until-deadline")
     assert learn(program).election_timeouts_s
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("habit", ["one-way-votes", "packed-entries"])
 def test_a_lab_with_unusual_calls_is_understood(program, dialect_and_pace, monkeypatch, habit):
     monkeypatch.setenv(SWITCH, habit)
@@ -114,6 +120,7 @@ def test_a_lab_with_unusual_calls_is_understood(program, dialect_and_pace, monke
         assert outcome.result is Result.PASSED
 
 
+@pytest.mark.slow
 def test_a_lab_with_encoded_commands_is_not_understood(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "encoded-commands")
     report = check.check_program(program)

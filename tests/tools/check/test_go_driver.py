@@ -58,6 +58,7 @@ def error_of(group):
     return raised.value
 
 
+@pytest.mark.slow
 def test_a_lab_has_exact_time_and_restarts(program):
     assert program.abilities == {Ability.RESTART, Ability.APPLY, Ability.EXACT_TIME}
 
@@ -155,6 +156,7 @@ def test_the_version_of_the_module_decides_what_loop_variables_mean(group_with):
     assert group.last_lines() == ["shared: true"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("switch", "trouble", "words"),
     [
@@ -172,6 +174,7 @@ def test_a_trouble_names_its_line(group_with, switch, trouble, words):
     assert words in str(error)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("switch", "trouble", "words"),
     [

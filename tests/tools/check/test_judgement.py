@@ -136,6 +136,7 @@ def test_a_situation_is_repeated_only_while_the_result_is_in_doubt(
     assert len(check.run_until_sure(situation_named("gap"), None, None, pace)) == count
 
 
+@pytest.mark.slow
 def test_raftviz_passes_each_situation_that_the_abilities_allow():
     report = check.check_program(attrs.evolve(PLAIN, abilities=MAELSTROM))
     impossible = {one.id for one in all_situations() if one.needs & (set(Ability) - MAELSTROM)}
@@ -143,6 +144,7 @@ def test_raftviz_passes_each_situation_that_the_abilities_allow():
     assert omitted(report) == impossible
 
 
+@pytest.mark.slow
 def test_a_program_without_entries_is_unfinished_but_its_votes_are_judged():
     dialect = learn(PLAIN)
     layouts = {part: one for part, one in dialect.layouts.items() if part is not MessagePart.ENTRY}
@@ -163,6 +165,7 @@ def test_a_program_that_only_votes_is_not_accused(program):
     assert (report.verdict, report.findings) == (Verdict.CLEAN, ())
 
 
+@pytest.mark.slow
 def test_a_crash_of_a_program_is_blamed_on_the_rule_of_its_situation():
     def crashes(turn):
         if turn.gets_stale(RequestVoteRequest):

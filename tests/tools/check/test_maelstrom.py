@@ -77,6 +77,7 @@ def vote_request(id_=None):
     return Envelope(2, 1, "request_vote", body, id_)
 
 
+@pytest.mark.slow
 def test_a_response_names_its_request_even_if_the_id_is_0():
     with running(raft()) as (_, group):
         assert group.send(vote_request(0)) == 0
@@ -84,6 +85,7 @@ def test_a_response_names_its_request_even_if_the_id_is_0():
         assert group.wait(HANGS_S) == [Envelope(1, 2, "request_vote_res", body, None, 0)]
 
 
+@pytest.mark.slow
 def test_a_request_with_a_blank_in_reply_to_is_no_response_and_keeps_the_field():
     code = (
         "ready(); send('n1', type='a', in_reply_to=0); send('n1', type='b', got=receive()['body'])"
@@ -94,12 +96,14 @@ def test_a_request_with_a_blank_in_reply_to_is_no_response_and_keeps_the_field()
         assert group.wait(HANGS_S)[0].body["got"]["in_reply_to"] == 0
 
 
+@pytest.mark.slow
 def test_a_message_to_itself_comes_back():
     code = "ready(); send('n0', type='tick'); send('n2', **receive()['body'])"
     with running(script(code)) as (_, group):
         assert group.wait(HANGS_S) == [Envelope(1, 3, "tick", {})]
 
 
+@pytest.mark.slow
 def test_responses_to_clients_become_outputs():
     code = """ready()
 send(receive()['src'], type='error', code=20)
@@ -117,6 +121,7 @@ send(receive()['src'], type='read_ok', value=write['body']['value'])"""
     assert outputs == [ValueRead(1, None), Applied(1, X1), ValueRead(1, X1)]
 
 
+@pytest.mark.slow
 def test_a_forwarded_request_keeps_its_client():
     code = """ready(); got = receive()
 send('n1', got['src'], **got['body']) if got['dest'] == 'n0' else send(got['src'], type='write_ok')"""
@@ -127,6 +132,7 @@ send('n1', got['src'], **got['body']) if got['dest'] == 'n0' else send(got['src'
         assert group.wait(HANGS_S) == [Applied(2, X1)]
 
 
+@pytest.mark.slow
 def test_waiting_for_another_group_does_not_count_as_time_of_a_group():
     with running(raft()) as (program, group), closing(program.open(3)) as other:
         real_s, before_s = time.monotonic(), group.time_s
@@ -135,6 +141,7 @@ def test_waiting_for_another_group_does_not_count_as_time_of_a_group():
         assert other.time_s > 0.05
 
 
+@pytest.mark.slow
 def test_other_text_is_skipped_and_remarked():
     with running(raft("--misbehave", "other-text")) as (program, group):
         group.send(vote_request())
@@ -162,6 +169,7 @@ def test_only_whole_messages_count(line, count):
     assert len(wire.messages_in(line)) == count
 
 
+@pytest.mark.slow
 def test_a_crash_has_the_same_sentence_in_each_run():
     first, second = (error_of(raft("--misbehave", "crash")) for _ in range(2))
     assert (first.trouble, str(first)) == (Trouble.CRASH, str(second))
@@ -184,6 +192,7 @@ def test_a_crash_names_the_error_in_other_languages(lines, cause):
     assert cause in troubles.exit_sentence(2, lines, is_ready=True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("misbehavior", "trouble"),
     [("flood", Trouble.FLOOD), ("long-line", Trouble.FLOOD), ("service", Trouble.NOT_UNDERSTOOD)],
@@ -192,6 +201,7 @@ def test_bad_behavior_is_named(misbehavior, trouble):
     assert error_of(raft("--misbehave", misbehavior)).trouble is trouble
 
 
+@pytest.mark.slow
 def test_a_program_that_stops_reading_hangs():
     with running(raft("--misbehave", "hang"), patience=Patience(HANGS_S, 0.05)) as (_, group):
         for _ in range(3):
@@ -201,6 +211,7 @@ def test_a_program_that_stops_reading_hangs():
     assert str(caught.value) == troubles.HANG
 
 
+@pytest.mark.slow
 def test_a_program_that_stops_reading_at_its_first_client_gets_a_hint():
     code = "import time; ready(); receive(); time.sleep(600)"
     with running(script(code), patience=Patience(HANGS_S, 0.05)) as (_, group):
@@ -212,6 +223,7 @@ def test_a_program_that_stops_reading_at_its_first_client_gets_a_hint():
     assert str(caught.value) == troubles.HANG_AT_CLIENT
 
 
+@pytest.mark.slow
 def test_a_program_that_does_not_flush_gets_a_hint():
     error = error_of(script("receive()"), patience=Patience(0.05))
     assert str(error) == troubles.NO_OUTPUT
@@ -239,12 +251,14 @@ def test_cancelling_ends_a_start():
         pass
 
 
+@pytest.mark.slow
 def test_copies_share_no_files_and_leave_none_although_the_path_is_relative(tmp_path):
     (tmp_path / "raft.py").write_bytes(RAFT.read_bytes())
     with running(python_command("raft.py", "--misbehave", "state-file"), tmp_path):
         assert [path.name for path in tmp_path.iterdir()] == ["raft.py"]
 
 
+@pytest.mark.slow
 def test_a_command_that_needs_its_folder_gets_it(tmp_path):
     (tmp_path / "type.txt").write_text("hello", encoding="utf-8")
     code = "text = open('type.txt').read(); ready(); send('n1', type=text)"

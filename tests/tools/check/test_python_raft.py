@@ -37,6 +37,7 @@ def runs_of(situation, dialect, *switches):
         return run_until_sure(situation_named(situation), program, dialect, PATIENT)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("bug", "situation"), [("vote-twice", "vote-twice"), ("accept-old-leader", "old-leader")]
 )
@@ -45,12 +46,14 @@ def test_a_situation_fails_only_with_its_bug(dialect, bug, situation):
     assert [*map(is_failure, runs_of(situation, dialect, "--bug", bug))] == [True, True]
 
 
+@pytest.mark.slow
 def test_a_crash_in_a_situation_is_a_failure_with_the_last_lines(dialect):
     runs = runs_of("gap", dialect, "--misbehave", "crash-at-gap")
     assert [*map(is_failure, runs)] == [True, True]
     assert "IndexError" in runs[0].error.lines[-1]
 
 
+@pytest.mark.slow
 def test_a_program_that_cannot_start_is_not_judged():
     report = check(python_command(python_raft.__file__, "--no-such-switch"))
     assert report.verdict is Verdict.NOT_UNDERSTOOD

@@ -103,6 +103,7 @@ def test_a_transcript_without_one_of_its_first_events_is_not_real(kind):
         assert_real(attrs.evolve(outcome.transcript, events=tuple(events)), states)
 
 
+@pytest.mark.slow
 @each(SITUATIONS)
 def test_no_correct_program_fails_the_situation(situation):
     for name, (program, dialect, pace) in correct_settings().items():
@@ -113,6 +114,7 @@ def test_no_correct_program_fails_the_situation(situation):
             assert len(failures) <= name.startswith("stalling"), name
 
 
+@pytest.mark.slow
 @each(SITUATIONS)
 def test_a_wrong_program_fails_the_situation(situation):
     outcome = run_situation(situation, *setting_of(wrong_program(situation)))
@@ -132,6 +134,7 @@ _FURTHER_RULES = {"stale_response_accepted": {"refuse-old-candidate"}}
 """This variant also accepts vote requests of a stale term."""
 
 
+@pytest.mark.slow
 @each(_WITH_VARIANT[:: runs(3, 1)])
 def test_the_report_about_a_variant_names_only_related_rules(situation):
     named = {finding.rule for finding in report_of(wrong_program(situation)).findings}
@@ -141,6 +144,7 @@ def test_the_report_about_a_variant_names_only_related_rules(situation):
     assert named <= related | _FURTHER_RULES.get(situation.variant, set())
 
 
+@pytest.mark.slow
 @each(_WITH_MUTANT[:: runs(8, 1)])
 def test_the_report_about_a_mutant_names_its_situation_and_only_related_rules(situation):
     findings = report_of(wrong_program(situation)).findings

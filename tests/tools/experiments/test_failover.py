@@ -45,6 +45,7 @@ def opened(trial: Trial) -> Session:
     return opening.session
 
 
+@pytest.mark.slow
 def test_the_median_downtime_with_5_ms_of_randomness_is_as_in_the_paper() -> None:
     median = elections(FIVE_MS, 100).median
 
@@ -52,6 +53,7 @@ def test_the_median_downtime_with_5_ms_of_randomness_is_as_in_the_paper() -> Non
     assert median.downtime_us == pytest.approx(287_000, rel=0.1)
 
 
+@pytest.mark.slow
 def test_the_mean_downtime_with_timeouts_of_12_to_24_ms_is_as_in_the_paper() -> None:
     assert elections(SHORT, 100).mean_us == pytest.approx(35_000, rel=0.1)
 

@@ -37,6 +37,7 @@ def test_the_task_of_a_worker_does_not_grow_with_the_commands_of_the_past():
     assert long < short + 10
 
 
+@pytest.mark.slow
 def test_the_summary_does_not_depend_on_the_processes():
     session = session_at_end(CRASH)
     futures = futures_of(session, 12)
@@ -60,6 +61,7 @@ def test_the_shortest_slice_interrupts_a_future_and_results_grow():
     assert list(filter(None, seen)) == [1, 2, 3]
 
 
+@pytest.mark.slow
 def test_stopped_futures_keep_their_results():
     futures = futures_of(session_at_end(CRASH), 50, jobs=0)
     while (summary := futures.poll(slice_s=1e-12)) is None:

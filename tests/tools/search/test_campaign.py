@@ -38,10 +38,12 @@ def test_a_random_simulation_violates_no_property(seed: int) -> None:
     assert len(run.history.root) >= EVENTS
 
 
+@pytest.mark.slow
 def test_the_same_seed_gives_the_same_simulation() -> None:
     assert trace_hash(run_seed(5, EVENTS).history) == trace_hash(run_seed(5, EVENTS).history)
 
 
+@pytest.mark.slow
 def test_different_seeds_give_different_clusters_options_and_faults() -> None:
     settings = [random_settings(seed) for seed in range(60)]
     assert {s.servers for s in settings} == set(range(1, 8))
@@ -68,6 +70,7 @@ def test_each_simulation_ends_with_a_server_restart_under_constant_load() -> Non
     ]
 
 
+@pytest.mark.slow
 def test_each_extension_takes_effect_in_at_least_5_percent_of_the_simulations() -> None:
     seeds = runs((14, 17, 19, 33), tuple(range(200)))
     used = Counter(name for seed in seeds for name in outcome_of(seed, 800).extensions)
@@ -89,12 +92,14 @@ def test_stale_reads_are_expected_only_if_no_majority_confirms_the_read(
     assert expects_stale_reads(later.history) is expected
 
 
+@pytest.mark.slow
 def test_a_campaign_finds_servers_that_vote_twice_within_8_seeds() -> None:
     rules = attrs.evolve(RULES, may_vote=lambda voted_for, candidate: True)
     found = (v.property.name for seed in range(8) for v in run_seed(seed, EVENTS, rules).violations)
     assert "vote_once" in found
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("quick_processes")
 def test_two_workers_give_the_same_result_as_one() -> None:
     alone = sorted(campaign(range(4), 1, 200), key=lambda outcome: outcome.seed)
@@ -103,6 +108,7 @@ def test_two_workers_give_the_same_result_as_one() -> None:
     assert [outcome.seed for outcome in alone] == [*range(4)]
 
 
+@pytest.mark.slow
 def test_the_campaign_command_prints_its_result_as_json() -> None:
     result = CliRunner().invoke(
         cli.main, ["campaign", "--seeds", "3", "--events", "300", "--jobs", "1", "--json"]
@@ -131,6 +137,7 @@ def test_a_failing_seed_is_reported_with_its_replay_command(
     ]
 
 
+@pytest.mark.slow
 def test_a_campaign_finds_clients_that_do_not_try_all_servers(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -90,6 +90,7 @@ def kill_worker(number: int) -> int:
     return number
 
 
+@pytest.mark.slow
 def test_a_search_on_dask_gives_the_same_result_as_a_local_search(cluster: LocalCluster) -> None:
     here = search_for("commit_min_log_len")
     there = search_for("commit_min_log_len", pool=DaskPool(cluster.scheduler_address))
@@ -99,6 +100,7 @@ def test_a_search_on_dask_gives_the_same_result_as_a_local_search(cluster: Local
     assert (there.seed, there.session) == (here.seed, here.session)
 
 
+@pytest.mark.slow
 def test_a_search_completes_all_runs_after_a_worker_was_killed(cluster: LocalCluster) -> None:
     goal = SearchGoal("none", "election_safety")
     search = search_randomly(
@@ -122,6 +124,7 @@ def strict_cluster(cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch) -> Lo
     return cluster
 
 
+@pytest.mark.slow
 def test_a_task_that_dask_has_given_up_is_repeated(
     strict_cluster: LocalCluster, tmp_path: Path
 ) -> None:
@@ -134,6 +137,7 @@ def test_a_task_that_dask_has_given_up_is_repeated(
     assert done == parts
 
 
+@pytest.mark.slow
 def test_a_task_that_kills_every_worker_is_reported(
     strict_cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -145,6 +149,7 @@ def test_a_task_that_kills_every_worker_is_reported(
     pool.close()
 
 
+@pytest.mark.slow
 def test_a_search_on_dask_can_be_stopped(cluster: LocalCluster) -> None:
     search = search_randomly(
         SearchGoal("none"), pool=DaskPool(cluster.scheduler_address), clock=stopped_clock
@@ -164,6 +169,7 @@ def test_workers_with_a_different_version_are_rejected(
         run_to_end(search_randomly(SearchGoal("none"), pool=pool, clock=stopped_clock))
 
 
+@pytest.mark.slow
 def test_the_workers_count_the_same_futures(cluster: LocalCluster) -> None:
     session = session_at_end(CRASH)
     futures = Futures(session.moment, session.checker, FuturesQuestion(8))
@@ -174,6 +180,7 @@ def test_the_workers_count_the_same_futures(cluster: LocalCluster) -> None:
     assert futures.summary == summary_of(session, 8)
 
 
+@pytest.mark.slow
 def test_a_module_that_is_missing_on_the_workers_is_reported(cluster: LocalCluster) -> None:
     pool = DaskPool(cluster.scheduler_address)
     dispatcher = TaskDispatcher(pool, raise_missing_module, iter(range(3)))
@@ -182,6 +189,7 @@ def test_a_module_that_is_missing_on_the_workers_is_reported(cluster: LocalClust
     pool.close()
 
 
+@pytest.mark.slow
 def test_a_scheduler_that_stops_during_the_search_is_reported() -> None:
     with LocalCluster(n_workers=1, **LOCAL_CLUSTER) as cluster:
         search = search_randomly(
@@ -193,6 +201,7 @@ def test_a_scheduler_that_stops_during_the_search_is_reported() -> None:
         run_to_end(search)
 
 
+@pytest.mark.slow
 def test_the_search_command_uses_the_scheduler_at_the_given_address(cluster: LocalCluster) -> None:
     arguments = ["search", "--variant", "no_log_check", "--scheduler", cluster.scheduler_address]
     result = CliRunner().invoke(cli.main, arguments)
@@ -200,6 +209,7 @@ def test_the_search_command_uses_the_scheduler_at_the_given_address(cluster: Loc
     assert "Leader Completeness is violated" in result.output
 
 
+@pytest.mark.slow
 def test_an_unreachable_scheduler_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(far_away, "CONNECT_S", 0.3)
     with socket.socket() as unused:
@@ -211,6 +221,7 @@ def test_an_unreachable_scheduler_is_reported(monkeypatch: pytest.MonkeyPatch) -
     assert f"cannot connect to a Dask scheduler at {address}" in result.output
 
 
+@pytest.mark.slow
 def test_a_scheduler_without_workers_is_reported() -> None:
     with (
         LocalCluster(n_workers=0, **LOCAL_CLUSTER) as empty,

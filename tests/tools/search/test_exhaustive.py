@@ -83,6 +83,7 @@ def test_symmetry_reduction_omits_only_states_that_differ_in_server_names(
     assert stood_for == len(under_all_names.states)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bounds", [Bounds(3, 1, 1, 0), Bounds(2, 2, 1, 1)])
 def test_sending_messages_immediately_omits_no_server_state(
     bounds: Bounds,
@@ -101,6 +102,7 @@ def test_sending_messages_immediately_omits_no_server_state(
     assert servers(at_once=True) == servers(at_once=False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bounds", [Bounds(3, 1, 1, 0), Bounds(2, 2, 1, 1)])
 def test_discarding_messages_without_effect_omits_no_server_state(
     bounds: Bounds, monkeypatch: pytest.MonkeyPatch
@@ -124,6 +126,7 @@ def test_discarding_messages_without_effect_omits_no_server_state(
 # Search without variants
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "bounds", [Bounds(3, 1, 1, 2), Bounds(2, 3, 1, 1), Bounds(4, 1, 1, 0), Bounds(3, 3, 0, 0)]
 )
@@ -133,6 +136,7 @@ def test_the_exhaustive_search_finds_no_violation_without_variants(bounds: Bound
     assert not reached.broken
 
 
+@pytest.mark.slow
 def test_a_search_without_violation_reports_its_bounds_and_the_situations_it_reached() -> None:
     finding = finding_of(search_exhaustively(SearchGoal.of(NO_VARIANT), Bounds(2, 3, 1, 1)))
     assert not finding.found
@@ -149,6 +153,7 @@ def test_a_search_with_three_servers_reaches_two_leaders_at_the_same_time() -> N
     assert Situation.TWO_LEADERS in met
 
 
+@pytest.mark.slow
 def test_a_search_for_one_property_names_this_property_in_its_result() -> None:
     bounds, options = default_bounds(("stale_term_accepted",))
     goal = SearchGoal.of("stale_term_accepted")
@@ -281,6 +286,7 @@ def test_the_violation_of_a_variant_is_found_and_occurs_in_the_simulator(name: s
     assert not player.failures
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["vote_not_persisted", "votes_counted_not_set", "no_log_check"])
 def test_each_action_of_a_counterexample_is_necessary(name: str) -> None:
     goal, (bounds, options) = SearchGoal.of(name), default_bounds((name,))

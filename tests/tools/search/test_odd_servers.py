@@ -16,6 +16,7 @@ from raftviz.tools.search.run_plan import NO_VARIANT, PlanRunner, SearchGoal
 from tests.core.sim.worlds import do, led_by
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("move", "assumption"), [(_lose_data, STABLE_STORAGE), (_read_with_slow_clock, leases.CLOCKS)]
 )

@@ -51,6 +51,7 @@ def replayed(finding: Finding) -> tuple[ScenarioRunner, Checker]:
     return player, checker
 
 
+@pytest.mark.slow
 @each_quick
 def test_the_search_finds_the_violation_that_the_variant_is_known_for(variant: str) -> None:
     finding = finding_of(variant)
@@ -106,6 +107,7 @@ def test_a_counterexample_opens_as_a_session_with_two_named_branches() -> None:
     assert opening.session.history.settings.variants == ("no_log_check",)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("property_name", [ANY_PROPERTY, "election_safety"])
 def test_the_random_search_finds_no_violation_without_variants(property_name: str) -> None:
     finding = search_for(NO_VARIANT, property_name, runs=60)
@@ -115,14 +117,17 @@ def test_the_random_search_finds_no_violation_without_variants(property_name: st
     assert NONE_FOUND in finding.says
 
 
+@pytest.mark.slow
 def test_the_search_looks_for_the_chosen_property() -> None:
     assert search_for("no_log_check", "state_machine_safety").property == "state_machine_safety"
 
 
+@pytest.mark.slow
 def test_the_same_seed_gives_the_same_counterexample() -> None:
     assert search_for("no_sessions", seed=4) == search_for("no_sessions", seed=4)
 
 
+@pytest.mark.slow
 def test_different_seeds_give_different_counterexamples() -> None:
     one, other = search_for("no_log_check", seed=1), search_for("no_log_check", seed=2)
     assert one.session != other.session
@@ -154,6 +159,7 @@ def test_liveness_cases_use_default_timers_and_batching() -> None:
         assert settings.options.max_entries == Settings().options.max_entries
 
 
+@pytest.mark.slow
 def test_a_search_reports_its_progress_while_searching_and_shrinking() -> None:
     finding, reports = run_to_end(
         search_randomly(SearchGoal.of("no_log_check"), seed=6, clock=stopped_clock)
@@ -176,6 +182,7 @@ def test_a_search_stopped_while_shrinking_still_has_a_counterexample() -> None:
     assert best.property in {one.property.name for one in checker.violations}
 
 
+@pytest.mark.slow
 def test_a_search_ends_at_its_time_limit() -> None:
     seconds = iter(range(1000))
     goal = SearchGoal(NO_VARIANT, "election_safety")
@@ -205,6 +212,7 @@ def test_a_search_for_an_unknown_variant_is_rejected() -> None:
         SearchGoal.of("no_log_check", "lifeness")
 
 
+@pytest.mark.slow
 def test_the_search_replaces_a_long_counterexample_by_a_shorter_one_from_later_runs() -> None:
     goal = SearchGoal.of("log_not_persisted")
     finding, reports = run_to_end(search_randomly(goal, seed=4, clock=stopped_clock))

@@ -28,6 +28,7 @@ def without(plan: Plan, at: int) -> Plan:
     return attrs.evolve(plan, steps=(*plan.steps[:at], *plan.steps[at + 1 :]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variant", ["no_log_check", "match_is_current_len"])
 def test_each_action_of_a_shrunk_plan_is_necessary(variant: str) -> None:
     goal = SearchGoal.of(variant)
@@ -45,12 +46,14 @@ def test_each_action_of_a_shrunk_plan_is_necessary(variant: str) -> None:
     ] == []
 
 
+@pytest.mark.slow
 def test_each_server_of_a_shrunk_plan_is_necessary() -> None:
     smallest = shrunk(first_plan(GOAL), GOAL).plan
     for server in range(1, smallest.settings.servers + 1):
         assert run_to_violation(without_server(smallest, server), GOAL).violation is None
 
 
+@pytest.mark.slow
 def test_a_shrunk_plan_uses_default_settings_where_possible() -> None:
     smallest = shrunk(first_plan(GOAL), GOAL).plan
     assert smallest.settings.options.machine == "map"

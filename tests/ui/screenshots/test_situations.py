@@ -57,6 +57,7 @@ def situation(request: pytest.FixtureRequest, qapp: QApplication) -> Iterator[Si
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete.value)
 
 
+@pytest.mark.slow
 def test_nothing_overlaps_or_is_cut_off_at_any_size(situation: Situation) -> None:
     window = situation.window
     found = []

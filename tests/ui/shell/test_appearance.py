@@ -12,6 +12,8 @@ from raftviz.ui.base.theme.theme import CONTRAST, DARK, LIGHT, PROJECTOR
 from raftviz.ui.shell.main_window import MainWindow
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 
 def fresh_window(qtbot: QtBot) -> MainWindow:
     """Return a new window that uses the saved settings."""

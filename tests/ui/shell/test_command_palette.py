@@ -1,5 +1,6 @@
 """Tests that the command palette finds and runs commands."""
 
+import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QTreeWidgetItem
@@ -27,6 +28,7 @@ def selected(opened: CommandPalette) -> str:
     return "" if opened.current is None else opened.current.title
 
 
+@pytest.mark.slow
 def test_enter_runs_the_selected_command(person: Person) -> None:
     opened = palette(person, TITLES["step"])
     QTest.keyClick(opened.line, Qt.Key.Key_Return)
@@ -34,6 +36,7 @@ def test_enter_runs_the_selected_command(person: Person) -> None:
     assert not opened.isVisible()
 
 
+@pytest.mark.slow
 def test_a_click_runs_a_command(person: Person) -> None:
     opened = palette(person, TITLES["step"])
     place = opened.rows.visualItemRect(rows(opened)[0]).center()
@@ -41,6 +44,7 @@ def test_a_click_runs_a_command(person: Person) -> None:
     assert person.session.count == 1
 
 
+@pytest.mark.slow
 def test_arrow_keys_wrap_around_the_list(person: Person) -> None:
     opened = palette(person, "event")
     first = selected(opened)
@@ -51,6 +55,7 @@ def test_arrow_keys_wrap_around_the_list(person: Person) -> None:
     opened.close()
 
 
+@pytest.mark.slow
 def test_a_command_that_cannot_run_is_greyed_out_and_says_what_is_missing(person: Person) -> None:
     opened = palette(person, TITLES["restart"])
     row = rows(opened)[0]
@@ -67,6 +72,7 @@ def test_every_command_that_cannot_always_run_says_what_is_missing() -> None:
     assert [command.id for command in conditional if not command.hint] == []
 
 
+@pytest.mark.slow
 def test_commands_that_were_run_last_come_first(person: Person) -> None:
     for command in ("step-back", "step"):
         QTest.keyClick(palette(person, TITLES[command]).line, Qt.Key.Key_Return)
@@ -76,6 +82,7 @@ def test_commands_that_were_run_last_come_first(person: Person) -> None:
     opened.close()
 
 
+@pytest.mark.slow
 def test_enter_does_nothing_if_no_command_matches(person: Person) -> None:
     opened = palette(person, "qqqq")
     assert rows(opened) == []

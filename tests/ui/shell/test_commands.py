@@ -34,6 +34,8 @@ from raftviz.ui.tools.search.panel import FindView
 from tests.ui.tools.check.recorded_result import recorded_result
 from tests.ui.user import ManualClock, Person
 
+pytestmark = pytest.mark.slow
+
 SETTINGS = Settings(servers=9, members=8, seed=4, requests_us=ms(20), options=Options(batch=3))
 FOUND = Finding(found=True, variant="vote_not_persisted", session="raftviz 1\n")
 

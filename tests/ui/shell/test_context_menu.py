@@ -48,6 +48,7 @@ def things(person: Person) -> dict[str, Picked | None]:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("thing", ["server", "message", "link", "entry", "client", "background"])
 def test_a_context_menu_has_at_most_five_entries_before_its_submenus(
     person: Person, thing: str
@@ -59,6 +60,7 @@ def test_a_context_menu_has_at_most_five_entries_before_its_submenus(
     assert are_submenus.count(False) <= 5
 
 
+@pytest.mark.slow
 def test_the_menu_of_a_server_contains_only_possible_actions(person: Person) -> None:
     def offered() -> list[str]:
         menu = open_menu(person, PickedServer(2))
@@ -73,6 +75,7 @@ def test_the_menu_of_a_server_contains_only_possible_actions(person: Person) -> 
     assert offered()[0] == "Restart S2"
 
 
+@pytest.mark.slow
 def test_a_link_between_the_sides_of_a_partition_cannot_be_cut_again(person: Person) -> None:
     def can_cut(link: PickedLink) -> bool:
         return all(action.isEnabled() for action in context_actions(person.window.context, link))

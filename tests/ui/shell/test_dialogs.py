@@ -61,6 +61,7 @@ def is_on_screen(dialog: QDialog) -> bool:
     return shown and small.contains(dialog.frameGeometry())
 
 
+@pytest.mark.slow
 def test_dialogs_and_their_buttons_fit_on_a_small_screen_with_large_text(
     window: MainWindow,
 ) -> None:
@@ -73,6 +74,7 @@ def test_dialogs_and_their_buttons_fit_on_a_small_screen_with_large_text(
     assert misfits == []
 
 
+@pytest.mark.slow
 def test_a_dialog_that_grows_stays_on_the_screen(window: MainWindow) -> None:
     dialog = opened_dialog(window, "new")
     assert isinstance(dialog, NewCluster)

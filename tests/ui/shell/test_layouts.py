@@ -10,6 +10,8 @@ from PySide6.QtWidgets import QApplication, QTabBar, QWidget
 from raftviz.ui.teaching.lessons.panel import LessonPanel
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 
 def bottom_of(widget: QWidget) -> int:
     return widget.mapTo(widget.window(), QPoint(0, widget.height())).y()

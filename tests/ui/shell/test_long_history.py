@@ -16,6 +16,8 @@ from raftviz.ui.base.widgets.indexed_panel import IndexedView
 from raftviz.ui.panels.why.panel import WhyView
 from tests.ui.user import Person, open_window
 
+pytestmark = pytest.mark.slow
+
 AT_ONCE = 100
 """The number of events that each panel reads at once in these tests."""
 

@@ -50,6 +50,7 @@ def logs(person: Person) -> set[tuple[object, ...]]:
 
 
 class TestKeyboard:
+    @pytest.mark.slow
     def test_after_a_crash_of_the_leader_the_cluster_elects_another_leader(
         self, person: Person
     ) -> None:
@@ -76,6 +77,7 @@ class TestKeyboard:
                 break
         assert person.leader().id != old
 
+    @pytest.mark.slow
     def test_stepping_back_restores_each_previous_state(self, person: Person) -> None:
         person.press("Right")
         first = person.session.moment.last
@@ -89,6 +91,7 @@ class TestKeyboard:
             assert (person.session.count, person.session.time_us) == (count, time_us)
             assert person.state.hosts == hosts
 
+    @pytest.mark.slow
     def test_each_step_shows_a_reason_with_a_section_of_the_paper(self, person: Person) -> None:
         for _ in range(60):
             person.press("Right")
@@ -98,6 +101,7 @@ class TestKeyboard:
             assert all(words), words
             assert any("§" in word for word in words)
 
+    @pytest.mark.slow
     def test_keys_select_and_drop_an_acknowledgement(self, person: Person) -> None:
         play_until_led(person)
         person.press("C")
@@ -112,6 +116,7 @@ class TestKeyboard:
         person.press("D")
         assert doomed.id not in person.state.flights
 
+    @pytest.mark.slow
     def test_a_held_message_stays_in_flight_until_it_is_released(self, person: Person) -> None:
         play_until_led(person)
         person.press("C")
@@ -126,6 +131,7 @@ class TestKeyboard:
         person.press("G")
         assert not isinstance(person.state.flights[held], HeldFlight)
 
+    @pytest.mark.slow
     def test_the_timeout_key_makes_a_leader_send_heartbeats(self, person: Person) -> None:
         play_until_led(person)
         before, leader = set(person.state.flights), person.leader().id
@@ -135,6 +141,7 @@ class TestKeyboard:
         assert {flight.source for flight in new} == {leader}
         assert len(new) == 4
 
+    @pytest.mark.slow
     def test_all_logs_match_after_a_partition_is_healed(self, person: Person) -> None:
         play_until_led(person)
         person.press("X")
@@ -152,6 +159,7 @@ class TestKeyboard:
         assert len(logs(person)) == 1
         assert not person.session.violations
 
+    @pytest.mark.slow
     def test_an_action_in_the_past_creates_a_branch_and_shows_a_message(
         self, person: Person
     ) -> None:
@@ -167,6 +175,7 @@ class TestKeyboard:
         person.press("Ctrl+B")
         assert person.session.branch.number == 0
 
+    @pytest.mark.slow
     def test_number_keys_select_servers_and_escape_clears_the_selection(
         self, person: Person
     ) -> None:
@@ -199,6 +208,7 @@ def offered(person: Person) -> list[str]:
 
 
 class TestMouse:
+    @pytest.mark.slow
     def test_the_crash_button_crashes_and_restarts_the_selected_leader(
         self, person: Person
     ) -> None:
@@ -216,6 +226,7 @@ class TestMouse:
         person.click_button("restart")
         assert person.state.hosts[old].status is Status.UP
 
+    @pytest.mark.slow
     def test_the_toolbar_offers_what_is_possible_with_the_selected_server(
         self, person: Person
     ) -> None:
@@ -236,12 +247,14 @@ class TestMouse:
         person.click_server(3)
         assert offered(person)[0] == "Crash S3"
 
+    @pytest.mark.slow
     def test_without_a_selection_the_crash_button_crashes_the_leader(self, person: Person) -> None:
         play_until_led(person)
         old = person.leader().id
         person.click_button("crash")
         assert person.state.hosts[old].status is Status.CRASHED
 
+    @pytest.mark.slow
     def test_buttons_step_forward_and_back(self, person: Person) -> None:
         for _ in range(5):
             person.click_button("step")
@@ -253,6 +266,7 @@ class TestMouse:
         person.press("End")
         assert person.session.count == 5
 
+    @pytest.mark.slow
     def test_a_message_in_flight_is_selected_by_a_click_and_dropped(self, person: Person) -> None:
         play_until_led(person)
         person.press("C")
@@ -272,6 +286,7 @@ class TestMouse:
         assert person.selected_message() not in person.state.flights
         assert offered(person) == ["Request", "Network and timers"]
 
+    @pytest.mark.slow
     def test_dragging_a_line_through_the_cluster_creates_a_partition(self, person: Person) -> None:
         canvas = person.window.canvas
         # This line separates S2 and S3 from the other servers.
@@ -327,6 +342,7 @@ class TestCommands:
 
 
 class TestTheWindow:
+    @pytest.mark.slow
     def test_the_window_is_painted_in_the_light_and_the_dark_theme(self, person: Person) -> None:
         play_until_led(person)
         light = person.window.grab().toImage()
@@ -336,6 +352,7 @@ class TestTheWindow:
         middle = light.rect().center()
         assert light.pixelColor(middle).lightness() > 128 > dark.pixelColor(middle).lightness()
 
+    @pytest.mark.slow
     def test_a_scenario_opens_at_its_first_event(self, person: Person) -> None:
         scenarios = person.window.menu_bar.scenarios.actions()
         action = next(action for action in scenarios if action.text() == "Split vote")
@@ -352,6 +369,7 @@ class TestTheWindow:
         assert person.session is before
         assert "none.raft" in person.status
 
+    @pytest.mark.slow
     def test_the_five_scenarios_violate_no_property(self, person: Person) -> None:
         for scenario in ("quiet-cluster", "leader-crashes", "split-vote", "partition", "figure-7"):
             person.window.controller.open(Session.of_scenario(read_scenario(scenario)))
@@ -362,6 +380,7 @@ class TestTheWindow:
 
 
 class TestDisks:
+    @pytest.mark.slow
     def test_a_shortcut_compacts_the_log_of_the_selected_server(self, person: Person) -> None:
         play_until_led(person)
         for _ in range(12):
@@ -372,6 +391,7 @@ class TestDisks:
         log = person.leader().server.log
         assert log.snapshot_index == person.leader().server.last_applied > 0
 
+    @pytest.mark.slow
     def test_a_server_with_a_full_disk_stores_no_entries_until_space_is_free(
         self, person: Person
     ) -> None:
@@ -391,6 +411,7 @@ class TestDisks:
             person.press("Right")
         assert person.state.hosts[follower].disk.durable.log.last_index >= 2
 
+    @pytest.mark.slow
     def test_a_server_with_a_damaged_disk_does_not_restart_and_shows_the_reason(
         self, person: Person
     ) -> None:
@@ -403,6 +424,7 @@ class TestDisks:
         words = [label.text() for label in person.inspector.findChildren(QLabel)]
         assert any("checksum" in word for word in words)
 
+    @pytest.mark.slow
     def test_the_dialog_sets_the_members_and_extensions_of_a_new_cluster(
         self, person: Person
     ) -> None:
@@ -422,6 +444,7 @@ class TestDisks:
         assert (options.sessions, options.clock_drift, options.reads) == (2, 0.2, "lease")
         assert (options.pre_vote, options.check_quorum) == (True, False)
 
+    @pytest.mark.slow
     def test_the_dialog_sets_the_performance_options_of_a_new_cluster(self, person: Person) -> None:
         person.press("Ctrl+N")
         dialog = person.window.findChild(NewCluster)

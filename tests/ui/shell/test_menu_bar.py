@@ -35,6 +35,7 @@ def opened() -> str:
     return menu.title().replace("&", "") if isinstance(menu, QMenu) else ""
 
 
+@pytest.mark.slow
 def test_alt_and_a_letter_open_a_menu(person: Person) -> None:
     press(Qt.Key.Key_F, Qt.KeyboardModifier.AltModifier)
     assert opened() == "File"
@@ -52,6 +53,7 @@ def test_the_alt_key_moves_the_focus_to_the_menu_bar(person: Person) -> None:
     assert opened() == "Edit"
 
 
+@pytest.mark.slow
 def test_a_letter_after_alt_runs_no_command(person: Person) -> None:
     person.press("1")
     press(Qt.Key.Key_Alt, Qt.KeyboardModifier.AltModifier)
@@ -67,6 +69,7 @@ def test_menus_open_while_an_overlay_covers_the_window(person: Person, overlay: 
     assert opened() == "File"
 
 
+@pytest.mark.slow
 def test_the_welcome_card_leaves_the_menu_bar_free(person: Person) -> None:
     person.window.help.show_welcome()
     bar = person.window.menu_bar
@@ -79,6 +82,7 @@ def test_no_command_uses_the_shortcut_of_a_menu() -> None:
     assert not keys & {f"Alt+{letter}" for letter in _LETTERS}
 
 
+@pytest.mark.slow
 def test_all_menus_fit_a_low_screen_with_large_text(person: Person) -> None:
     person.window.looks.preferences.text_scale = 1.5
     person.window.looks.wear(person.window.theme)
@@ -110,6 +114,7 @@ def menus(person: Person) -> dict[str, list[QAction]]:
     return found
 
 
+@pytest.mark.slow
 def test_the_menus_are_few_and_short(menus: dict[str, list[QAction]]) -> None:
     assert len(menus) <= MOST_MENUS
     assert {title: len(menu) for title, menu in menus.items() if len(menu) > MOST_ENTRIES} == {}
@@ -127,6 +132,7 @@ def test_the_group_of_a_command_is_its_menu(menus: dict[str, list[QAction]]) -> 
         assert found - {"Why"} == {title}
 
 
+@pytest.mark.slow
 def test_texts_name_existing_menu_entries(
     person: Person, menus: dict[str, list[QAction]], clone: Path
 ) -> None:

@@ -18,6 +18,7 @@ def crash(person: Person, server: int) -> None:
     person.press("K")
 
 
+@pytest.mark.slow
 def test_only_the_first_action_during_a_pause_shows_how_to_continue(person: Person) -> None:
     hint = person.window.mode_hint
     crash(person, 2)
@@ -29,6 +30,7 @@ def test_only_the_first_action_during_a_pause_shows_how_to_continue(person: Pers
     assert not hint.isVisible()
 
 
+@pytest.mark.slow
 def test_an_action_during_playback_shows_no_hint(person: Person) -> None:
     person.press("Space")
     crash(person, 2)
@@ -41,6 +43,7 @@ def test_the_hint_disappears_when_playback_continues(person: Person) -> None:
     assert not person.window.mode_hint.isVisible()
 
 
+@pytest.mark.slow
 def test_an_action_in_the_past_shows_both_hints(person: Person) -> None:
     person.session.advance_to(ms(500))
     person.window.controller.seek(ms(300))
@@ -54,6 +57,7 @@ def test_an_action_in_the_past_shows_both_hints(person: Person) -> None:
     assert PAUSED not in person.window.mode_hint.text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [(1024, 768), (1280, 720), (1366, 768)])
 def test_the_hint_does_not_cover_the_stage(person: Person, size: tuple[int, int]) -> None:
     window = person.window

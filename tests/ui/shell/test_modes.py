@@ -1,10 +1,13 @@
 """Tests that Esc leaves one mode at a time, the latest first."""
 
+import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from tests.ui.user import Person
+
+pytestmark = pytest.mark.slow
 
 
 def compare(person: Person) -> None:

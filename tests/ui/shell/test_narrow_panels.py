@@ -12,6 +12,8 @@ from raftviz.ui.shell.docks import resize_docks, settle
 from raftviz.ui.shell.panel_table import PANELS
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 SIDE_PANELS = [row.id for row in PANELS if row.place is PANELS[0].place]
 
 

@@ -9,6 +9,8 @@ from raftviz.core.session.edits import add_bookmark
 from raftviz.ui.base.theme.theme import DARK, LIGHT, PROJECTOR
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 
 def settle() -> None:
     """Process the size changes of the window and of its layouts."""

@@ -16,6 +16,8 @@ from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.shell.settings_dialog import SettingsDialog
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 SPEED = Fraction(1, 50)
 LARGE, DARK_ROW, SLOW = SCALES.index(1.5), 1 + list(THEMES).index("dark"), 1 + SPEEDS.index(SPEED)
 """Rows of the combo boxes. *Same as the desktop* and *Auto* are the first rows."""

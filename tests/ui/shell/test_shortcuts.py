@@ -100,6 +100,7 @@ def test_only_three_commands_move_to_the_application_menu(window: QMainWindow) -
     }
 
 
+@pytest.mark.slow
 def test_a_popup_replaces_the_menu_bar_of_macos(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -148,6 +149,7 @@ def test_lessons_and_guides_show_the_keys_of_macos() -> None:
             assert not re.search(r"\b(Ctrl|Alt|Shift|PgUp|PgDown|F\d+)\b", html), path.name
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("macos")
 def test_the_tasks_of_a_lesson_show_the_keys_of_macos(person: Person) -> None:
     person.window.lessons.open(str(shipped_folder() / "46-one-odd-server.md"))
@@ -170,6 +172,7 @@ def unconverted(node: ast.AST) -> Iterator[ast.Constant]:
             yield from unconverted(child)
 
 
+@pytest.mark.slow
 def test_no_text_of_the_window_bypasses_the_conversion() -> None:
     package, found = Path(raftviz.__file__).parent, []
     for path in package.rglob("*.py"):

@@ -9,6 +9,8 @@ from raftviz.ui.shell.command_search import ShortcutsDialog
 from raftviz.ui.shell.command_table import COMMANDS
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def shortcuts(person: Person) -> Iterator[ShortcutsDialog]:

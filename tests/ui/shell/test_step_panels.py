@@ -17,6 +17,8 @@ from raftviz.ui.shell.presenter import mode as presenter_mode
 from tests.ui.shell.test_layouts import tabs
 from tests.ui.user import ManualClock, Person
 
+pytestmark = pytest.mark.slow
+
 PLAN = """---
 title: My class
 ---

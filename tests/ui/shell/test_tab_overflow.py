@@ -8,6 +8,8 @@ from raftviz.ui.shell.docks import resize_docks, settle
 from raftviz.ui.shell.tab_overflow import MoreTabsButton
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 MANY = ("rules", "variants", "counterexample-search", "glossary", "legend", "what-happened")
 
 

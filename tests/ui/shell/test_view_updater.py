@@ -12,6 +12,8 @@ from raftviz.core.sim.units import ms
 from raftviz.ui.shell.docks import settle
 from tests.ui.user import QUIET_US, Person, quiet_session
 
+pytestmark = pytest.mark.slow
+
 PANELS_WITH_TIME = {"inspector", "branches", "clients", "plots"}
 
 

@@ -66,6 +66,7 @@ def test_the_default_window_size_leaves_a_tenth_of_the_screen_free(screen: tuple
     assert size.height() <= 0.9 * screen[1]
 
 
+@pytest.mark.slow
 def test_a_window_without_saved_settings_has_the_default_size(qtbot: QtBot) -> None:
     window = MainWindow(
         SessionController(Session.of_settings(Settings())), preferences=Preferences()
@@ -87,6 +88,7 @@ def reopened(qtbot: QtBot, preferences: Preferences) -> MainWindow:
     return window
 
 
+@pytest.mark.slow
 def test_panels_that_were_open_before_an_update_are_open_again(qtbot: QtBot, clone: Path) -> None:
     """In this old layout, the glossary is open, and the rules and the timeline are closed."""
     preferences = Preferences()
@@ -98,6 +100,7 @@ def test_panels_that_were_open_before_an_update_are_open_again(qtbot: QtBot, clo
     assert window.statusBar().currentMessage() == MOVED_PANELS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("state", [Qt.WindowState.WindowNoState, Qt.WindowState.WindowMaximized])
 def test_a_window_opens_again_on_its_screen(qtbot: QtBot, state: Qt.WindowState) -> None:
     preferences = Preferences()
@@ -110,6 +113,7 @@ def test_a_window_opens_again_on_its_screen(qtbot: QtBot, state: Qt.WindowState)
     assert preferences.window_state == state
 
 
+@pytest.mark.slow
 def test_a_window_from_a_larger_screen_fits_into_the_present_screen(qtbot: QtBot) -> None:
     preferences = Preferences()
     preferences.window_area = QRect(2000, 100, 3000, 1900)
@@ -117,6 +121,7 @@ def test_a_window_from_a_larger_screen_fits_into_the_present_screen(qtbot: QtBot
     assert window.screen().availableGeometry().contains(window.geometry())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", HIGH_AND_LOW)
 def test_closing_a_comparison_restores_all_sizes(person: Person, size: tuple[int, int]) -> None:
     window = person.window
@@ -130,6 +135,7 @@ def test_closing_a_comparison_restores_all_sizes(person: Person, size: tuple[int
     assert window.minimumSizeHint() == least
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", HIGH_AND_LOW)
 def test_leaving_presenter_mode_restores_all_sizes(person: Person, size: tuple[int, int]) -> None:
     person.window.resize(*size)
@@ -140,6 +146,7 @@ def test_leaving_presenter_mode_restores_all_sizes(person: Person, size: tuple[i
     assert shown_sizes(person.window) == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", HIGH_AND_LOW)
 def test_resetting_the_text_size_restores_all_sizes(person: Person, size: tuple[int, int]) -> None:
     person.window.resize(*size)
@@ -150,6 +157,7 @@ def test_resetting_the_text_size_restores_all_sizes(person: Person, size: tuple[
     assert shown_sizes(person.window) == before
 
 
+@pytest.mark.slow
 def test_a_low_window_does_not_use_the_panel_sizes_for_larger_text(person: Person) -> None:
     window = person.window
     window.resize(1280, 720)
@@ -162,6 +170,7 @@ def test_a_low_window_does_not_use_the_panel_sizes_for_larger_text(person: Perso
     assert shown_sizes(window) == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", SCREENS[2:])
 def test_the_contents_fit_into_a_small_window_with_large_text(
     person: Person, size: tuple[int, int]
@@ -177,6 +186,7 @@ def test_the_contents_fit_into_a_small_window_with_large_text(
         settle()
 
 
+@pytest.mark.slow
 def test_closing_the_window_during_a_comparison_keeps_the_sizes_from_before_the_comparison(
     qtbot: QtBot, person: Person
 ) -> None:
@@ -195,6 +205,7 @@ def test_closing_the_window_during_a_comparison_keeps_the_sizes_from_before_the_
     assert sizes[0] == sizes[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", SCREENS[:3])
 def test_the_stage_has_half_of_the_window(person: Person, size: tuple[int, int]) -> None:
     person.window.resize(*size)
@@ -203,6 +214,7 @@ def test_the_stage_has_half_of_the_window(person: Person, size: tuple[int, int])
     assert card.width() * card.height() >= size[0] * size[1] / 2
 
 
+@pytest.mark.slow
 def test_a_width_that_the_user_chose_returns_with_the_size_of_the_window(person: Person) -> None:
     window = person.window
     resize_docks(window, [window.docks["story"]], [500], Qt.Orientation.Horizontal)
@@ -214,6 +226,7 @@ def test_a_width_that_the_user_chose_returns_with_the_size_of_the_window(person:
     assert before["story"].width() == 500
 
 
+@pytest.mark.slow
 def test_closed_panels_beside_the_cluster_keep_their_width(person: Person) -> None:
     window = person.window
     before = window.docks["story"].width()
@@ -229,6 +242,7 @@ def test_closed_panels_beside_the_cluster_keep_their_width(person: Person) -> No
     assert window.docks["story"].width() == before
 
 
+@pytest.mark.slow
 def test_panels_regain_their_width_after_larger_text_and_a_narrow_window(
     person: Person,
 ) -> None:
@@ -248,6 +262,7 @@ def test_each_dock_is_high_enough_for_its_contents(person: Person) -> None:
         assert dock.minimumSizeHint().height() >= dock.widget().minimumSizeHint().height()
 
 
+@pytest.mark.slow
 def test_opening_a_panel_does_not_change_the_minimum_size_of_the_window(
     person_with_own_window: Person,
 ) -> None:
@@ -260,6 +275,7 @@ def test_opening_a_panel_does_not_change_the_minimum_size_of_the_window(
         assert window.minimumSizeHint() == least, title
 
 
+@pytest.mark.slow
 def test_no_panel_beside_the_cluster_is_clipped_in_a_small_window(
     person_with_own_window: Person, tmp_path: Path
 ) -> None:
@@ -277,6 +293,7 @@ def test_no_panel_beside_the_cluster_is_clipped_in_a_small_window(
     assert clipped == []
 
 
+@pytest.mark.slow
 def test_panels_have_their_saved_widths_if_the_desktop_enlarges_the_window_after_its_start(
     qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -298,6 +315,7 @@ def test_panels_have_their_saved_widths_if_the_desktop_enlarges_the_window_after
     window.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", SCREENS[:3])
 @pytest.mark.parametrize("panel", ["logs", "timeline", "clients", "state-machines"])
 def test_the_stage_has_half_of_the_window_in_a_lesson(
@@ -312,6 +330,7 @@ def test_the_stage_has_half_of_the_window_in_a_lesson(
     assert card.width() * card.height() >= size[0] * size[1] / 2
 
 
+@pytest.mark.slow
 def test_the_state_machines_of_five_servers_fit_below_the_stage_in_a_lesson(person: Person) -> None:
     window = person.window
     window.resize(1280, 720)
@@ -327,6 +346,7 @@ def test_the_state_machines_of_five_servers_fit_below_the_stage_in_a_lesson(pers
     assert table.verticalHeader().length() <= table.viewport().height()
 
 
+@pytest.mark.slow
 def test_a_high_timeline_does_not_reach_into_the_status_bar(person_with_own_window: Person) -> None:
     window = person_with_own_window.window
     window.timeline.setMinimumHeight(130)

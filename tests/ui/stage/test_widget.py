@@ -22,6 +22,7 @@ def person(shared_window):
     user.window.layouts.choose("explore")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layout", ["explore", "lesson", "presenter"])
 @pytest.mark.parametrize(
     ("size", "scale"), [((1280, 720), 1.0), ((1280, 720), 1.5), ((1024, 768), 1.0)]
@@ -67,6 +68,7 @@ def test_the_shortcut_and_the_id_of_the_logs_focus_them(person: Person) -> None:
         assert window.focusWidget() is window.logs
 
 
+@pytest.mark.slow
 def test_in_a_comparison_the_visible_logs_ask_for_an_entry(person: Person) -> None:
     for key in ("N", "=", "F7"):
         person.press(key)
@@ -74,6 +76,7 @@ def test_in_a_comparison_the_visible_logs_ask_for_an_entry(person: Person) -> No
     assert [pane.logs.going.field.isVisible() for pane in panes].count(True) == 1
 
 
+@pytest.mark.slow
 def test_the_bar_for_a_partition_is_below_the_ring_and_the_logs(person: Person) -> None:
     stage = person.window.stage
     person.window.command_actions["partition"].trigger()
@@ -87,6 +90,7 @@ def test_the_bar_for_a_partition_is_below_the_ring_and_the_logs(person: Person) 
     assert stage.logs.height() == stage.height()
 
 
+@pytest.mark.slow
 def test_a_tab_that_covers_the_timeline_gets_more_height(person: Person) -> None:
     window = person.window
     window.resize(1280, 720)

@@ -38,6 +38,7 @@ def sentences(page: ExplanationPage) -> Iterator[str]:
         yield from filter(None, re.split(r"\. | · |\.$", text))
 
 
+@pytest.mark.slow
 def test_no_sentence_is_repeated(pages: list[ExplanationPage]) -> None:
     for page in pages:
         counts = Counter(sentences(without_repetitions(page)))

@@ -67,6 +67,7 @@ def asked_servers(hints: tuple[int | None, ...], first: int) -> set[int]:
     return asked
 
 
+@pytest.mark.slow
 def test_no_hints_keep_a_client_from_a_server_even_if_they_form_a_circle() -> None:
     for hints in product((None, 0, 1, 2, 3, 4), repeat=4):
         for first in range(1, 5):

@@ -57,6 +57,7 @@ def test_in_random_runs_servers_store_their_state_before_they_send_it(seed: int)
         assert covers(durable, flight.message, flight.source, flight.target), (number, record)
 
 
+@pytest.mark.slow
 def test_disks_in_random_runs_need_time_to_write() -> None:
     """Without slow disks, the test above could not fail."""
     written = [len(events_of_kind(run_random(seed, 40).history.root, Wrote)) for seed in range(10)]

@@ -44,6 +44,7 @@ def test_a_long_text_is_reported_at_its_step() -> None:
     assert lines(GOOD + "\n# Long\n\n" + "word " * 61) == [len((HEAD + GOOD).splitlines()) + 2]
 
 
+@pytest.mark.slow
 def test_highlighted_servers_need_no_warning_because_all_logs_fit() -> None:
     view = "\n```{watch}\npanels: logs\nhighlight: S1, S7\n```\n"
     assert lines(GOOD + view, SEVEN) == []

@@ -75,6 +75,7 @@ def test_a_copy_does_not_share_the_progress_of_its_original(tmp_path: Path) -> N
     assert catalog.read_file(copy).former_names == ()
 
 
+@pytest.mark.slow
 def test_a_copy_has_no_errors(tmp_path: Path) -> None:
     errors, _ = remarks_on(templates.copy_lesson(catalog.find_lesson("split-votes"), tmp_path))
     assert errors == []

@@ -23,10 +23,12 @@ def text() -> str:
     return read_bytes(final_test_source(NUMBER)).decode()
 
 
+@pytest.mark.slow
 def test_the_same_number_creates_the_same_final_test(text: str) -> None:
     assert final_test(NUMBER) == text
 
 
+@pytest.mark.slow
 def test_another_number_creates_a_different_final_test(text: str) -> None:
     assert final_test(NUMBER + 1).splitlines()[10:] != text.splitlines()[10:]
 
@@ -44,6 +46,7 @@ def test_the_final_test_can_be_opened_by_its_name() -> None:
     assert find_lesson("final-test-12") == final_test_source(NUMBER)
 
 
+@pytest.mark.slow
 def test_the_lesson_checker_finds_no_errors_with_other_random_numbers() -> None:
     assert check_file(final_test_source(NUMBER), names_of(all_lessons())) == []
 

@@ -131,6 +131,7 @@ class TestFinalTests:
             store.answered(name_of_test(number), question_id(place), right=right, chosen="7")
         return store
 
+    @pytest.mark.slow
     def test_the_report_has_the_numbers_that_the_student_saw(self, tmp_path: Path) -> None:
         store, test = (
             self.take(tmp_path, "Ada", 1, True, False, True),

@@ -215,6 +215,7 @@ class TestWhatCounts:
 
 
 class TestReplay:
+    @pytest.mark.slow
     @pytest.mark.parametrize("name", ["a-leader-falls", "what-is-committed", "was-it-luck"])
     def test_the_replay_confirms_what_the_window_has_stored(self, name: str) -> None:
         student = Student(read_file(find_lesson(name)))

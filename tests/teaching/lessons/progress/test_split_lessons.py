@@ -86,6 +86,7 @@ def test_resetting_one_part_keeps_the_other(file: Path, name: str, order: int) -
     assert (store.standing(reset), store.standing(kept)) == (LessonProgress(), before)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SPLIT)
 def test_a_link_to_each_former_step_finds_the_part_with_this_step(file: Path, name: str) -> None:
     links = names_of(all_lessons())

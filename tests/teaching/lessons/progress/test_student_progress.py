@@ -286,6 +286,7 @@ class TestReadingChangesNothing:
         read_everything(ProgressStore(old, "Ada"), lessons)
         assert old.read_bytes() == before
 
+    @pytest.mark.slow
     def test_an_old_file_reads_the_same_after_its_conversion(self, old: Path) -> None:
         progress, lessons = ProgressStore(old), [self.MINE, *LESSONS]
         before = read_everything(progress, lessons)

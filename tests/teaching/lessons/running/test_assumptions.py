@@ -205,6 +205,7 @@ class TestTheCheck:
         assert "“No”" in note["sentence"]
         assert note["sentence"] in CliRunner().invoke(lessons, ["check", str(path)]).output
 
+    @pytest.mark.slow
     def test_tries_a_partition_if_no_crash_changes_the_answer(self):
         body = ANY_FOLLOWER.replace('check: committed("y=2")', "check: did(partition) == 0")
         assert len(find_fragile_answers(lesson(body, FIVE))) == 1

@@ -244,6 +244,7 @@ def test_playback_stops_only_at_the_first_violation_of_a_step() -> None:
     assert stops == {events[0]}
 
 
+@pytest.mark.slow
 def test_only_three_of_the_crashed_servers_can_commit_the_command() -> None:
     lesson = read_file(find_lesson("repair"))
     found = []

@@ -21,6 +21,7 @@ def restart(address):
     return f"{START}\n" + hclog(follower(10, address))
 
 
+@pytest.mark.slow
 def test_the_report_says_that_it_assumes_one_writer_in_a_file_without_names(tmp_path):
     (log,) = cluster_logs(tmp_path, paste=warning(1, LEADING))
     assert log.notes.count(ONE_WRITER.format("paste.log", "paste")) == 1

@@ -126,6 +126,7 @@ def test_a_long_line_without_spaces_is_skipped(tmp_path: Path) -> None:
     assert elections(log_with_a_long_word(tmp_path, 60_000)) == [(7, "a1")]
 
 
+@pytest.mark.slow
 def test_the_work_grows_linearly_with_the_length_of_a_word(tmp_path: Path) -> None:
     short, medium, long = (
         work_of(partial(elections, log_with_a_long_word(tmp_path, length)))
@@ -134,6 +135,7 @@ def test_the_work_grows_linearly_with_the_length_of_a_word(tmp_path: Path) -> No
     assert long - medium <= 1.2 * (medium - short)
 
 
+@pytest.mark.slow
 def test_a_log_without_recognized_lines_is_read_in_small_steps(tmp_path: Path) -> None:
     path = write(tmp_path, "x.log", "GET / 200\n" * 10_000)
     (etcd,) = (one for one in shipped_patterns() if one.name == "etcd")

@@ -2,6 +2,8 @@
 
 from itertools import pairwise, product
 
+import pytest
+
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
@@ -19,6 +21,7 @@ def in_every_order(kinds: list[str]) -> list[str]:
     return [*order, kinds[0]]
 
 
+@pytest.mark.slow
 def test_each_kind_of_document_opens_after_each_other_kind(shared_window, qtbot, clone, tmp_path):
     person = shared_window.open(Session.of_settings(Settings()))
     window, standard = person.window, {"S1", "S2", "S3"}

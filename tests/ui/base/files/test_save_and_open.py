@@ -110,6 +110,7 @@ def menu(person: Person, command: str) -> None:
 
 
 class TestSavingAndReopening:
+    @pytest.mark.slow
     def test_everything_is_there_again_by_keys(self, person: Person, tmp_path: Path) -> None:
         edit_session(person)
         before = saved_content(person.session)
@@ -121,6 +122,7 @@ class TestSavingAndReopening:
         assert saved_content(person.session) == before
         assert not person.session.playback.playing
 
+    @pytest.mark.slow
     def test_everything_is_there_again_by_mouse(
         self, person: Person, shared_window: SharedWindow, tmp_path: Path
     ) -> None:
@@ -135,6 +137,7 @@ class TestSavingAndReopening:
         assert saved_content(other.session) == saved_content(saved)
         assert trace_hash(other.session.history) == trace_hash(saved.history)
 
+    @pytest.mark.slow
     def test_saving_again_does_not_ask_for_a_file_name(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -161,6 +164,7 @@ class TestSavingAndReopening:
         assert person.window.windowTitle() == "two.raft[*] — raftviz"
         assert (tmp_path / "one.raft").exists()
 
+    @pytest.mark.slow
     def test_the_same_session_is_saved_in_the_same_bytes(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -277,6 +281,7 @@ class TestQuitting:
         menu(person, "quit")
         assert not person.window.isVisible()
 
+    @pytest.mark.slow
     def test_changes_in_a_named_file_need_an_answer(self, person: Person, path: Path) -> None:
         menu(person, "quit")
         person.answer("cancel")
@@ -302,12 +307,14 @@ class TestQuitting:
         assert not person.window.isVisible()
         assert person.window.filing.autosave.unsaved_sessions() == []
 
+    @pytest.mark.slow
     def test_save_saves_the_file_and_quits(self, person: Person, path: Path) -> None:
         person.press("Ctrl+Q")
         person.answer("save")
         assert "crash S2" in path.read_text(encoding="utf-8")
         assert not person.window.isVisible()
 
+    @pytest.mark.slow
     def test_a_session_without_a_file_is_kept_without_a_question(
         self, person: Person, shared_window: SharedWindow, tmp_path: Path
     ) -> None:
@@ -337,6 +344,7 @@ class TestKeepingTheLastSession:
         QTest.mouseClick(dialog.presets[3], Qt.MouseButton.LeftButton)
         person.return_to_window()
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("replace", [open_lesson, open_file, create_cluster])
     def test_the_last_session_can_be_opened_again_from_recent(
         self,
@@ -406,6 +414,7 @@ class TestIfNoCopyCanBeSaved:
         assert "crash S2" in (tmp_path / "mine.raft").read_text(encoding="utf-8")
         assert not person.window.isVisible()
 
+    @pytest.mark.slow
     def test_cancelling_the_file_dialog_keeps_the_session(self, person: Person) -> None:
         person.press("Ctrl+Q")
         person.answer("save")
@@ -415,6 +424,7 @@ class TestIfNoCopyCanBeSaved:
 
 
 class TestOpening:
+    @pytest.mark.slow
     def test_what_cannot_be_opened_is_told_and_all_stays(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -485,6 +495,7 @@ class TestDroppingAndPasting:
         assert person.session.title == "By hand"
         person.press("Space")
 
+    @pytest.mark.slow
     def test_a_dropped_file_is_opened_by_its_content(
         self, person: Person, clone: Path, tmp_path: Path
     ) -> None:
@@ -496,6 +507,7 @@ class TestDroppingAndPasting:
         assert person.drop(tmp_path / "lesson.txt")
         assert person.window.lessons.run is not None
 
+    @pytest.mark.slow
     def test_a_changed_session_asks_before_closing(self, person: Person, tmp_path: Path) -> None:
         (tmp_path / "mine.raft").write_text(HAND_WRITTEN)
         crash(person)
@@ -514,6 +526,7 @@ class TestDroppingAndPasting:
         assert "a.raft" in person.status
         assert person.session is before
 
+    @pytest.mark.slow
     def test_what_is_copied_can_be_pasted(
         self, person: Person, shared_window: SharedWindow
     ) -> None:
@@ -550,6 +563,7 @@ class TestSavingOver:
         person.answer("cancel")
         assert path.read_text("utf-8") == HAND_WRITTEN
 
+    @pytest.mark.slow
     def test_it_is_if_that_is_wanted_and_then_no_more_questions(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -561,6 +575,7 @@ class TestSavingOver:
         person.press("Ctrl+S")
         assert not person.is_asked()
 
+    @pytest.mark.slow
     def test_overwriting_a_file_changed_by_another_program_asks_first(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -582,6 +597,7 @@ class TestSavingOver:
         person.press("Ctrl+S")
         assert (tmp_path / "mine.raft").exists()
 
+    @pytest.mark.slow
     def test_a_disk_that_fails_leaves_the_old_file_and_the_session(
         self, person: Person, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -604,6 +620,7 @@ class TestSavingOver:
         assert list(tmp_path.iterdir()) == [path]
         assert person.window.isWindowModified()
 
+    @pytest.mark.slow
     def test_closing_waits_for_a_save_that_works(
         self, person: Person, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -629,6 +646,7 @@ class TestRecentFiles:
         person.press("Ctrl+Shift+S")
         choose_file(person, path)
 
+    @pytest.mark.slow
     def test_they_are_listed_newest_first(self, person: Person, tmp_path: Path) -> None:
         for name in ("a", "b", "c"):
             self.save(person, tmp_path / f"{name}.raft")
@@ -685,6 +703,7 @@ class TestALongFile:
         assert box.isVisible()
         return box
 
+    @pytest.mark.slow
     def test_it_opens_beside_a_window_with_its_progress(self, person: Person, qtbot: QtBot) -> None:
         before = person.session
         box = self.begin(person)
@@ -737,6 +756,7 @@ class TestCopies:
         accidents.look()
         assert list(tmp_path.iterdir()) == []
 
+    @pytest.mark.slow
     def test_what_is_done_is_copied_and_what_is_saved_is_not_any_more(
         self, person: Person, qtbot: QtBot, tmp_path: Path
     ) -> None:
@@ -784,6 +804,7 @@ class TestCopies:
             assert process.stdout.readline() == "copied\n"
             process.kill()
 
+    @pytest.mark.slow
     def test_what_was_done_before_kill_9_is_restored(
         self, person: Person, qtbot: QtBot, tmp_path: Path, clone: Path
     ) -> None:

@@ -60,6 +60,7 @@ def thing(person: Person, begins: str) -> QAccessibleInterface:
     return found[0]
 
 
+@pytest.mark.slow
 def test_the_accessible_name_of_a_server_contains_role_term_and_commit_index(
     person: Person,
 ) -> None:
@@ -96,6 +97,7 @@ def test_the_accessible_actions_of_a_server_depend_on_its_state(person: Person) 
     assert "Crash" in again.actionNames()
 
 
+@pytest.mark.slow
 def test_an_accessible_action_runs_the_command_of_the_menu(person: Person) -> None:
     person.window.controller.dispatch(Partition(((1, 2), (3, 4, 5))))
     actions = thing(person, "S3").actionInterface()
@@ -109,6 +111,7 @@ def test_an_accessible_action_runs_the_command_of_the_menu(person: Person) -> No
     }
 
 
+@pytest.mark.slow
 def test_the_accessible_name_of_a_message_changes_when_it_is_held(person: Person) -> None:
     one = thing(person, "AppendEntries from S4")
     actions = one.actionInterface()
@@ -121,6 +124,7 @@ def test_the_accessible_name_of_a_message_changes_when_it_is_held(person: Person
     )  # an act was the last event
 
 
+@pytest.mark.slow
 def test_accessible_objects_are_reused_until_their_server_or_message_disappears(
     person: Person,
 ) -> None:
@@ -132,6 +136,7 @@ def test_accessible_objects_are_reused_until_their_server_or_message_disappears(
     assert not message.isValid()
 
 
+@pytest.mark.slow
 def test_the_id_of_a_deleted_accessible_object_is_invalid(clone: Path) -> None:
     # Use a separate process: without the fix, Qt reads freed memory.
     script = """
@@ -246,6 +251,7 @@ def unreachable(person: Person) -> list[str]:
     return found
 
 
+@pytest.mark.slow
 def test_all_controls_in_all_panels_have_names_and_are_reachable_by_keyboard(
     qtbot: QtBot, session: Session
 ) -> None:

@@ -51,6 +51,7 @@ def test_an_exception_while_painting_reaches_the_excepthook(qtbot: QtBot) -> Non
     assert [str(value) for _, value, _ in exceptions] == ["no paint today"]
 
 
+@pytest.mark.slow
 def test_an_exception_while_painting_does_not_end_the_process(clone: Path) -> None:
     script = f"""
 import sys

@@ -30,6 +30,7 @@ def reasons_of(person: Person) -> QLabel:
     return next(label for label in view.present.findChildren(QLabel) if "href" in label.text())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("theme", [DARK, LIGHT])
 def test_links_in_an_explanation_follow_the_theme(person: Person, theme: Theme) -> None:
     before = LIGHT if theme is DARK else DARK
@@ -50,6 +51,7 @@ def test_links_in_a_hidden_panel_follow_the_theme_when_it_is_shown(person: Perso
     assert not has_color(reasons_of(person), LIGHT.text)
 
 
+@pytest.mark.slow
 def test_links_below_the_mouse_follow_the_theme(person: Person) -> None:
     label = person.window.why.findChildren(GlossaryLabel)[0]
     label.say("S1 is the leader.")

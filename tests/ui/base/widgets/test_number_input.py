@@ -15,6 +15,7 @@ from raftviz.ui.stage.logs.goto_entry import GoToEntry
 from tests.ui.user import open_window
 
 
+@pytest.mark.slow
 def test_the_arrows_of_a_spin_box_are_visible_and_change_the_number(qtbot: QtBot) -> None:
     with open_window(qtbot, Session.of_settings(Settings())) as person:
         person.press("Ctrl+N")

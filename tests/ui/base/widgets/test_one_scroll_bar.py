@@ -16,6 +16,7 @@ def bars(view):
     return sum(bar.isVisible() for bar in view.findChildren(QScrollBar))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("height", [150, 300, 450])
 def test_the_rules_have_one_scroll_bar(shared_window, height):
     person = shared_window.open(Session.of_settings(Settings(seed=4)), new_panel="rules")

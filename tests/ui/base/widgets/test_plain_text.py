@@ -208,6 +208,7 @@ OF_DIALOGS = {
 """The places of dialogs, by the id of the command that opens the dialog."""
 
 
+@pytest.mark.slow
 def test_no_panel_interprets_text_as_html(person: Person) -> None:
     assert person.window.docks.keys() >= OF_PANELS.keys()
     for name in person.window.docks:
@@ -215,6 +216,7 @@ def test_no_panel_interprets_text_as_html(person: Person) -> None:
         assert_plain(*ALWAYS, "label in ReasonBand", *OF_PANELS.get(name, ()))
 
 
+@pytest.mark.slow
 def test_the_story_does_not_interpret_text_as_html(person: Person) -> None:
     person.session.step_to(lambda record: record.time_us >= ms(600))
     person.window.controller.dispatch(Request(TEXT))
@@ -225,6 +227,7 @@ def test_the_story_does_not_interpret_text_as_html(person: Person) -> None:
     assert_plain(*ALWAYS)
 
 
+@pytest.mark.slow
 def test_the_request_field_does_not_interpret_text_as_html(person: Person) -> None:
     person.window.context.get(RequestController).toggle_field()
     field = person.window.findChild(RequestField)
@@ -233,6 +236,7 @@ def test_the_request_field_does_not_interpret_text_as_html(person: Person) -> No
     assert_plain(*ALWAYS, "label in RequestField")
 
 
+@pytest.mark.slow
 def test_no_menu_and_no_dialog_interprets_text_as_html(person: Person) -> None:
     window, opened = person.window, set()
     # On Windows, no folder has such a name, but the settings can still contain it.
@@ -250,6 +254,7 @@ def test_no_menu_and_no_dialog_interprets_text_as_html(person: Person) -> None:
     assert opened >= OF_DIALOGS.keys()
 
 
+@pytest.mark.slow
 def test_no_context_menu_interprets_text_as_html(person: Person) -> None:
     branches = person.window.branches
     branches.pop_up(branches.branch_actions(person.session.branch), QPoint(9, 9))
@@ -258,6 +263,7 @@ def test_no_context_menu_interprets_text_as_html(person: Person) -> None:
     assert_plain(*ALWAYS, *INSPECTOR, "label in ReasonBand")
 
 
+@pytest.mark.slow
 def test_no_comparison_interprets_text_as_html(person: Person) -> None:
     first = person.session.history.visible[0]
     person.window.compare.compare_with(first)
@@ -267,6 +273,7 @@ def test_no_comparison_interprets_text_as_html(person: Person) -> None:
     assert_plain(*ALWAYS, *steps, *panes)
 
 
+@pytest.mark.slow
 def test_no_lesson_interprets_text_as_html(person: Person) -> None:
     window = person.window
     assert window.lessons.open("mine")
@@ -276,6 +283,7 @@ def test_no_lesson_interprets_text_as_html(person: Person) -> None:
     assert_plain(*titles, "label in StepArea", "label in TaskCard", "label in PredictCard")
 
 
+@pytest.mark.slow
 def test_no_message_box_interprets_text_as_html(person: Person) -> None:
     box = QMessageBox(person.window)
     box.setText(TEXT)
@@ -284,6 +292,7 @@ def test_no_message_box_interprets_text_as_html(person: Person) -> None:
     box.reject()
 
 
+@pytest.mark.slow
 def test_the_window_title_shows_placeholders_in_a_session_title_literally(person: Person) -> None:
     person.session.title = "a [*] b"
     person.window.filing.changed.emit()
@@ -305,6 +314,7 @@ def test_a_page_loads_no_image_from_a_file(
         qtbot.addWidget(shown)
 
 
+@pytest.mark.slow
 def test_the_lesson_editor_does_not_interpret_text_as_html(person: Person) -> None:
     person.window.lessons.open("mine")
     person.window.command_actions[REPLACES_SESSION].trigger()

@@ -92,6 +92,7 @@ def say(field: QLineEdit, words: str) -> None:
 
 
 class TestTheTree:
+    @pytest.mark.slow
     def test_a_click_shows_the_branch_at_the_same_time(self, person: Person) -> None:
         fork(person, 300)
         person.window.controller.step()
@@ -234,6 +235,7 @@ class TestTheTree:
         assert not hint.isVisible()
 
 
+@pytest.mark.slow
 def test_an_action_in_the_past_shows_how_to_compare_the_branches(person: Person) -> None:
     person.window.controller.seek(ms(300))
     person.click_server(2)
@@ -247,6 +249,7 @@ def test_an_action_in_the_past_shows_how_to_compare_the_branches(person: Person)
 
 
 class TestEditingABranch:
+    @pytest.mark.slow
     def test_name_note_and_color_are_changed_and_undone_together(self, person: Person) -> None:
         branch = fork(person, 300)
         person.press("Shift+F2")
@@ -295,6 +298,7 @@ class TestTheBranchList:
         assert pill.list.isVisible()
         pill.list.close()
 
+    @pytest.mark.slow
     def test_a_long_list_shows_the_branches_around_the_current_one(self, person: Person) -> None:
         for n in range(39):
             fork(person, 200 + n)
@@ -334,6 +338,7 @@ class TestBookmarks:
         self.mark(person, "there")
         assert [bookmark.name for bookmark in person.session.bookmarks] == ["there"]
 
+    @pytest.mark.slow
     def test_shortcuts_go_to_the_next_and_the_previous_bookmark(self, person: Person) -> None:
         for time, name in ((100, "one"), (200, "two"), (300, "three")):
             person.window.controller.seek(ms(time))
@@ -488,6 +493,7 @@ def test_a_hidden_tree_shows_the_new_session_when_it_is_opened(
     assert person.session.branch is person.session.history.root
 
 
+@pytest.mark.slow
 def test_a_floating_tree_is_up_to_date(person: Person) -> None:
     show_tree(person)
     dock = person.window.docks["branches"]

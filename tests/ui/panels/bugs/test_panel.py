@@ -50,6 +50,7 @@ def ticked(person: Person) -> set[str]:
     return {name for name, item in items.items() if item.checkState() is Qt.CheckState.Checked}
 
 
+@pytest.mark.slow
 def test_clicks_enable_and_disable_a_variant(person: Person) -> None:
     click_box(person, OTHER)
     assert on(person) == (OTHER,)
@@ -91,6 +92,7 @@ def test_enabling_a_variant_disables_the_other_one_of_the_same_rule(person: Pers
     assert ticked(person) == {RIVAL}
 
 
+@pytest.mark.slow
 def test_one_key_disables_all_variants(person: Person) -> None:
     click_box(person, ONE)
     click_box(person, OTHER)
@@ -109,6 +111,7 @@ def test_the_page_shows_the_title_and_both_functions(person: Person) -> None:
     assert "def no_sessions(" in told
 
 
+@pytest.mark.slow
 def test_every_page_works_in_the_dark_theme(person: Person) -> None:
     person.window.set_theme(DARK)
     for name in VARIANTS:
@@ -116,12 +119,14 @@ def test_every_page_works_in_the_dark_theme(person: Person) -> None:
         assert f"def {name}(" in view(person).page.toPlainText()
 
 
+@pytest.mark.slow
 def test_wide_enough_right_and_wrong_stand_side_by_side(person: Person) -> None:
     assert view(person).page.toHtml().count("<tr") == 2
     view(person).resize(1000, 600)
     assert view(person).page.toHtml().count("<tr") == 1
 
 
+@pytest.mark.slow
 def test_a_link_leads_to_the_rule(person: Person) -> None:
     shown = view(person)
     shown.look_at("commit_any_term")
@@ -133,6 +138,7 @@ def test_a_link_leads_to_the_rule(person: Person) -> None:
     assert person.window.docks["rules"].isVisible()
 
 
+@pytest.mark.slow
 def test_the_rules_panel_shows_the_code_of_the_bug(person: Person) -> None:
     click_box(person, "commit_any_term")
     person.window.context.show_in_panel("rules", "commit")

@@ -125,6 +125,7 @@ class TestVerdicts:
         verdict, _ = operations.verdict_at(len(run.history.root))
         assert verdict is not Verdict.BROKEN or expects_stale_reads(run.history)
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("mistake", ["no_sessions", "ack_before_commit"])
     def test_a_wrong_response_is_marked_as_not_linearizable(self, mistake: str) -> None:
         run = run_seed(0, 2_000, variant_rules(mistake))
@@ -187,6 +188,7 @@ class TestTheChart:
             assert bar.x1 >= 0
             assert bar.x0 <= 100
 
+    @pytest.mark.slow
     def test_too_many_operations_are_only_counted(self) -> None:
         world = led_by(1, latency_us=(ms(1), ms(2)))
         do(world, "requests every 15ms")

@@ -67,6 +67,7 @@ def turn(person: Person, at: QPoint, notches: int) -> None:
     QApplication.sendEvent(viewport, event)
 
 
+@pytest.mark.slow
 def test_an_empty_panel_explains_what_to_do(person: Person) -> None:
     person.press("F5")
 
@@ -179,6 +180,7 @@ def executed_twice() -> CampaignRun:
     return run_seed(0, 500, variant_rules("no_sessions"))
 
 
+@pytest.mark.slow
 def test_a_response_that_is_not_linearizable_is_red(
     shared_window: SharedWindow, executed_twice: CampaignRun
 ) -> None:
@@ -190,6 +192,7 @@ def test_a_response_that_is_not_linearizable_is_red(
     assert view(person).verdict.property("tone") == "broken"
 
 
+@pytest.mark.slow
 def test_a_long_verdict_hides_no_bars_in_a_small_window(
     shared_window: SharedWindow, executed_twice: CampaignRun
 ) -> None:
@@ -207,6 +210,7 @@ def test_a_long_verdict_hides_no_bars_in_a_small_window(
     assert bars.visibleRegion().boundingRect() == bars.rect()
 
 
+@pytest.mark.slow
 def test_the_panel_uses_the_dark_theme(person: Person) -> None:
     person.press("F5")
     answered(person)
@@ -216,6 +220,7 @@ def test_the_panel_uses_the_dark_theme(person: Person) -> None:
     assert view(person).chart.viewport().grab().toImage() != before
 
 
+@pytest.mark.slow
 def test_another_session_resets_the_panel(person: Person) -> None:
     person.press("F5")
     answered(person)
@@ -226,6 +231,7 @@ def test_another_session_resets_the_panel(person: Person) -> None:
     assert view(person).chart.accessibleName()
 
 
+@pytest.mark.slow
 def test_a_narrow_chart_shows_as_much_time_as_a_wider_one(person: Person) -> None:
     chart, spans = ClientsChart(), []
     for width in (300, 500):

@@ -134,6 +134,7 @@ def two_futures(person: Person, milliseconds: int = 400) -> tuple[Branch, Branch
 
 
 class TestKeyboard:
+    @pytest.mark.slow
     def test_a_missing_commit_is_traced_back_to_the_dropped_response(self, person: Person) -> None:
         doomed = request_with_one_follower(person)
         go_on_and_rewind(person)
@@ -176,6 +177,7 @@ class TestKeyboard:
         QTest.keyClick(cards[1].go, Qt.Key.Key_Return)
         assert time_us(person) == beside(person).comparison.time_us(0)
 
+    @pytest.mark.slow
     def test_one_key_follows_the_causes_to_the_first_difference(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -195,6 +197,7 @@ class TestKeyboard:
         person.press("Alt+I")
         assert person.status == FIRST_CAUSE
 
+    @pytest.mark.slow
     def test_the_cause_is_found_without_showing_the_chain_first(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -203,6 +206,7 @@ class TestKeyboard:
         person.press("Alt+I")
         assert 0 < beside(person).passed_differences < before
 
+    @pytest.mark.slow
     def test_keys_go_to_the_next_and_the_previous_difference(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -215,6 +219,7 @@ class TestKeyboard:
         person.press("Shift+I")
         assert beside(person).passed_differences == 5
 
+    @pytest.mark.slow
     def test_steps_and_playback_apply_to_both_sides(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -231,6 +236,7 @@ class TestKeyboard:
         person.press("Shift+Left")
         time_us(person)
 
+    @pytest.mark.slow
     def test_actions_apply_to_the_other_side_and_can_be_undone(self, person: Person) -> None:
         old, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -248,6 +254,7 @@ class TestKeyboard:
         host = beside(person).cursor(Side.RIGHT).moment.state.hosts[2]
         assert host.status is Status.UP
 
+    @pytest.mark.slow
     def test_escape_closes_the_comparison_and_keeps_the_selection(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -283,6 +290,7 @@ class TestKeyboard:
             seen.add(beside(person).focus)
         assert seen == {Side.LEFT, Side.RIGHT}
 
+    @pytest.mark.slow
     def test_the_sides_are_swapped(self, person: Person) -> None:
         old, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -307,6 +315,7 @@ class TestMouse:
         )
         assert branches(person) == [old, new]
 
+    @pytest.mark.slow
     def test_one_click_in_the_branch_tree_compares(self, person: Person) -> None:
         old, new = two_futures(person)
         person.press("Shift+B")
@@ -319,6 +328,7 @@ class TestMouse:
         QTest.mouseClick(tree.viewport(), Qt.MouseButton.LeftButton, pos=at)
         assert branches(person) == [old, new]
 
+    @pytest.mark.slow
     def test_the_causes_replace_the_list_until_back_is_clicked(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -335,6 +345,7 @@ class TestMouse:
         assert view.differences.isVisible()
         assert not view.chain.isVisible()
 
+    @pytest.mark.slow
     def test_buttons_go_through_the_differences_and_close_the_comparison(
         self, person: Person
     ) -> None:
@@ -423,6 +434,7 @@ class TestDisplay:
         entries = [list(pane(person, kind)._entry_marks.places()) for kind in BOTH_SIDES]
         assert len(entries[0]) == len(entries[1])
 
+    @pytest.mark.slow
     def test_entries_on_one_side_are_marked_as_missing_on_the_other(self, person: Person) -> None:
         _, new = two_futures(person)
         controller = person.window.controller
@@ -465,6 +477,7 @@ class TestDisplay:
         assert "crash" in text
         assert act_to_text(acts.Pause(2)) in text
 
+    @pytest.mark.slow
     def test_a_branch_without_actions_is_identical(self, person: Person) -> None:
         person.session.advance_to(ms(400), 10_000)
         person.session.seek(ms(300))
@@ -475,6 +488,7 @@ class TestDisplay:
         person.press("I")
         assert f"{MAX_EVENTS_A_TICK:,}" in person.status
 
+    @pytest.mark.slow
     def test_the_page_uses_the_dark_theme(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -483,6 +497,7 @@ class TestDisplay:
         image = view_of(person).grab().toImage()
         assert image.pixelColor(4, 4).lightness() < 60
 
+    @pytest.mark.slow
     def test_both_sides_fit_into_a_small_window(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.resize(1024, 720)
@@ -543,6 +558,7 @@ class TestLongChains:
 
 
 class TestTwoSessions:
+    @pytest.mark.slow
     def test_a_session_from_a_file_diverges_at_the_first_event(self, person: Person) -> None:
         two_futures(person)
         home = person.session
@@ -560,6 +576,7 @@ class TestTwoSessions:
         person.press("Esc")
         assert person.session is home
 
+    @pytest.mark.slow
     def test_a_selected_entry_of_a_server_that_the_other_session_lacks_is_deselected(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -571,6 +588,7 @@ class TestTwoSessions:
         person.press("\\")
         assert person.window.controller.selected is None
 
+    @pytest.mark.slow
     def test_undo_applies_to_the_session_from_the_file(self, person: Person) -> None:
         two_futures(person)
         person.window.compare.compare_with_file(str(shipped_scenarios()["leader-crashes"]))
@@ -582,6 +600,7 @@ class TestTwoSessions:
         person.press("Ctrl+Z")
         assert person.session.branch is branch
 
+    @pytest.mark.slow
     def test_another_branch_from_the_file_can_be_compared(self, person: Person) -> None:
         home = person.session
         person.window.compare.compare_with_file(str(shipped_scenarios()["leader-crashes"]))
@@ -600,6 +619,7 @@ class TestTwoSessions:
         assert not person.window.compare.showing
         assert "at-all.raft" in person.status
 
+    @pytest.mark.slow
     def test_opening_another_session_closes_the_comparison(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -624,6 +644,7 @@ def test_a_branch_name_is_only_shortened_while_there_is_no_room_for_it(person: P
     assert pane._name.text() == name
 
 
+@pytest.mark.slow
 def test_the_causes_of_a_difference_get_the_whole_room_below_the_tabs(person: Person) -> None:
     _, new = two_futures(person)
     person.window.compare.compare_with(new)

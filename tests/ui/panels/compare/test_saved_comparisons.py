@@ -45,6 +45,7 @@ def open_from_menu(person: Person, name: str) -> None:
     ).trigger()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", COMPARISONS)
 def test_a_scenario_from_the_menu_opens_as_a_comparison(person: Person, name: str) -> None:
     open_from_menu(person, name)
@@ -55,6 +56,7 @@ def test_a_scenario_from_the_menu_opens_as_a_comparison(person: Person, name: st
     assert not person.session.playback.playing
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", COMPARISONS)
 def test_both_notes_of_a_scenario_fit_into_a_small_window(person: Person, name: str) -> None:
     open_from_menu(person, name)
@@ -66,12 +68,14 @@ def test_both_notes_of_a_scenario_fit_into_a_small_window(person: Person, name: 
     assert not list(misfits(person.window))
 
 
+@pytest.mark.slow
 def test_a_window_can_start_with_a_comparison(qtbot: QtBot) -> None:
     """This happens if the user names the scenario in the terminal."""
     with open_window(qtbot, Session.of_scenario(read_scenario("stale-read"))) as person:
         assert view_of(person).panes
 
 
+@pytest.mark.slow
 def test_playing_shows_the_next_actions_in_both_branches(person: Person) -> None:
     open_from_menu(person, "returning-server")
     cursors = [beside(person).cursor(kind) for kind in BOTH_SIDES]
@@ -88,6 +92,7 @@ def test_playing_shows_the_next_actions_in_both_branches(person: Person) -> None
     assert all(played)
 
 
+@pytest.mark.slow
 def test_after_the_comparison_the_window_shows_the_first_branch(person: Person) -> None:
     open_from_menu(person, "stale-read")
     left = names(person)[0]
@@ -97,6 +102,7 @@ def test_after_the_comparison_the_window_shows_the_first_branch(person: Person) 
     assert person.window.canvas.isVisible()
 
 
+@pytest.mark.slow
 def test_a_session_that_is_saved_during_a_comparison_opens_with_it(
     person: Person, tmp_path: Path
 ) -> None:
@@ -113,6 +119,7 @@ def test_a_session_that_is_saved_during_a_comparison_opens_with_it(
     assert beside(person).focus is focus
 
 
+@pytest.mark.slow
 def test_a_file_that_compares_branches_can_be_compared_with_the_session(person: Person) -> None:
     home = person.session
     path = str(shipped_scenarios()["stale-read"])
@@ -131,6 +138,7 @@ def test_without_notes_the_diagrams_use_the_whole_height(person: Person) -> None
     assert all(pane.note.isHidden() for pane in view_of(person).panes.values())
 
 
+@pytest.mark.slow
 def test_an_action_in_both_branches_is_not_named_as_a_difference(person: Person) -> None:
     open_from_menu(person, "returning-server")
     text = view_of(person).divergence.text()

@@ -31,6 +31,7 @@ def click(person: Person, option: str) -> None:
     QTest.mouseClick(box, Qt.MouseButton.LeftButton, pos=QPoint(8, box.height() // 2))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("option", ["pre_vote", "check_quorum"])
 def test_a_click_switches_an_option_on_and_off(person: Person, option: str) -> None:
     click(person, option)

@@ -59,6 +59,7 @@ def type_value(editor, text):
     QTest.keyClick(editor.field, Key.Key_Return)
 
 
+@pytest.mark.slow
 def test_one_drag_in_the_past_is_one_action_one_branch_and_one_undo_step(person, popover):
     person.window.controller.seek(ms(400))
     person.click_server(2)
@@ -68,6 +69,7 @@ def test_one_drag_in_the_past_is_one_action_one_branch_and_one_undo_step(person,
     assert person.window.controller.undo_stack.count() == 1
 
 
+@pytest.mark.slow
 def test_a_held_key_is_one_action(person, popover):
     slider = popover.editors["Heartbeat"].slider
     slider.handles[0].setFocus()
@@ -121,6 +123,7 @@ def test_the_sliders_apply_to_the_selected_link_or_with_the_switch_to_all(person
     assert performed(person) == [acts.SetLoss(0.3, (1, 2)), acts.SetLatency((ms(20), ms(30)))]
 
 
+@pytest.mark.slow
 def test_the_latency_of_a_server_changes_all_its_links(person, popover):
     person.click_server(2)
     type_value(popover.editors["Latency"], "0.1s")
@@ -132,6 +135,7 @@ def test_the_latency_of_a_server_changes_all_its_links(person, popover):
     assert len(performed(person)) == 1
 
 
+@pytest.mark.slow
 def test_the_values_follow_the_displayed_time(person, popover):
     editor = popover.editors["Heartbeat"]
     type_value(editor, "80")
@@ -200,6 +204,7 @@ def test_a_screen_reader_can_read_and_move_a_handle(person, popover):
     assert performed(person) == [acts.SetHeartbeat(ms(100))]
 
 
+@pytest.mark.slow
 def test_a_challenge_disables_the_sliders_that_it_does_not_allow(person, popover):
     person.window.filing.let_go()
     person.window.lessons.open("leaderless")
@@ -208,6 +213,7 @@ def test_a_challenge_disables_the_sliders_that_it_does_not_allow(person, popover
     person.window.lessons.active.close()
 
 
+@pytest.mark.slow
 def test_an_option_command_changes_only_the_selected_server(person):
     person.click_server(3)
     person.press("Alt+Shift+T")
@@ -217,6 +223,7 @@ def test_an_option_command_changes_only_the_selected_server(person):
     assert person.window.command_actions["campaign"].isChecked()
 
 
+@pytest.mark.slow
 def test_the_bug_list_can_apply_to_one_server(person):
     person.click_server(2)
     person.press("Alt+Shift+G")
@@ -226,6 +233,7 @@ def test_the_bug_list_can_apply_to_one_server(person):
     assert performed(person) == [acts.EnableVariant("commit_any_term", server=2)]
 
 
+@pytest.mark.slow
 def test_a_disk_can_be_backed_up_wiped_and_restored(person):
     person.click_server(2)
     for command in ("backup", "crash", "wipe", "restore-backup"):

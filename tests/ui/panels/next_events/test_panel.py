@@ -153,11 +153,13 @@ def assert_split(person: Person) -> None:
 
 
 class TestSplittingAVote:
+    @pytest.mark.slow
     def test_a_vote_can_be_split_with_the_mouse_only(self, person: Person) -> None:
         person.click_tab("next-events")
         split_the_vote(lambda act: double_click(person, act))
         assert_split(person)
 
+    @pytest.mark.slow
     def test_a_vote_can_be_split_with_the_mouse_and_a_button(self, qtbot: QtBot) -> None:
         def pick(act: str) -> None:
             click(person, act)
@@ -169,6 +171,7 @@ class TestSplittingAVote:
             split_the_vote(pick)
             assert_split(person)
 
+    @pytest.mark.slow
     def test_a_vote_can_be_split_with_the_keyboard_only(self, person: Person) -> None:
         person.press("A")
 
@@ -179,6 +182,7 @@ class TestSplittingAVote:
         split_the_vote(pick)
         assert_split(person)
 
+    @pytest.mark.slow
     def test_shortcuts_run_hold_and_drop_the_selected_event(self, person: Person) -> None:
         person.press("A")
         for candidate in ("S1", "S2"):
@@ -234,6 +238,7 @@ def test_the_first_event_is_the_one_that_a_step_runs(instant: Person) -> None:
     assert instant.state.hosts[2].server.voted_for == 1
 
 
+@pytest.mark.slow
 def test_the_list_is_hidden_during_playback(person: Person) -> None:
     person.press("A")
     resets = QSignalSpy(model_of(person).modelReset)
@@ -249,6 +254,7 @@ def test_the_list_is_hidden_during_playback(person: Person) -> None:
     assert view_of(person).list.isVisible()
 
 
+@pytest.mark.slow
 def test_the_pause_button_moves_the_focus_to_the_list(person: Person) -> None:
     person.click_tab("next-events")
     person.click_button("play")
@@ -364,6 +370,7 @@ def test_the_selection_stays_while_the_event_is_possible(instant: Person) -> Non
     assert instant.selected_server() == 3
 
 
+@pytest.mark.slow
 def test_each_button_performs_its_action(instant: Person) -> None:
     double_click(instant, "timeout S1")
     click(instant, "deliver RequestVote S1 -> S2")
@@ -439,6 +446,7 @@ def test_every_kind_of_row_can_be_painted(shared_window: SharedWindow, theme: Th
     assert len(colors) > 3
 
 
+@pytest.mark.slow
 def test_texts_are_created_only_for_visible_rows(
     shared_window: SharedWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:

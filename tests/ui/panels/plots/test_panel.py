@@ -60,6 +60,7 @@ def spot(person: Person, plot: int, time_ms: float) -> QPoint:
     return QPoint(canvas(person).mapFromScene(scene))
 
 
+@pytest.mark.slow
 def test_an_empty_panel_explains_what_to_do(person: Person) -> None:
     person.press("F6")
 
@@ -67,6 +68,7 @@ def test_an_empty_panel_explains_what_to_do(person: Person) -> None:
     assert view(person)._empty.text() == PlotsView.EMPTY
 
 
+@pytest.mark.slow
 def test_a_branch_that_begins_at_time_zero_has_lines(person: Person) -> None:
     played(person)
     for key in ("Home", "N", "F6"):
@@ -76,6 +78,7 @@ def test_a_branch_that_begins_at_time_zero_has_lines(person: Person) -> None:
     assert all(points(panel) > 1 for panel in canvas(person).panels)
 
 
+@pytest.mark.slow
 def test_all_six_plots_have_lines_and_a_cursor(person: Person) -> None:
     person.press("F6")
     played(person)
@@ -87,6 +90,7 @@ def test_all_six_plots_have_lines_and_a_cursor(person: Person) -> None:
         assert points(panel) > 1
 
 
+@pytest.mark.slow
 def test_a_click_goes_to_that_time(person: Person) -> None:
     person.press("F6")
     played(person)
@@ -134,6 +138,7 @@ def test_the_plus_and_minus_keys_zoom(person: Person) -> None:
     assert canvas(person).span_ms[1] - canvas(person).span_ms[0] == pytest.approx(last - first)
 
 
+@pytest.mark.slow
 def test_the_selected_server_has_its_own_line(person: Person) -> None:
     person.press("F6")
     played(person)
@@ -145,6 +150,7 @@ def test_the_selected_server_has_its_own_line(person: Person) -> None:
     assert canvas(person).panels[0].names() == {"high", "low"}
 
 
+@pytest.mark.slow
 def test_the_tooltip_of_a_plot_contains_its_value(person: Person) -> None:
     person.press("F6")
     played(person)
@@ -154,6 +160,7 @@ def test_the_tooltip_of_a_plot_contains_its_value(person: Person) -> None:
     assert "term 1" in canvas(person).accessibleDescription()
 
 
+@pytest.mark.slow
 def test_lines_grow_during_playback(person: Person) -> None:
     person.press("F6")
     played(person)
@@ -166,6 +173,7 @@ def test_lines_grow_during_playback(person: Person) -> None:
     assert points(canvas(person).panels[3]) > before
 
 
+@pytest.mark.slow
 def test_the_panel_uses_the_dark_theme(person: Person) -> None:
     person.press("F6")
     played(person)
@@ -175,6 +183,7 @@ def test_the_panel_uses_the_dark_theme(person: Person) -> None:
     assert image.pixelColor(2, 2).name().upper() == DARK.surface
 
 
+@pytest.mark.slow
 def test_plots_are_saved_as_png_svg_and_csv(person: Person, tmp_path: Path) -> None:
     person.press("F6")
     played(person)
@@ -189,6 +198,7 @@ def test_plots_are_saved_as_png_svg_and_csv(person: Person, tmp_path: Path) -> N
     assert (tmp_path / "plots.csv").read_text(encoding="utf-8").startswith("time_ms,measure,")
 
 
+@pytest.mark.slow
 def test_a_shortcut_opens_the_export_dialog(person: Person, tmp_path: Path) -> None:
     played(person)
     person.press("Shift+F6")
@@ -201,6 +211,7 @@ def test_a_shortcut_opens_the_export_dialog(person: Person, tmp_path: Path) -> N
     assert (tmp_path / "mine.csv").exists()
 
 
+@pytest.mark.slow
 def test_an_unwritable_path_is_reported(person: Person, tmp_path: Path) -> None:
     person.press("F6")
     played(person)
@@ -223,6 +234,7 @@ def test_pyqtgraph_is_imported_when_the_panel_is_first_shown(person: Person) -> 
     assert sys.excepthook is hook
 
 
+@pytest.mark.slow
 def test_another_session_resets_the_panel(person: Person) -> None:
     person.press("F6")
     played(person)
@@ -233,6 +245,7 @@ def test_another_session_resets_the_panel(person: Person) -> None:
     assert canvas(person).span_ms[0] == 0.0
 
 
+@pytest.mark.slow
 def test_the_lines_reach_the_last_event_when_playback_is_paused(person: Person) -> None:
     person.press("F6")
     person.window.controller.set_speed(Fraction(1))
@@ -252,6 +265,7 @@ def test_a_low_plot_has_several_labels(qtbot: QtBot, highest: float) -> None:
     assert 2 <= highest // step + 1 <= 4
 
 
+@pytest.mark.slow
 def test_all_plots_fit_beside_the_button(person: Person) -> None:
     person.window.resize(1230, 700)
     person.window.context.show_panel("plots")

@@ -59,6 +59,7 @@ def fires(person: Person, rule: str) -> bool:
     return last is not None and rule in fired(last)
 
 
+@pytest.mark.slow
 def test_a_key_opens_the_rules_and_the_current_ones_are_marked(person: Person) -> None:
     person.press("F2")
     person.press("Right")
@@ -79,6 +80,7 @@ def test_a_key_opens_the_rules_and_the_current_ones_are_marked(person: Person) -
     )
 
 
+@pytest.mark.slow
 def test_the_tab_opens_the_rules_again(person: Person) -> None:
     person.press("F2")
     person.click_tab("inspector")
@@ -87,6 +89,7 @@ def test_the_tab_opens_the_rules_again(person: Person) -> None:
     assert rules(person).isVisible()
 
 
+@pytest.mark.slow
 def test_a_hidden_panel_is_not_updated(person: Person) -> None:
     person.press("F2")
     person.window.context.show_panel("inspector")
@@ -99,6 +102,7 @@ def test_a_hidden_panel_is_not_updated(person: Person) -> None:
     assert standing(person, "heartbeat").times > before
 
 
+@pytest.mark.slow
 def test_next_and_previous_use_of_a_rule(person: Person) -> None:
     person.press("F2")
     person.press("Right")
@@ -117,6 +121,7 @@ def test_next_and_previous_use_of_a_rule(person: Person) -> None:
     assert person.session.count == elected
 
 
+@pytest.mark.slow
 def test_next_and_previous_use_by_keys(person: Person) -> None:
     person.press("F2")
     rules(person).look_at("win")
@@ -135,6 +140,7 @@ def test_next_and_previous_use_by_keys(person: Person) -> None:
     assert person.session.count == elected
 
 
+@pytest.mark.slow
 def test_a_search_for_an_unused_rule_ends_with_a_message(person: Person) -> None:
     person.press("F2")
     for _ in range(40):
@@ -146,6 +152,7 @@ def test_a_search_for_an_unused_rule_ends_with_a_message(person: Person) -> None
     assert f"{MAX_EVENTS_A_TICK:,}" in person.status
 
 
+@pytest.mark.slow
 def test_the_first_use_of_a_rule_has_no_previous_one(person: Person) -> None:
     person.press("F2")
     person.press("Right")
@@ -163,6 +170,7 @@ def test_without_a_selected_rule_the_panel_says_what_to_do(person: Person) -> No
     assert person.status == NO_RULE
 
 
+@pytest.mark.slow
 def test_another_branch_counts_its_own_uses(person: Person) -> None:
     person.press("F2")
     rules(person).look_at("commit")
@@ -177,6 +185,7 @@ def test_another_branch_counts_its_own_uses(person: Person) -> None:
     assert standing(person, "commit").times == seen + 1
 
 
+@pytest.mark.slow
 def test_the_panel_shows_the_code_of_a_rule(person: Person) -> None:
     person.press("F2")
     assert not rules(person).code.isVisible()
@@ -203,6 +212,7 @@ def test_code_uses_the_colors_of_the_theme(person: Person, theme: Theme) -> None
         assert contrast(color, theme.surface) >= 4.5
 
 
+@pytest.mark.slow
 def test_a_long_history_is_read_in_slices(
     person: Person, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -216,6 +226,7 @@ def test_a_long_history_is_read_in_slices(
     assert standing(person, "heartbeat").times > 10
 
 
+@pytest.mark.slow
 def test_each_rule_has_an_accessible_description(person: Person) -> None:
     person.press("F2")
     rules(person).look_at("win")
@@ -243,6 +254,7 @@ def step_to(person: Person, rule: str) -> None:
         person.press("Right")
 
 
+@pytest.mark.slow
 def test_the_panel_lists_all_steps_of_the_explained_event(person: Person) -> None:
     person.press("F2")
     step_to(person, "grant-vote")
@@ -253,6 +265,7 @@ def test_the_panel_lists_all_steps_of_the_explained_event(person: Person) -> Non
     assert decision.result in shown
 
 
+@pytest.mark.slow
 def test_a_click_on_a_step_shows_only_its_function(person: Person) -> None:
     person.press("F2")
     step_to(person, "grant-vote")
@@ -265,6 +278,7 @@ def test_a_click_on_a_step_shows_only_its_function(person: Person) -> None:
     assert view.list.isVisible()
 
 
+@pytest.mark.slow
 def test_a_click_on_the_steps_below_the_sentence_opens_the_panel(person: Person) -> None:
     step_to(person, "grant-vote")
     assert person.window.panels["rules"].view is None

@@ -48,6 +48,7 @@ def executed(person: Person) -> None:
     person.window.controller.refresh()
 
 
+@pytest.mark.slow
 def test_an_empty_panel_explains_what_to_do(person: Person) -> None:
     person.press("F3")
 
@@ -68,6 +69,7 @@ def test_the_values_of_the_last_applied_entry_are_highlighted(person: Person) ->
     assert head == f"S{leader}  leader"
 
 
+@pytest.mark.slow
 def test_enter_goes_to_the_event_in_which_a_server_last_applied_an_entry(person: Person) -> None:
     person.press("F3")
     executed(person)
@@ -82,6 +84,7 @@ def test_enter_goes_to_the_event_in_which_a_server_last_applied_an_entry(person:
     assert person.session.count == at
 
 
+@pytest.mark.slow
 def test_a_click_on_a_server_selects_it(person: Person) -> None:
     person.press("F3")
     executed(person)
@@ -111,6 +114,7 @@ def test_client_sessions_are_shown_on_request(person: Person) -> None:
     assert "session C1" not in heads(person)
 
 
+@pytest.mark.slow
 def test_the_table_is_not_updated_while_no_entry_is_applied(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -129,6 +133,7 @@ def test_the_table_is_not_updated_while_no_entry_is_applied(
     assert not shown
 
 
+@pytest.mark.slow
 def test_the_panel_uses_the_dark_theme(person: Person) -> None:
     person.press("F3")
     executed(person)
@@ -138,6 +143,7 @@ def test_the_panel_uses_the_dark_theme(person: Person) -> None:
     assert view(person).table.viewport().grab().toImage() != before
 
 
+@pytest.mark.slow
 def test_state_machines_have_accessible_names(person: Person) -> None:
     person.press("F3")
     executed(person)

@@ -35,6 +35,7 @@ def click(lines, row):
     QTest.mouseClick(lines.viewport(), Qt.MouseButton.LeftButton, pos=place)
 
 
+@pytest.mark.slow
 def test_the_inspector_replaces_the_story_while_something_is_selected(person):
     assert is_in_front(person, "story")
     person.window.controller.select(PickedServer(1))
@@ -58,6 +59,7 @@ def test_the_story_leads_to_the_options_of_the_cluster(person):
     assert not person.inspector.controls.visibleRegion().isEmpty()
 
 
+@pytest.mark.slow
 def test_a_line_leads_to_its_moment_and_a_later_line_leads_back(person):
     lines = story(person).list
     before = lines.lines
@@ -67,6 +69,7 @@ def test_a_line_leads_to_its_moment_and_a_later_line_leads_back(person):
         assert (lines.lines, lines.present_row) == (before, row)
 
 
+@pytest.mark.slow
 def test_the_story_ends_at_the_displayed_time(person):
     lines = story(person).list
     person.window.controller.seek(200_000)
@@ -80,6 +83,7 @@ def test_screen_readers_get_each_line(person):
     assert all(line.text in lines.item(row).text() for row, line in enumerate(lines.lines))
 
 
+@pytest.mark.slow
 def test_page_down_and_page_up_visit_the_same_milestones(person):
     story(person)
     session, presenter = person.session, person.window.presenter

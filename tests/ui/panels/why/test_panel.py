@@ -112,6 +112,7 @@ def shown_record(person: Person) -> Record:
 
 
 class TestFollowingCauses:
+    @pytest.mark.slow
     def test_a_user_follows_a_commit_to_its_acknowledgements_with_the_keyboard(
         self, person: Person
     ) -> None:
@@ -139,6 +140,7 @@ class TestFollowingCauses:
         assert isinstance(walked, PickedEvent)
         assert person.session.count == walked.number + 1
 
+    @pytest.mark.slow
     def test_a_user_follows_a_commit_to_its_acknowledgements_with_the_mouse(
         self, person: Person
     ) -> None:
@@ -154,6 +156,7 @@ class TestFollowingCauses:
         assert isinstance(walked, PickedEvent)
         assert person.session.count == walked.number + 1
 
+    @pytest.mark.slow
     def test_the_causes_of_an_entry_lead_to_the_request(self, person: Person) -> None:
         step_to_a_commit(person)
         person.press("Q")
@@ -171,6 +174,7 @@ class TestFollowingCauses:
 
 
 class TestHistory:
+    @pytest.mark.slow
     def test_keys_and_buttons_go_back_and_forward_in_the_history(self, person: Person) -> None:
         number = step_to_a_commit(person)
         person.press("Q")
@@ -185,6 +189,7 @@ class TestHistory:
         assert view(person).walk.subject is None
         assert subject(person) == PickedEvent(number)
 
+    @pytest.mark.slow
     def test_a_cause_of_an_effect_leads_back(self, person: Person) -> None:
         commit = PickedEvent(step_to_a_commit(person))
         person.press("Q")
@@ -195,6 +200,7 @@ class TestHistory:
         assert title(person) == start
         assert view(person).walk.place == 3
 
+    @pytest.mark.slow
     def test_breadcrumbs_lead_back(self, person: Person) -> None:
         number = step_to_a_commit(person)
         person.press("Q")
@@ -204,6 +210,7 @@ class TestHistory:
         crumbs.linkActivated.emit("1")
         assert view(person).walk.subject == PickedEvent(number)
 
+    @pytest.mark.slow
     def test_the_panel_follows_the_latest_event_by_default(self, person: Person) -> None:
         person.window.context.show_panel("why")
         seen = set()
@@ -213,6 +220,7 @@ class TestHistory:
             assert view(person).walk == NavigationHistory()
         assert len(seen) > 4
 
+    @pytest.mark.slow
     def test_an_opened_cause_stays_while_time_advances(self, person: Person) -> None:
         step_to_a_commit(person)
         person.press("Q")
@@ -243,6 +251,7 @@ class TestHistory:
         assert view(person).walk.subject is None
         assert not view(person).present.isVisible()
 
+    @pytest.mark.slow
     def test_a_pause_shows_the_last_election_commit_or_action(self, person: Person) -> None:
         person.window.context.show_panel("why")
         person.press("Space")
@@ -257,6 +266,7 @@ class TestHistory:
         person.press("Right")
         assert subject(person) == PickedEvent(session.count - 1)
 
+    @pytest.mark.slow
     def test_why_explains_the_last_election_commit_or_action_of_the_selected_leader(
         self, person: Person
     ) -> None:
@@ -275,6 +285,7 @@ class TestHistory:
         assert f"S{leader} is the leader" in view(person).answer.accessibleName()
         assert subject(person) == PickedEvent(last, leader)
 
+    @pytest.mark.slow
     def test_the_votes_of_a_leader_come_before_the_causes_of_its_last_event(
         self, person: Person
     ) -> None:
@@ -286,6 +297,7 @@ class TestHistory:
         assert len([words for words in votes if "voted for" in words]) == 3
         assert len(rows(person)) > 0
 
+    @pytest.mark.slow
     def test_a_pause_keeps_explaining_the_selected_server(self, person: Person) -> None:
         person.window.context.show_panel("why")
         person.window.controller.select(PickedServer(3))
@@ -296,6 +308,7 @@ class TestHistory:
         assert last is not None
         assert subject(person) == PickedEvent(last, 3)
 
+    @pytest.mark.slow
     def test_another_branch_keeps_shared_explanations(self, person: Person) -> None:
         number = step_to_a_commit(person)
         person.press("Q")
@@ -311,6 +324,7 @@ class TestHistory:
         person.window.controller.switch(person.session.history.root)
         assert view(person).walk.subject != later
 
+    @pytest.mark.slow
     def test_another_session_clears_the_history(self, person: Person) -> None:
         step_to_a_commit(person)
         person.press("Q")
@@ -320,6 +334,7 @@ class TestHistory:
 
 
 class TestWaysToOpen:
+    @pytest.mark.slow
     def test_a_click_on_the_band_pauses_playback(self, person: Person) -> None:
         person.press("Space")
         person.wait(5.0, frames=50)
@@ -329,6 +344,7 @@ class TestWaysToOpen:
         assert not person.session.playback.playing
         assert view(person).walk.subject == PickedEvent(explained)
 
+    @pytest.mark.slow
     def test_the_command_explains_the_event_that_the_band_shows(self, person: Person) -> None:
         person.press("Space")
         person.wait(5.0, frames=50)
@@ -336,6 +352,7 @@ class TestWaysToOpen:
         person.press("Q")
         assert view(person).walk.subject == PickedEvent(explained)
 
+    @pytest.mark.slow
     def test_the_band_shows_the_last_milestone_while_paused(self, person: Person) -> None:
         band = person.window.why
         person.press("Space")
@@ -348,6 +365,7 @@ class TestWaysToOpen:
         stepped = moment_headline(person.session.moment, [])
         assert band.accessibleDescription().startswith(stepped.sentence)
 
+    @pytest.mark.slow
     def test_the_band_says_whose_timer_expires_after_a_crash_of_the_leader(
         self, person: Person
     ) -> None:
@@ -366,6 +384,7 @@ class TestWaysToOpen:
         QTest.keyClick(person.window.why, Qt.Key.Key_Return)
         assert view(person).walk.subject == PickedEvent(0)
 
+    @pytest.mark.slow
     def test_a_selected_log_entry_can_be_explained(self, person: Person) -> None:
         step_to_a_commit(person)
         logs = person.window.logs
@@ -378,6 +397,7 @@ class TestWaysToOpen:
         person.choose("why")
         assert subject(person) == PickedEntry(1, 2, 1)
 
+    @pytest.mark.slow
     def test_a_right_click_on_an_entry_opens_its_menu(self, person: Person, qtbot: QtBot) -> None:
         step_to_a_commit(person)
         logs = person.window.logs
@@ -393,6 +413,7 @@ class TestWaysToOpen:
             if menu.inherits("QMenu") and menu.isVisible():
                 menu.close()
 
+    @pytest.mark.slow
     def test_keys_select_log_entries_for_an_explanation(self, person: Person) -> None:
         step_to_a_commit(person)
         person.press("4")
@@ -404,6 +425,7 @@ class TestWaysToOpen:
         person.press("Q")
         assert subject(person) == PickedEntry(4, 2, 1)
 
+    @pytest.mark.slow
     def test_a_selected_vote_can_be_explained(self, person: Person) -> None:
         while not any(isinstance(h.server.role, Candidate) for h in person.state.hosts.values()):
             person.press("Right")
@@ -419,6 +441,7 @@ class TestWaysToOpen:
         assert isinstance(person.window.controller.selected, PickedVote)
         assert person.window.controller.selected.voter == 1
 
+    @pytest.mark.slow
     def test_a_selected_message_can_be_explained(self, person: Person) -> None:
         step_to_a_commit(person)
         person.press("M")
@@ -426,6 +449,7 @@ class TestWaysToOpen:
         assert isinstance(view(person).walk.subject, PickedMessage)
         assert "→" in title(person)
 
+    @pytest.mark.slow
     def test_a_field_of_the_inspector_leads_to_the_event_that_changed_it(
         self, person: Person
     ) -> None:
@@ -443,6 +467,7 @@ class TestWaysToOpen:
         QTest.keyClick(value, Qt.Key.Key_Return)
         assert "election_started" in event_id(shown_record(person))
 
+    @pytest.mark.slow
     def test_the_button_of_the_inspector_explains_the_last_event(self, person: Person) -> None:
         number = step_to_a_commit(person)
         click(person.inspector.why)
@@ -465,6 +490,7 @@ class TestWaysToOpen:
         by_id(person.window.branches.spot_actions(spot))["explain"].trigger()
         assert view(person).walk.subject == PickedMessage(flight)
 
+    @pytest.mark.slow
     def test_the_band_and_a_shortcut_explain_a_violated_property(self, person: Person) -> None:
         number = step_to_a_commit(person)
         checker = person.session.checker
@@ -486,6 +512,7 @@ class TestWaysToOpen:
 
 
 class TestDisplay:
+    @pytest.mark.slow
     def test_a_section_number_opens_the_rule_in_the_rules_panel(self, person: Person) -> None:
         step_to_a_commit(person)
         person.press("Q")
@@ -520,6 +547,7 @@ class TestDisplay:
         QApplication.processEvents()
         assert not person.window.timeline._lit
 
+    @pytest.mark.slow
     def test_the_panel_is_not_updated_during_playback(self, person: Person) -> None:
         person.window.context.show_panel("why")
         person.press("Right")
@@ -549,6 +577,7 @@ class TestDisplay:
         click(view(person).caused.more)
         assert len(rows(person, below=True)) > shown
 
+    @pytest.mark.slow
     def test_each_click_shows_a_limited_number_of_consequences(self, person: Person) -> None:
         person.press("End")
         count = person.session.count
@@ -575,6 +604,7 @@ class TestDisplay:
         assert person.session.count == target.number + 1
         assert view(person).walk.subject == target
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("theme", [LIGHT, DARK])
     def test_the_panel_works_in_all_themes(self, qtbot: QtBot, theme: Theme) -> None:
         session = Session.of_scenario(read_scenario("leader-crashes"))
@@ -590,6 +620,7 @@ class TestDisplay:
         assert all(found.accessibleName() for found in rows(person))
         assert view(person).present.accessibleName() == title(person)
 
+    @pytest.mark.slow
     def test_a_server_is_followed_while_it_is_selected(self, person: Person) -> None:
         person.window.context.show_panel("why")
         person.window.controller.select(PickedServer(3))
@@ -633,6 +664,7 @@ def test_a_long_path_of_explanations_does_not_widen_the_panel(person: Person) ->
     assert len(widths) == 1
 
 
+@pytest.mark.slow
 def test_the_title_of_a_long_explanation_is_visible(qtbot: QtBot) -> None:
     with open_window(qtbot, Session.of_settings(Settings())) as person:
         person.elect()
@@ -647,6 +679,7 @@ def test_the_title_of_a_long_explanation_is_visible(qtbot: QtBot) -> None:
         assert view.area.verticalScrollBar().value() <= view.present.geometry().top()
 
 
+@pytest.mark.slow
 def test_the_title_and_the_answer_link_their_terms_to_the_glossary(person: Person) -> None:
     person.elect()
     person.window.controller.select(PickedServer(person.leader().id))

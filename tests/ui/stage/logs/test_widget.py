@@ -226,6 +226,7 @@ def test_the_logs_panel_ignores_the_left_and_right_keys(view: LogsView) -> None:
     assert view.horizontalScrollBar().value() == there
 
 
+@pytest.mark.slow
 def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
     log = Log.of_terms(*([1] * 10_000))
     start = {server: Persistent(1, 0, log) for server in range(1, 6)}

@@ -45,6 +45,7 @@ def open_dialog(
 
 
 class TestShortcutsForKindsOfEvents:
+    @pytest.mark.slow
     def test_shortcuts_go_to_the_next_and_previous_event_of_each_kind(self, person: Person) -> None:
         kinds: dict[str, Callable[[Record], bool]] = {
             "R": changes_role,
@@ -100,6 +101,7 @@ class TestStepBy:
         assert person.window.transport.time.kinds["commit"].isChecked()
         assert person.window.transport.button("step").text() == "commit"
 
+    @pytest.mark.slow
     def test_a_step_goes_to_the_next_event_by_default(self, qtbot: QtBot) -> None:
         with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
             person.press("Ctrl+Right")
@@ -240,6 +242,7 @@ class TestRunUntilDialog:
 
 
 class TestSimultaneousEvents:
+    @pytest.mark.slow
     def test_the_time_button_numbers_simultaneous_events_and_explains_their_order(
         self, qtbot: QtBot
     ) -> None:

@@ -26,6 +26,7 @@ def choose(person: Person, speed: str) -> None:
     next(action for action in menu.actions() if action.text() == speed).trigger()
 
 
+@pytest.mark.slow
 def test_the_speed_button_shows_the_current_automatic_speed(person: Person) -> None:
     person.press("Space")
     person.wait(3.0, frames=30)  # during an election

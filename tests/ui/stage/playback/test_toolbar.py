@@ -6,6 +6,8 @@ from PySide6.QtWidgets import QApplication
 
 from tests.ui.user import Person, SharedWindow, quiet_session
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def person(shared_window: SharedWindow) -> Person:

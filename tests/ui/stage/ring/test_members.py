@@ -54,6 +54,7 @@ def choose_in_inspector(person: Person) -> None:
     QTest.mouseClick(button, Qt.MouseButton.LeftButton)
 
 
+@pytest.mark.slow
 def test_a_server_outside_the_cluster_is_marked_as_not_a_member(person: Person) -> None:
     shown = picture(person)
     assert [server.face.role for server in shown.servers][3:] == ["not a member"] * 2
@@ -79,6 +80,7 @@ def advance(person: Person, duration_ms: int) -> None:
     person.window.controller.refresh()
 
 
+@pytest.mark.slow
 def test_a_second_server_can_be_added_after_a_change_of_the_leader(person: Person) -> None:
     """The next leader continues to add the first server."""
     person.window.controller.dispatch(Partition(((4,),)))
@@ -94,6 +96,7 @@ def test_a_second_server_can_be_added_after_a_change_of_the_leader(person: Perso
     assert members(person).configuration.voters == (1, 2, 3, 4, 5)
 
 
+@pytest.mark.slow
 def test_two_servers_can_be_added_one_after_the_other(person: Person) -> None:
     person.window.controller.dispatch(Partition(((4,),)))
     add(person, 4)

@@ -78,6 +78,7 @@ def red_green_difference(one: QImage, other: QImage) -> npt.NDArray[np.int64]:
     return larger
 
 
+@pytest.mark.slow
 def test_a_reused_painter_paints_the_same_as_a_new_painter() -> None:
     seen, used = quiet_world(), Painter(LIGHT, "", 1.0)
     for _ in range(40):

@@ -43,6 +43,7 @@ def click(widget: QWidget) -> None:
     QTest.mouseClick(widget, Qt.MouseButton.LeftButton)
 
 
+@pytest.mark.slow
 def test_a_partition_can_be_created_with_only_the_mouse(person: Person) -> None:
     person.click_button("partition")
     person.click_server(3)
@@ -52,6 +53,7 @@ def test_a_partition_can_be_created_with_only_the_mouse(person: Person) -> None:
     assert groups(person) == [{1, 2, 3}, {4, 5}]
 
 
+@pytest.mark.slow
 def test_an_isolated_server_stays_isolated_when_another_one_is_isolated(person: Person) -> None:
     for server in (4, 5):
         person.click_server(server)
@@ -123,6 +125,7 @@ def test_escape_cancels_a_line_that_is_being_drawn(person: Person) -> None:
     assert not canvas.planner.is_active
 
 
+@pytest.mark.slow
 def test_in_a_comparison_the_partition_is_planned_in_the_focused_diagram(person: Person) -> None:
     person.press("Right")
     person.press("N")

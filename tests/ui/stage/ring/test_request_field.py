@@ -47,6 +47,7 @@ def last_action(person: Person):
     return person.session.moment.last.event.act
 
 
+@pytest.mark.slow
 def test_a_new_cluster_has_no_client_until_the_user_asks_for_one(person: Person) -> None:
     assert not person.state.clients
     open_field(person).regular.click()
@@ -61,6 +62,7 @@ def test_enter_sends_the_suggestion_to_the_leader(person: Person) -> None:
     assert not field.isVisible()
 
 
+@pytest.mark.slow
 def test_a_typed_command_goes_to_the_selected_server(person: Person) -> None:
     person.click_server(4)
     field = open_field(person)
@@ -128,6 +130,7 @@ def test_the_shortcuts_send_at_once_and_do_not_start_playback(person: Person, ke
     assert not person.session.playback.playing
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2, 4])
 def test_the_suggested_partition_has_two_leaders_that_both_take_a_write(
     shared_window, seed
@@ -151,6 +154,7 @@ def test_the_suggested_partition_has_two_leaders_that_both_take_a_write(
     assert [client.answered for client in person.state.clients.values()] == [0, 1]
 
 
+@pytest.mark.slow
 def test_the_logs_mark_the_entries_of_the_request(person: Person) -> None:
     enter(open_field(person), "x=5")
     watch(person)

@@ -321,6 +321,7 @@ def test_a_partition_cuts_every_link_between_its_groups() -> None:
     assert cut == {(1, 3), (1, 4), (1, 5), (2, 3), (2, 4), (2, 5)}
 
 
+@pytest.mark.slow
 @given(st.lists(st.integers(0, 2), min_size=3, max_size=9))
 def test_cut_links_are_marked_at_the_boundary_of_the_partition(home: list[int]) -> None:
     seen = world(len(home))
@@ -626,6 +627,7 @@ def _overlaps_server(box: Box, server: ServerSign) -> bool:
     return dx * dx + dy * dy < (server.radius * 1.15) ** 2
 
 
+@pytest.mark.slow
 @given(
     servers=st.integers(1, 9),
     seed=st.integers(1, 10_000),
@@ -641,6 +643,7 @@ def test_no_label_is_covered_by_a_message_or_a_link(
         assert _covered(shown) == []
 
 
+@pytest.mark.slow
 @given(servers=st.integers(1, 12), seed=st.integers(1, 999))
 def test_every_label_is_inside_the_diagram(servers: int, seed: int) -> None:
     shown = picture(_world_with_faults(servers, seed, 900))

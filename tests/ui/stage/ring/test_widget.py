@@ -409,6 +409,7 @@ def test_the_keyboard_focus_is_visible(
 # Long histories
 
 
+@pytest.mark.slow
 def test_150_events_can_be_painted_in_sequence(qtbot: QtBot) -> None:
     seen = world(until_ms=600, loss=0.2, requests_us=ms(20))
     canvas = shown(qtbot, seen)

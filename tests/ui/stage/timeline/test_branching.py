@@ -120,6 +120,7 @@ def at_axis(person: Person, time_us: int) -> QPoint:
 
 
 class TestDraggingBranches:
+    @pytest.mark.slow
     def test_dragging_the_fork_symbol_creates_a_branch_where_it_is_dropped(
         self, person: Person
     ) -> None:
@@ -337,6 +338,7 @@ class TestDisplay:
         assert shown.forks == ()
         assert shown.flags.begins == ()
 
+    @pytest.mark.slow
     def test_branches_that_do_not_fit_are_counted(self, person: Person) -> None:
         for time in range(200, 440, 20):
             person.session.switch_to_branch(person.session.history.root)

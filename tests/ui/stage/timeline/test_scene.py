@@ -362,6 +362,7 @@ def test_the_density_is_zero_where_no_message_was_sent() -> None:
     assert density.weight[:, 100:700].sum() > 0
 
 
+@pytest.mark.slow
 def test_the_density_has_the_color_of_the_current_term_during_pre_votes() -> None:
     world = played(ms(2_000), options=Options(pre_vote=True), requests_us=ms(15))
     follower = next(

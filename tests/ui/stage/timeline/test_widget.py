@@ -126,6 +126,7 @@ def test_a_click_on_an_empty_position_goes_to_that_time(qtbot: QtBot, view: Time
     assert asked.args[0] == pytest.approx(ms(60), abs=1_000)
 
 
+@pytest.mark.slow
 def test_dragging_beyond_the_edge_scrolls_until_the_button_is_released(
     view: TimelineView, world: World
 ) -> None:
@@ -145,6 +146,7 @@ def test_dragging_beyond_the_edge_scrolls_until_the_button_is_released(
     assert not view._edge.isActive()
 
 
+@pytest.mark.slow
 def test_dragging_to_the_right_edge_scrolls_to_the_end_of_the_simulation(
     view: TimelineView, world: World
 ) -> None:
@@ -446,6 +448,7 @@ def largest_difference(one: QImage, other: QImage) -> int:
     return int(np.abs(first - second).max())
 
 
+@pytest.mark.slow
 def test_a_scrolled_chart_equals_a_newly_painted_one(qtbot: QtBot) -> None:
     world = World.at(new_history(Settings(seed=5, requests_us=ms(30), loss=0.05)))
     view = TimelineView()
@@ -493,6 +496,7 @@ def test_during_playback_only_the_end_of_the_chart_is_painted(
     assert min(begins) > 0.5 * view.scale.width
 
 
+@pytest.mark.slow
 def test_the_cursor_moves_during_playback_if_messages_are_shown_as_a_density(
     view: TimelineView, world: World
 ) -> None:

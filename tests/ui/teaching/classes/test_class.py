@@ -99,10 +99,12 @@ def titles(path: Path) -> list[str]:
 
 
 class TestPreparing:
+    @pytest.mark.slow
     def test_one_key_saves_the_moment_in_a_new_plan(self, person: Person, tmp_path: Path) -> None:
         add_crash(person)
         assert titles(tmp_path / "my-class.plan.md") == ["The leader crashes"]
 
+    @pytest.mark.slow
     def test_a_slide_shows_its_moment_selection_and_panels_again(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -115,6 +117,7 @@ class TestPreparing:
         assert (person.state.hosts, person.session.time_us, window.controller.selected) == before
         assert window.docks["timeline"].isVisible()
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("name", ["lost-entry", "recording"])
     def test_comparisons_and_recordings_can_be_slides(
         self, person: Person, tmp_path: Path, name: str
@@ -132,12 +135,14 @@ class TestPreparing:
         assert [host.server for host in person.state.hosts.values()] == hosts
         assert window.compare.showing == (name == "lost-entry")
 
+    @pytest.mark.slow
     def test_in_a_lesson_the_key_adds_the_step(self, person: Person) -> None:
         person.window.lessons.ask_to_open("mine", "who-will-lead")
         press(person, "add-slide")
         dialog_of(person).buttons.accepted.emit()
         assert person.window.class_plans.show.slide.lesson == "mine#who-will-lead"
 
+    @pytest.mark.slow
     def test_an_end_that_never_comes_is_refused_in_the_dialog(self, person: Person) -> None:
         person.elect()
         press(person, "add-slide")
@@ -147,6 +152,7 @@ class TestPreparing:
         assert "does not become true" in dialog.fault.text()
         assert person.window.class_plans.plan is None
 
+    @pytest.mark.slow
     def test_renaming_keeps_the_moment_and_the_question(self, person: Person) -> None:
         show = add_crash(person, asks=True)
         content = show.slide.content
@@ -155,6 +161,7 @@ class TestPreparing:
         dialog_of(person).buttons.accepted.emit()
         assert (show.slide.title, show.slide.content) == ("Who is next?", content)
 
+    @pytest.mark.slow
     def test_dragging_reorders_the_slides_in_the_file(self, person: Person, tmp_path: Path) -> None:
         begin(person)
         slides = person.window.findChild(SlideList).list
@@ -162,6 +169,7 @@ class TestPreparing:
         QApplication.processEvents()
         assert titles(tmp_path / "class.plan.md") == ["On paper.", "Predict"]
 
+    @pytest.mark.slow
     def test_a_change_by_hand_is_never_overwritten(self, person: Person, tmp_path: Path) -> None:
         begin(person)
         (tmp_path / "class.plan.md").write_text(f"{PLAN}- unfinished")
@@ -169,6 +177,7 @@ class TestPreparing:
         assert (tmp_path / "class.plan.md").read_text("utf-8").endswith("unfinished")
         assert titles(tmp_path / "my-class.plan.md") == ["On paper.", "Predict"]
 
+    @pytest.mark.slow
     def test_the_included_plan_is_changed_in_a_copy(self, person: Person, tmp_path: Path) -> None:
         plans = person.window.class_plans
         plans.menu.aboutToShow.emit()
@@ -176,6 +185,7 @@ class TestPreparing:
         person.window.findChild(SlideList).move_slide(0, 1)
         assert plans.path.parent == tmp_path
 
+    @pytest.mark.slow
     def test_a_folder_that_cannot_be_written_loses_no_slide(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -193,12 +203,14 @@ class TestPreparing:
 
 
 class TestShowing:
+    @pytest.mark.slow
     def test_a_slide_opens_its_step_and_shows_the_remaining_time(self, person: Person) -> None:
         show = begin(person)
         assert person.window.lessons.run.current.step.id == "who-will-lead"
         person.clock.now_s += 90
         assert "3:30" in show.progress_text
 
+    @pytest.mark.slow
     def test_a_key_begins_the_next_slide_which_ends_as_planned(self, person: Person) -> None:
         show = begin(person)
         person.clock.now_s += 6 * 60
@@ -207,6 +219,7 @@ class TestShowing:
         person.press("F12")
         assert person.window.class_plans.plan is None
 
+    @pytest.mark.slow
     def test_page_down_plays_to_the_candidate_and_then_to_the_leader(self, person: Person) -> None:
         show = add_crash(person)
         show.open(0)
@@ -218,6 +231,7 @@ class TestShowing:
             assert len(roles) < 5
         assert "Candidate" in roles[0]
 
+    @pytest.mark.slow
     def test_page_up_visits_the_same_stops_backward(self, person: Person) -> None:
         show = begin(person)
         show.open(1)
@@ -234,12 +248,14 @@ class TestShowing:
             assert (show.number, show.shown and person.session.time_us) == place
         assert {number for number, _ in places} == {0, 1, 2}
 
+    @pytest.mark.slow
     def test_a_second_press_skips_the_playback(self, person: Person) -> None:
         show = add_crash(person)
         show.open(0)
         press(person, "present-next", "present-next")
         assert person.session.cursor == show.shown.stops[1].cursor
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("is_lesson", [False, True])
     def test_a_slide_comes_back_as_it_was(self, person: Person, *, is_lesson: bool) -> None:
         show = begin(person) if is_lesson else add_crash(person)
@@ -254,6 +270,7 @@ class TestShowing:
         after = person.state.hosts, person.session.time_us, len(person.session.history.visible)
         assert after == before
 
+    @pytest.mark.slow
     def test_a_task_that_was_done_by_hand_is_not_repeated(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -263,6 +280,7 @@ class TestShowing:
         press(person, "present", "present-next")
         assert person.window.lessons.run.number == 1
 
+    @pytest.mark.slow
     def test_a_comparison_stays_a_comparison_and_does_not_end_the_class(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -278,6 +296,7 @@ class TestShowing:
         assert seen == [True, False, True]
         assert person.window.presenter.showing
 
+    @pytest.mark.slow
     def test_no_sentence_names_the_next_candidate(self, person: Person) -> None:
         add_crash(person, asks=True).open(0)
         person.session.advance_to(person.session.time_us + 60_000)
@@ -285,12 +304,14 @@ class TestShowing:
         assert "No heartbeats" in silence(person.session.moment)
         assert "timer" not in silence(person.session.moment)
 
+    @pytest.mark.slow
     def test_a_moment_is_added_during_the_class_without_a_dialog(self, person: Person) -> None:
         show = begin(person)
         press(person, "present", "add-slide")
         assert (len(show.slides), show.number) == (3, 0)
         assert not any(one.isVisible() for one in person.window.findChildren(SlideDialog))
 
+    @pytest.mark.slow
     def test_the_timeline_does_not_show_the_answer(self, person: Person) -> None:
         show = add_crash(person, asks=True)
         show.open(0)
@@ -301,6 +322,7 @@ class TestShowing:
         person.window.controller.refresh()
         assert timeline.grab().toImage() != hidden
 
+    @pytest.mark.slow
     def test_the_class_goes_on_after_a_lesson_that_is_gone(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -314,6 +336,7 @@ class TestShowing:
 
 
 class TestScreens:
+    @pytest.mark.slow
     def test_only_the_teachers_screen_shows_the_note(self, person: Person) -> None:
         begin(person)
         press(person, "present", "speaker-note")
@@ -323,6 +346,7 @@ class TestScreens:
         assert "SECRET" not in projected(person)
         assert console.screen() is not person.window.screen()
 
+    @pytest.mark.slow
     @pytest.mark.usefixtures("one_screen")
     def test_with_one_screen_a_key_shows_the_note(self, person: Person) -> None:
         begin(person)
@@ -331,6 +355,7 @@ class TestScreens:
         press(person, "speaker-note")
         assert "SECRET" in projected(person)
 
+    @pytest.mark.slow
     @pytest.mark.usefixtures("one_screen")
     def test_with_one_screen_a_missing_lesson_is_named(
         self, person: Person, tmp_path: Path
@@ -340,6 +365,7 @@ class TestScreens:
         press(person, "present")
         assert "“mine” not found" in projected(person)
 
+    @pytest.mark.slow
     def test_unplugging_the_projector_keeps_the_slide_and_the_votes(
         self, person: Person, request: pytest.FixtureRequest
     ) -> None:
@@ -353,6 +379,7 @@ class TestScreens:
         assert person.window.screen() is QGuiApplication.primaryScreen()
         assert person.window.findChild(PollForm).hands[0].value() == 7
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("screens", [1, 2])
     def test_the_point_blanks_the_projector_during_a_poll(
         self, person: Person, request: pytest.FixtureRequest, screens: int
@@ -370,6 +397,7 @@ class TestScreens:
         QTest.keyClicks(field, "12.")
         assert (presenter.blank.isVisible(), field.value()) == (True, 12)
 
+    @pytest.mark.slow
     def test_the_projector_stays_blank_when_the_slide_changes(self, person: Person) -> None:
         show = begin(person)
         press(person, "present", "blank")
@@ -385,12 +413,14 @@ class TestScreens:
                 == b""
             )
 
+    @pytest.mark.slow
     def test_the_projector_shows_the_title_of_a_lesson_slide(self, person: Person) -> None:
         show = begin(person)
         press(person, "present")
         headline = person.window.headline
         assert (headline.isVisible(), headline.text()) == (True, show.slide.title)
 
+    @pytest.mark.slow
     def test_the_projector_shows_the_changed_title_of_a_question(self, person: Person) -> None:
         add_crash(person, asks=True).open(0)
         edit_slide(person.window.context, person.window.class_plans, 0)
@@ -400,6 +430,7 @@ class TestScreens:
         assert "The leader crashes" not in projected(person)
         assert projected(person).count("Who is next?") == 1
 
+    @pytest.mark.slow
     def test_the_projector_shows_the_panels_of_the_slide(self, person: Person) -> None:
         add_crash(person)
         press(person, "present")
@@ -409,6 +440,7 @@ class TestScreens:
         assert person.window.logs.isVisible()
         assert not person.window.findChild(SlideList).isVisible()
 
+    @pytest.mark.slow
     def test_both_votes_are_typed_with_digits_and_enter_and_then_projected(
         self, person: Person
     ) -> None:
@@ -439,12 +471,14 @@ class TestExports:
         dialog.close()
         return tmp_path / "out.html"
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("saved", [exports.ask_for_handout], indirect=True)
     def test_the_handout_has_all_slides_but_no_notes(self, saved: Path) -> None:
         text = saved.read_text("utf-8")
         assert all(one in text for one in ("The leader crashes", "Predict", "On paper.", "<img"))
         assert "SECRET" not in text
 
+    @pytest.mark.slow
     def test_each_stop_of_a_slide_is_a_page(self, person: Person, tmp_path: Path) -> None:
         show = add_crash(person, asks=True)
         exports.ask_for_stops(person.window.context, person.window.class_plans, 0)
@@ -452,6 +486,7 @@ class TestExports:
         show.open(0)
         assert (tmp_path / "stops.pdf").read_bytes().count(b"/MediaBox") == len(show.shown.stops)
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("saved", [exports.ask_for_class_page], indirect=True)
     def test_the_page_has_all_slides_but_no_notes(self, saved: Path) -> None:
         data = block_of(saved, "data")
@@ -460,6 +495,7 @@ class TestExports:
         assert "Predict: " in str(data["slides"][1])
         assert "SECRET" not in everything_in(saved)
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("saved", [exports.ask_for_class_page], indirect=True)
     def test_the_page_opens_at_its_first_slide(self, saved: Path) -> None:
         opening = PageOpening(str(saved))

@@ -1,5 +1,6 @@
 """The teacher's screen shows the right answer, and lets the teacher change the cluster."""
 
+import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
@@ -9,6 +10,8 @@ from raftviz.ui.teaching.classes.console import Console
 from tests.ui.teaching.classes.test_class import begin, one_screen, person, press, projected
 from tests.ui.teaching.classes.test_editing_slides import question_dialog, write_question
 from tests.ui.user import Person
+
+pytestmark = pytest.mark.slow
 
 __all__ = ["one_screen", "person"]
 

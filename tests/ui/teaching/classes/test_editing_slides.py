@@ -13,6 +13,8 @@ from raftviz.ui.teaching.classes.step_preview import StepDialog
 from tests.ui.teaching.classes.test_class import PLAN, begin, dialog_of, person, press, titles
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["person"]
 
 BOTH = ["Predict", "On paper."]

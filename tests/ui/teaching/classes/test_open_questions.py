@@ -17,6 +17,8 @@ from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.classes.test_class import begin, press
 from tests.ui.user import Person, open_window
 
+pytestmark = pytest.mark.slow
+
 SCENARIO = """raft 1
 cluster 5 seed=3
 at 0ms timeout S1

@@ -11,6 +11,8 @@ from raftviz.teaching.lessons.slides.class_plan import read_plan
 from tests.ui.teaching.classes.test_class import dialog_of, person, press
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["person"]
 
 LINES = (

@@ -11,6 +11,8 @@ from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.teaching.classes.test_class import PLAN, person
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["person"]
 
 MORE = """- 1 min: [Included](lesson:split-votes)

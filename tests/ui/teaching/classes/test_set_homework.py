@@ -34,6 +34,7 @@ def saved(dialog: AssignmentDialog, path: Path, qtbot) -> Assignment:
     return read_assignment(path.read_bytes())
 
 
+@pytest.mark.slow
 def test_ticked_items_and_a_question_are_saved_in_one_file(dialog, tmp_path: Path, qtbot) -> None:
     tick(dialog, "mine", "exercise:may_vote", "test:personal")
     points = dialog.list.itemWidget(dialog.list.topLevelItem(0), 1)
@@ -54,6 +55,7 @@ def test_ticked_items_and_a_question_are_saved_in_one_file(dialog, tmp_path: Pat
     ]  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("title", "name", "is_same"), [("B", "a", True), ("A", "b", True), ("B", "b", False)]
 )
@@ -67,6 +69,7 @@ def test_only_another_title_in_another_file_is_another_assignment(
     assert (saved(dialog, tmp_path / f"{name}.plan.md", qtbot).id == "x1") == is_same
 
 
+@pytest.mark.slow
 def test_a_failed_save_keeps_the_work(dialog, tmp_path: Path, qtbot) -> None:
     tick(dialog, "mine")
     (tmp_path / "mine.md").unlink()
@@ -91,6 +94,7 @@ def test_the_question_dialog_says_what_students_can_read(dialog) -> None:
     assert "correct answer in the assignment file" in note.text()
 
 
+@pytest.mark.slow
 def test_a_misconception_stays_with_its_answer_when_the_question_is_edited(dialog) -> None:
     dialog.write_question()
     asking = dialog.findChild(OwnQuestionDialog)
@@ -112,6 +116,7 @@ def test_a_misconception_stays_with_its_answer_when_the_question_is_edited(dialo
     ]
 
 
+@pytest.mark.slow
 def test_a_ticked_step_shows_its_question_and_no_other_step(dialog) -> None:
     tick(dialog, "mine#who-will-lead")
     lesson, (step,) = dialog.choices.contents[dialog.choices.currentItem()]
@@ -119,12 +124,14 @@ def test_a_ticked_step_shows_its_question_and_no_other_step(dialog) -> None:
     assert lesson.steps[0].title not in dialog.preview.toPlainText()
 
 
+@pytest.mark.slow
 def test_no_colon_follows_the_question_mark_of_a_lessons_title(dialog) -> None:
     tick(dialog, *(target for target in dialog.choices.entries if "linearizable#" in target))
     assert dialog.slides
     assert not any("?:" in slide.title for slide in dialog.slides)
 
 
+@pytest.mark.slow
 def test_the_error_of_a_question_is_in_sight_on_a_low_screen(dialog, qtbot) -> None:
     dialog.write_question()
     asking = dialog.findChild(OwnQuestionDialog)

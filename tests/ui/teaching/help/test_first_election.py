@@ -33,6 +33,7 @@ def card(person: Person) -> FirstElection:
     return person.window.help.first_election
 
 
+@pytest.mark.slow
 def test_playback_pauses_at_the_first_leader(person: Person) -> None:
     assert 7 < play(person) < 10
     assert card(person).isVisible()
@@ -40,6 +41,7 @@ def test_playback_pauses_at_the_first_leader(person: Person) -> None:
     assert person.selected_server() == person.leader().id == 1
 
 
+@pytest.mark.slow
 def test_playback_pauses_only_once(person: Person) -> None:
     play(person)
     person.window.controller.open(Session.of_settings(FIRST_CLUSTER))
@@ -49,6 +51,7 @@ def test_playback_pauses_only_once(person: Person) -> None:
     assert person.session.playback.playing
 
 
+@pytest.mark.slow
 def test_the_leader_crashes_on_the_same_branch_and_a_new_leader_follows(person: Person) -> None:
     play(person)
     QTest.mouseClick(card(person).crash, Qt.MouseButton.LeftButton)
@@ -58,6 +61,7 @@ def test_the_leader_crashes_on_the_same_branch_and_a_new_leader_follows(person: 
     assert len(person.session.history.branches) == 1
 
 
+@pytest.mark.slow
 def test_the_second_election_is_slow_and_later_ones_are_not(person: Person) -> None:
     play(person)
     QTest.mouseClick(card(person).crash, Qt.MouseButton.LeftButton)
@@ -69,6 +73,7 @@ def test_the_second_election_is_slow_and_later_ones_are_not(person: Person) -> N
     assert person.session.playback.pace == 1
 
 
+@pytest.mark.slow
 def test_the_election_can_be_watched_again(person: Person) -> None:
     play(person)
     QTest.mouseClick(card(person).again, Qt.MouseButton.LeftButton)
@@ -77,6 +82,7 @@ def test_the_election_can_be_watched_again(person: Person) -> None:
     assert card(person).isVisible()
 
 
+@pytest.mark.slow
 def test_why_explains_the_election(person: Person) -> None:
     play(person)
     QTest.mouseClick(card(person).why, Qt.MouseButton.LeftButton)
@@ -84,6 +90,7 @@ def test_why_explains_the_election(person: Person) -> None:
     assert page.event == person.session.count - 1
 
 
+@pytest.mark.slow
 def test_the_card_disappears_when_the_user_goes_to_another_time(person: Person) -> None:
     play(person)
     person.press("Left")

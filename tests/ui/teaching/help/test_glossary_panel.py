@@ -30,6 +30,7 @@ def view(person: Person) -> GlossaryView:
     return found
 
 
+@pytest.mark.slow
 def test_the_key_opens_the_glossary_with_the_focus_in_the_search(
     person: Person, view: GlossaryView
 ) -> None:
@@ -118,6 +119,7 @@ class TestLinks:
         QTest.mouseClick(field, Qt.MouseButton.LeftButton, pos=at)
         assert self.is_looked_up(person)
 
+    @pytest.mark.slow
     def test_a_rule_links_to_the_glossary(self, person: Person) -> None:
         person.press("F2")
         view = person.window.panels["rules"].view

@@ -50,6 +50,7 @@ def test_every_guide_is_listed() -> None:
     assert {f"{guide}.md" for guide in GUIDES} == {p.name for p in asset_path("guides").iterdir()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guide", GUIDES)
 def test_every_guide_is_shown_with_its_title(dialog: GuidesDialog, guide: str) -> None:
     click(dialog, f"{guide}.md")
@@ -62,6 +63,7 @@ def test_each_reader_has_a_heading_that_cannot_be_selected(dialog: GuidesDialog)
     assert headings == list(guides_by_reader())
 
 
+@pytest.mark.slow
 def test_the_down_key_shows_each_guide_and_skips_the_headings(dialog: GuidesDialog) -> None:
     shown = [dialog.guide]
     for _ in GUIDES[1:]:
@@ -92,6 +94,7 @@ def test_a_new_file_is_listed_and_links_lead_to_it(
     assert click(dialog, "added.md#b") == ("added", "b")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("named", "guide"), PUBLISHED_LINKS)
 def test_published_links_lead_to_their_section(
     dialog: GuidesDialog, named: str, guide: str
@@ -100,6 +103,7 @@ def test_published_links_lead_to_their_section(
         assert click(dialog, f"{named}.md#{heading}") == (guide, heading)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("guide", GUIDES)
 def test_each_link_to_a_heading_leads_to_it(dialog: GuidesDialog, guide: str) -> None:
     click(dialog, f"{guide}.md")
@@ -110,11 +114,13 @@ def test_each_link_to_a_heading_leads_to_it(dialog: GuidesDialog, guide: str) ->
             assert click(dialog, link) == (file.removesuffix(".md") or guide, heading)
 
 
+@pytest.mark.slow
 def test_a_guide_can_link_to_its_own_headings(dialog: GuidesDialog) -> None:
     click(dialog, "lesson-reference.md")
     assert "#limits" in links_in(dialog)
 
 
+@pytest.mark.slow
 def test_an_open_guide_follows_the_theme(person: Person, dialog: GuidesDialog) -> None:
     person.window.looks.wear(DARK)
     html = dialog.page.toHtml().lower()
@@ -122,6 +128,7 @@ def test_an_open_guide_follows_the_theme(person: Person, dialog: GuidesDialog) -
     assert LIGHT.accent.lower() not in html
 
 
+@pytest.mark.slow
 def test_a_link_to_the_web_opens_the_browser(
     dialog: GuidesDialog, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -30,6 +30,7 @@ def view(person: Person) -> LegendView:
     return found
 
 
+@pytest.mark.slow
 def test_a_key_opens_the_legend_and_gives_it_the_focus(person: Person) -> None:
     person.press("F8")
     QApplication.processEvents()

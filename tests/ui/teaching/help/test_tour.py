@@ -27,6 +27,7 @@ def bubble(tour: Tour) -> QRect:
     return tour.findChildren(QFrame)[0].geometry()
 
 
+@pytest.mark.slow
 def test_the_tour_visits_all_stops_and_ends(person: Person, tour: Tour) -> None:
     seen = []
     while tour.isVisible():

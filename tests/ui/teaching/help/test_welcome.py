@@ -42,6 +42,7 @@ def lesson(way: WelcomeProgress, chapter: str, name: str) -> QAction:
     return by_id(menu.actions())[name]
 
 
+@pytest.mark.slow
 def test_enter_starts_the_first_lesson(person: Person, welcome: Welcome) -> None:
     QTest.keyClick(welcome.choices["lesson"], Qt.Key.Key_Return)
     assert not welcome.isVisible()
@@ -50,6 +51,7 @@ def test_enter_starts_the_first_lesson(person: Person, welcome: Welcome) -> None
     assert isinstance(person.window.panels["lessons"].view, LessonPanel)
 
 
+@pytest.mark.slow
 def test_escape_leads_to_the_cluster_and_keys_step_no_events_before(
     person: Person, welcome: Welcome
 ) -> None:
@@ -77,6 +79,7 @@ def test_the_welcome_page_fits_into_a_small_window(person: Person, welcome: Welc
     assert welcome.rect().contains(welcome.card.geometry())
 
 
+@pytest.mark.slow
 def test_buttons_keep_their_height_in_the_smallest_window_with_large_text(
     person: Person, welcome: Welcome
 ) -> None:
@@ -88,6 +91,7 @@ def test_buttons_keep_their_height_in_the_smallest_window_with_large_text(
         assert button.height() >= button.sizeHint().height(), button.text()
 
 
+@pytest.mark.slow
 def test_the_page_scrolls_to_the_button_with_the_focus(person: Person, welcome: Welcome) -> None:
     person.window.resize(person.window.minimumSize())
     person.window.looks.choose_text_scale(1.5)
@@ -99,11 +103,13 @@ def test_the_page_scrolls_to_the_button_with_the_focus(person: Person, welcome: 
     assert not last.visibleRegion().isEmpty()
 
 
+@pytest.mark.slow
 def test_opening_a_session_closes_the_welcome_page(person: Person, welcome: Welcome) -> None:
     person.window.controller.open(Session.of_settings(Settings(seed=5)))
     assert not welcome.isVisible()
 
 
+@pytest.mark.slow
 def test_a_chapter_lists_its_lessons(person: Person, welcome: Welcome) -> None:
     lesson(welcome.way, "How Raft works", "a-leader-falls").trigger()
     assert not welcome.isVisible()
@@ -123,10 +129,12 @@ def test_the_welcome_page_shows_the_progress_in_the_lessons(qtbot: QtBot, tmp_pa
     assert "1 of 8" in lesson(way, "How Raft works", "why-agree").text()
 
 
+@pytest.mark.slow
 def test_without_a_previous_session_the_page_offers_to_explore_first(welcome: Welcome) -> None:
     assert [*welcome.choices] == ["explore", "lesson", "open"]
 
 
+@pytest.mark.slow
 def test_the_last_lesson_replaces_the_first_lesson(person: Person) -> None:
     person.window.lessons.open("a-leader-falls")
     person.press("Ctrl+Shift+H")
@@ -134,6 +142,7 @@ def test_the_last_lesson_replaces_the_first_lesson(person: Person) -> None:
     assert [*person.window.help.welcome.choices] == ["continue", "explore", "open"]
 
 
+@pytest.mark.slow
 def test_the_last_lesson_continues_at_the_first_step_that_is_not_done(
     qtbot: QtBot, tmp_path: Path, person: Person
 ) -> None:
@@ -150,6 +159,7 @@ def test_the_last_lesson_continues_at_the_first_step_that_is_not_done(
     assert (window.lessons.run.lesson.name, window.lessons.run.number) == ("a-leader-falls", 2)
 
 
+@pytest.mark.slow
 def test_the_last_file_continues(person: Person, tmp_path: Path) -> None:
     file = tmp_path / "mine.raft"
     file.write_text('raft 1\ntitle "Mine"\ncluster 3\n')
@@ -161,6 +171,7 @@ def test_the_last_file_continues(person: Person, tmp_path: Path) -> None:
     assert person.session.title == "Mine"
 
 
+@pytest.mark.slow
 def test_an_unsaved_session_continues_if_it_was_open_last(person: Person, tmp_path: Path) -> None:
     window = person.window
     window.filing.autosave = AutosaveController(
@@ -176,6 +187,7 @@ def test_an_unsaved_session_continues_if_it_was_open_last(person: Person, tmp_pa
     assert not person.state.hosts[2].is_up
 
 
+@pytest.mark.slow
 def test_the_page_fits_the_smallest_screen_with_large_text(person: Person, tmp_path: Path) -> None:
     file = tmp_path / f"{'long' * 20}.raft"
     file.write_text("raft 1\n")

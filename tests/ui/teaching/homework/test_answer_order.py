@@ -10,6 +10,7 @@ from tests.ui.user import Person
 __all__ = ["person"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("first", [0, 1])
 def test_without_a_name_each_answer_can_come_first(person: Person, first: int) -> None:
     lesson = read_assignment(ASSIGNMENT.encode()).items[0].lesson_for("")

@@ -22,6 +22,8 @@ from tests.ui.teaching.homework.test_homework import identify, open_item, shown
 from tests.ui.teaching.lessons.test_shipped_lessons import Student
 from tests.ui.user import Person, open_window
 
+pytestmark = pytest.mark.slow
+
 ASSIGNMENT = """---
 title: Week 3
 ---

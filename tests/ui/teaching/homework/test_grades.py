@@ -42,6 +42,7 @@ def after_show_me() -> Evidence:
     return evidence_of(store, item, "1")
 
 
+@pytest.mark.slow
 def test_only_the_window_tells_show_me_from_no_work(grades_of) -> None:
     dialog = grades_of(("1", "Ada", after_show_me()), ("2", "Bob", Evidence()))
     assert [row[3] for row in cells(dialog.grades)] == ["0 (Show me)", "no work"]

@@ -103,6 +103,7 @@ def cells(table: QTableWidget) -> list[list[str]]:
     return [[table.item(row, at).text() for at in columns] for row in range(table.rowCount())]
 
 
+@pytest.mark.slow
 def test_homework_gets_from_the_assignment_to_the_table(
     person: Person, qtbot: QtBot, tmp_path: Path
 ) -> None:
@@ -132,16 +133,19 @@ def test_homework_gets_from_the_assignment_to_the_table(
     assert [*csv.reader(table.splitlines())][1] == ["1815", "Zoë Ångström", "2"]
 
 
+@pytest.mark.slow
 def test_a_step_opens_at_this_step(person: Person) -> None:
     open_item(person, 2)
     assert person.window.lessons.run.current.step.id == "two-and-two"
 
 
+@pytest.mark.slow
 def test_an_exercise_opens_in_write_raft(person: Person) -> None:
     open_item(person, 3)
     assert person.window.panels["write-raft"].view.list.row.rule == "may_vote"
 
 
+@pytest.mark.slow
 def test_a_test_begins_only_with_a_student_id(person: Person) -> None:
     item = shown(person, ItemList).states[4].item
     open_item(person, 4)
@@ -151,6 +155,7 @@ def test_a_test_begins_only_with_a_student_id(person: Person) -> None:
     assert item.is_lesson(person.window.lessons.run.lesson, "7")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("student", ["", "Ada"])
 @pytest.mark.parametrize("is_mine", [True, False])
 def test_work_without_a_name_is_taken_over_only_on_request(
@@ -174,6 +179,7 @@ def test_homework_is_offered_after_a_restart_until_it_is_closed(person: Person) 
     assert HomeworkController(person.window.context).bar is None
 
 
+@pytest.mark.slow
 def test_an_assignment_with_an_error_names_the_cause(person: Person, tmp_path: Path) -> None:
     shown(person, ItemList).reject()
     (tmp_path / "week.plan.md").write_text(ASSIGNMENT.replace("may_vote", "vote"), encoding="utf-8")
@@ -181,6 +187,7 @@ def test_an_assignment_with_an_error_names_the_cause(person: Person, tmp_path: P
     assert "“vote”" in person.question().details
 
 
+@pytest.mark.slow
 def test_grading_can_be_canceled(
     person: Person, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -200,6 +207,7 @@ def click_show_me(person: Person) -> None:
     person.window.panels["lessons"].view.buttons.show_me.click()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("choice", "left"), [("cancel", "1 question left"), ("show-solution", "")])
 def test_show_me_takes_points_only_if_the_student_agrees(
     person: Person, choice: str, left: str
@@ -211,6 +219,7 @@ def test_show_me_takes_points_only_if_the_student_agrees(
     assert shown(person, ItemList).states[0].left == left
 
 
+@pytest.mark.slow
 def test_enter_does_not_agree_to_show_me(person: Person) -> None:
     open_item(person, 0)
     click_show_me(person)
@@ -219,6 +228,7 @@ def test_enter_does_not_agree_to_show_me(person: Person) -> None:
     assert shown(person, ItemList).states[0].left
 
 
+@pytest.mark.slow
 def test_show_me_does_not_ask_without_open_points(person: Person) -> None:
     answer(person, 0, "Three")
     open_item(person, 0)
@@ -226,6 +236,7 @@ def test_show_me_does_not_ask_without_open_points(person: Person) -> None:
     assert not any(one.isVisible() for one in person.window.findChildren(QDialog))
 
 
+@pytest.mark.slow
 def test_show_me_does_not_ask_in_another_lesson(person: Person) -> None:
     open_item(person, 0)
     assert person.window.lessons.open("split-votes")
@@ -233,6 +244,7 @@ def test_show_me_does_not_ask_in_another_lesson(person: Person) -> None:
     assert not any(one.isVisible() for one in person.window.findChildren(QDialog))
 
 
+@pytest.mark.slow
 def test_show_me_takes_no_focus_in_homework(person: Person) -> None:
     open_item(person, 0)
     buttons = person.window.panels["lessons"].view.buttons
@@ -246,19 +258,23 @@ def welcome_page(person: Person) -> Welcome:
     return person.window.findChild(Welcome)
 
 
+@pytest.mark.slow
 def test_the_bar_shows_the_title_after_a_restart(person: Person) -> None:
     assert HomeworkController(person.window.context).bar.title.accessibleName() == "Week 3"
 
 
+@pytest.mark.slow
 def test_the_bar_names_a_damaged_file_after_a_restart(person: Person, tmp_path: Path) -> None:
     (tmp_path / "week.plan.md").write_bytes(b"---\ntitle: [\xff\n")
     assert HomeworkController(person.window.context).bar.title.accessibleName() == "week.plan.md"
 
 
+@pytest.mark.slow
 def test_the_welcome_page_continues_homework_by_its_title(person: Person) -> None:
     assert welcome_page(person).choices["continue"].text() == "Continue: Week 3"
 
 
+@pytest.mark.slow
 def test_the_welcome_page_covers_no_button_of_the_homework(person: Person) -> None:
     welcome, bar = welcome_page(person), person.window.homework.bar
     assert welcome.isVisible()
@@ -266,6 +282,7 @@ def test_the_welcome_page_covers_no_button_of_the_homework(person: Person) -> No
         assert person.window.childAt(button.mapTo(person.window, button.rect().center())) is button
 
 
+@pytest.mark.slow
 def test_the_welcome_page_takes_the_place_of_closed_homework(person: Person) -> None:
     welcome, bar = welcome_page(person), person.window.homework.bar
     at = bar.geometry().center()
@@ -273,6 +290,7 @@ def test_the_welcome_page_takes_the_place_of_closed_homework(person: Person) -> 
     assert person.window.childAt(at) is welcome
 
 
+@pytest.mark.slow
 def test_the_way_to_the_homework_closes_the_welcome_page(person: Person) -> None:
     welcome = welcome_page(person)
     person.window.homework.bar.list.click()
@@ -287,12 +305,14 @@ def reasons(person: Person) -> list[str]:
     return [state.reason if state.reason in texts else "" for state in items.states]
 
 
+@pytest.mark.slow
 def test_the_list_names_a_wrong_first_answer(person: Person) -> None:
     answer(person, 0, "Three")
     answer(person, 1, "Two")
     assert reasons(person) == ["", "Only first answers count, and 1 was wrong.", "", "", ""]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", [0, 2])
 def test_the_list_names_a_shown_solution(person: Person, number: int) -> None:
     open_item(person, number)

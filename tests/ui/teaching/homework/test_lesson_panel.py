@@ -9,6 +9,8 @@ from tests.ui.teaching.homework.test_homework import answer, click_show_me, open
 from tests.ui.teaching.lessons.test_shipped_lessons import Student
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["person"]
 
 

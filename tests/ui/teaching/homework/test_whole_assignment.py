@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+import pytest
 from PySide6.QtWidgets import QDialog, QLabel
 from pytestqt.qtbot import QtBot
 
@@ -75,6 +76,7 @@ def do_steps(person: Person, count: int, wrong: int = -1) -> None:
         person.window.panels["lessons"].view.buttons.on.click()
 
 
+@pytest.mark.slow
 def test_the_teacher_gets_the_points_that_the_student_sees(qtbot: QtBot, tmp_path: Path) -> None:
     (tmp_path / "week.plan.md").write_bytes(ASSIGNMENT)
     with window_of(qtbot, tmp_path, "") as person:

@@ -24,6 +24,8 @@ from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.user import Person, SharedWindow
 
+pytestmark = pytest.mark.slow
+
 QUESTION = """
 # Who leads?
 

@@ -20,6 +20,8 @@ from tests.teaching.lessons.progress.test_progress_in_hunts import guided_progre
 from tests.teaching.lessons.test_bug_hunts import BUGS, EXPLAINED, HEAD, QUESTIONS, TASK
 from tests.ui.user import Person, open_window
 
+pytestmark = pytest.mark.slow
+
 HUNTS = [found for found in all_lessons() if found.lesson and found.lesson.candidates]
 
 

@@ -15,6 +15,8 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.panel import LessonPanel
 from tests.ui.user import Person, SharedWindow
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def person(shared_window: SharedWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Person:

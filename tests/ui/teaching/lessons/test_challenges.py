@@ -16,6 +16,8 @@ from raftviz.ui.teaching.lessons.panel import LessonPanel
 from tests.teaching.lessons.sample_lessons import shipped_ids
 from tests.ui.user import Person, SharedWindow
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def person(shared_window: SharedWindow) -> Person:

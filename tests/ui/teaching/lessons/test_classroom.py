@@ -11,6 +11,8 @@ from raftviz.ui.teaching.lessons.panel import LessonPanel
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.ui.user import Person, SharedWindow
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def person(shared_window: SharedWindow) -> Person:

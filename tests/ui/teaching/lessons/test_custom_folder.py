@@ -48,6 +48,7 @@ def title(person: Person) -> str:
     return run.lesson.title if run else ""
 
 
+@pytest.mark.slow
 def test_the_lessons_of_a_folder_are_listed_and_opened(person: Person, folder: Path) -> None:
     lessons = the_map(person)
     assert "mine" not in lessons.buttons
@@ -60,6 +61,7 @@ def test_the_lessons_of_a_folder_are_listed_and_opened(person: Person, folder: P
     assert title(person) == "A test"
 
 
+@pytest.mark.slow
 def test_what_is_wrong_with_one_is_a_sentence_with_its_file_and_line(
     person: Person, folder: Path
 ) -> None:
@@ -68,6 +70,7 @@ def test_what_is_wrong_with_one_is_a_sentence_with_its_file_and_line(
     assert "README" not in words(the_map(person))
 
 
+@pytest.mark.slow
 def test_the_folder_is_remembered_and_can_be_forgotten(person: Person, folder: Path) -> None:
     person.window.lessons.choose_folder(str(folder))
     assert person.window.looks.preferences.lesson_folder == str(folder)
@@ -81,6 +84,7 @@ def test_a_folder_that_is_gone_is_reported(person: Person, tmp_path: Path) -> No
     assert "why-agree" in the_map(person).buttons
 
 
+@pytest.mark.slow
 def test_one_that_is_called_like_a_shipped_one_does_not_hide_it(
     person: Person, folder: Path
 ) -> None:
@@ -91,12 +95,14 @@ def test_one_that_is_called_like_a_shipped_one_does_not_hide_it(
     assert title(person) == read_file(find_lesson("why-agree")).title
 
 
+@pytest.mark.slow
 def test_a_lesson_is_opened_by_dropping_it(person: Person, folder: Path) -> None:
     person.drop(folder / "mine.md")
     assert title(person) == "A test"
     assert person.window.looks.preferences.recent == [str(folder / "mine.md")]
 
 
+@pytest.mark.slow
 def test_a_lesson_is_opened_as_files_are_and_continues_as_it_is_written(
     person: Person, folder: Path
 ) -> None:
@@ -117,6 +123,7 @@ STRANGE = {
 }
 
 
+@pytest.mark.slow
 def test_what_is_no_lesson_is_refused_in_one_sentence_and_all_stays(
     person: Person, tmp_path: Path
 ) -> None:
@@ -150,6 +157,7 @@ def test_a_pipe_and_a_folder_are_refused(person: Person, tmp_path: Path, kind: s
     assert "no-file.md" in person.status
 
 
+@pytest.mark.slow
 def test_text_from_a_lesson_file_is_not_parsed_as_html(person: Person, tmp_path: Path) -> None:
     evil = "<img src='file:///etc/hostname'>"
     path = tmp_path / "evil.md"

@@ -18,6 +18,8 @@ from tests.teaching.lessons.final_test.test_topic_scores import QUESTION
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.user import Person, SharedWindow
 
+pytestmark = pytest.mark.slow
+
 NUMBER = 12
 
 

@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from PySide6.QtCore import QPointF
 from pytestqt.qtbot import QtBot
 
@@ -10,6 +11,8 @@ from raftviz.core.sim.settings import Settings
 from raftviz.raft.variants import VARIANTS
 from tests.teaching.lessons.test_hidden_variants import BUG, WITH_BUG
 from tests.ui.user import Person, open_window
+
+pytestmark = pytest.mark.slow
 
 STEPS = f"# One\n\nLook.\n\n# Two\n\n[The bug](variant:{BUG})\n"
 

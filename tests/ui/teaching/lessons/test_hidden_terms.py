@@ -58,6 +58,7 @@ def test_the_next_events_name_no_term(session):
     assert not terms_in(*(sentence(following, row) for row in following.rows))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("panel", ["inspector", "why"])
 def test_a_panel_names_no_term(shared_window, session, panel):
     window = shared_window.open(session).window
@@ -70,6 +71,7 @@ def test_a_panel_names_no_term(shared_window, session, panel):
         assert not terms_in(*labels)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("shared_plots")
 def test_the_plots_name_no_term(shared_window, session):
     view = shared_window.open(session).window.context.open_panel("plots")
@@ -117,6 +119,7 @@ def compared(shared_window):
     return window
 
 
+@pytest.mark.slow
 def test_the_causes_of_a_difference_name_no_term(compared):
     view, texts = compared.compare.view, []
     for index in range(len(compared.controller.comparing.beside.comparison)):
@@ -133,6 +136,7 @@ def test_the_list_of_differences_names_no_term(compared):
     assert not terms_in(*(f"{row.left} {row.right}" for rows in groups.values() for row in rows))
 
 
+@pytest.mark.slow
 def test_the_label_of_the_first_difference_names_no_term(compared, monkeypatch):
     labels = []
     monkeypatch.setattr(Pane, "show_differences", lambda *parts: labels.append(parts[-1]))

@@ -9,6 +9,8 @@ from raftviz.teaching.lessons.catalog import all_lessons, shipped_folder
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def window(shared_window, tmp_path):

@@ -10,6 +10,8 @@ from raftviz.ui.base.files.autosave import AutosaveController
 from raftviz.ui.teaching.lessons.panel import LessonPanel
 from tests.ui.user import Person, SharedWindow
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def person(shared_window: SharedWindow, tmp_path: Path) -> Person:

@@ -28,6 +28,8 @@ from raftviz.ui.teaching.lessons.step_navigation import ALL_LESSONS
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, complete_steps
 from tests.ui.user import Person, SharedWindow, open_window
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def file(tmp_path: Path) -> Path:

@@ -15,6 +15,8 @@ from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
 from tests.ui.teaching.lessons.test_final_tests import panel
 from tests.ui.user import Person, SharedWindow
 
+pytestmark = pytest.mark.slow
+
 ASKS = QUESTION.format(id="one", lesson="split-votes")
 CHALLENGE = HEAD.replace("title:", "challenge: true\ntitle:") + CRASH
 

@@ -10,6 +10,8 @@ from raftviz.ui.teaching.lessons.question_card import NO_MISTAKE, RESTART_FIRST,
 from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, CRASH, FIVE
 from tests.ui.teaching.lessons.test_panel import card, choice, click, play, runs, words
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def person(shared_window):

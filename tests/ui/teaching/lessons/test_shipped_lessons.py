@@ -23,6 +23,8 @@ from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.tools.experiments.panel import FailoverView
 from tests.ui.user import Person, SharedWindow
 
+pytestmark = pytest.mark.slow
+
 _FRAMES = 800
 """The maximum number of frames, a quarter of a second each, that a student waits."""
 

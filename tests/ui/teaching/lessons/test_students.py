@@ -26,6 +26,8 @@ from tests.teaching.lessons.sample_lessons import complete_steps, shipped_ids
 from tests.ui.base.files.test_save_and_open import choose_file
 from tests.ui.user import ManualClock, Person
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:

@@ -22,6 +22,8 @@ from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.tools.check.recorded_result import recorded_result
 from tests.ui.user import ManualClock, Person
 
+pytestmark = pytest.mark.slow
+
 BODY = """
 # Write it
 

@@ -28,6 +28,7 @@ def durations_ms(path: Path) -> list[int]:
 
 
 class TestCommand:
+    @pytest.mark.slow
     def test_the_export_command_writes_an_animation_and_prints_its_duration(
         self, qtbot: QtBot, tmp_path: Path
     ) -> None:
@@ -39,6 +40,7 @@ class TestCommand:
         assert durations_ms(out)[-1] == LAST_FRAME_MS
         assert f"{sum(durations_ms(out)) / 1000:.1f} seconds" in result.output
 
+    @pytest.mark.slow
     def test_the_same_input_gives_the_same_file(self, qtbot: QtBot, tmp_path: Path) -> None:
         files = [tmp_path / "a.gif", tmp_path / "b.gif"]
         for file in files:
@@ -83,6 +85,7 @@ class TestWindow:
         (button,) = (b for b in dialog.buttons.buttons() if b.text() == "Export…")
         QTest.mouseClick(button, Qt.MouseButton.LeftButton)
 
+    @pytest.mark.slow
     def test_an_animation_can_be_exported_from_the_window(
         self, person: Person, tmp_path: Path, qtbot: QtBot
     ) -> None:
@@ -128,6 +131,7 @@ class TestWindow:
             self.click_export(dialog)
         assert wanted.args[0] == animation_times(person.session, end - 100, end)
 
+    @pytest.mark.slow
     def test_an_unwritable_path_is_reported(self, person: Person, tmp_path: Path) -> None:
         dialog = self.dialog(person)
         dialog.start.setValue(dialog.end.value() - 2)
@@ -135,6 +139,7 @@ class TestWindow:
         choose_file(person, tmp_path / "nowhere" / "a.gif")
         assert "The animation was not saved" in person.status
 
+    @pytest.mark.slow
     def test_cancelling_the_export_writes_no_file(self, person: Person, tmp_path: Path) -> None:
         self.click_export(self.dialog(person))
         person.window.controller.clock = FastClock()

@@ -76,6 +76,7 @@ def test_an_added_choice_plays_what_the_action_does_in_the_window():
     assert stretch.moment(stretch.end.count).state.hosts == session.moment.state.hosts
 
 
+@pytest.mark.slow
 def test_added_choices_do_not_change_the_session(tmp_path):
     session = session_of(BRANCHES)
 
@@ -119,6 +120,7 @@ def test_impossible_choices_are_refused(text, cause):
         with_faults(session_of(text), 500)
 
 
+@pytest.mark.slow
 def test_export_adds_choices(tmp_path):
     run, out = tmp_path / "run.raft", tmp_path / "run.html"
     run.write_text(f"raft 1\n{QUIET}", encoding="utf-8")
@@ -128,6 +130,7 @@ def test_export_adds_choices(tmp_path):
     assert (fork["at"][1], len(fork["choices"])) == (ms(80), 6)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("most", "warning"), [(6, True), (40, False)])
 def test_export_says_if_the_page_omits_choices(tmp_path, monkeypatch, most, warning):
     monkeypatch.setattr(run_choices, "MAX_CHOICES", most)
@@ -137,6 +140,7 @@ def test_export_says_if_the_page_omits_choices(tmp_path, monkeypatch, most, warn
     assert (result.exit_code, "omits" in result.output) == (0, warning)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("limit", "value"), [("MAX_CHOICES", 1), ("MAX_SHARED_EVENTS", 300)])
 def test_the_window_says_how_many_choices_a_page_omits(shared_window, monkeypatch, limit, value):
     session = session_of(BRANCHES)

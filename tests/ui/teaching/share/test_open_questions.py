@@ -11,6 +11,8 @@ from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.teaching.share.diagram_tracks import DiagramSymbols
 from tests.ui.teaching.share.pages import block_of, session_of, step_of, whole, write_page
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.usefixtures("qapp")
 def test_a_side_says_whether_it_can_commit_only_after_the_answer(

@@ -70,12 +70,14 @@ def crash():
 
 
 class TestContents:
+    @pytest.mark.slow
     def test_a_whole_run_continues_with_all_branches_and_bookmarks(self, out):
         session = reopened(write_page(out, whole(crash())))
         assert [branch.name for branch in session.history.visible] == ["main", "other"]
         assert len(session.bookmarks) == 2
         assert session.dispatch(Crash(2)) is not None
 
+    @pytest.mark.slow
     def test_a_part_opens_as_a_recording_that_ends_in_the_same_state(self, out):
         shared = whole(crash(), ms(100), ms(500))
         session, (stretch,) = reopened(write_page(out, shared)), shared.stretches
@@ -88,11 +90,13 @@ class TestContents:
             h.server for h in hosts.values()
         ]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("secret", ["late=2", "afterwards", "a private note"])
     def test_a_part_contains_no_later_events_and_no_other_branches(self, out, secret):
         assert secret in everything_in(write_page(out, whole(crash())))
         assert secret not in everything_in(write_page(out, whole(crash(), 0, ms(500))))
 
+    @pytest.mark.slow
     def test_a_step_contains_no_notes_and_no_later_steps(self, out):
         text = everything_in(write_page(out, step_of("what-is-committed", 3)))
         steps = read_file(find_lesson("what-is-committed")).steps
@@ -100,6 +104,7 @@ class TestContents:
         assert steps[2].all(Notes)[0].text[:30] not in text
         assert "new=4" not in text
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("lesson", ["two-leaders", "off-by-one"])
     def test_a_step_does_not_say_which_bug_is_hidden(self, out, lesson):
         shared = step_of(lesson, 2)
@@ -116,17 +121,20 @@ class TestContents:
         assert VARIANTS["no_log_check"].title not in text
         assert "hidden-" not in text
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("times", [(), (ms(560), ms(640))])
     def test_a_comparison_opens_with_both_sides(self, out, times):
         session = reopened(write_page(out, whole(open_session("lost-entry"), *times)))
         names = [side.branch.name for side in shared_run.sides_of(session)]
         assert names == ["Change in one step", "Joint consensus"]
 
+    @pytest.mark.slow
     def test_a_recording_stays_a_recording_with_its_violation(self, out):
         assert export(asset_path("traces", "two-leaders.jsonl"), out).exit_code == 0
         assert reopened(out).checker.violations
         assert block_of(out, "data")["slides"][0]["panes"][0]["violations"]
 
+    @pytest.mark.slow
     def test_the_policy_allows_only_the_script_of_the_page(self, out):
         text = write_page(out, whole(crash(), 0, ms(20))).read_text(encoding="utf-8")
         script = re.search("<script>(.*)</script>", text, re.DOTALL)[1]
@@ -136,6 +144,7 @@ class TestContents:
         assert policy.startswith("default-src 'none'; ")
         assert allowed == [f"script-src 'sha256-{digest}'"]
 
+    @pytest.mark.slow
     def test_a_symbol_that_changes_in_the_window_changes_in_the_page(self, out, monkeypatch):
         monkeypatch.setattr(glyphs, "server", lambda p, *_: p.drawText(QPointF(), "new symbol"))
         assert "new symbol" in everything_in(write_page(out, whole(crash(), 0, ms(20))))
@@ -217,6 +226,7 @@ class TestBadInput:
         with pytest.raises(ValueError, match="too large"):
             page_file.unpacked(page_file.packed("x" * 2_000))
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
     def test_a_page_opens_after_an_editor_has_saved_it_with_another_name(self, out, encoding):
         text = write_page(out, whole(crash(), 0, ms(20))).read_text(encoding="utf-8")
@@ -262,6 +272,7 @@ class TestWindow:
             b for b in dialog.buttons.buttons() if dialog.buttons.buttonRole(b) is roles.AcceptRole
         ).click()
 
+    @pytest.mark.slow
     def test_share_saves_a_page_with_a_question(self, person, out):
         dialog = self.dialog(person)
         dialog.question.list.setCurrentText("Which server will be the next leader?")
@@ -271,6 +282,7 @@ class TestWindow:
         assert passage["asked"][1] == ms(155)
         assert passage["correct"] in (2, 3)
 
+    @pytest.mark.slow
     def test_share_adds_choices_at_the_current_time(self, person, out):
         dialog = self.dialog(person)
         dialog.faults.setChecked(True)
@@ -289,6 +301,7 @@ class TestWindow:
         assert "leadr" in dialog.fault.text()
         dialog.reject()
 
+    @pytest.mark.slow
     def test_a_dropped_part_of_a_comparison_shows_both_sides(self, person, out):
         write_page(out, whole(open_session("lost-entry"), ms(560), ms(600)))
         person.drop(out)
@@ -298,6 +311,7 @@ class TestWindow:
             "Joint consensus",
         ]
 
+    @pytest.mark.slow
     def test_saving_an_opened_page_does_not_replace_the_page(self, person, out):
         person.drop(write_page(out, attrs.evolve(whole(crash()), title="Dropped")))
         assert len(person.session.bookmarks) == 2
@@ -312,6 +326,7 @@ class TestWindow:
         pixels = np.frombuffer(image.constBits(), np.uint32).reshape(1000, 1600)
         assert (pixels[:, 0::2] != pixels[:, 1::2]).sum() > 1000
 
+    @pytest.mark.slow
     def test_copy_as_animation_copies_a_gif_file(self, person, tmp_path, monkeypatch):
         monkeypatch.setattr(animation_dialog, "_copies_folder", lambda: tmp_path)
         person.window.command_actions["copy-animation"].trigger()
@@ -325,6 +340,7 @@ class TestWindow:
         assert copied == path.read_bytes()
 
 
+@pytest.mark.slow
 def test_a_page_of_the_first_lesson_omits_terms_as_the_window_does(tmp_path):
     def terms(run) -> set[str]:
         parts = block_of(write_page(tmp_path / "page.html", run), "data")["parts"]

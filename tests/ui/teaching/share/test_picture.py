@@ -147,6 +147,7 @@ class TestTheWindow:
         dialog.selectNameFilter(dialog.nameFilters()[1])
         return person
 
+    @pytest.mark.slow
     def test_a_name_without_a_suffix_gets_the_chosen_format(
         self, person: Person, tmp_path: Path
     ) -> None:

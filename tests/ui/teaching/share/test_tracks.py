@@ -120,6 +120,7 @@ def ring_tracks(stretch):
     return symbols, tracks.data
 
 
+@pytest.mark.slow
 @RUNS
 def test_the_ring_equals_that_of_the_window_after_each_event(run):
     stretch = stretch_of(run)
@@ -149,6 +150,7 @@ class Looks(Drawings):
         return len(self.keys) - 1
 
 
+@pytest.mark.slow
 @RUNS
 def test_the_logs_equal_those_of_the_window_after_each_event(run):
     stretch, looks = stretch_of(run), Looks()
@@ -213,6 +215,7 @@ def test_a_number_that_is_not_painted_does_not_replace_an_equal_term():
     assert all("1" not in (symbol[-1] or {}) for symbol in drawings.data["symbols"][1:])
 
 
+@pytest.mark.slow
 @RUNS
 def test_each_lost_message_fades_as_in_the_window(run):
     stretch, lost = stretch_of(run), set()
@@ -242,6 +245,7 @@ def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatc
     assert all(one in ("", other) for one, other in zip(long_steps, steps, strict=True))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "run",
     [STEADY, STEADY.replace("seed=4", "seed=4 reads=lease"), SCRIPTS["minority"]],
@@ -276,6 +280,7 @@ def written(drawings: Drawings, number: int) -> list[str]:
     return [re.sub(r"\d+", lambda old: (changes or {}).get(old[0], old[0]), one) for one in texts]
 
 
+@pytest.mark.slow
 def test_shared_drawings_have_the_right_numbers_in_narrow_tiles_and_high_terms():
     terms = "".join(f"at {100 * at}ms timeout S{at}\n" for at in range(1, 9))
     stretch, drawings = stretch_of(f"cluster 9\nrequests every 30ms\n{terms}at 900ms"), Compared()

@@ -52,6 +52,7 @@ def test_code_runs_only_after_the_user_has_confirmed_the_file(
     assert lab(person).path == file
 
 
+@pytest.mark.slow
 def test_a_wrong_rule_opens_beside_the_correct_rule(
     person: Person, tmp_path: Path, qtbot: QtBot
 ) -> None:
@@ -75,6 +76,7 @@ def compare_view(person: Person) -> CompareView:
     return view
 
 
+@pytest.mark.slow
 def test_a_counterexample_opens_before_the_rule_has_an_effect(person: Person) -> None:
     lab(person).watch_result(second_vote())
     beside = person.window.controller.comparing.beside
@@ -105,6 +107,7 @@ def test_a_comparison_names_the_rule_as_the_first_cause(person: Person) -> None:
     assert DIFFERENT_RULES in texts
 
 
+@pytest.mark.slow
 def test_the_starting_code_of_a_rule_is_added_once(person: Person, tmp_path: Path) -> None:
     file = tmp_path / "raft.py"
     lab(person).create_file(file, nothing)

@@ -121,6 +121,7 @@ def open_rules(person: Person, tmp_path: Path, text: str) -> Path:
     return path
 
 
+@pytest.mark.slow
 def test_a_new_file_contains_all_exercises_and_a_cluster_starts(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
@@ -134,6 +135,7 @@ def test_a_new_file_contains_all_exercises_and_a_cluster_starts(
     assert not trials
 
 
+@pytest.mark.slow
 def test_the_question_appears_only_once_for_each_file(
     person: Person, tmp_path: Path, trials: dict[str, Trial]
 ) -> None:
@@ -151,6 +153,7 @@ def test_the_question_appears_only_once_for_each_file(
     assert lab(person).path == path
 
 
+@pytest.mark.slow
 def test_a_dropped_or_recent_file_runs_only_after_the_question(
     person: Person, tmp_path: Path, trials: dict[str, Trial]
 ) -> None:
@@ -164,6 +167,7 @@ def test_a_dropped_or_recent_file_runs_only_after_the_question(
     assert trials
 
 
+@pytest.mark.slow
 def test_the_rows_show_the_state_of_each_trial(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
@@ -184,6 +188,7 @@ def test_the_rows_show_the_state_of_each_trial(
     assert "5,000" in row(person, "may_vote").text
 
 
+@pytest.mark.slow
 def test_a_saved_file_is_tried_again(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
@@ -198,6 +203,7 @@ def test_a_saved_file_is_tried_again(
     qtbot.waitUntil(lambda: "may_vote" in trials)
 
 
+@pytest.mark.slow
 def test_the_selected_rule_is_tested_first(
     person: Person, tmp_path: Path, trials: dict[str, Trial]
 ) -> None:
@@ -207,6 +213,7 @@ def test_the_selected_rule_is_tested_first(
     assert list(trials) == ["back_off", "may_vote"]
 
 
+@pytest.mark.slow
 def test_an_error_in_the_file_is_shown_with_its_line(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
@@ -218,6 +225,7 @@ def test_an_error_in_the_file_is_shown_with_its_line(
     assert trials
 
 
+@pytest.mark.slow
 def test_the_cluster_uses_the_new_rules_after_the_file_is_saved(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
@@ -246,6 +254,7 @@ def has_leader(person: Person) -> bool:
     )
 
 
+@pytest.mark.slow
 def test_the_cluster_continues_with_the_correct_rule_if_a_rule_does_not_end(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
@@ -263,6 +272,7 @@ def test_the_cluster_continues_with_the_correct_rule_if_a_rule_does_not_end(
     )
 
 
+@pytest.mark.slow
 def test_a_rule_that_blocks_its_process_fails_after_the_second_time(
     person: Person,
     tmp_path: Path,
@@ -285,6 +295,7 @@ def test_a_rule_that_blocks_its_process_fails_after_the_second_time(
     qtbot.waitUntil(lambda: "may_vote" in cluster.failures)
 
 
+@pytest.mark.slow
 def test_watching_a_wrong_rule_leads_back_to_the_cluster(
     person: Person, tmp_path: Path, trials: dict[str, Trial]
 ) -> None:
@@ -300,6 +311,7 @@ def test_watching_a_wrong_rule_leads_back_to_the_cluster(
     assert person.window.controller.comparing.beside is None
 
 
+@pytest.mark.slow
 def test_esc_leaves_the_comparison_and_then_the_counterexample(
     person: Person, tmp_path: Path, trials: dict[str, Trial]
 ) -> None:
@@ -316,6 +328,7 @@ def test_esc_leaves_the_comparison_and_then_the_counterexample(
     assert person.session is own
 
 
+@pytest.mark.slow
 def test_a_new_result_of_the_watched_rule_is_shown_during_the_comparison(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
@@ -330,6 +343,7 @@ def test_a_new_result_of_the_watched_rule_is_shown_during_the_comparison(
     qtbot.waitUntil(lambda: finding.says in person.status)
 
 
+@pytest.mark.slow
 def test_only_the_selected_row_needs_room_for_its_result(
     person: Person, tmp_path: Path, trials: dict[str, Trial]
 ) -> None:
@@ -354,6 +368,7 @@ def show_result(person: Person, result: RuleResult) -> None:
     lab(person).changed.emit()
 
 
+@pytest.mark.slow
 def test_a_cluster_with_own_rules_is_exported_instead_of_saved(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
@@ -370,6 +385,7 @@ def test_a_cluster_with_own_rules_is_exported_instead_of_saved(
     assert person.session.is_recording
 
 
+@pytest.mark.slow
 def test_a_rule_that_the_file_lacks_is_added_before_the_editor_opens(
     person: Person, tmp_path: Path, trials: dict[str, Trial]
 ) -> None:
@@ -381,6 +397,7 @@ def test_a_rule_that_the_file_lacks_is_added_before_the_editor_opens(
     assert row(person, "quorum").state == UNTRIED
 
 
+@pytest.mark.slow
 def test_the_panel_can_continue_with_the_last_file(
     person: Person, tmp_path: Path, trials: dict[str, Trial]
 ) -> None:
@@ -394,6 +411,7 @@ def test_the_panel_can_continue_with_the_last_file(
     assert trials
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_reported_as_opened", [True, False])
 def test_edit_names_the_file_until_it_is_saved(
     person: Person, tmp_path: Path, trials: object, monkeypatch, is_reported_as_opened: bool
@@ -426,6 +444,7 @@ class TestDuel:
         person.session.advance_to(100_000)
         person.window.controller.refresh()
 
+    @pytest.mark.slow
     def test_the_fewest_actions_are_the_record(
         self, person: Person, card: DuelCard, qtbot: QtBot
     ) -> None:
@@ -437,16 +456,19 @@ class TestDuel:
         self.play(person, Timeout(1), Timeout(2))
         assert re.search(r"\b2\b.*\bBen\b", card.record.text())
 
+    @pytest.mark.slow
     def test_an_enabled_bug_does_not_count(self, person: Person, card: DuelCard) -> None:
         self.play(person, EnableVariant("no_log_check"), Timeout(1), Timeout(2))
         assert person.session.violations
         assert "Not allowed" in card.score.text()
         assert lab(person).duels.duel.record is None
 
+    @pytest.mark.slow
     def test_the_results_of_the_exercises_are_hidden(self, person: Person, card: DuelCard) -> None:
         assert card.isVisible()
         assert not panel(person).list.isVisible()
 
+    @pytest.mark.slow
     def test_a_passed_file_runs_only_after_the_question_each_time(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -461,6 +483,7 @@ class TestDuel:
         assert len(person.state.hosts) == 4
         assert lab(person).path is None
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("before", ["list", "lesson"])
     def test_a_duel_opens_in_front(self, person: Person, tmp_path: Path, before: str) -> None:
         (tmp_path / "duel.py").write_text(Duel("may_vote", self.ALWAYS).text)
@@ -473,6 +496,7 @@ class TestDuel:
         assert not person.window.docks["write-raft"].visibleRegion().isEmpty()
         assert panel(person).duel.isVisible()
 
+    @pytest.mark.slow
     def test_the_function_is_shown_first_and_without_the_header(self, person: Person) -> None:
         function = 'def may_vote(voted_for, candidate_id):\n    """Long."""\n    return YES'
         code = f'"""The header."""\nimport math\nYES = True\n# 1. Title\n{function}\n# 2. Title'

@@ -33,6 +33,8 @@ from tests.tools.check.simulated_program import SimulatedProgram
 from tests.ui.teaching.write_raft.test_panel import Trial, choose, click, panel
 from tests.ui.user import Person, open_window
 
+pytestmark = pytest.mark.slow
+
 PATIENCE_MS = 120_000
 UNCLEAR = Report(
     Verdict.NOT_UNDERSTOOD,

@@ -47,6 +47,7 @@ def measured(view: FailoverView) -> list[Trial]:
     return picked
 
 
+@pytest.mark.slow
 def test_the_results_do_not_differ_from_those_of_the_command_line(view: FailoverView) -> None:
     measured(view)
     expected = [
@@ -62,6 +63,7 @@ def test_the_results_do_not_differ_from_those_of_the_command_line(view: Failover
     assert not view.job.runs
 
 
+@pytest.mark.slow
 def test_enter_on_the_longest_time_opens_its_run(view: FailoverView) -> None:
     picked = measured(view)
     view.table.setCurrentCell(1, view.table.columnCount() - 1)
@@ -70,6 +72,7 @@ def test_enter_on_the_longest_time_opens_its_run(view: FailoverView) -> None:
     assert picked == [view.results[GRAPHS[SHORTER].ranges[1]].longest]
 
 
+@pytest.mark.slow
 def test_a_click_on_a_point_of_a_curve_opens_its_run(view: FailoverView) -> None:
     picked = measured(view)
     curve = view.chart._curves[0]
@@ -81,6 +84,7 @@ def test_a_click_on_a_point_of_a_curve_opens_its_run(view: FailoverView) -> None
     assert picked == [curve.trials[1]]
 
 
+@pytest.mark.slow
 def test_a_stopped_measurement_can_be_started_again(view: FailoverView) -> None:
     view.turn()
     assert view.job.runs
@@ -91,6 +95,7 @@ def test_a_stopped_measurement_can_be_started_again(view: FailoverView) -> None:
     assert all(view.results[timeouts].trials for timeouts in GRAPHS[SHORTER].ranges)
 
 
+@pytest.mark.slow
 def test_a_low_and_wide_panel_shows_the_chart_beside_the_controls(view: FailoverView) -> None:
     view.resize(740, 250)
     QApplication.processEvents()
@@ -120,6 +125,7 @@ def test_a_run_opens_in_the_window_at_the_crash(qtbot: QtBot, shared_window: Sha
     assert not person.state.hosts[1].is_up
 
 
+@pytest.mark.slow
 def test_a_lesson_closes_only_if_the_student_confirms_it(
     qtbot: QtBot, shared_window: SharedWindow
 ) -> None:

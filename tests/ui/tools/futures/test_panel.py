@@ -87,6 +87,7 @@ def bars(view: FuturesView, topic: Topic) -> dict:
     return {title: row[1] for title, row in view.results.sections[topic].rows.items()}
 
 
+@pytest.mark.slow
 def test_a_click_on_a_server_opens_a_run_that_this_server_wins(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
     view.form.luck.setChecked(True)
@@ -99,6 +100,7 @@ def test_a_click_on_a_server_opens_a_run_that_this_server_wins(shared_window) ->
         assert title in person.session.branch.name
 
 
+@pytest.mark.slow
 def test_an_opened_run_is_saved_and_undone_like_any_branch(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
     simulate(view)
@@ -194,6 +196,7 @@ def test_a_changed_question_is_still_about_the_election(shared_window) -> None:
     assert view.inquiry.origins[0].moment.time_us == ms(600)
 
 
+@pytest.mark.slow
 def test_the_comparison_of_branches_compares_their_futures(shared_window) -> None:
     person, view = opened(shared_window, session_of(RETURN))
     person.window.command_actions["compare"].trigger()
@@ -226,6 +229,7 @@ def test_the_selected_entry_is_followed(shared_window) -> None:
     assert [row[0].bar.share.count for row in bars(view, Topic.FATE).values()] == [RUNS, 0, 0]
 
 
+@pytest.mark.slow
 def test_a_run_for_a_condition_opens_where_the_condition_is_true(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
     view.form.condition.setText("candidates >= 1")
@@ -244,6 +248,7 @@ def test_a_wrong_condition_gets_the_error_of_the_language(shared_window) -> None
     assert not view.results.isVisible()
 
 
+@pytest.mark.slow
 def test_a_click_on_a_violated_property_shows_the_violation(shared_window) -> None:
     person, view = opened(shared_window, session_of(FORGOTTEN_VOTE))
     simulate(view)
@@ -305,6 +310,7 @@ def test_cancel_keeps_the_finished_runs(shared_window) -> None:
     assert view.results.isVisible()
 
 
+@pytest.mark.slow
 def test_another_document_stops_the_workers(shared_window, qtbot, monkeypatch) -> None:
     monkeypatch.setattr(
         "raftviz.tools.futures.computation.Futures._are_workers_useful", lambda _: True

@@ -97,6 +97,7 @@ def person(simulation: Person, qtbot: QtBot, cluster: LocalCluster) -> Person:
     return simulation
 
 
+@pytest.mark.slow
 def test_the_window_follows_the_servers(
     person: Person, cluster: LocalCluster, qtbot: QtBot
 ) -> None:
@@ -110,6 +111,7 @@ def test_actions_go_to_the_servers(person: Person, processes: FakeCluster) -> No
     assert processes.performed == [acts.Crash(2)]
 
 
+@pytest.mark.slow
 def test_the_popover_changes_only_the_requests_and_the_latency(
     person: Person, processes: FakeCluster
 ) -> None:
@@ -123,6 +125,7 @@ def test_the_popover_changes_only_the_requests_and_the_latency(
     assert processes.performed == [acts.SetLatency((ms(20), ms(20))), acts.SetRequests(ms(50))]
 
 
+@pytest.mark.slow
 def test_in_the_past_menu_entries_say_why_they_are_disabled(person: Person, qtbot: QtBot) -> None:
     crash = person.window.command_actions["crash"]
     assert crash.isEnabled()
@@ -150,6 +153,7 @@ def test_a_real_cluster_has_no_branches(person: Person) -> None:
     assert len(person.session.history.branches) == 1
 
 
+@pytest.mark.slow
 def test_menu_entries_say_what_a_real_cluster_cannot_do(person: Person) -> None:
     person.click_server(1)
     damage = person.window.command_actions["damage"]
@@ -157,11 +161,13 @@ def test_menu_entries_say_what_a_real_cluster_cannot_do(person: Person) -> None:
     assert NOT_ON_A_REAL_CLUSTER in damage.toolTip()
 
 
+@pytest.mark.slow
 def test_another_session_stops_the_servers(person: Person, processes: FakeCluster) -> None:
     person.window.controller.open(Session.of_settings(Settings()))
     assert processes.is_closed
 
 
+@pytest.mark.slow
 def test_a_new_session_asks_before_it_stops_the_servers(
     person: Person, processes: FakeCluster
 ) -> None:
@@ -173,12 +179,14 @@ def test_a_new_session_asks_before_it_stops_the_servers(
     assert person.session is opened
 
 
+@pytest.mark.slow
 def test_the_window_asks_before_it_closes_a_cluster(person: Person, processes: FakeCluster) -> None:
     assert not person.window.close()
     person.answer("cancel")
     assert not processes.is_closed
 
 
+@pytest.mark.slow
 def test_save_writes_a_recording_that_raftviz_can_open(person: Person, tmp_path: Path) -> None:
     path = tmp_path / "election.jsonl"
     person.window.command_actions["save"].trigger()
@@ -192,6 +200,7 @@ def test_save_writes_a_recording_that_raftviz_can_open(person: Person, tmp_path:
     assert leader_of(opened.moment.state.hosts) is not None
 
 
+@pytest.mark.slow
 def test_a_shorter_history_changes_nothing_else_in_the_window(
     person: Person, cluster: LocalCluster, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -208,6 +217,7 @@ def test_a_shorter_history_changes_nothing_else_in_the_window(
     assert person.session.playback.playing
 
 
+@pytest.mark.slow
 def test_the_timeline_paints_while_a_second_shorter_history_is_prepared(
     person: Person, cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -237,6 +247,7 @@ def test_a_session_that_opens_before_the_servers_run_stays_open(
     assert processes.is_closed
 
 
+@pytest.mark.slow
 def test_the_history_and_the_servers_stay_if_the_next_events_are_damaged(
     person: Person, cluster: LocalCluster, processes: FakeCluster, qtbot: QtBot
 ) -> None:
@@ -261,6 +272,7 @@ def test_the_window_says_why_a_cluster_does_not_start(
     assert "the folder is damaged" in simulation.status
 
 
+@pytest.mark.slow
 def test_the_window_says_which_server_does_not_start(
     simulation: Person, qtbot: QtBot, processes: FakeCluster, tmp_path: Path
 ) -> None:
@@ -272,6 +284,7 @@ def test_the_window_says_which_server_does_not_start(
     assert "S2 has stopped" in simulation.status
 
 
+@pytest.mark.slow
 def test_servers_without_data_are_replaced(
     person: Person, processes: FakeCluster, qtbot: QtBot
 ) -> None:

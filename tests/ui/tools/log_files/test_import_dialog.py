@@ -51,6 +51,7 @@ def colored(dialog: ImportDialog) -> set[str]:
     return found
 
 
+@pytest.mark.slow
 def test_the_draft_recognizes_the_time_and_the_server(dialog: ImportDialog) -> None:
     assert {"12", "0", "CANDIDATE"} <= colored(dialog)
 
@@ -60,6 +61,7 @@ def test_an_unknown_log_gets_the_list_of_known_programs(dialog: ImportDialog) ->
     assert "etcd" in dialog.hint.text()
 
 
+@pytest.mark.slow
 def test_the_logs_open_with_the_changed_pattern(person: Person, dialog: ImportDialog) -> None:
     text = dialog.editor.toPlainText()
     dialog.editor.setPlainText(text.replace("[[line]]", f"{WINS}\n[[line]]", 1))

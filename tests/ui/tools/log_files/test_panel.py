@@ -54,6 +54,7 @@ def click(person: Person, row: int) -> None:
     QTest.mouseClick(rows.viewport(), Qt.MouseButton.LeftButton, pos=place)
 
 
+@pytest.mark.slow
 def test_dropped_logs_are_opened_as_one_run(person: Person, tmp_path: Path) -> None:
     open_logs(person, tmp_path)
     assert len(person.state.hosts) == 3
@@ -113,6 +114,7 @@ def test_the_toolbar_shows_the_time_of_day(person: Person, tmp_path: Path) -> No
     assert person.window.transport.time.text() == "07:08:05.007"
 
 
+@pytest.mark.slow
 def test_a_log_that_becomes_unknown_has_lost_no_entries(person: Person, tmp_path: Path) -> None:
     open_logs(person, tmp_path)
     for number in range(len(person.session.branch)):
@@ -186,6 +188,7 @@ class TestFollowing:
         switch.click()
         assert switch.isChecked()
 
+    @pytest.mark.slow
     def test_the_newest_event_is_shown_at_the_end(self, person: Person, tmp_path: Path) -> None:
         paths = open_logs(person, tmp_path)
         self.follow(person)
@@ -193,6 +196,7 @@ class TestFollowing:
         self.grow(person, paths)
         assert person.state.hosts[2].server.current_term == 9
 
+    @pytest.mark.slow
     def test_an_earlier_time_stays(self, person: Person, tmp_path: Path) -> None:
         paths = open_logs(person, tmp_path)
         self.follow(person)

@@ -29,6 +29,7 @@ def session(person: Person, tmp_path: Path) -> Session:
     return person.session
 
 
+@pytest.mark.slow
 def test_a_plot_describes_the_time_of_day(session: Session) -> None:
     measures = Measures(session.history, session.branch, None)
     assert END in words_at(PLOTS[0], measures, session.time_us, 0)
@@ -55,6 +56,7 @@ def test_the_end_of_an_export_can_be_typed_as_a_time_of_day(session: Session) ->
     assert end.value() == before_ms - 1_000
 
 
+@pytest.mark.slow
 def test_a_page_gets_the_time_of_day(session: Session, tmp_path: Path) -> None:
     (slide,) = block_of(write_page(tmp_path / "logs.html", whole(session)), "data")["slides"]
     assert (slide["start"] // 60_000_000, slide["clock"]) == (7 * 60 + 8, len(END))

@@ -103,6 +103,7 @@ def found() -> Finding:
 # Choosing
 
 
+@pytest.mark.slow
 def test_the_panel_selects_the_enabled_variants_by_default(person: Person) -> None:
     enable_variant(person)
     assert view(person).form.quest.variant == "vote_not_persisted"
@@ -208,6 +209,7 @@ def test_the_panel_shows_the_progress_of_the_exhaustive_search_and_of_minimizati
     assert "14 actions" in shown.told.text()
 
 
+@pytest.mark.slow
 def test_a_cancelled_minimization_keeps_the_counterexample(
     person: Person, fake_search: FakeSearch
 ) -> None:
@@ -251,6 +253,7 @@ def test_closing_the_window_stops_the_search(person: Person, fake_search: FakeSe
 # Opening
 
 
+@pytest.mark.slow
 def test_a_counterexample_opens_at_its_start_in_a_comparison(
     person: Person, fake_search: FakeSearch
 ) -> None:
@@ -267,6 +270,7 @@ def test_a_counterexample_opens_at_its_start_in_a_comparison(
     assert person.session.branch.name == BROKEN
 
 
+@pytest.mark.slow
 def test_the_estimate_uses_the_colors_of_the_dark_theme(person: Person) -> None:
     view(person)
     person.window.set_theme(DARK)
@@ -277,6 +281,7 @@ def test_the_estimate_uses_the_colors_of_the_dark_theme(person: Person) -> None:
 # The complete workflow of a user
 
 
+@pytest.mark.slow
 def test_a_user_finds_a_bug_and_compares_it_with_the_correct_rule(
     person: Person, qtbot: QtBot
 ) -> None:

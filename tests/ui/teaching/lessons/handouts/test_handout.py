@@ -51,6 +51,7 @@ def shipped(name: str) -> Lesson:
 
 
 class TestThePage:
+    @pytest.mark.slow
     def test_a_student_has_the_words_the_tasks_and_room_for_answers(self) -> None:
         page = handout(lesson(CRASH + PREDICTION + NOTES))
         assert "S1 is the leader in term 2." in page
@@ -58,11 +59,13 @@ class TestThePage:
         assert "Will S1 lead again?" in page
         assert page.count("____") > 3
 
+    @pytest.mark.slow
     def test_nothing_of_the_answers_the_hints_and_the_notes_is_on_it(self) -> None:
         page = handout(lesson(CRASH + PREDICTION + NOTES))
         for secret in ("It is down.", "Let them argue", "Press K", "crash S1", "model answers"):
             assert secret not in page
 
+    @pytest.mark.slow
     def test_a_teacher_has_what_the_model_answers_and_the_notes(self) -> None:
         read = lesson(CRASH + PREDICTION + NOTES)
         page = handout(read, answers=True)
@@ -85,6 +88,7 @@ class TestThePage:
         assert "return max(replicated, commit_index)" in page
         assert "commit_any_term" not in page
 
+    @pytest.mark.slow
     def test_the_answers_stand_in_one_order_for_students_and_teachers(self) -> None:
         many = "".join(f"- Answer {n} `if term == {n}`\n" for n in range(8))
         question = f"\n# S\n\nText.\n\n```{{predict}} Which?\n{many}within: 1 ms\n```\n"
@@ -105,6 +109,7 @@ class TestThePage:
         step += "until in_flight(RequestVote) > 0 within 1s\n```\n"
         assert "RequestVote" in plain(handout(lesson(step + question())))
 
+    @pytest.mark.slow
     def test_it_asks_for_numbers_and_servers_as_well(self) -> None:
         read = shipped("repairing-a-follower")
         assert "Your answer: ___" in handout(read)
@@ -117,6 +122,7 @@ class TestThePage:
         assert "<script" not in page
         assert "&lt;b&gt;S&lt;/b&gt;" in page
 
+    @pytest.mark.slow
     def test_pictures_are_in_the_page(self, tmp_path: Path) -> None:
         plan = "<svg width='9' height='9' xmlns='http://www.w3.org/2000/svg'/>"
         (tmp_path / "plan.svg").write_text(plan)
@@ -125,6 +131,7 @@ class TestThePage:
         assert page.count("data:image/png;base64,") == 1
         assert "[none]" in page
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("name", ["why-agree", "what-is-committed", "partitions"])
     def test_each_question_of_a_shipped_lesson_has_an_answer(self, name: str) -> None:
         read = shipped(name)
@@ -150,17 +157,20 @@ class TestEarlierAnswers:
         "\n# Summary\n\nConclusion.\n"
     )
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("text", ["Afterwards.", "Second title", "Conclusion."])
     def test_only_the_solutions_contain_a_text_that_can_state_an_answer(self, text: str) -> None:
         *sheets, solutions = pages_of(handout(lesson(self.STEPS), answers=True))
         assert text not in "".join(sheets)
         assert text in solutions
 
+    @pytest.mark.slow
     def test_the_setup_of_the_next_question_is_on_the_next_page(self) -> None:
         first, second = pages_of(handout(lesson(self.STEPS)))
         assert "Setup one." in first
         assert "Setup two." in second
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("text", ["Recap.", "Between.", "Definition."])
     def test_each_text_that_leads_to_a_question_follows_the_previous_page(self, text: str) -> None:
         steps = (
@@ -171,21 +181,25 @@ class TestEarlierAnswers:
         assert text not in first
         assert text in "".join(later)
 
+    @pytest.mark.slow
     def test_the_sheets_are_the_same_with_answers(self) -> None:
         sheets = handout(lesson(self.STEPS)).removesuffix("</body></html>")
         assert handout(lesson(self.STEPS), answers=True).startswith(sheets)
 
+    @pytest.mark.slow
     def test_questions_and_solutions_have_the_same_numbers(self) -> None:
         page = handout(lesson(self.STEPS), answers=True)
         assert re.findall(r"Question (\d)", page) == ["1", "2", "1", "2"]
 
 
 class TestPictures:
+    @pytest.mark.slow
     def test_a_task_and_a_later_question_each_have_a_picture(self) -> None:
         first, second = re.findall(r'alt="(.*?)"', handout(lesson(CRASH + PREDICTION)))
         assert "S1 is the leader" in first
         assert "S1 has crashed" in second
 
+    @pytest.mark.slow
     def test_an_unchanged_picture_is_not_repeated(self) -> None:
         read = lesson(
             '\n# S\n\n```{until} Look.\nleader == S1\n```\n\n```{solution}\nbookmark "a"\n```\n'
@@ -199,6 +213,7 @@ class TestPictures:
         head = HEAD.replace("start: leader S1 in term 2", "start: variant-on commit_any_term")
         assert escape(HIDDEN_BUG) in handout(lesson(f"\n# S\n{question()}", head))
 
+    @pytest.mark.slow
     def test_the_diagram_does_not_say_which_side_can_commit(
         self, monkeypatch: pytest.MonkeyPatch
     ) -> None:
@@ -236,6 +251,7 @@ class TestAClassPlan:
         sheet, _ = self.written(tmp_path, HandoutPart("Run", run))
         assert "S1 has crashed" in sheet
 
+    @pytest.mark.slow
     def test_a_comparison_shows_both_branches(self, tmp_path: Path) -> None:
         read = lesson(CRASH + PREDICTION)
         stretches = shared_step(read, 0).stretches + shared_step(read, 1).stretches
@@ -280,6 +296,7 @@ class TestABriefHandout:
             assert text not in sheet + later
             assert text in solutions
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(("seed", "pages"), [(1, 2), (2, 1)])
     def test_only_the_same_cluster_must_follow_a_question_on_the_next_page(
         self, seed: int, pages: int
@@ -294,16 +311,19 @@ class TestABriefHandout:
         actions = f"{wait}timeout S1\ntimeout S2\ntimeout S3\ntimeout S4"
         assert "is the leader" not in self.sheets(slide(1, actions=actions))[0]
 
+    @pytest.mark.slow
     def test_a_slide_does_not_show_the_answer_to_a_later_question(self) -> None:
         assert "is the leader" not in "".join(self.sheets(slide(1), slide(1, asks=True)))
 
 
 class TestTheCommandLine:
+    @pytest.mark.slow
     def test_it_writes_a_pdf(self, qtbot: QtBot, tmp_path: Path) -> None:
         out = tmp_path / "out.pdf"
         assert run("a-leader-falls", str(out)) == (0, f"The handout was saved to {out}.\n")
         assert out.read_bytes().startswith(b"%PDF")
 
+    @pytest.mark.slow
     def test_it_writes_a_page_with_answers(self, qtbot: QtBot, tmp_path: Path) -> None:
         out = tmp_path / "out.html"
         assert run("a-leader-falls", str(out), "--answers")[0] == 0
@@ -345,6 +365,7 @@ class TestTheWindow:
     def test_there_is_none_without_a_lesson(self, person: Person) -> None:
         assert not person.window.command_actions["handout"].isEnabled()
 
+    @pytest.mark.slow
     def test_the_chosen_file_type_can_add_the_model_answers(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -361,6 +382,7 @@ class TestTheWindow:
         choose_file(person, tmp_path / "class")
         assert (tmp_path / "class.pdf").read_bytes().startswith(b"%PDF")
 
+    @pytest.mark.slow
     def test_a_place_that_cannot_be_written_is_reported(
         self, person: Person, tmp_path: Path
     ) -> None:

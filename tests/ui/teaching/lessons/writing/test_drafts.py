@@ -14,6 +14,8 @@ from tests.ui.base.files.test_save_and_open import choose_file
 from tests.ui.teaching.lessons.writing.test_editor import TEXT, DirectCheck, person
 from tests.ui.user import Person
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["person"]
 
 WORDS = 'Unsaved wörds.\n# of "other.md"\n'

@@ -63,6 +63,7 @@ def write_lesson(person: Person) -> None:
     person.window.command_actions["write-lesson"].trigger()
 
 
+@pytest.mark.slow
 def test_the_command_opens_a_lesson_from_the_run(person: Person, editor: LessonEditor) -> None:
     time_us = person.session.time_us
     person.press("Alt+Shift+E")
@@ -70,12 +71,14 @@ def test_the_command_opens_a_lesson_from_the_run(person: Person, editor: LessonE
     assert (person.window.lessons.path, person.session.time_us) == (editor.path, time_us)
 
 
+@pytest.mark.slow
 def test_the_editor_says_if_the_run_is_not_the_start(person: Person, editor: LessonEditor) -> None:
     person.session.history.hidden_variants = frozenset({"no_log_check"})
     write_lesson(person)
     assert editor.note.text() == STANDARD_CLUSTER
 
 
+@pytest.mark.slow
 def test_the_editor_covers_neither_the_lesson_nor_the_cluster(
     person: Person, editor: LessonEditor
 ) -> None:
@@ -87,6 +90,7 @@ def test_the_editor_covers_neither_the_lesson_nor_the_cluster(
         assert not editor.geometry().intersects(QRect(part.mapToGlobal(QPoint()), part.size()))
 
 
+@pytest.mark.slow
 def test_the_window_gets_its_room_back_from_the_editor(
     person: Person, editor: LessonEditor
 ) -> None:
@@ -97,6 +101,7 @@ def test_the_window_gets_its_room_back_from_the_editor(
     assert person.window.contentsMargins().left() == 0
 
 
+@pytest.mark.slow
 def test_the_command_edits_an_open_own_lesson(
     person: Person, editor: LessonEditor, file: Path
 ) -> None:
@@ -105,6 +110,7 @@ def test_the_command_edits_an_open_own_lesson(
     assert (editor.isVisible(), [*file.parent.iterdir()]) == (True, [file])
 
 
+@pytest.mark.slow
 def test_a_bundled_lesson_is_edited_as_a_copy(
     person: Person, editor: LessonEditor, tmp_path: Path
 ) -> None:
@@ -122,6 +128,7 @@ def test_a_folder_that_cannot_be_created_is_reported(person: Person, tmp_path: P
     assert person.window.lessons.path is None
 
 
+@pytest.mark.slow
 def test_ctrl_s_reloads_the_lesson_at_the_same_step(
     qtbot: QtBot, person: Person, editor: LessonEditor, file: Path
 ) -> None:
@@ -134,6 +141,7 @@ def test_ctrl_s_reloads_the_lesson_at_the_same_step(
     assert (lessons.path, lessons.run.number) == (file, 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("buttons", [["step"], ["step", "question"], ["step", "task"]])
 def test_the_buttons_insert_correct_parts(
     editor: LessonEditor, file: Path, buttons: list[str]
@@ -146,6 +154,7 @@ def test_the_buttons_insert_correct_parts(
     assert check_file(file, set()) == []
 
 
+@pytest.mark.slow
 def test_a_click_on_an_error_goes_to_its_line(editor: LessonEditor, file: Path) -> None:
     file.write_text(TEXT.replace("crashed", "crashd"))
     editor.edit(file)
@@ -156,6 +165,7 @@ def test_a_click_on_an_error_goes_to_its_line(editor: LessonEditor, file: Path) 
     assert editor.text.textCursor().block().text() == "crashd(S1)"
 
 
+@pytest.mark.slow
 def test_a_process_finds_the_warnings(qtbot: QtBot, person: Person, tmp_path: Path) -> None:
     (tmp_path / "short.md").write_text(TEXT, encoding="utf-8")
     edit_lesson(person.window.context, tmp_path / "short.md")
@@ -164,6 +174,7 @@ def test_a_process_finds_the_warnings(qtbot: QtBot, person: Person, tmp_path: Pa
     assert editor.remarks.count() == len(remarks_on(editor.path)[1]) > 0
 
 
+@pytest.mark.slow
 def test_a_lesson_that_does_not_parse_opens_after_its_repair(
     person: Person, editor: LessonEditor, tmp_path: Path
 ) -> None:
@@ -176,6 +187,7 @@ def test_a_lesson_that_does_not_parse_opens_after_its_repair(
     assert person.window.lessons.path == path
 
 
+@pytest.mark.slow
 def test_line_endings_and_no_break_spaces_stay(editor: LessonEditor, file: Path) -> None:
     data = f"{TEXT}\n5\xa0ms\n".replace("\n", "\r\n").encode()
     file.write_bytes(data)
@@ -184,6 +196,7 @@ def test_line_endings_and_no_break_spaces_stay(editor: LessonEditor, file: Path)
     assert file.read_bytes() == data
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("closed", ["editor", "window"])
 @pytest.mark.parametrize("answer", ["save", "discard", "cancel"])
 def test_closing_asks_about_unsaved_text(
@@ -197,6 +210,7 @@ def test_closing_asks_about_unsaved_text(
     assert (WORDS in file.read_text("utf-8")) is (answer == "save")
 
 
+@pytest.mark.slow
 def test_editing_another_lesson_asks_about_unsaved_text(
     person: Person, editor: LessonEditor, file: Path
 ) -> None:
@@ -209,6 +223,7 @@ def test_editing_another_lesson_asks_about_unsaved_text(
     assert editor.path != file
 
 
+@pytest.mark.slow
 def test_the_editor_shows_the_change_of_another_program(
     qtbot: QtBot, editor: LessonEditor, file: Path
 ) -> None:
@@ -216,6 +231,7 @@ def test_the_editor_shows_the_change_of_another_program(
     qtbot.waitUntil(lambda: editor.text.source == TEXT + WORDS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", ["mine", "theirs"])
 def test_the_user_decides_between_two_changes(
     qtbot: QtBot, person: Person, editor: LessonEditor, file: Path, answer: str
@@ -229,6 +245,7 @@ def test_the_user_decides_between_two_changes(
     assert (WORDS in file.read_text("utf-8")) is (answer == "mine")
 
 
+@pytest.mark.slow
 def test_text_that_cannot_be_saved_can_go_to_another_file(
     person: Person, editor: LessonEditor, file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

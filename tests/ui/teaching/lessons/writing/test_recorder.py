@@ -59,6 +59,7 @@ def click(person: Person, button: object) -> None:
     person.return_to_window()
 
 
+@pytest.mark.slow
 def test_what_is_done_is_shown_and_copied(person: Person) -> None:
     shown = record(person)
     assert shown.text.toPlainText() == "```{do}\nrun 50ms\ncrash S1\n```\n"
@@ -66,6 +67,7 @@ def test_what_is_done_is_shown_and_copied(person: Person) -> None:
     assert QGuiApplication.clipboard().text() == "```{do}\nrun 50ms\ncrash S1\n```\n"
 
 
+@pytest.mark.slow
 def test_the_window_says_that_it_records_and_how_much(person: Person) -> None:
     command = person.window.command_actions["record-acts"]
     before = command.text()
@@ -85,6 +87,7 @@ def test_nothing_done_is_nothing_to_keep(person: Person) -> None:
     assert not person.window.recorder._light.isVisible()
 
 
+@pytest.mark.slow
 def test_it_is_written_into_ones_own_lesson_which_continues_with_it(
     person: Person, file: Path
 ) -> None:
@@ -99,6 +102,7 @@ def test_it_is_written_into_ones_own_lesson_which_continues_with_it(
     assert len(steps) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bundled", ["", "a-leader-falls"])
 @pytest.mark.parametrize(("purpose", "kind"), [(0, LessonAction), (1, Solution)])
 def test_without_an_own_lesson_the_actions_start_one(
@@ -117,6 +121,7 @@ def test_without_an_own_lesson_the_actions_start_one(
     assert check_file(path, set()) == []
 
 
+@pytest.mark.slow
 def test_a_change_by_another_program_is_kept(person: Person, file: Path) -> None:
     person.window.lessons.open(str(file))
     shown = record(person)
@@ -126,6 +131,7 @@ def test_a_change_by_another_program_is_kept(person: Person, file: Path) -> None
     assert isinstance(read_file(file).steps[0].blocks[-1], LessonAction)
 
 
+@pytest.mark.slow
 def test_the_actions_join_unsaved_text_in_the_editor(person: Person, file: Path) -> None:
     person.window.lessons.open(str(file))
     editor = editor_of(person.window.context)
@@ -138,6 +144,7 @@ def test_the_actions_join_unsaved_text_in_the_editor(person: Person, file: Path)
     assert "Unsaved words.\n\n```{do}" in text
 
 
+@pytest.mark.slow
 def test_the_editor_uncovers_the_cluster_during_a_recording(person: Person, file: Path) -> None:
     editor = editor_of(person.window.context)
     editor.edit(file)
