@@ -162,10 +162,14 @@ def test_only_the_window_needs_the_libraries_for_a_display(monkeypatch: pytest.M
 
 
 @pytest.mark.parametrize(
-    ("cpus", "options"), [(1, []), (2, ["-n", "3"]), (8, ["-n", "8"]), (64, ["-n", "8"])]
+    ("cpus", "options"), [(1, []), (2, ["-n", "2"]), (8, ["-n", "8"]), (64, ["-n", "8"])]
 )
 def test_the_tests_use_up_to_eight_processes(cpus: int, options: list[str]) -> None:
     assert bootstrap.workers(cpus)[:2] == options
+
+
+def test_the_slow_tests_use_one_more_process() -> None:
+    assert bootstrap.workers(2, waits=True)[:2] == ["-n", "3"]
 
 
 # Lines that pip 23.2 and apt-get print.

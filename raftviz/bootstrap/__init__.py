@@ -83,14 +83,15 @@ def _run_tests(clone: Path, arguments: Sequence[str]) -> int:
     # The tests start many processes. Without stored bytecode, each of them would compile raftviz again.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     os.chdir(clone)
-    return become(python_command("-m", "pytest", *workers(usable_cpus()), *arguments))
+    options = workers(usable_cpus(), waits="--slow" in arguments)
+    return become(python_command("-m", "pytest", *options, *arguments))
 
 
-def workers(cpus: int) -> list[str]:
+def workers(cpus: int, *, waits: bool = False) -> list[str]:
     """Return the pytest options for parallel processes: at most eight.
 
-    There is one more process than there are cores, because some tests wait for other programs.
+    Each process must first collect all tests. So an extra one pays only if it often ``waits`` for other programs.
     With ``worksteal``, each process runs neighboring tests, so it imports fewer modules. A process that
     has finished its tests takes over some tests of another process.
     """
-    return [] if cpus < 2 else ["-n", str(min(cpus + 1, 8)), "--dist", "worksteal"]
+    return [] if cpus < 2 else ["-n", str(min(cpus + waits, 8)), "--dist", "worksteal"]

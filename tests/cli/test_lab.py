@@ -75,6 +75,7 @@ def test_a_rule_that_is_wrong_only_for_an_example_does_not_pass(file: Path) -> N
     assert "✓" not in result.output
 
 
+@pytest.mark.slow
 def test_the_json_output_for_a_wrong_rule_contains_a_recording(file: Path) -> None:
     result = check(file, WRONG, "--json")
     assert result.exit_code == 1

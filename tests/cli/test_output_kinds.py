@@ -144,6 +144,7 @@ def test_a_full_disk_changes_no_file(out: str, monkeypatch: pytest.MonkeyPatch) 
     assert_refused(ALL[out])
 
 
+@pytest.mark.slow
 @links
 @pytest.mark.parametrize("out", WRITERS)
 def test_a_symbolic_link_and_the_permissions_of_its_file_are_kept(out: str) -> None:

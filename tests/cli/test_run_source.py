@@ -121,6 +121,7 @@ def test_a_command_takes_a_run(command: str, run: str, tmp_path: Path) -> None:
     assert out.stat().st_size
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", COMMANDS)
 @pytest.mark.parametrize(
     ("run", "hint"),

@@ -68,6 +68,7 @@ def test_an_unknown_file_extension_requires_the_format_option(tmp_path: Path) ->
     assert not (tmp_path / "log.txt").exists()
 
 
+@pytest.mark.slow
 def test_a_different_seed_gives_a_different_trace(tmp_path: Path) -> None:
     raftviz("trace", "quiet-cluster", tmp_path / "a.jsonl")
     raftviz("trace", "quiet-cluster", tmp_path / "b.jsonl", "--seed", "9")

@@ -66,6 +66,7 @@ def test_a_session_that_replays_differently_opens_with_a_warning() -> None:
     assert len(opening.session.branch) > 500
 
 
+@pytest.mark.slow
 def test_the_session_writer_of_an_opened_file_writes_the_same_text() -> None:
     text = written(long_session())
     opening = opened(text)

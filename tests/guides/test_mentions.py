@@ -43,6 +43,7 @@ def test_introductions_are_short(name: str) -> None:
     assert len((GUIDES / f"{name}.md").read_text("utf-8").split()) <= 600
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "mention",
     [

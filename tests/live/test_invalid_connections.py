@@ -134,6 +134,7 @@ def with_an_invalid_snapshot(folder: Folder, first: Greeting) -> bytes:
     return after_greeting(folder, first, message_frame(1, request), sender=2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "data_for",
     [

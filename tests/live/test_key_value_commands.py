@@ -11,6 +11,7 @@ from raftviz.raft.state_machine import MACHINES, KeyValueMachine, Replica
 TEXT = st.text(st.characters(exclude_categories=["Cs"]))
 
 
+@pytest.mark.slow
 @given(TEXT.filter(bool), TEXT)
 @example("home town", "New York")
 @example("a=b", "c=d")
@@ -32,6 +33,7 @@ def test_a_deleted_key_has_no_value(key: str, value: str) -> None:
     assert value_in(machine.execute(get_command(key))[1]) is None
 
 
+@pytest.mark.slow
 @given(
     st.sampled_from(sorted(MACHINES)),
     st.text() | st.from_regex(r"(get|del|append|cas|lock|unlock|register|[+-])( ?\w*){0,4}"),

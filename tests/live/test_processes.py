@@ -67,6 +67,7 @@ def test_a_cluster_starts_without_the_cut_links_of_an_earlier_program(tmp_path: 
     cluster.stop()
 
 
+@pytest.mark.slow
 def test_a_paused_server_does_not_respond_until_it_is_resumed(running: LiveCluster) -> None:
     running.wait_for_leader()
 

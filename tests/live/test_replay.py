@@ -32,6 +32,7 @@ OPTIONS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("clocks_us", [{}, {1: -3_000_000, 3: 500_000}], ids=["equal", "different"])
 @pytest.mark.parametrize("options", OPTIONS.values(), ids=OPTIONS)
 def test_the_history_leads_to_the_states_of_the_servers_after_crashes_at_any_point(
@@ -57,6 +58,7 @@ def test_the_history_leads_to_the_states_of_the_servers_after_crashes_at_any_poi
         assert cluster.completed > 10
 
 
+@pytest.mark.slow
 def test_the_history_can_begin_with_the_data_of_an_earlier_cluster(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

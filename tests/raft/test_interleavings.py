@@ -98,8 +98,8 @@ class OptimisedChaos(Chaos):
             self.net.up[who] = attrs.evolve(up, replica=attrs.evolve(up.replica, fails=True))
 
 
-TestChaos = Chaos.TestCase
-TestOptimisedChaos = OptimisedChaos.TestCase
+TestChaos = pytest.mark.slow(Chaos.TestCase)
+TestOptimisedChaos = pytest.mark.slow(OptimisedChaos.TestCase)
 TestChaos.settings = TestOptimisedChaos.settings = settings(stateful_step_count=80)
 
 

@@ -77,6 +77,7 @@ def test_the_memory_on_macos_is_the_physical_footprint(monkeypatch: pytest.Monke
     assert memory_of(7) == 12345
 
 
+@pytest.mark.slow
 def test_a_worker_ends_if_its_parent_is_killed() -> None:
     program = """
 import os

@@ -78,6 +78,7 @@ def test_only_logs_can_be_opened_together(tmp_path: Path) -> None:
         app.show(log, str(tmp_path / "a.raft"))
 
 
+@pytest.mark.slow
 def test_without_a_screen_the_report_is_printed(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:

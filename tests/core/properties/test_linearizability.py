@@ -219,6 +219,7 @@ def _words(step: Call | Return) -> str:
 
 
 class TestLimits:
+    @pytest.mark.slow
     def test_with_too_many_orders_there_is_no_verdict(self) -> None:
         steps = [f"{n}? append x {n}" for n in range(10)]
 

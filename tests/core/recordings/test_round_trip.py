@@ -47,6 +47,7 @@ def assert_round_trip(history: History) -> None:
 # Whole runs
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", shipped_scenarios())
 def test_each_included_scenario_is_the_same_after_writing_and_reading(name: str) -> None:
     scenario = read_scenario(name)
@@ -205,6 +206,7 @@ def test_very_high_log_indexes_are_the_same_after_writing_and_reading() -> None:
     assert_round_trip(world.history)
 
 
+@pytest.mark.slow
 def test_a_long_log_is_divided_into_several_lines() -> None:
     log = Log(Entry(i, 1, Command(f"x={i % 7}")) for i in range(1, 25_001))
     history = new_history(Settings(servers=2, start={1: Persistent(1, 0, log)}))
@@ -215,6 +217,7 @@ def test_a_long_log_is_divided_into_several_lines() -> None:
     assert_same_histories(read_bytes(data).history, history)
 
 
+@pytest.mark.slow
 def test_snapshots_in_chunks_are_the_same_after_writing_and_reading() -> None:
     world = led_by(1, options=Options(snapshot_every=3, chunk=20))
     do(world, "crash S3")
@@ -390,6 +393,7 @@ def test_the_reader_and_the_writer_count_the_same_log_entries_and_messages(
         read_bytes(data)
 
 
+@pytest.mark.slow
 def test_the_search_of_a_client_is_the_same_after_writing_and_reading() -> None:
     world = led_by(1, 7)
     do(world, "partition S1 S2 S3", "request x=1 to S2")

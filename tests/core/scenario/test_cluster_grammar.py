@@ -109,6 +109,7 @@ def settings_text(of: Settings) -> str:
     return "\n".join(["raft 1", *cluster_lines(of, is_saved=False)])
 
 
+@pytest.mark.slow
 @given(settings())
 def test_parsing_the_text_of_the_settings_returns_the_same_settings(of: Settings) -> None:
     saved = ["raft 1", 'look "main" at 0ms', *cluster_lines(of), "end"]

@@ -152,6 +152,7 @@ def test_the_search_for_the_next_difference_continues_the_simulation() -> None:
     assert beside.settled_us > ms(1_000)
 
 
+@pytest.mark.slow
 def test_two_equal_branches_have_no_next_difference() -> None:
     session = opened()
     old = session.branch
@@ -359,5 +360,5 @@ class RandomComparison(RuleBasedStateMachine):
             assert not unexpected_violations(cursor.checker)
 
 
-TestRandomComparison = RandomComparison.TestCase
+TestRandomComparison = pytest.mark.slow(RandomComparison.TestCase)
 TestRandomComparison.settings = settings(max_examples=runs(8, 1_000), stateful_step_count=20)

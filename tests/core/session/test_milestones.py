@@ -110,6 +110,7 @@ def test_two_candidates_tie_only_if_neither_can_win(servers, ties):
     assert told_kinds(session).count(Topic.TIE) == ties
 
 
+@pytest.mark.slow
 def test_overwritten_entries_are_still_told_after_other_commits():
     session = played(OVERWRITTEN)
     overwrite = first(session, Topic.OVERWRITE).number

@@ -2,6 +2,7 @@
 
 from fractions import Fraction
 
+import pytest
 from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
@@ -216,5 +217,5 @@ class RandomSessionEdits(RuleBasedStateMachine):
         assert not unexpected_violations(self.session.checker)
 
 
-TestRandomSessionEdits = RandomSessionEdits.TestCase
+TestRandomSessionEdits = pytest.mark.slow(RandomSessionEdits.TestCase)
 TestRandomSessionEdits.settings = settings(stateful_step_count=25)

@@ -107,5 +107,6 @@ def test_the_same_seed_gives_the_same_trace_again() -> None:
     assert hashes() == _here()
 
 
+@pytest.mark.slow
 def test_another_seed_gives_another_trace() -> None:
     assert len(set(_here().values())) == len(_here())

@@ -1,5 +1,7 @@
 """The copy of the last part of a history."""
 
+import pytest
+
 from raftviz.core.properties.checker import Checker
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.core.recordings.writer import recording_lines
@@ -82,6 +84,7 @@ def test_the_copy_passes_all_checks() -> None:
     assert not checker.violations
 
 
+@pytest.mark.slow
 def test_a_recording_of_the_copy_can_be_opened() -> None:
     tail, _ = copied(long_history())
     text = "\n".join(recording_lines(tail.history)).encode()

@@ -1,5 +1,6 @@
 """Tests that the list of pending events is complete and in the order of the simulation."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -41,6 +42,7 @@ def as_listed(record: Record) -> tuple[PendingEventKind, int]:
     raise AssertionError(record.event)
 
 
+@pytest.mark.slow
 @given(st.integers(0, 5_000), st.integers(1, 40))
 def test_the_first_pending_event_is_the_next_event_of_the_simulation(seed: int, acts: int) -> None:
     world = World.at(new_history(random_settings(seed)))

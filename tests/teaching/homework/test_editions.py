@@ -123,6 +123,7 @@ def points(text: str, store: ProgressStore) -> float:
 
 
 class TestAnotherRelease:
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("before", "after"),
         [(FIRST_TEXT, SWAPPED), (SWAPPED, FIRST_TEXT)],
@@ -208,6 +209,7 @@ class TestSecondTries:
         store.identify("Ada", "1", takes_unnamed_work=False)
         assert self.causes(tmp_path, store) == [Cause.LEFT_OUT]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("is_all", [True, False])
     def test_answers_before_a_reset_are_listed(self, tmp_path, is_all):
         student = self.after_show_me()

@@ -238,6 +238,7 @@ def test_checking_only_the_unclear_places_gives_the_same_test(number):
     assert final_test(number, unclear_places(number)) == final_test(number)
 
 
+@pytest.mark.slow
 def test_an_unclear_place_changes_the_test():
     assert final_test(23, ()) != final_test(23)
 

@@ -214,6 +214,7 @@ class TestChecker:
         without = TASK.replace("crash S2\nrestart S2\n", "")
         assert "vote_not_persisted" in self.check(without)
 
+    @pytest.mark.slow
     def test_a_task_that_can_be_completed_without_the_bug_is_reported(self) -> None:
         easy = TASK.replace("violated(election_safety)", "leaders == 1")
         assert NEEDS_NO_BUG in self.check(easy)

@@ -72,6 +72,7 @@ def test_a_solution_completes_a_step_only_after_its_events_were_shown(found: Les
         run.next()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("found", _lessons(challenges=False), ids=_name)
 def test_no_task_is_already_completed_when_it_appears(found: LessonFile) -> None:
     # The result of a question cannot be a task, because this task would be completed immediately.

@@ -77,6 +77,7 @@ def test_a_calculation_that_blocks_all_threads_is_reported() -> None:
     assert last_news(text, blocked_s=BLOCKED_S) == SearchFailed(ENDLESS, 3)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("body", "sentence", "line"),
     [

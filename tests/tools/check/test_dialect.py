@@ -311,6 +311,7 @@ def test_program_that_rejects_the_first_request_of_a_term_is_understood(behavior
     assert flags(program_with(behavior)) == flags(PLAIN)
 
 
+@pytest.mark.slow
 def test_program_that_leads_only_in_low_terms_is_not_called_unfinished():
     program = program_with(lambda turn: turn.server.current_term > 50 and ignores_votes(turn))
     report = check_program(program)

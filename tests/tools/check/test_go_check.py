@@ -83,6 +83,7 @@ def test_a_bug_fails_a_situation_of_its_rule(program, dialect_and_pace, monkeypa
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("switch", "trouble"), [("panic", Trouble.CRASH), ("deadlock", Trouble.HANG)]
 )

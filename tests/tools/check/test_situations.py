@@ -86,6 +86,7 @@ def run_with_states(situation, no_op):
     return run_situation(situation, attrs.evolve(program, step=watched_step), dialect, pace), states
 
 
+@pytest.mark.slow
 @each(SITUATIONS)
 def test_a_real_cluster_can_produce_the_situation_and_pass_it(situation):
     for no_op in (False, True):

@@ -21,6 +21,7 @@ def test_no_statement_is_false(all_trials):
     assert {trial.name: trial.falsehoods for trial in all_trials if trial.falsehoods} == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("is_clean", "what", "least"),
     [
@@ -92,6 +93,7 @@ def test_no_statement_about_hard_logs_is_false(name):
     assert next(trials(seed, [number])).falsehoods == []
 
 
+@pytest.mark.slow
 def test_a_clock_that_only_terms_contradict_has_a_note_about_lost_data():
     assert CLOCKS_BY_TERMS in next(trials(61524, [5])).report["notes"]
 

@@ -31,6 +31,7 @@ EVENTS = 1_500
 """Number of events of each simulation in these tests. Real campaigns use many more."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(runs(4, 200)))
 def test_a_random_simulation_violates_no_property(seed: int) -> None:
     run = run_seed(seed, EVENTS)

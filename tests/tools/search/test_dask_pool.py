@@ -158,6 +158,7 @@ def test_a_search_on_dask_can_be_stopped(cluster: LocalCluster) -> None:
     search.close()
 
 
+@pytest.mark.slow
 def test_workers_with_a_different_version_are_rejected(
     cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -68,6 +68,7 @@ def test_the_number_of_states_is_unchanged(bounds: Bounds, level: Progress) -> N
     assert result_of(ExhaustiveSearch(bounds)).level == level
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bounds", [Bounds(3, 1, 1, 0), Bounds(4, 1, 0, 1), Bounds(2, 2, 1, 1)])
 def test_symmetry_reduction_omits_only_states_that_differ_in_server_names(
     bounds: Bounds,
@@ -147,6 +148,7 @@ def test_a_search_without_violation_reports_its_bounds_and_the_situations_it_rea
     assert all(what in met for what in Situation if what not in missed)
 
 
+@pytest.mark.slow
 def test_a_search_with_three_servers_reaches_two_leaders_at_the_same_time() -> None:
     finding = finding_of(search_exhaustively(SearchGoal.of(NO_VARIANT), Bounds(3, 2, 0, 0)))
     met, _ = finding.says.split("Situations that were never reached: ")
@@ -229,6 +231,7 @@ def test_the_exhaustive_search_reaches_the_same_server_states_as_the_simulator(s
             assert host.server.with_role(shown) == site.server
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "seed"),
     [
@@ -270,6 +273,7 @@ FOUND_VARIANTS = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FOUND_VARIANTS)
 def test_the_violation_of_a_variant_is_found_and_occurs_in_the_simulator(name: str) -> None:
     goal = SearchGoal.of(name)

@@ -46,6 +46,7 @@ def test_a_simulation_has_the_requested_number_of_actions() -> None:
     assert len(action_events(run_random(5, ACTION_COUNT).history.root)) == ACTION_COUNT
 
 
+@pytest.mark.slow
 def test_every_type_of_action_takes_effect_in_the_simulations(random_runs: list[RandomRun]) -> None:
     done = {
         type(acted.act)

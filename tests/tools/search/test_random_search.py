@@ -60,6 +60,7 @@ def test_the_search_finds_the_violation_that_the_variant_is_known_for(variant: s
     assert finding.minimal
 
 
+@pytest.mark.slow
 @each_quick
 def test_replaying_the_session_of_a_counterexample_shows_the_same_violation(variant: str) -> None:
     finding = finding_of(variant)
@@ -134,6 +135,7 @@ def test_different_seeds_give_different_counterexamples() -> None:
     assert APART <= one.seed < 2 * APART <= other.seed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variant", ["no_log_check", "last_index_off_by_one"])
 def test_replaying_a_generated_plan_gives_the_same_plan_and_a_violation(variant: str) -> None:
     goal = SearchGoal.of(variant)

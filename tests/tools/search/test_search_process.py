@@ -58,6 +58,7 @@ def wait_for(search: SearchProcess, *kinds: type) -> News:
     raise AssertionError("the search sent no such report")
 
 
+@pytest.mark.slow
 def test_a_search_process_sends_its_result(processes: list[SearchProcess]) -> None:
     processes.append(
         SearchProcess(
@@ -70,6 +71,7 @@ def test_a_search_process_sends_its_result(processes: list[SearchProcess]) -> No
     assert finding.session.startswith("raft 1\n")
 
 
+@pytest.mark.slow
 def test_stopping_a_search_ends_its_process_immediately(processes: list[SearchProcess]) -> None:
     processes.append(
         SearchProcess(SearchRequest("none"), partial(report_search, make=search_forever))
@@ -89,6 +91,7 @@ def test_bounds_that_are_too_high_are_reported(processes: list[SearchProcess]) -
     assert "are too high" in failed.sentence
 
 
+@pytest.mark.slow
 def test_a_search_process_that_exits_unexpectedly_is_reported(
     processes: list[SearchProcess],
 ) -> None:

@@ -72,6 +72,7 @@ def test_nothing_overlaps_or_is_cut_off_at_any_size(situation: Situation) -> Non
     assert not found, "\n".join(found)
 
 
+@pytest.mark.slow
 def test_the_window_looks_like_its_reference_image(situation: Situation) -> None:
     for theme, image in situation.images.items():
         reference = QImage(str(REFERENCE / file_name(situation.name, theme)))

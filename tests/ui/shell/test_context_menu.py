@@ -86,6 +86,7 @@ def test_a_link_between_the_sides_of_a_partition_cannot_be_cut_again(person: Per
     assert not can_cut(PickedLink(2, 3))
 
 
+@pytest.mark.slow
 def test_each_of_several_bookmarks_has_a_submenu(person: Person) -> None:
     for name in ("first", "second"):
         add_bookmark(person.session, name)

@@ -184,6 +184,7 @@ class TestKeyboard:
         person.press("Esc")
         assert person.window.controller.selected is None
 
+    @pytest.mark.slow
     @pytest.mark.parametrize(
         ("typed", "hint"), [("crahs S1", "“crash”"), ("request x to S1", "“x=1”")]
     )
@@ -330,6 +331,7 @@ class TestCommands:
             assert command.about in action.toolTip()
             assert len(action.toolTip()) > len(command.about)
 
+    @pytest.mark.slow
     def test_commands_that_cannot_run_are_disabled(self, person: Person) -> None:
         actions = person.window.command_actions
         assert not actions["restart"].isEnabled()

@@ -41,6 +41,7 @@ def test_alt_and_a_letter_open_a_menu(person: Person) -> None:
     assert opened() == "File"
 
 
+@pytest.mark.slow
 def test_f10_opens_the_first_menu(person: Person) -> None:
     press(Qt.Key.Key_F10)
     assert opened() == "File"

@@ -37,6 +37,7 @@ def test_an_action_during_playback_shows_no_hint(person: Person) -> None:
     assert not person.window.mode_hint.isVisible()
 
 
+@pytest.mark.slow
 def test_the_hint_disappears_when_playback_continues(person: Person) -> None:
     crash(person, 2)
     person.press("Space")

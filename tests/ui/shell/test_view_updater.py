@@ -12,8 +12,6 @@ from raftviz.core.sim.units import ms
 from raftviz.ui.shell.docks import settle
 from tests.ui.user import QUIET_US, Person, quiet_session
 
-pytestmark = pytest.mark.slow
-
 PANELS_WITH_TIME = {"inspector", "branches", "clients", "plots"}
 
 
@@ -53,6 +51,7 @@ def updates(monkeypatch: pytest.MonkeyPatch, owner: object, method: str) -> list
     return calls
 
 
+@pytest.mark.slow
 def test_the_logs_are_not_arranged_again_between_two_events(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -61,6 +60,7 @@ def test_the_logs_are_not_arranged_again_between_two_events(
     assert not calls
 
 
+@pytest.mark.slow
 def test_the_event_number_is_updated_by_events_only(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -71,6 +71,7 @@ def test_the_event_number_is_updated_by_events_only(
     assert len(calls) == 1
 
 
+@pytest.mark.slow
 def test_the_sentence_is_updated_by_a_crash_but_not_by_heartbeats(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -81,6 +82,7 @@ def test_the_sentence_is_updated_by_a_crash_but_not_by_heartbeats(
     assert len(calls) == 1
 
 
+@pytest.mark.slow
 def test_commands_are_evaluated_after_events_only(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -91,6 +93,7 @@ def test_commands_are_evaluated_after_events_only(
     assert len(calls) == 1
 
 
+@pytest.mark.slow
 def test_only_panels_that_show_the_time_are_updated_between_two_events(
     person_with_own_window: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -117,6 +120,7 @@ def view_of(person: Person, name: str) -> QWidget:
     return views[name]
 
 
+@pytest.mark.slow
 def test_views_that_show_the_time_look_different_after_a_frame_without_an_event(
     person_with_own_window: Person,
 ) -> None:
@@ -151,6 +155,7 @@ def test_the_presenter_s_note_changes_when_a_bookmark_is_passed_between_two_even
     assert person.window.presenter.note.text() == "here\nAsk who will win."
 
 
+@pytest.mark.slow
 def test_a_comparison_moves_both_cursors_between_two_events_and_leaves_the_logs(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:

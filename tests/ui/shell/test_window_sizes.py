@@ -257,6 +257,7 @@ def test_panels_regain_their_width_after_larger_text_and_a_narrow_window(
     assert shown_sizes(window) == before
 
 
+@pytest.mark.slow
 def test_each_dock_is_high_enough_for_its_contents(person: Person) -> None:
     for dock in (person.window.cluster_dock, *person.window.docks.values()):
         assert dock.minimumSizeHint().height() >= dock.widget().minimumSizeHint().height()

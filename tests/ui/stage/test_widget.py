@@ -43,6 +43,7 @@ def test_five_logs_with_six_entries_are_beside_the_ring(
     assert min(grid.cell(1, 0).w, grid.cell(1, 0).h) >= 32
 
 
+@pytest.mark.slow
 def test_pointing_at_a_server_marks_its_log(person: Person) -> None:
     window = person.window
     unmarked = window.logs.grab().toImage()

@@ -46,6 +46,7 @@ def test_no_sentence_is_repeated(pages: list[ExplanationPage]) -> None:
         assert not [text for text in repeated if not text.endswith(" ms")], page.subject
 
 
+@pytest.mark.slow
 def test_the_page_still_leads_to_all_events_and_rules(pages: list[ExplanationPage]) -> None:
     for page in pages:
         short = without_repetitions(page)

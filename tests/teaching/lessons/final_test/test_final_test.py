@@ -33,6 +33,7 @@ def test_another_number_creates_a_different_final_test(text: str) -> None:
     assert final_test(NUMBER + 1).splitlines()[10:] != text.splitlines()[10:]
 
 
+@pytest.mark.slow
 def test_progress_is_stored_under_the_ids_that_the_list_of_lessons_expects(text: str) -> None:
     ids, expected = read_lesson(text, name_of_test(NUMBER)).ids, ids_of_test(NUMBER)
     assert (ids.name, ids.steps, [*ids.questions]) == (

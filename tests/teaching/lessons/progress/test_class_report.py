@@ -143,6 +143,7 @@ class TestFinalTests:
         assert (standing.correct_answers, standing.answered_questions) == (2, 10)
         assert "2 of 10" in result_of_test(test, store.answers(test.ids))
 
+    @pytest.mark.slow
     def test_tests_of_single_students_share_one_report(self, tmp_path: Path) -> None:
         self.take(tmp_path, "Ada", 1, *[True] * 9)
         (found,) = class_report([], [self.take(tmp_path, "Bea", 2, False, *[True] * 8)])

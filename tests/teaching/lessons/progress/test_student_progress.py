@@ -280,6 +280,7 @@ class TestReadingChangesNothing:
         assert read_everything(ProgressStore(path), [TERMS])[0] == ""
         assert not path.parent.exists()
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("lessons", [[], [MINE, *LESSONS]])
     def test_reading_does_not_convert_an_old_file(self, old: Path, lessons: list) -> None:
         before = old.read_bytes()

@@ -167,6 +167,7 @@ class TestLessonChecker:
         assert faults() == []
         assert "the solution does not finish" in faults(body=BODY.replace("crash S2\n", ""))[0]
 
+    @pytest.mark.slow
     def test_the_lesson_checker_reports_a_solution_that_violates_the_rules(self) -> None:
         assert "more than 1 act" in faults("acts: 1\n")[0]
         assert Crash.activity in faults("forbid: [crash]\n")[0]

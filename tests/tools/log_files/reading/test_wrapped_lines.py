@@ -245,6 +245,7 @@ def test_all_lines_can_be_one_json_list(tmp_path: Path) -> None:
     assert seen(tmp_path, text, "hashicorp-raft") == seen(tmp_path, HCLOG, "hashicorp-raft")
 
 
+@pytest.mark.slow
 def test_a_line_beyond_the_limit_is_skipped_with_little_memory(tmp_path: Path) -> None:
     text = f"{HCLOG}{'x' * 20 * log_blocks.LONGEST_LINE}\n{HCLOG.replace(':01.', ':02.')}"
     path = tmp_path / "x.log"

@@ -152,6 +152,7 @@ class TestSavingAndReopening:
         assert not person.is_asked()
         assert path.read_text(encoding="utf-8") != first
 
+    @pytest.mark.slow
     def test_a_name_without_an_ending_gets_one(self, person: Person, tmp_path: Path) -> None:
         person.press("Ctrl+S")
         type_file(person, tmp_path / "mine")
@@ -205,6 +206,7 @@ class TestTheTitle:
         person.press("Home")
         assert not person.window.isWindowModified()
 
+    @pytest.mark.slow
     def test_an_act_is_marked_until_it_is_saved_or_undone(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -219,6 +221,7 @@ class TestTheTitle:
         choose_file(person, tmp_path / "mine.raft")
         assert not person.window.isWindowModified()
 
+    @pytest.mark.slow
     def test_what_is_undone_behind_what_was_saved_is_marked(
         self, person: Person, tmp_path: Path
     ) -> None:
@@ -288,6 +291,7 @@ class TestQuitting:
         assert person.window.isVisible()
         assert person.window.isWindowModified()
 
+    @pytest.mark.slow
     def test_closing_twice_asks_once(self, person: Person, path: Path) -> None:
         person.window.close()
         person.window.close()
@@ -296,11 +300,13 @@ class TestQuitting:
         person.window.close()
         assert person.is_asked()
 
+    @pytest.mark.slow
     def test_escape_is_cancel(self, person: Person, path: Path) -> None:
         menu(person, "quit")
         QTest.keyClick(person.question(), Qt.Key.Key_Escape)
         assert person.window.isVisible()
 
+    @pytest.mark.slow
     def test_discarded_changes_are_not_kept(self, person: Person, path: Path) -> None:
         person.window.close()
         person.answer("discard")
@@ -365,6 +371,7 @@ class TestKeepingTheLastSession:
         assert person.window.isWindowModified()
         assert person.window.filing.autosave.unsaved_sessions() == []
 
+    @pytest.mark.slow
     def test_changes_to_a_named_file_are_kept_beside_the_file(
         self, person: Person, tmp_path: Path
     ) -> None:

@@ -70,6 +70,7 @@ def test_the_accessible_name_of_a_server_contains_role_term_and_commit_index(
     assert "3 entries" in thing(person, "S4").text(MORE)
 
 
+@pytest.mark.slow
 def test_messages_and_clients_are_accessible_objects(person: Person) -> None:
     flights = person.state.flights
     names = [one.text(NAME) for one in spoken(person.window.canvas)]

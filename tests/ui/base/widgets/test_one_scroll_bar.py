@@ -31,6 +31,7 @@ def test_the_rules_have_one_scroll_bar(shared_window, height):
     assert bars(view) <= 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("branches", "bookmarks"), [(30, 30), (30, 1), (1, 30)])
 def test_the_branches_have_one_scroll_bar(shared_window, branches, bookmarks):
     person = shared_window.open(Session.of_settings(Settings(seed=4)))

@@ -102,6 +102,7 @@ class TestTheTree:
         assert person.session.branch is person.session.history.root
         assert person.session.time_us == before
 
+    @pytest.mark.slow
     def test_the_cursor_stops_at_the_end_of_a_shorter_branch(self, person: Person) -> None:
         branch = fork(person, 300)
         show_tree(person)
@@ -397,6 +398,7 @@ class TestBookmarks:
         person.press("Ctrl+Shift+D")
         assert person.session.bookmarks == ()
 
+    @pytest.mark.slow
     def test_a_bookmark_on_an_undone_branch_is_not_listed(self, person: Person) -> None:
         person.press("2")
         person.press("K")
@@ -412,6 +414,7 @@ class TestBookmarks:
 
 
 class TestUndoInTheWindow:
+    @pytest.mark.slow
     def test_the_menu_names_the_action_to_undo_or_redo(self, person: Person) -> None:
         undo, redo = (person.window.command_actions[name] for name in ("undo", "redo"))
         assert (undo.text(), redo.text()) == ("Undo", "Redo")
@@ -436,6 +439,7 @@ class TestUndoInTheWindow:
         assert window.timeline._moment == window.logs._moment == window.canvas._moment
         assert window.timeline._moment == person.session.moment
 
+    @pytest.mark.slow
     def test_a_message_on_the_undone_branch_is_no_longer_selected(self, person: Person) -> None:
         person.press("C")
         person.window.controller.select(PickedMessage(max(person.state.flights)))
@@ -478,6 +482,7 @@ def test_opening_another_session_closes_open_dialogs(person: Person) -> None:
     assert not menu.isVisible()
 
 
+@pytest.mark.slow
 def test_a_hidden_tree_shows_the_new_session_when_it_is_opened(
     person: Person,
 ) -> None:

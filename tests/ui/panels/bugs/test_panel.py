@@ -59,6 +59,7 @@ def test_clicks_enable_and_disable_a_variant(person: Person) -> None:
     assert on(person) == ()
 
 
+@pytest.mark.slow
 def test_keys_enable_and_disable_a_variant(person: Person) -> None:
     shown = view(person)
     QTest.keyClick(shown.list, Qt.Key.Key_Down)

@@ -116,6 +116,7 @@ class TestVerdicts:
         assert operations.verdict_at(len(world.branch)) == (Verdict.FINE, None)
         assert "(linearizable)" in verdict_words(operations, len(world.branch))
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("seed", range(runs(3, 100)))
     def test_a_random_simulation_is_linearizable(self, seed: int) -> None:
         run = run_seed(seed, 1_500)

@@ -75,6 +75,7 @@ def test_an_empty_panel_explains_what_to_do(person: Person) -> None:
     assert view(person)._empty.text() == ClientsView.EMPTY
 
 
+@pytest.mark.slow
 def test_a_request_has_a_bar_and_a_verdict(person: Person) -> None:
     person.press("F5")
     answered(person)

@@ -263,6 +263,7 @@ class TestKeyboard:
         assert not person.window.compare.showing
         assert person.selected_server() == 1
 
+    @pytest.mark.slow
     def test_the_command_also_closes_the_comparison_and_restores_the_panels(
         self, person: Person
     ) -> None:
@@ -359,6 +360,7 @@ class TestMouse:
         QTest.mouseClick(view._buttons["compare"], Qt.MouseButton.LeftButton)
         assert not person.window.compare.showing
 
+    @pytest.mark.slow
     def test_a_click_on_a_side_makes_actions_apply_to_it(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -375,6 +377,7 @@ class TestMouse:
         hosts = [beside(person).cursor(kind).moment.state.hosts[2] for kind in BOTH_SIDES]
         assert [host.status for host in hosts] == [Status.UP, Status.PAUSED]
 
+    @pytest.mark.slow
     def test_the_side_with_the_focus_is_marked(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -397,6 +400,7 @@ class TestMouse:
             assert time_us(person) == pytest.approx(wanted, abs=2 * timeline.scale.us_per_px)
         assert beside(person).focus is Side.RIGHT
 
+    @pytest.mark.slow
     def test_the_wheel_zooms_both_timelines(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -413,6 +417,7 @@ class TestMouse:
         person.press("F")
         assert other.scale == one.scale
 
+    @pytest.mark.slow
     def test_the_context_menu_of_the_tree_offers_a_comparison(self, person: Person) -> None:
         old, new = two_futures(person)
         by_id(person.window.branches.branch_actions(new))["compare-with"].trigger()
@@ -422,6 +427,7 @@ class TestMouse:
 
 
 class TestDisplay:
+    @pytest.mark.slow
     def test_differing_servers_entries_and_events_are_marked_on_both_sides(
         self, person: Person
     ) -> None:
@@ -450,6 +456,7 @@ class TestDisplay:
         assert not any(is_here for _, is_here in marked[1])
         assert [box for box, _ in marked[0]] == [box for box, _ in marked[1]]
 
+    @pytest.mark.slow
     def test_nothing_is_marked_before_the_first_difference(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
@@ -466,6 +473,7 @@ class TestDisplay:
         text = view_of(person).divergence.text()
         assert text.startswith(f"The branches diverge at 400.00 ms. Only in “{new.name}”: crash")
 
+    @pytest.mark.slow
     def test_the_page_names_the_first_action_of_both_branches(self, person: Person) -> None:
         _, crashed = two_futures(person)
         controller = person.window.controller

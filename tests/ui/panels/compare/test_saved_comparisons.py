@@ -131,6 +131,7 @@ def test_a_file_that_compares_branches_can_be_compared_with_the_session(person: 
     assert person.session is home
 
 
+@pytest.mark.slow
 def test_without_notes_the_diagrams_use_the_whole_height(person: Person) -> None:
     old = person.session.branch
     person.press("N")

@@ -40,6 +40,7 @@ def test_a_click_switches_an_option_on_and_off(person: Person, option: str) -> N
     assert person.state.network.options[option] is False
 
 
+@pytest.mark.slow
 def test_the_controls_show_the_options_at_the_selected_time(person: Person) -> None:
     box = controls(person).switches["pre_vote"]
     person.press("Right")

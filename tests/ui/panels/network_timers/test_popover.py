@@ -81,6 +81,7 @@ def test_a_held_key_is_one_action(person, popover):
     assert performed(person) == [acts.SetHeartbeat(ms(100))]
 
 
+@pytest.mark.slow
 def test_esc_cancels_a_gesture_before_it_closes_the_popover(person, popover):
     handle = popover.editors["Loss"].slider.handles[0]
     QTest.keyClick(handle, Key.Key_End)
@@ -91,6 +92,7 @@ def test_esc_cancels_a_gesture_before_it_closes_the_popover(person, popover):
     assert performed(person) == []
 
 
+@pytest.mark.slow
 def test_an_unfinished_gesture_applies_to_the_server_on_which_it_began(person, popover):
     person.click_server(2)
     QTest.keyClick(popover.editors["Clock"].slider.handles[0], Key.Key_End)
@@ -98,11 +100,13 @@ def test_an_unfinished_gesture_applies_to_the_server_on_which_it_began(person, p
     assert performed(person) == [acts.SetClock(4.0, 2)]
 
 
+@pytest.mark.slow
 def test_a_handle_of_a_range_pushes_the_other_handle(person, popover):
     drag(popover.editors["Election timeout"].slider, ms(300), ms(20), handle=1)
     assert performed(person) == [acts.SetElectionTimeout((ms(20), ms(20)))]
 
 
+@pytest.mark.slow
 def test_the_warning_appears_during_the_drag_and_the_value_is_allowed(person, popover):
     slider = popover.editors["Heartbeat"].slider
     assert not popover.note.isVisible()
@@ -144,6 +148,7 @@ def test_the_values_follow_the_displayed_time(person, popover):
     assert editor.slider.values == [ms(50)]
 
 
+@pytest.mark.slow
 def test_reset_gives_a_server_the_value_of_the_others(person, popover):
     person.click_server(2)
     editor = popover.editors["Disk"]
@@ -264,6 +269,7 @@ def test_the_popover_stays_in_front_of_the_inspector(person, popover):
     assert popover.isAncestorOf(person.window.childAt(popover.geometry().center()))
 
 
+@pytest.mark.slow
 def test_the_popover_closes_if_the_user_opens_a_panel_behind_it(person, popover):
     person.press("Q")
     QApplication.processEvents()

@@ -211,6 +211,7 @@ def _current(person: Person) -> int:
 # Displayed events
 
 
+@pytest.mark.slow
 def test_a_new_cluster_lists_election_timeouts_and_marks_the_first(person: Person) -> None:
     person.press("A")
     assert sorted(listed(person)) == [f"timeout S{server}" for server in range(1, 6)]
@@ -388,6 +389,7 @@ def test_each_button_performs_its_action(instant: Person) -> None:
     assert [id_ for id_ in BUTTONS if button(instant, id_).isEnabled()] == ["let-happen"]
 
 
+@pytest.mark.slow
 def test_the_context_menu_lists_the_possible_actions(instant: Person) -> None:
     double_click(instant, "timeout S1")
     place = place_of(instant, row_of(instant, "deliver RequestVote S1 -> S2"))
@@ -432,6 +434,7 @@ def test_running_an_event_can_be_undone(instant: Person) -> None:
 # Painting and texts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("theme", [LIGHT, DARK], ids=lambda theme: theme.name)
 def test_every_kind_of_row_can_be_painted(shared_window: SharedWindow, theme: Theme) -> None:
     person = shared_window.open(Session.of_settings(Settings(servers=3, batch_us=ms(40))))

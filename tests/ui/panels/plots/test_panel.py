@@ -100,6 +100,7 @@ def test_a_click_goes_to_that_time(person: Person) -> None:
     assert canvas(person).panels[3].cursor.value() == pytest.approx(800, abs=15)
 
 
+@pytest.mark.slow
 def test_the_wheel_zooms_all_plots_and_a_double_click_shows_the_whole_branch(
     person: Person,
 ) -> None:

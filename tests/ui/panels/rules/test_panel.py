@@ -163,6 +163,7 @@ def test_the_first_use_of_a_rule_has_no_previous_one(person: Person) -> None:
     assert person.status == FIRST_TIME
 
 
+@pytest.mark.slow
 def test_without_a_selected_rule_the_panel_says_what_to_do(person: Person) -> None:
     person.press("F2")
     person.press("Ctrl+.")

@@ -56,6 +56,7 @@ def test_an_empty_panel_explains_what_to_do(person: Person) -> None:
     assert view(person)._empty.isVisible()
 
 
+@pytest.mark.slow
 def test_the_values_of_the_last_applied_entry_are_highlighted(person: Person) -> None:
     person.press("F3")
     executed(person)
@@ -95,6 +96,7 @@ def test_a_click_on_a_server_selects_it(person: Person) -> None:
     assert person.selected_server() == 3
 
 
+@pytest.mark.slow
 def test_a_crashed_server_is_marked(person: Person) -> None:
     person.press("F3")
     executed(person)

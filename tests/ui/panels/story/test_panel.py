@@ -45,6 +45,7 @@ def test_the_inspector_replaces_the_story_while_something_is_selected(person):
     assert is_in_front(person, "story")
 
 
+@pytest.mark.slow
 def test_a_panel_that_the_user_chose_stays_in_front(person):
     for panel in ("why", "inspector"):
         person.window.context.show_panel(panel)

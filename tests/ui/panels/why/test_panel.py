@@ -230,6 +230,7 @@ class TestHistory:
             person.press("Right")
         assert title(person) == before
 
+    @pytest.mark.slow
     def test_an_action_closes_the_old_explanation(self, person: Person) -> None:
         step_to_a_commit(person)
         person.press("Q")
@@ -473,6 +474,7 @@ class TestWaysToOpen:
         click(person.inspector.why)
         assert subject(person) == PickedEvent(number)
 
+    @pytest.mark.slow
     def test_explaining_an_event_of_the_timeline_keeps_the_time(self, person: Person) -> None:
         step_to_a_commit(person)
         before = person.session.cursor
@@ -481,6 +483,7 @@ class TestWaysToOpen:
         assert view(person).walk.subject == PickedEvent(3)
         assert person.session.cursor == before
 
+    @pytest.mark.slow
     def test_a_message_in_the_timeline_can_be_explained(self, person: Person) -> None:
         step_to_a_commit(person)
         branch = person.session.branch
@@ -522,6 +525,7 @@ class TestDisplay:
         assert rules.list.rule is not None
         assert rules.list.rule.id == "commit"
 
+    @pytest.mark.slow
     def test_the_explained_event_is_highlighted_until_the_panel_closes(
         self, person: Person
     ) -> None:
@@ -540,6 +544,7 @@ class TestDisplay:
         assert not picture.highlighted
         assert not person.window.timeline._lit
 
+    @pytest.mark.slow
     def test_a_hidden_panel_highlights_nothing(self, person: Person) -> None:
         step_to_a_commit(person)
         person.press("Q")
@@ -564,6 +569,7 @@ class TestDisplay:
         words = [label.text() for label in view(person).findChildren(QLabel) if label.isVisible()]
         assert NOTHING_YET in words
 
+    @pytest.mark.slow
     def test_further_effects_are_shown_on_request(self, person: Person) -> None:
         person.press("End")
         won = next(
@@ -614,6 +620,7 @@ class TestDisplay:
             image = view(person).grab().toImage()
             assert (image.pixelColor(4, 4).lightness() < 128) == theme.dark
 
+    @pytest.mark.slow
     def test_every_row_has_an_accessible_name(self, person: Person) -> None:
         step_to_a_commit(person)
         person.press("Q")
@@ -632,6 +639,7 @@ class TestDisplay:
         assert page.subject == PickedEvent(last, 3)
 
 
+@pytest.mark.slow
 def test_a_long_history_is_read_in_slices(
     person: Person, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -642,6 +650,7 @@ def test_a_long_history_is_read_in_slices(
     assert view(person).page is not None
 
 
+@pytest.mark.slow
 def test_a_long_word_does_not_widen_the_panel(person: Person) -> None:
     step_to_a_commit(person)
     person.press("Q")
@@ -654,6 +663,7 @@ def test_a_long_word_does_not_widen_the_panel(person: Person) -> None:
     assert max(row.minimumSizeHint().width(), card.minimumSizeHint().width()) < 300
 
 
+@pytest.mark.slow
 def test_a_long_path_of_explanations_does_not_widen_the_panel(person: Person) -> None:
     count = step_to_a_commit(person)
     widths = set()

@@ -66,6 +66,7 @@ class TestShortcutsForKindsOfEvents:
             person.press(f"Alt+Shift+{key}")
             assert person.session.count == places[1], key
 
+    @pytest.mark.slow
     def test_a_shortcut_goes_to_the_next_event_of_the_selected_server(self, person: Person) -> None:
         person.press("3")
         for _ in range(3):

@@ -35,6 +35,7 @@ def test_the_speed_button_shows_the_current_automatic_speed(person: Person) -> N
     assert shown(person) == ["Auto", "1/10×"]
 
 
+@pytest.mark.slow
 def test_a_selected_speed_stays_until_the_user_selects_auto(person: Person) -> None:
     choose(person, "1/200×")
     person.press("Space")

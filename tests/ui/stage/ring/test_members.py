@@ -61,6 +61,7 @@ def test_a_server_outside_the_cluster_is_marked_as_not_a_member(person: Person) 
     assert [server.face.role_words for server in shown.servers].count("not a member") == 2
 
 
+@pytest.mark.slow
 def test_a_button_of_the_inspector_adds_a_server(person: Person) -> None:
     person.click_server(4)
     choose_in_inspector(person)
@@ -189,6 +190,7 @@ def test_a_pre_candidate_shows_one_symbol_for_each_member(shared_window: SharedW
     assert own.state == "granted"
 
 
+@pytest.mark.slow
 def test_a_candidate_counts_the_votes_of_both_sets_of_members(person: Person) -> None:
     person.window.controller.dispatch(ChangeMembers((2, 3, 4, 5)))
     step_until_voters_change(person)

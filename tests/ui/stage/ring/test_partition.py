@@ -61,6 +61,7 @@ def test_an_isolated_server_stays_isolated_when_another_one_is_isolated(person: 
     assert sorted(map(sorted, groups(person))) == [[1, 2, 3], [4], [5]]
 
 
+@pytest.mark.slow
 def test_a_partition_can_be_created_with_only_the_keyboard(person: Person) -> None:
     person.press("X")
     press(Qt.Key.Key_1)

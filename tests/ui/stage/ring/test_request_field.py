@@ -54,6 +54,7 @@ def test_a_new_cluster_has_no_client_until_the_user_asks_for_one(person: Person)
     assert person.state.clients[-1].every_us
 
 
+@pytest.mark.slow
 def test_enter_sends_the_suggestion_to_the_leader(person: Person) -> None:
     field = open_field(person)
     suggestion = field.line.text()

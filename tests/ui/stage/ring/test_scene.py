@@ -652,6 +652,7 @@ def test_every_label_is_inside_the_diagram(servers: int, seed: int) -> None:
         assert 0 <= label.box.y <= shown.height - label.box.h
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [(1000.0, 700.0), (520.0, 420.0), (400.0, 300.0)])
 @pytest.mark.parametrize("servers", [1, 3, 5, 7])
 def test_the_name_of_each_property_fits_beside_each_server(

@@ -166,6 +166,7 @@ def test_the_accessible_description_of_the_diagram_names_the_leader(
 # Tooltips and clicks
 
 
+@pytest.mark.slow
 def test_a_click_on_a_server_selects_it(qtbot: QtBot, canvas: ClusterCanvas) -> None:
     with qtbot.waitSignal(canvas.picked) as picked:
         QTest.mouseClick(canvas, Qt.MouseButton.LeftButton, pos=server_at(canvas, 3))

@@ -130,6 +130,7 @@ class TestDraggingBranches:
         assert session.branch.forked_us == pytest.approx(ms(200), abs=1_500)
         assert session.branch.parent is session.history.root
 
+    @pytest.mark.slow
     def test_clicking_the_fork_symbol_creates_a_branch_at_the_cursor(self, person: Person) -> None:
         QTest.mouseClick(person.window.timeline.viewport(), LEFT, pos=grip(person))
         assert person.session.branch.forked_us == ms(450)

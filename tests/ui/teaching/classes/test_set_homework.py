@@ -78,6 +78,7 @@ def test_a_failed_save_keeps_the_work(dialog, tmp_path: Path, qtbot) -> None:
     assert (len(dialog.slides), (tmp_path / "week.plan.md").exists()) == (1, False)
 
 
+@pytest.mark.slow
 def test_closing_asks_before_it_discards_changes(dialog) -> None:
     tick(dialog, "test:personal")
     dialog.close()

@@ -97,6 +97,7 @@ def test_the_card_disappears_when_the_user_goes_to_another_time(person: Person) 
     assert not card(person).isVisible()
 
 
+@pytest.mark.slow
 def test_the_card_of_another_session_does_not_appear(person: Person) -> None:
     person.window.controller.open(Session.of_settings(FIRST_CLUSTER))
     assert not card(person).isVisible()

@@ -41,11 +41,13 @@ def test_the_key_opens_the_glossary_with_the_focus_in_the_search(
     assert "InstallSnapshot" not in words
 
 
+@pytest.mark.slow
 def test_a_search_without_results_says_what_to_do(view: GlossaryView) -> None:
     QTest.keyClicks(view.line, "qqq")
     assert NOTHING_FOUND in view.page.toPlainText()
 
 
+@pytest.mark.slow
 def test_a_link_leads_to_its_entry(view: GlossaryView) -> None:
     QTest.keyClicks(view.line, "candidate")
     view.page.anchorClicked.emit(QUrl("word:up-to-date"))

@@ -57,6 +57,7 @@ def test_every_guide_is_shown_with_its_title(dialog: GuidesDialog, guide: str) -
     assert dialog.page.toPlainText().startswith(dialog.list.currentItem().text())
 
 
+@pytest.mark.slow
 def test_each_reader_has_a_heading_that_cannot_be_selected(dialog: GuidesDialog) -> None:
     items = map(dialog.list.item, range(dialog.list.count()))
     headings = [item.text() for item in items if not item.flags() & Qt.ItemFlag.ItemIsSelectable]

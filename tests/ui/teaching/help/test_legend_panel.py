@@ -39,6 +39,7 @@ def test_a_key_opens_the_legend_and_gives_it_the_focus(person: Person) -> None:
     assert view(person).list.model().rowCount() > len(ROWS)
 
 
+@pytest.mark.slow
 def test_arrow_keys_select_symbols(person: Person) -> None:
     person.press("F8")
     QTest.keyClick(view(person).list, Qt.Key.Key_Down)

@@ -37,6 +37,7 @@ def test_the_tour_visits_all_stops_and_ends(person: Person, tour: Tour) -> None:
     assert person.window.focusWidget() is person.window.canvas
 
 
+@pytest.mark.slow
 def test_arrow_keys_navigate_the_tour_instead_of_time(person: Person, tour: Tour) -> None:
     QTest.keyClick(tour, Qt.Key.Key_Right)
     QTest.keyClick(tour, Qt.Key.Key_Right)

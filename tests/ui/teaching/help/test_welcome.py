@@ -62,6 +62,7 @@ def test_escape_leads_to_the_cluster_and_keys_step_no_events_before(
     assert person.window.focusWidget() is person.window.canvas
 
 
+@pytest.mark.slow
 def test_a_new_cluster_can_be_created_from_the_welcome_page(
     person: Person, welcome: Welcome
 ) -> None:

@@ -50,6 +50,7 @@ def test_only_the_window_tells_show_me_from_no_work(grades_of) -> None:
     assert as_csv(dialog.book).splitlines()[1:] == [b"1,Ada,0,0,6", b"2,Bob,0,0,6"]
 
 
+@pytest.mark.slow
 def test_names_and_ids_are_sorted_as_people_expect(grades_of) -> None:
     names = ["ada", "Ærø", "Bob", "Émile", "Łukasz", "Mallory", "O'Neil", "Øystein", "Zoë", "李明"]
     table = grades_of(*((str(14 - at), one, Evidence()) for at, one in enumerate(names))).grades

@@ -24,8 +24,6 @@ from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.user import Person, SharedWindow
 
-pytestmark = pytest.mark.slow
-
 QUESTION = """
 # Who leads?
 
@@ -106,6 +104,7 @@ def cards(person: Person) -> list[BeliefCard]:
     return [card for card in panel(person).findChildren(BeliefCard) if card.isVisible()]
 
 
+@pytest.mark.slow
 def test_a_wrong_answer_offers_a_run(person: Person, tmp_path: Path, searches: list[str]) -> None:
     choose(person, tmp_path / "a.md", QUESTION, "Yes")
     (card,) = cards(person)
@@ -113,6 +112,7 @@ def test_a_wrong_answer_offers_a_run(person: Person, tmp_path: Path, searches: l
     assert card.rows["no_log_check"][1].isVisible()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", ["No", "Perhaps"])
 def test_other_answers_offer_nothing(
     person: Person, tmp_path: Path, searches: list[str], text: str
@@ -137,6 +137,7 @@ def test_a_poll_shows_how_many_students_believe_in_a_bug(person: Person, tmp_pat
     assert re.findall(r"\d+", card.rows["no_log_check"][0].text())[:2] == ["11", "29"]
 
 
+@pytest.mark.slow
 def test_a_bug_that_the_student_must_find_is_not_named(
     person: Person, tmp_path: Path, searches: list[str]
 ) -> None:
@@ -145,6 +146,7 @@ def test_a_bug_that_the_student_must_find_is_not_named(
     assert searches == []
 
 
+@pytest.mark.slow
 def test_the_lesson_continues_after_the_run(person: Person, tmp_path: Path, qtbot: QtBot) -> None:
     choose(person, tmp_path / "a.md", QUESTION, "Yes")
     lessons, lesson_session = person.window.lessons, person.session
@@ -158,6 +160,7 @@ def test_the_lesson_continues_after_the_run(person: Person, tmp_path: Path, qtbo
     assert len(cards(person)) == 1
 
 
+@pytest.mark.slow
 def test_the_run_plays_until_the_property_is_violated(
     person: Person, tmp_path: Path, qtbot: QtBot
 ) -> None:
@@ -171,6 +174,7 @@ def test_the_run_plays_until_the_property_is_violated(
     assert violation.property is LEADER_COMPLETENESS
 
 
+@pytest.mark.slow
 def test_the_lesson_stays_closed_if_the_student_opens_something_else(
     person: Person, tmp_path: Path, qtbot: QtBot
 ) -> None:
@@ -191,6 +195,7 @@ def believed() -> set[str]:
     return {option.belief for one in questions for option in one.options if option.belief}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variant", sorted(believed()))
 def test_a_short_run_is_found_quickly_for_each_belief(variant: str) -> None:
     """If this test fails after a change of the search, choose another seed for this variant."""

@@ -78,6 +78,7 @@ def test_the_folder_is_remembered_and_can_be_forgotten(person: Person, folder: P
     assert "mine" not in the_map(person).buttons
 
 
+@pytest.mark.slow
 def test_a_folder_that_is_gone_is_reported(person: Person, tmp_path: Path) -> None:
     person.window.lessons.choose_folder(str(tmp_path / "gone"))
     assert str(tmp_path / "gone") in words(the_map(person))

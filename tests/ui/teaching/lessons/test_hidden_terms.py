@@ -129,6 +129,7 @@ def test_the_causes_of_a_difference_name_no_term(compared):
     assert not [text for text in texts if "term" in text.lower()]
 
 
+@pytest.mark.slow
 def test_the_list_of_differences_names_no_term(compared):
     beside = compared.controller.comparing.beside
     groups = difference_groups(*(beside.cursor(kind).moment for kind in BOTH_SIDES))

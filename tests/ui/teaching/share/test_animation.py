@@ -99,6 +99,7 @@ class TestWindow:
         assert durations_ms(tmp_path / "a.gif")[-1] == LAST_FRAME_MS
         assert person.session.cursor == before
 
+    @pytest.mark.slow
     def test_an_empty_period_cannot_be_exported(self, person: Person) -> None:
         dialog = self.dialog(person)
         dialog.start.setValue(dialog.end.value())

@@ -3,6 +3,7 @@
 from io import BytesIO
 
 import numpy as np
+import pytest
 from PIL import Image, ImageSequence
 
 from raftviz.ui.teaching.share.gif_encoder import GifEncoder, Pixels
@@ -36,6 +37,7 @@ def test_each_frame_has_the_pixels_that_were_added() -> None:
         assert (frame == expected).all()
 
 
+@pytest.mark.slow
 def test_if_colors_are_reduced_frequent_colors_stay_exact() -> None:
     frame = filled(WHITE)
     frame[:10] = np.arange(300, dtype=np.uint32).reshape(10, 30) // 2 * 0x010101

@@ -292,6 +292,7 @@ class TestWindow:
         assert fork["at"][1] == ms(155)
         assert "Crash S2" in dict(fork["choices"])
 
+    @pytest.mark.slow
     def test_a_wrong_condition_is_explained_in_the_dialog(self, person):
         dialog = self.dialog(person)
         dialog.question.list.setCurrentIndex(dialog.question.list.count() - 1)

@@ -102,6 +102,7 @@ def test_an_animation_has_no_link() -> None:
     assert not any("Why?" in text for text in shown)
 
 
+@pytest.mark.slow
 def test_each_stop_is_a_page_of_the_same_size() -> None:
     first, last, whole = (
         page_sizes(exported(f"a.plan.md a.pdf --stops {step}"))
@@ -154,6 +155,7 @@ class TestTheWindow:
         choose_file(person, tmp_path / "mine")
         assert "S5" in texts_of((tmp_path / "mine.svg").read_bytes())
 
+    @pytest.mark.slow
     def test_an_added_suffix_replaces_no_file(self, person: Person, tmp_path: Path) -> None:
         (tmp_path / "v1.2.svg").write_bytes(b"mine")
         choose_file(person, tmp_path / "v1.2")

@@ -226,6 +226,7 @@ def test_each_lost_message_fades_as_in_the_window(run):
     assert lost <= {(path[1], path[2]) for path in data["fading"]}
 
 
+@pytest.mark.slow
 def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatch):
     def texts() -> list[list[str]]:
         table = Table("")

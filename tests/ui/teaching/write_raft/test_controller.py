@@ -100,6 +100,7 @@ def test_a_comparison_explains_the_violation_before_and_after_it(person: Person)
     assert person.session.violations
 
 
+@pytest.mark.slow
 def test_a_comparison_names_the_rule_as_the_first_cause(person: Person) -> None:
     lab(person).watch_result(second_vote())
     person.window.command_actions["first-difference"].trigger()

@@ -33,8 +33,6 @@ from tests.tools.check.simulated_program import SimulatedProgram
 from tests.ui.teaching.write_raft.test_panel import Trial, choose, click, panel
 from tests.ui.user import Person, open_window
 
-pytestmark = pytest.mark.slow
-
 PATIENCE_MS = 120_000
 UNCLEAR = Report(
     Verdict.NOT_UNDERSTOOD,
@@ -127,6 +125,7 @@ def test_a_program_does_not_run_unless_the_user_confirms_it(student: Student) ->
     assert not student.person.window.context.preferences.own_programs
 
 
+@pytest.mark.slow
 def test_the_welcome_page_does_not_cover_a_check(student: Student) -> None:
     window = student.person.window
     window.context.actions["write-raft"].trigger()
@@ -135,6 +134,7 @@ def test_the_welcome_page_does_not_cover_a_check(student: Student) -> None:
     assert not window.findChild(Welcome).isVisible()
 
 
+@pytest.mark.slow
 def test_the_last_program_is_suggested_and_runs_after_one_click(student: Student) -> None:
     student.check()
     click(student.person, "close-check")
@@ -146,6 +146,7 @@ def test_the_last_program_is_suggested_and_runs_after_one_click(student: Student
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["", 'python "raft.py'])
 def test_an_incomplete_command_keeps_the_dialog_open(student: Student, command: str) -> None:
     dialog = student.enter(command)
@@ -153,12 +154,14 @@ def test_an_incomplete_command_keeps_the_dialog_open(student: Student, command: 
     dialog.reject()
 
 
+@pytest.mark.slow
 def test_another_program_needs_a_confirmation_and_cancels_the_check(student: Student) -> None:
     student.check()
     student.check(command="ruby raft.rb")
     assert [one.has_ended for one in student.begun] == [True, False]
 
 
+@pytest.mark.slow
 def test_the_panel_shows_the_progress_until_the_user_cancels(student: Student) -> None:
     student.check([Progress("Trying", 3, 40)])
     bar = panel(student.person).check_page.bar
@@ -168,6 +171,7 @@ def test_the_panel_shows_the_progress_until_the_user_cancels(student: Student) -
     assert not bar.isVisible()
 
 
+@pytest.mark.slow
 def test_a_finding_has_its_sentence_its_rule_and_its_section(student: Student) -> None:
     student.check(faults())
     finding = faults().findings[0]
@@ -177,6 +181,7 @@ def test_a_finding_has_its_sentence_its_rule_and_its_section(student: Student) -
     assert student.person.window.panels["rules"].view.isVisible()
 
 
+@pytest.mark.slow
 def test_watch_plays_the_recording_beside_the_findings(student: Student) -> None:
     student.check(faults())
     before = student.person.session
@@ -187,6 +192,7 @@ def test_watch_plays_the_recording_beside_the_findings(student: Student) -> None
     assert faults().findings[0].sentence in student.shown
 
 
+@pytest.mark.slow
 def test_watch_does_not_discard_unsaved_work(student: Student) -> None:
     student.check(faults())
     student.person.window.controller.dispatch(Timeout(1))
@@ -207,12 +213,14 @@ def ask_for_effect(student: Student, variant: str, result: results.Finding) -> N
     student.person.wait(0.1)
 
 
+@pytest.mark.slow
 def test_the_counterexample_of_the_same_mistake_plays(student: Student) -> None:
     found = results.run_search(search_of(SearchRequest("no_log_check")), lambda _: None)
     ask_for_effect(student, "no_log_check", found)
     assert student.person.session.moment.named_variants == ("no_log_check",)
 
 
+@pytest.mark.slow
 def test_a_mistake_without_a_counterexample_is_explained(student: Student) -> None:
     before, name = student.person.session, "timer_reset_by_anyone"
     ask_for_effect(student, name, results.Finding(found=False, variant=name))
@@ -226,6 +234,7 @@ def test_the_last_lines_of_a_program_stay_text(student: Student) -> None:
     assert page.toPlainText() == "<b>panic</b>"
 
 
+@pytest.mark.slow
 def test_a_saved_mapping_is_used_after_the_user_corrects_it(student: Student, qtbot: QtBot) -> None:
     student.check(UNCLEAR)
     path = student.folder / "names.toml"
@@ -237,6 +246,7 @@ def test_a_saved_mapping_is_used_after_the_user_corrects_it(student: Student, qt
     assert student.begun[1].request.mapping == path
 
 
+@pytest.mark.slow
 def test_each_save_starts_a_check(student: Student, qtbot: QtBot) -> None:
     student.check(UNCLEAR)
     for count in (2, 3):
@@ -245,6 +255,7 @@ def test_each_save_starts_a_check(student: Student, qtbot: QtBot) -> None:
     assert student.begun[1].has_ended
 
 
+@pytest.mark.slow
 def test_a_program_that_writes_its_own_source_is_not_checked_forever(student: Student) -> None:
     student.check()
     for _ in range(10):
@@ -255,6 +266,7 @@ def test_a_program_that_writes_its_own_source_is_not_checked_forever(student: St
     assert student.checks.runs.is_outdated
 
 
+@pytest.mark.slow
 def test_nothing_runs_after_the_user_returns_to_the_exercises(student: Student) -> None:
     student.check(UNCLEAR)
     click(student.person, "close-check")
@@ -264,6 +276,7 @@ def test_nothing_runs_after_the_user_returns_to_the_exercises(student: Student) 
     assert panel(student.person).list.isVisible()
 
 
+@pytest.mark.slow
 def test_closing_the_window_ends_a_program_that_hangs(student: Student, qtbot: QtBot) -> None:
     student.source.write_text(
         "import os, time\nopen(f'{__file__}.{os.getpid()}', 'w').close()\ntime.sleep(600)\n",
@@ -277,6 +290,7 @@ def test_closing_the_window_ends_a_program_that_hangs(student: Student, qtbot: Q
     assert not any(memory_of(int(path.suffix[1:])) for path in student.folder.glob("raft.py.*"))
 
 
+@pytest.mark.slow
 def test_a_mapping_that_cannot_be_read_is_reported(tmp_path: Path, qtbot: QtBot) -> None:
     process = CheckProcess(CheckTarget(tmp_path, mapping=tmp_path / "gone.toml"))
     qtbot.waitUntil(lambda: process.has_ended, timeout=PATIENCE_MS)

@@ -118,6 +118,7 @@ def test_an_opened_run_is_saved_and_undone_like_any_branch(shared_window) -> Non
     assert view.results.isVisible()
 
 
+@pytest.mark.slow
 def test_a_click_on_the_histogram_opens_a_run_of_this_bar(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
     simulate(view)
@@ -131,6 +132,7 @@ def test_a_click_on_the_histogram_opens_a_run_of_this_bar(shared_window) -> None
     assert person.session.time_us == ms(600) + time_us
 
 
+@pytest.mark.slow
 def test_the_switch_repeats_the_question_for_the_same_moment(shared_window) -> None:
     _, view = opened(shared_window, session_of(CRASH))
     simulate(view)
@@ -164,6 +166,7 @@ def test_results_disappear_if_their_past_is_undone(shared_window) -> None:
     assert not view.results.isVisible()
 
 
+@pytest.mark.slow
 def test_why_on_a_leader_repeats_its_election(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH + "until leader\nrun 200ms\n"))
     leader = leader_at(person.session.moment)

@@ -106,6 +106,7 @@ def test_the_window_follows_the_servers(
     qtbot.waitUntil(lambda: person.leader().server.replica.values == {"x": "1"})
 
 
+@pytest.mark.slow
 def test_actions_go_to_the_servers(person: Person, processes: FakeCluster) -> None:
     person.window.command_actions["crash"].trigger()
     assert processes.performed == [acts.Crash(2)]
@@ -137,12 +138,14 @@ def test_in_the_past_menu_entries_say_why_they_are_disabled(person: Person, qtbo
     assert IN_THE_PAST not in crash.toolTip()
 
 
+@pytest.mark.slow
 def test_a_disabled_shortcut_says_why_it_does_nothing(person: Person) -> None:
     person.window.command_actions["play"].trigger()
     person.press("K")
     assert IN_THE_PAST in person.status
 
 
+@pytest.mark.slow
 def test_a_real_cluster_has_no_branches(person: Person) -> None:
     person.window.command_actions["play"].trigger()
     assert not person.window.command_actions["open-branch"].isEnabled()

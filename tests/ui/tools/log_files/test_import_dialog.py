@@ -56,6 +56,7 @@ def test_the_draft_recognizes_the_time_and_the_server(dialog: ImportDialog) -> N
     assert {"12", "0", "CANDIDATE"} <= colored(dialog)
 
 
+@pytest.mark.slow
 def test_an_unknown_log_gets_the_list_of_known_programs(dialog: ImportDialog) -> None:
     assert dialog.hint.isVisible()
     assert "etcd" in dialog.hint.text()

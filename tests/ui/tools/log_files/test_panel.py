@@ -61,6 +61,7 @@ def test_dropped_logs_are_opened_as_one_run(person: Person, tmp_path: Path) -> N
     assert person.session.is_recording
 
 
+@pytest.mark.slow
 def test_the_panel_opens_with_the_logs(person: Person, tmp_path: Path) -> None:
     open_logs(person, tmp_path)
     assert person.window.docks["what-happened"].isVisible()

@@ -35,6 +35,7 @@ def test_a_plot_describes_the_time_of_day(session: Session) -> None:
     assert END in words_at(PLOTS[0], measures, session.time_us, 0)
 
 
+@pytest.mark.slow
 def test_the_axis_of_a_plot_has_times_of_day(session: Session) -> None:
     panel = Panel("Term", whole=True)
     panel.look(0, 4_000, session.history.times)

@@ -111,6 +111,7 @@ def test_the_panel_selects_the_enabled_variants_by_default(person: Person) -> No
     assert set(view(person).form.quest.variant.split("+")) == {"vote_not_persisted", "no_log_check"}
 
 
+@pytest.mark.slow
 def test_selecting_a_variant_sets_its_default_bounds(person: Person) -> None:
     view(person).look_at("votes_counted_not_set")
     assert view(person).form.quest.bounds == Bounds(4, 1, 0, 0)
@@ -184,6 +185,7 @@ def test_a_stopped_search_no_longer_says_that_it_is_starting(
     assert starting not in shown.told.text()
 
 
+@pytest.mark.slow
 def test_a_shortcut_starts_and_stops_the_search(person: Person, fake_search: FakeSearch) -> None:
     command = person.window.command_actions["search"]
     before = command.text()

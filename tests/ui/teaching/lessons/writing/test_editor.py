@@ -120,6 +120,7 @@ def test_a_bundled_lesson_is_edited_as_a_copy(
     assert person.window.lessons.path == editor.path == tmp_path / "my-split-votes.md"
 
 
+@pytest.mark.slow
 def test_a_folder_that_cannot_be_created_is_reported(person: Person, tmp_path: Path) -> None:
     (tmp_path / "file").touch()
     person.window.context.preferences.lesson_folder = str(tmp_path / "file" / "lessons")
