@@ -196,7 +196,9 @@ def _window(session: Session) -> MainWindow:
     controller = SessionController(session)
     if preferences.speed is not None:
         controller.set_speed(preferences.speed)
-    return MainWindow(controller, preferences=preferences, progress=progress)
+    window = MainWindow(controller, preferences=preferences, progress=progress)
+    window.stage.rests_slowly = True
+    return window
 
 
 def show_run(seed: int, events: int) -> int:

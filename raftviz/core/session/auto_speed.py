@@ -41,7 +41,7 @@ MESSAGE_S = 0.1
 NOTABLE_SLOWDOWN = 5
 """How many times slower playback is during notable events, such as elections, than between them."""
 
-NOTABLE_S = (0.3, 0.7)
+NOTABLE_S = (0.3, 1.0)
 """How long playback is slow before and after a notable event, in real seconds."""
 
 ACCELERATION = 3.0
@@ -70,6 +70,11 @@ _MOST_AHEAD = 5_000
 After that, a new simulation starts at the end of the branch, and the old one is deleted to save
 memory.
 """
+
+
+def motion_us(settings: Settings) -> float:
+    """Return the simulated duration of a motion on the stage. *Auto* speed plays it in one second."""
+    return settings.heartbeat_us / HEARTBEAT_S / NOTABLE_SLOWDOWN * NOTABLE_S[1]
 
 
 class EventLookahead:

@@ -481,11 +481,14 @@ class History:
     def state_at(self, branch: Branch, count: int, time_us: int | None = None) -> State:
         """Return the complete state after the first ``count`` events of ``branch``.
 
-        The last state is cached, because several panels show the same state.
+        The last state is cached, because several panels show the same state. The state after the next event
+        shares the unchanged mappings with it.
         """
         latest = self._latest
-        if latest is None or latest[0] is not branch or latest[1] != count:
+        if latest is None or latest[0] is not branch or not latest[1] <= count <= latest[1] + 1:
             latest = self._latest = (branch, count, self._read(branch, count))
+        elif latest[1] != count:
+            latest = self._latest = (branch, count, _parts_after(latest[2], branch, count))
         return State(branch.time_at(count) if time_us is None else time_us, *latest[2])
 
     def _read(self, branch: Branch, count: int) -> "_Parts":
@@ -500,6 +503,20 @@ class History:
 
 _Parts = tuple[Mapping[int, Host], Mapping[Address, Client], Network, Mapping[int, Flight]]
 """The parts of a state: hosts, clients, network, and messages in flight."""
+
+
+def _parts_after(parts: _Parts, branch: Branch, count: int) -> _Parts:
+    """Return the parts after ``count`` events, from the parts before the last of these events."""
+    hosts, clients, network, _ = parts
+    record = branch[count - 1]
+    part, after = record.part, record.after
+    if isinstance(after, Host):
+        hosts = hosts if hosts[part] is after else {**hosts, part: after}
+    elif isinstance(after, Network):
+        network = after
+    else:
+        clients = dict(sorted({**clients, part: after}.items(), reverse=True))
+    return hosts, clients, network, branch.flights(count)
 
 
 @value

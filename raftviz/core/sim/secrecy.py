@@ -8,6 +8,7 @@ Each ``Moment`` carries this value, so a function that describes a moment needs 
 The state of the cluster and its past are never secret. Students need them to find the answer.
 """
 
+from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.units import NEVER
 from raftviz.system.immutable import value
 
@@ -28,6 +29,8 @@ class Secrecy:
     """The servers that raftviz must not select or highlight by itself, because each can be the answer."""
     hides_terms: bool = False
     """Whether the stage omits terms and other details that a lesson has not introduced yet."""
+    details: Details = USUAL_DETAILS
+    """The details that the stage shows. It omits all others."""
 
     def property_name(self, title: str) -> str:
         """Return what to call the property of Raft with this title, at the start of a sentence."""

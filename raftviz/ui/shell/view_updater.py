@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject
 
+from raftviz.core.explain.subject import subject_of
 from raftviz.core.session.session import Session
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.mode_hint import ModeHint
@@ -84,14 +85,19 @@ class ViewUpdater(QObject):
         window.timeline.show_moment(moment)
 
     def _show_reason(self) -> None:
-        controller = self._controller
-        self._window.why.show_moment(controller.explained_moment, controller.session.violations)
+        explained, violations = (
+            self._controller.explained_moment,
+            self._controller.session.violations,
+        )
+        self._window.why.show_moment(explained, violations)
+        self._window.stage.set_subject(subject_of(explained, violations))
 
     def show_playback(self) -> None:
         """Update the toolbar after the playback has started or stopped, or after a change of the theme."""
         window, playback = self._window, self._controller.session.playback
         window.transport.set_theme(window.theme, playing=playback.playing)
         window.transport.speed.show_playback(playback)
+        window.stage.set_playing(playing=playback.playing)
         if playback.playing:
             self._mode_hint.hide_paused()
 

@@ -1,11 +1,7 @@
 """Paints the stage without widgets, for handouts and exported pictures."""
 
-from collections.abc import Iterable
-
 from PySide6.QtGui import QFont, QPainter
 
-from raftviz.core.properties.properties import Violation
-from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
@@ -13,24 +9,18 @@ from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.logs.layout import grid_for
 from raftviz.ui.stage.logs.model import table_at
 from raftviz.ui.stage.logs.painter import paint_logs
+from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.vector_painter import paint_diagram
-from raftviz.ui.stage.widget import violation_labels
 
 _FONT_PX = 13
 
 
-def paint_stage(
-    painter: QPainter,
-    moment: Moment,
-    areas: StageLayout,
-    theme: Theme,
-    violations: Iterable[Violation] = (),
-) -> None:
+def paint_stage(painter: QPainter, frame: StageFrame, areas: StageLayout, theme: Theme) -> None:
     """Paint the ring, and the logs if their area is not empty. The text size depends only on the theme."""
     font, ring, logs = QFont(), areas.ring, areas.logs
     font.setPixelSize(round(_FONT_PX * theme.text_scale))
-    broken = violation_labels(violations, named=not moment.secrecy.hides_terms)
+    moment, broken = frame.state.moment, frame.state.setting.around.broken
     diagram = cluster_picture(
         moment, moment.time_us, (ring.w, ring.h), broken=broken, text_scale=theme.text_scale
     )

@@ -2,28 +2,26 @@
 
 from collections.abc import Iterable
 
-from PySide6.QtCore import QRectF, QSize
+from PySide6.QtCore import QRectF, QSize, QVariantAnimation
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
+from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.properties.properties import Violation
+from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.selection import Picked, PickedEntry, server_of
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import UNNAMED_VIOLATION
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.widget import LogsView
+from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.model.motion import AT_REST, MotionClock
+from raftviz.ui.stage.model.state import NOTHING_BROKEN, StageState, stage_state, violation_labels
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 
-
-def violation_labels(violations: Iterable[Violation], *, named: bool) -> dict[int, str]:
-    """Return a label for each server that violates a property, with its name if ``named`` is true."""
-    return {
-        server: one.property.title if named else UNNAMED_VIOLATION
-        for one in violations
-        for server in one.servers
-    }
+_REST_MS = 900
+"""The real time in which a motion comes to rest when the simulated time stands still."""
 
 
 class Stage(QWidget):
@@ -31,12 +29,25 @@ class Stage(QWidget):
 
     def __init__(self) -> None:
         super().__init__()
+        self.rests_slowly = False
+        """Whether the motions of a paused stage come to rest in real time. Otherwise they end at once."""
         self._text_scale = 1.0
+        self._moment: Moment | None = None
+        self._state: StageState | None = None
+        self._state_of: tuple[object, ...] = ()
+        self._subject, self._broken = NO_SUBJECT, NOTHING_BROKEN
+        self._is_playing = self._has_reduced_motion = False
+        self._settled = 0
+        """The number of events whose motions have ended."""
+        self._rest = QVariantAnimation(self, startValue=0.0, endValue=1.0, duration=_REST_MS)
+        self._rest.valueChanged.connect(self._show_frame)
+        self._rest.finished.connect(self._settle)
         self.canvas, self.logs = ClusterCanvas(), LogsView()
         for part in (self.canvas, self.logs):
             part.setParent(self)
         self.canvas.planner.move_bar_to(self)
         self.canvas.planner.changed.connect(self._place_parts)
+        self.canvas.planner.changed.connect(self._show_frame)
         self.canvas.pointed.connect(self.logs.set_pointed)
         self.logs.pointed.connect(self.canvas.set_pointed)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
@@ -48,12 +59,71 @@ class Stage(QWidget):
 
     def show_moment(self, moment: Moment) -> None:
         """Show the cluster at this moment. If only the time has changed, this is fast."""
-        self.canvas.show_picture(moment, moment.time_us)
+        before, self._moment = self._moment, moment
+        if before == moment:
+            self._show_frame()
+            return
+        if before is None or before.history is not moment.history:
+            self._settled = moment.count
+        elif moment.time_us < before.time_us:
+            self._settled = 0
+        elif moment.count < before.count or moment.branch is not before.branch:
+            self._settled = min(
+                self._settled, moment.count, moment.branch.shared_with(before.branch)
+            )
+        self._follow_playback()
+
+    def set_playing(self, *, playing: bool) -> None:
+        """Set whether time passes. If it stands still, the motions come to rest."""
+        if playing != self._is_playing:
+            self._is_playing = playing
+            self._follow_playback()
+
+    def set_subject(self, subject: SentenceSubject) -> None:
+        """Highlight what the sentence below the stage is about."""
+        if subject != self._subject:
+            self._subject = subject
+            self._show_frame()
+
+    def _follow_playback(self) -> None:
+        self._rest.stop()
+        if self._is_playing or self._moment is None or self._settled == self._moment.count:
+            self._show_frame()
+        elif self.rests_slowly and not self._has_reduced_motion:
+            self._rest.start()
+            self._show_frame()
+        else:
+            self._settle()
+
+    def _settle(self) -> None:
+        self._settled = self._moment.count if self._moment else 0
+        self._show_frame()
+
+    def _show_frame(self) -> None:
+        moment = self._moment
+        if moment is None:
+            return
+        planned, history = self.canvas.planner.preview, moment.history
+        of = (moment.branch, moment.count, moment.secrecy, self._broken, planned)
+        of += history.hidden_variants, history.is_bug_hunt
+        if self._state is None or of != self._state_of:
+            preview = planned and planned.preview(moment.network)
+            self._state = stage_state(moment, self._broken, self._state, preview)
+            self._state_of = of
+        clock = AT_REST
+        if not self._has_reduced_motion:
+            is_resting = self._rest.state() is QVariantAnimation.State.Running
+            rest = self._rest.currentTime() / _REST_MS if is_resting else 0.0
+            clock = MotionClock(moment.time_us, motion_us(history.settings), self._settled, rest)
+        frame = StageFrame(self._state, moment.time_us, self._subject, clock, not self._is_playing)
+        self.canvas.show_picture(moment, frame.time_us)
         self.logs.show_moment(moment)
 
     def set_violations(self, violations: Iterable[Violation], *, named: bool = True) -> None:
         """Mark the servers that violate a property of Raft, with its name if ``named`` is true."""
-        self.canvas.set_broken(violation_labels(violations, named=named))
+        self._broken = violation_labels(violations, named=named)
+        self.canvas.set_broken(self._broken)
+        self._show_frame()
 
     def set_selected(self, selected: Picked | None) -> None:
         """Mark an object as selected, in the ring and in the logs."""
@@ -75,6 +145,8 @@ class Stage(QWidget):
         """Set whether messages, timers and entries move in steps instead of smoothly."""
         self.canvas.set_reduced_motion(reduced=reduced)
         self.logs.set_reduced_motion(reduced=reduced)
+        self._has_reduced_motion = reduced
+        self._show_frame()
 
     def set_text_scale(self, scale: float) -> None:
         """Set the text size, as a factor of the normal size. The logs use the widget's font."""

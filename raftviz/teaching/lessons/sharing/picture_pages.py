@@ -5,6 +5,7 @@ from collections.abc import Generator, Sequence
 import attrs
 
 from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject, subject_of
 from raftviz.core.explain.termless_text import without_terms
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.history_cursor import HistoryCursor
@@ -25,6 +26,7 @@ class PictureSide:
     violations: Sequence[Violation]
     sentence: str
     is_violation: bool
+    subject: SentenceSubject = NO_SUBJECT
 
 
 PicturePage = tuple[PictureSide, ...]
@@ -39,7 +41,8 @@ def shown_page(session: Session) -> PicturePage:
 def _side(cursor: HistoryCursor) -> PictureSide:
     explained, violations = cursor.told_moment, cursor.violations
     told = without_terms(moment_headline(explained, violations), explained)
-    return PictureSide(cursor.moment, violations, told.sentence, told.is_violation)
+    subject = subject_of(explained, violations)
+    return PictureSide(cursor.moment, violations, told.sentence, told.is_violation, subject)
 
 
 def stop_pages(slide: PreparedSlide) -> Generator[None, None, list[PicturePage]]:

@@ -4,7 +4,17 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from PySide6.QtCore import QPointF, QRectF, Qt
-from PySide6.QtGui import QBrush, QColor, QFont, QFontInfo, QFontMetricsF, QPainter, QPen
+from PySide6.QtGui import (
+    QBrush,
+    QColor,
+    QFont,
+    QFontInfo,
+    QFontMetricsF,
+    QPainter,
+    QPainterPath,
+    QPen,
+    QTransform,
+)
 
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.event_codes import Kind
@@ -173,6 +183,20 @@ def paint_not_durable(painter: QPainter, corner: QPointF, side: float, theme: Th
     """
     points = [corner + QPointF(-side, 0), corner, corner + QPointF(0, side)]
     colored(painter, QPen(QColor(theme.surface), 1.0), theme.text).drawPolygon(points)
+
+
+def paint_stripes(painter: QPainter, area: QPainterPath, pattern: int, color: str) -> None:
+    """Paint the stripes of a term whose color a higher term has, too. ``stripes_of`` gives the pattern."""
+    if not pattern:
+        return
+    box, stripes = area.boundingRect(), QPainterPath()
+    reach = box.width() + box.height()
+    for at in range(-round(reach), round(reach), 9):
+        stripes.addRect(at, -reach, 3, 2 * reach)
+    place = QTransform.fromTranslate(box.center().x(), box.center().y())
+    # Clipping would be simpler, but pages and SVG files need plain paths.
+    turned = place.rotate((45, -45, 90, 0)[(pattern - 1) % 4]).map(stripes)
+    colored(painter, None, color).drawPath(turned.intersected(area))
 
 
 def paint_selection(painter: QPainter, box: QRectF, theme: Theme, *, round_ends: bool) -> None:

@@ -8,6 +8,7 @@ from PySide6.QtCore import QPoint
 from PySide6.QtGui import QColor, QImage, QPalette
 from PySide6.QtWidgets import QWidget
 
+from raftviz.core.explain.subject import subject_of
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.session.session import Session
@@ -55,11 +56,13 @@ class AnimationPicture(QWidget):
         last event before the moment ``explained``.
         """
         self._stage.set_violations(violations)
+        self._stage.set_subject(subject_of(explained, violations))
         self._stage.show_moment(moment)
         self._why.show_moment(explained, violations)
 
     def paint(self, moment: Moment, explained: Moment, violations: list[Violation]) -> Pixels:
         """Return the pixels of a frame. The arguments are those of ``show_moment``."""
+        self._stage.set_playing(playing=True)
         self.show_moment(moment, explained, violations)
         image = QImage(self.size(), QImage.Format.Format_RGB32)
         self.render(image, QPoint())

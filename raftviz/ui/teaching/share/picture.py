@@ -15,6 +15,7 @@ from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, PictureS
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import stage_layout
+from raftviz.ui.stage.model.frame import still_frame
 
 PICTURE_SIZE = (900, 500)
 """The default width and height of one stage with its sentence, in pixels of 1/96 inch."""
@@ -68,7 +69,8 @@ class PicturePainter:
         painter.translate(-area.topLeft())
         painter.fillRect(area, QColor(self.theme.surface))
         for side in page:
-            paint_stage(painter, side.moment, areas, self.theme, side.violations)
+            frame = still_frame(side.moment, side.violations, side.subject)
+            paint_stage(painter, frame, areas, self.theme)
             box = QRectF(0, height - band, width, band).adjusted(16, _MARGIN, -16, 0)
             self._paint_sentence(painter, side, box)
             painter.translate(width, 0)

@@ -12,6 +12,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.model import table_at
+from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.screen_reader_text import summary
 
 PAGE_WIDTH = 680
@@ -44,7 +45,7 @@ def _image(moment: Moment) -> QImage:
     image.setDevicePixelRatio(_PIXEL_RATIO)
     image.fill(LIGHT.surface)
     with QPainter(image) as painter:
-        paint_stage(painter, moment, areas, LIGHT)
+        paint_stage(painter, still_frame(moment), areas, LIGHT)
     return image
 
 

@@ -1,0 +1,49 @@
+"""Find what the sentence below the stage is about. The stage highlights only this subject."""
+
+from collections.abc import Iterable
+
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.milestones import Milestone, milestone_at
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.history import NETWORK, Moment
+from raftviz.raft.addresses import Address
+from raftviz.raft.log import Entry
+from raftviz.system.immutable import frequent_value
+
+
+@frequent_value
+class SentenceSubject:
+    """The subject of the sentence about the event with the index ``number``.
+
+    ``actors`` are servers and clients, and ``entries`` are entries that these servers have, or have just
+    deleted. The messages that the event has sent or lost belong to the subject, too.
+    """
+
+    number: int = -2
+    actors: tuple[Address, ...] = ()
+    entries: tuple[Entry, ...] = ()
+
+
+NO_SUBJECT = SentenceSubject()
+
+
+def subject_of(explained: Moment, violations: Iterable[Violation] = ()) -> SentenceSubject:
+    """Return the subject of the sentence about the last event before a moment."""
+    if not explained.count:
+        return NO_SUBJECT
+    milestone = milestone_at(explained.history, explained.branch, explained.count - 1)
+    return milestone_subject(explained, milestone, violations)
+
+
+def milestone_subject(
+    explained: Moment, milestone: Milestone | None, violations: Iterable[Violation] = ()
+) -> SentenceSubject:
+    """Return ``subject_of`` a moment after at least one event. ``milestone`` is that of the last event."""
+    number = explained.count - 1
+    record = explained.branch[number]
+    actors = () if record.part == NETWORK or type(record.event) is Lost else (record.part,)
+    found = [one.servers for one in violations if one.event == number]
+    marked: tuple[Address, ...] = tuple(sorted(found[0])) if found else actors
+    if unmarked := explained.secrecy.unmarked_servers:
+        marked = tuple([one for one in marked if one not in unmarked])
+    return SentenceSubject(number, marked, milestone.entries if milestone else ())

@@ -1,0 +1,32 @@
+"""One frame of the stage: its state, its time, its subject and its motions."""
+
+from collections.abc import Iterable
+
+from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.properties.properties import Violation
+from raftviz.core.sim.history import Moment
+from raftviz.system.immutable import value
+from raftviz.ui.stage.model.motion import AT_REST, MotionClock
+from raftviz.ui.stage.model.state import StageState, stage_state, violation_labels
+
+
+@value(eq=False)
+class StageFrame:
+    """What the ring and the logs show at ``time_us``, which is before the next event after ``state``.
+
+    In a picture that ``is_still``, people have time to read, so even heartbeats have a lane and a name.
+    """
+
+    state: StageState
+    time_us: float
+    subject: SentenceSubject = NO_SUBJECT
+    clock: MotionClock = AT_REST
+    is_still: bool = True
+
+
+def still_frame(
+    moment: Moment, violations: Iterable[Violation] = (), subject: SentenceSubject = NO_SUBJECT
+) -> StageFrame:
+    """Return the frame for a picture of a moment, in which all motions have ended."""
+    broken = violation_labels(violations, named=not moment.secrecy.hides_terms)
+    return StageFrame(stage_state(moment, broken), moment.time_us, subject)

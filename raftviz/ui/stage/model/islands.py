@@ -1,0 +1,90 @@
+"""Divides the servers into islands: groups between which no message passes in any direction."""
+
+from functools import lru_cache
+from math import pi, sin
+
+from raftviz.core.sim.history import NETWORK, Moment
+from raftviz.core.sim.links.network import Link, LinkQuality, Network
+from raftviz.core.sim.links.partition import PartitionSide, separate_groups
+from raftviz.raft.quorum import Configuration, is_quorum
+from raftviz.system.immutable import frequent_value
+from raftviz.ui.stage.model.motion import Start
+
+Groups = tuple[tuple[int, ...], ...]
+"""The servers of each island, from left to right. Without a partition, there are no groups."""
+
+_MOST_SEARCHED = 20
+"""The number of earlier changes of the network among which the start of a partition is searched."""
+
+
+@frequent_value
+class Island:
+    """The servers of an island, its size in words, and whether it can commit. None hides the conclusion."""
+
+    servers: tuple[int, ...]
+    size_words: str
+    can_commit: bool | None
+
+
+@frequent_value
+class Regrouping:
+    """The last event that changed the islands, and the islands before it."""
+
+    start: Start
+    before: Groups
+
+
+def groups_of(servers: tuple[int, ...], network: Network) -> Groups:
+    """Return the servers of each island."""
+    if not network.cuts and not network.groups:
+        return ()
+    return _groups(servers, network.cuts, network.groups)
+
+
+@lru_cache(maxsize=64)
+def _groups(
+    servers: tuple[int, ...], cuts: frozenset[Link], groups: tuple[frozenset[int], ...]
+) -> Groups:
+    both_ways = frozenset(link for link in cuts if link[::-1] in cuts)
+    found = separate_groups(servers, Network(LinkQuality((0, 0)), cuts=both_ways, groups=groups))
+
+    def place(group: frozenset[int]) -> tuple[float, int]:
+        # An island stays on the side of the ring from which most of its servers come.
+        turns = (servers.index(server) / len(servers) for server in group)
+        return round(sum(sin(2 * pi * turn) for turn in turns) / len(group), 3), min(group)
+
+    return tuple(tuple(sorted(group)) for group in sorted(found, key=place))
+
+
+def regrouping_at(moment: Moment, groups: Groups) -> Regrouping | None:
+    """Return the event since which the servers are in these groups, or None if there is none."""
+    branch, servers, count = moment.branch, tuple(moment.history.start.hosts), moment.count
+    for _ in range(_MOST_SEARCHED):
+        number = branch.last_change(NETWORK, count)
+        if number is None:
+            break
+        before = groups_of(servers, moment.history.network_at(branch, number))
+        if before != groups:
+            return Regrouping(Start(number, branch[number].time_us), before)
+        count = number
+    return None
+
+
+def islands_of(
+    groups: Groups, sides: tuple[PartitionSide, ...], *, hides_conclusions: bool
+) -> tuple[Island, ...]:
+    """Describe each group. If a group has a link that works in one direction, it has several sides."""
+    servers = [server for group in groups for server in group]
+    all_vote = all(side.members.has_vote(server) for side in sides for server in servers)
+    islands = []
+    for group in groups:
+        own = [side for side in sides if side.servers[0] in group]
+        best = max(own, key=lambda side: (side.can_commit, len(side.servers)))
+        old, noun = best.members.outgoing, "servers" if all_vote else "members"
+        voters = {*best.members.voters, *old}
+        # During joint consensus, count only the old members if they are the reason for "cannot commit".
+        if not hides_conclusions and not is_quorum(group, Configuration(old)):
+            voters, noun = {*old}, "old members"
+        words = f"{len(voters.intersection(group))} of {len(voters)} {noun}"
+        islands.append(Island(group, words, None if hides_conclusions else best.can_commit))
+    return tuple(islands)

@@ -1,0 +1,40 @@
+"""How far the motions that follow an event have come, such as the glide of servers to their islands.
+
+A motion is a function of the simulated time, so rewinding shows it, too. But a paused picture must not stay
+in the middle of a motion. So when time stands still, the running motions come to rest.
+"""
+
+from raftviz.core.sim.units import NEVER
+from raftviz.system.immutable import frequent_value
+
+
+@frequent_value
+class Start:
+    """The event that starts a motion: its index in the branch, and its time."""
+
+    number: int
+    time_us: int
+
+
+@frequent_value
+class MotionClock:
+    """The time for motions. Each motion takes ``duration_us``.
+
+    The motions of the first ``settled`` events have ended. All others are ahead by the fraction ``rest``.
+    """
+
+    time_us: float = 0.0
+    duration_us: float = 1.0
+    settled: int = NEVER
+    rest: float = 0.0
+
+    def remaining(self, start: Start | None) -> float:
+        """Return the part of its way that a motion still has to go: from 1 at its start to 0 at its end."""
+        if start is None or start.number < self.settled:
+            return 0.0
+        part = (self.time_us - start.time_us) / self.duration_us + self.rest
+        return 0.0 if part >= 1 else 1 - part * part * (3 - 2 * part) if part > 0 else 1.0
+
+
+AT_REST = MotionClock()
+"""The clock of still pictures and of *Reduced motion*: all motions have ended."""

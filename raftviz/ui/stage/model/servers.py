@@ -1,0 +1,247 @@
+"""What the stage shows of one server: its role, its term, its votes, and the notes beside it."""
+
+from collections.abc import Mapping
+from typing import Literal, NamedTuple
+
+from raftviz.core.explain.vote_states import Votes, VoteState, votes_for, votes_of
+from raftviz.core.session.auto_speed import motion_us
+from raftviz.core.session.selection import PickedVote
+from raftviz.core.sim.details import USUAL_DETAILS, Details
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import CRASHED, PAUSED, Host, Status
+from raftviz.core.sim.members import ClusterRole, has_lease, role_in_cluster
+from raftviz.raft.cluster import Cluster, Options
+from raftviz.raft.quorum import Configuration, majority
+from raftviz.raft.server import Follower, Leader, PreCandidate, Server
+from raftviz.system.immutable import Replaceable, frequent_value
+from raftviz.system.plurals import counted
+from raftviz.ui.stage.model.motion import Start
+
+DAMAGED_DISK = "disk: damaged"
+READ_INDEX = "read index: #{}"
+AWAITS_READ_INDEX = "waits for a read index"
+AWAITS_MAJORITY = "waits for a majority"
+AWAITS_APPLY = "waits to apply #{}"
+
+_MOST_BADGES = 2
+
+Tone = Literal["text", "muted", "broken"]
+"""The name of a color of the theme."""
+
+
+class Words(NamedTuple):
+    """One line of the note beside a server."""
+
+    text: str
+    tone: Tone = "muted"
+
+
+@frequent_value
+class Election:
+    """The event in which a server became the leader, and the sender of the deciding vote, or 0."""
+
+    start: Start
+    voter: int
+
+
+@frequent_value
+class ServerState(Replaceable):
+    """All that the stage shows of a server, except its timer and its log.
+
+    - ``term``: the current term. For a crashed server, this is the term on its disk.
+    - ``term_text``: the term as a text, "?" if it is unknown, or "" if terms are hidden.
+    - ``word``: the role or the status, such as "crashed". Followers and leaders need no word.
+    - ``votes``: the votes for which a candidate has asked. It needs ``needed`` of them; 0 if this is no number.
+    - ``notes``: the lines beside the server. ``remarks`` follow them while the server is the subject.
+    - ``is_writing``: whether disks are shown, and the server has data that is only in its memory.
+    - ``election``: how the server became the leader, if this happened a moment ago.
+    """
+
+    id: int
+    name: str
+    term: int
+    term_text: str
+    role: ClusterRole
+    status: Status
+    word: str = ""
+    votes: tuple[tuple[PickedVote, VoteState], ...] = ()
+    needed: int = 0
+    notes: tuple[Words, ...] = ()
+    remarks: tuple[Words, ...] = ()
+    is_broken: bool = False
+    is_writing: bool = False
+    election: Election | None = None
+
+    @property
+    def words(self) -> str:
+        """The role or the status, and the term, such as “leader, term 2”."""
+        state = self.word or self.role
+        return f"{state}, term {self.term_text}" if self.term_text else state
+
+
+@frequent_value
+class Surroundings:
+    """What the appearance of the servers depends on, besides their own state and the votes in flight.
+
+    ``broken`` has the names of violated properties, and ``badges`` say how a server differs from the others.
+    """
+
+    details: Details
+    cluster: Cluster
+    options: Mapping[int, Options]
+    badges: Mapping[int, tuple[str, ...]]
+    broken: Mapping[int, str]
+
+
+def server_state(
+    moment: Moment, host: Host, members: Configuration, around: Surroundings, votes: Votes | None
+) -> ServerState:
+    """Return what the stage shows of a server. ``votes`` can be None if the server is no candidate."""
+    server, unknown, details = host.server, host.unknown, around.details
+    is_crashed = host.status is CRASHED
+    on_disk = is_crashed and "durable" not in unknown
+    term = host.disk.durable.current_term if on_disk else server.current_term
+    number = "?" if "current_term" in unknown and not on_disk else str(term)
+    role = "follower" if is_crashed else role_in_cluster(host, members)
+    asked: tuple[tuple[PickedVote, VoteState], ...] = ()
+    if votes and is_candidate(host) and "votes" in details and "votes" not in unknown:
+        picked = votes_for(server, around.cluster)
+        asked = tuple([(vote, votes.of_voter(host, vote.voter)) for vote in picked])
+    is_joint = bool(asked and around.cluster.configuration_of(server).outgoing)
+    notes = _notes(moment, host, members, around)
+    return ServerState(
+        server.id,
+        moment.naming.name(server.id),
+        term,
+        number if "terms" in details else "",
+        role,
+        host.status,
+        _word(host, role),
+        asked,
+        majority(len(asked)) if asked and not is_joint else 0,
+        notes,
+        tuple([one for one in remarks if one not in notes])
+        if (remarks := _remarks(moment, host, details))
+        else (),
+        server.id in around.broken,
+        "disks" in details and bool(host.disk.writes),
+        _election(moment, server) if role == "leader" else None,
+    )
+
+
+def is_candidate(host: Host) -> bool:
+    """Return whether a server is running, and asks for votes or pre-votes."""
+    kind = type(host.server.role)
+    return kind is not Follower and kind is not Leader and host.is_up
+
+
+def _word(host: Host, role: ClusterRole) -> str:
+    if "status" in host.unknown:
+        return "state unknown"
+    if not host.is_up:
+        return host.status_word
+    if "role" in host.unknown:
+        return "role unknown"
+    return "" if role in {"follower", "leader"} else role
+
+
+def _notes(
+    moment: Moment, host: Host, members: Configuration, around: Surroundings
+) -> tuple[Words, ...]:
+    """Return the lines that always stand beside a server. Most servers have none."""
+    server, details, notes = host.server, around.details, []
+    if broken := around.broken.get(server.id):
+        notes.append(Words(broken, "broken"))
+    if badges := around.badges[server.id]:
+        if len(badges) > _MOST_BADGES:
+            badges = *badges[: _MOST_BADGES - 1], f"and {len(badges) - _MOST_BADGES + 1} more"
+        notes += [Words(badge, "text") for badge in badges]
+    if host.disk.bad_bits:
+        notes.append(Words(DAMAGED_DISK, "broken"))
+    if members.outgoing and members.has_vote(server.id):
+        is_old, is_new = server.id in members.outgoing, server.id in members.voters
+        notes.append(Words("old and new" if is_old and is_new else "old" if is_old else "new"))
+    if type(server.role) is Leader:
+        if has_lease(host, around.options[server.id]):
+            notes.append(Words("has a lease"))
+    elif "votes" in details and is_candidate(host):
+        notes.append(Words(_count_words(host, around.cluster), "text"))
+    return (*notes, *_detail_notes(moment, host, details)) if details - USUAL_DETAILS else (*notes,)
+
+
+def _detail_notes(moment: Moment, host: Host, details: Details) -> list[Words]:
+    server, notes = host.server, []
+    if "voted_for" in details and "voted_for" not in host.unknown and not is_candidate(host):
+        notes.append(Words(_vote_words(moment, server.id, server.voted_for)))
+    if "indexes" in details:
+        notes += map(Words, read_words(server))
+    if "disks" in details and "durable" not in host.unknown:
+        stored = host.disk.durable
+        vote = f"vote {moment.naming.name(stored.voted_for)}" if stored.voted_for else "no vote"
+        notes.append(Words(f"disk: t{stored.current_term}, {vote}"))
+    return notes
+
+
+def _remarks(moment: Moment, host: Host, details: Details) -> tuple[Words, ...]:
+    """Return the lines that stand beside a server only while it is the subject."""
+    server = host.server
+    if host.status is PAUSED:
+        waiting = len(host.backlog)
+        return (Words(f"{counted(waiting, 'message')} waiting"),) if waiting else ()
+    if reads := read_words(server):
+        return tuple(map(Words, reads))
+    has_voted = type(server.role) is Follower and server.voted_for and not server.leader_id
+    if has_voted and "votes" in details and host.is_up and not host.unknown:
+        return (Words(_vote_words(moment, server.id, server.voted_for)),)
+    return ()
+
+
+def _vote_words(moment: Moment, server: int, candidate: int | None) -> str:
+    if not candidate:
+        return "has not voted"
+    return f"voted for {'itself' if candidate == server else moment.naming.name(candidate)}"
+
+
+def read_words(server: Server) -> tuple[str, ...]:
+    """Return the read index of the server's oldest unanswered read, and what this read waits for."""
+    role = server.role
+    if type(role) is Leader and role.tasks.reads:
+        index: int | None = role.tasks.reads[0].index
+    elif type(role) is Follower and role.reads:
+        index = role.reads[0].index
+    else:
+        return ()
+    if index is None:
+        return (AWAITS_READ_INDEX,)
+    awaited = AWAITS_APPLY.format(index) if server.last_applied < index else AWAITS_MAJORITY
+    return READ_INDEX.format(index), awaited
+
+
+def _count_words(host: Host, cluster: Cluster) -> str:
+    """Return how many votes a candidate has and how many it needs, according to the members in its log."""
+    role, members = votes_of(host.server), cluster.configuration_of(host.server)
+    assert role is not None
+    noun = "pre-vote" if isinstance(role, PreCandidate) else "vote"
+    old, new = members.outgoing, members.voters
+    if "votes" in host.unknown:
+        return f"{noun}s unknown"
+    of_old, of_new = (sum(voter in role.granted for voter in voters) for voters in (old, new))
+    if old:
+        return f"old {of_old}/{majority(len(old))}, new {of_new}/{majority(len(new))}"
+    return f"{counted(of_new, noun)}, needs {majority(len(new))}"
+
+
+def _election(moment: Moment, leader: Server) -> Election | None:
+    branch, history = moment.branch, moment.history
+    since = branch.count_at(branch.time_at(moment.count) - motion_us(history.settings))
+    if type(history.host_at(branch, leader.id, since).server.role) is Leader:
+        return None
+    number = branch.last_change(leader.id, moment.count)
+    while number is not None and number >= since:
+        record = branch[number]
+        if isinstance(record.before, Host) and type(record.before.server.role) is not Leader:
+            voter = record.event.flight.source if isinstance(record.event, Delivered) else 0
+            return Election(Start(number, record.time_us), voter)
+        number = branch.last_change(leader.id, number)
+    return None

@@ -1,0 +1,211 @@
+"""The one model of the stage: what the window, pictures and pages show at a moment.
+
+No code lists which events change which mark. ``stage_state`` calculates the state after any event, and a
+view compares it with the previous state. To be fast, it keeps each part whose inputs are the same objects.
+"""
+
+from collections.abc import Iterable, Mapping
+
+from raftviz.core.explain.bug_text import title_of
+from raftviz.core.explain.setting_text import badges_at
+from raftviz.core.explain.vote_states import Votes
+from raftviz.core.properties.properties import Violation
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.details import Details
+from raftviz.core.sim.history import Moment, State
+from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.links.partition import partition_sides, side_members
+from raftviz.core.sim.members import Members, cluster_at
+from raftviz.core.sim.secrecy import UNNAMED_VIOLATION, Secrecy
+from raftviz.raft.addresses import Address
+from raftviz.system.immutable import frequent_value, value
+from raftviz.system.plurals import counted
+from raftviz.system.text_rules import for_display
+from raftviz.ui.base.theme.theme import Stripes, stripes_of
+from raftviz.ui.stage.model.islands import (
+    Groups,
+    Island,
+    Regrouping,
+    groups_of,
+    islands_of,
+    regrouping_at,
+)
+from raftviz.ui.stage.model.servers import ServerState, Surroundings, is_candidate, server_state
+
+Broken = Mapping[int, str]
+"""For each server that violates a property of Raft, the name of this property."""
+
+NOTHING_BROKEN: Broken = {}
+
+_LONGEST_COMMAND = 10
+
+_LAST_ENTRIES = 16
+"""The terms of this number of entries at the end of each log count as terms of the picture."""
+
+
+@frequent_value
+class ClientState:
+    """A client. ``command`` is the command for which it waits, or "". ``asked`` is the server, or 0."""
+
+    id: Address
+    name: str
+    command: str = ""
+    asked: int = 0
+
+
+@value(eq=False)
+class Setting:
+    """The parts of the stage that change only with the network, a lesson's secrets, or a violation.
+
+    ``bug_words`` are the texts for the badge of the enabled bugs, the longest first.
+    """
+
+    inputs: tuple[object, ...]
+    network: Network
+    groups: Groups
+    regrouping: Regrouping | None
+    bug_words: tuple[str, ...]
+    around: Surroundings
+
+
+@value(eq=False)
+class StageState:
+    """What the stage shows after the last event of ``moment``. ``cluster`` is the state at this moment.
+
+    ``members`` are the members that the island of each server knows.
+    """
+
+    moment: Moment
+    cluster: State
+    setting: Setting
+    members: Mapping[int, Members]
+    servers: tuple[ServerState, ...]
+    clients: tuple[ClientState, ...]
+    islands: tuple[Island, ...]
+    stripes: Stripes
+
+    @property
+    def details(self) -> Details:
+        """The details that the stage shows."""
+        return self.setting.around.details
+
+
+def violation_labels(violations: Iterable[Violation], *, named: bool) -> dict[int, str]:
+    """Return a label for each server that violates a property, with its name if ``named`` is true."""
+    return {
+        server: one.property.title if named else UNNAMED_VIOLATION
+        for one in violations
+        for server in one.servers
+    }
+
+
+def stage_state(
+    moment: Moment,
+    broken: Broken = NOTHING_BROKEN,
+    previous: StageState | None = None,
+    preview: Network | None = None,
+) -> StageState:
+    """Return what the stage shows at a moment. ``previous`` can be any state; it only saves time.
+
+    ``preview`` is a network with a planned partition, which the stage shows instead of the real one.
+    """
+    cluster, history, secrecy = moment.state, moment.history, moment.secrecy
+    network, hosts = preview or cluster.network, cluster.hosts
+    inputs = history, id(network), secrecy, broken, history.hidden_variants, history.is_bug_hunt
+    if previous is None or previous.setting.inputs != inputs:
+        previous, setting = None, _setting(moment, network, broken, inputs)
+    else:
+        setting = previous.setting
+    members = side_members(hosts, network, history.settings.cluster.configuration)
+    if previous is not None and members != previous.members:
+        previous = None
+    servers = _servers(moment, cluster, members, setting.around, previous)
+    has_same_hosts = previous is not None and previous.cluster.hosts is hosts
+    has_same_clients = previous is not None and previous.cluster.clients is cluster.clients
+    return StageState(
+        moment,
+        cluster,
+        setting,
+        members,
+        servers,
+        previous.clients
+        if previous and has_same_clients
+        else tuple([_client(moment, client) for client in cluster.clients.values()]),
+        previous.islands if previous and has_same_hosts else _islands(moment, cluster, setting),
+        previous.stripes if previous and has_same_hosts else _stripes(cluster, servers),
+    )
+
+
+def _setting(
+    moment: Moment, network: Network, broken: Broken, inputs: tuple[object, ...]
+) -> Setting:
+    servers, cluster = tuple(moment.history.start.hosts), cluster_at(moment)
+    options = {
+        one: network.current_options(cluster.options, one)
+        if one in network.overrides
+        else cluster.options
+        for one in servers
+    }
+    around = Surroundings(_details(moment.secrecy), cluster, options, badges_at(moment), broken)
+    groups, bugs = groups_of(servers, network), network.all_variants
+    named = [f"Bug: {title_of(bugs[0])}"] if len(bugs) == 1 and moment.named_variants else []
+    return Setting(
+        inputs,
+        network,
+        groups,
+        regrouping_at(moment, groups) if network is moment.network else None,
+        (*named, f"{counted(len(bugs), 'bug')} enabled") if bugs else (),
+        around,
+    )
+
+
+def _details(secrecy: Secrecy) -> Details:
+    return secrecy.details - {"terms"} if secrecy.hides_terms else secrecy.details
+
+
+def _servers(
+    moment: Moment,
+    cluster: State,
+    members: Mapping[int, Members],
+    around: Surroundings,
+    previous: StageState | None,
+) -> tuple[ServerState, ...]:
+    votes, servers = None, []
+    for at, (number, host) in enumerate(cluster.hosts.items()):
+        # The votes of a candidate also depend on the other servers, and on the messages in flight.
+        if is_candidate(host):
+            votes = votes or Votes.of(cluster)
+        elif previous is not None and previous.cluster.hosts[number] is host:
+            servers.append(previous.servers[at])
+            continue
+        servers.append(server_state(moment, host, members[number].configuration, around, votes))
+    return tuple(servers)
+
+
+def _client(moment: Moment, client: Client) -> ClientState:
+    name, operation = moment.naming.name(client.id), client.operation
+    if operation is None:
+        return ClientState(client.id, name)
+    command = for_display(operation.command.text)
+    if len(command) > _LONGEST_COMMAND:
+        command = command[: _LONGEST_COMMAND - 1] + "…"
+    return ClientState(client.id, name, command, operation.asked)
+
+
+def _islands(moment: Moment, cluster: State, setting: Setting) -> tuple[Island, ...]:
+    if not setting.groups:
+        return ()
+    sides = partition_sides(cluster.hosts, setting.network, cluster_at(moment))
+    is_hidden = moment.secrecy.hides_conclusions or "commits" not in setting.around.details
+    return islands_of(setting.groups, sides, hides_conclusions=is_hidden)
+
+
+def _stripes(cluster: State, servers: tuple[ServerState, ...]) -> Stripes:
+    terms = {server.term for server in servers}
+    for host in cluster.hosts.values():
+        log = host.server.log
+        first = max(log.last_index - _LAST_ENTRIES, log.snapshot_index) + 1
+        terms.add(log.last_term)
+        if log.term_at(first) != log.last_term:
+            terms.update([entry.term for entry in log.slice(first, log.last_index)])
+    return stripes_of(frozenset(terms))
