@@ -2,8 +2,8 @@
 
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.stage.ring.links import Direction
 from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
+from raftviz.ui.stage.ring.planned_partition import Direction
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 

@@ -1,21 +1,14 @@
 """Calculates the links, the symbols of cut links, and the current and planned partitions."""
 
-from collections.abc import Collection
-from enum import Enum
 from functools import lru_cache
 from itertools import combinations
 from math import hypot
 
-import attrs
-
-from raftviz.core.sim.actions.types import Partition
 from raftviz.core.sim.links.network import Link, LinkQuality, Network
 from raftviz.core.sim.links.partition import separate_groups
-from raftviz.raft.addresses import Address, name
-from raftviz.system.immutable import value
+from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Line
 from raftviz.ui.stage.ring.layout_types import Layout
-from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import CutMark, LinkLine
 
 Groups = tuple[frozenset[int], ...]
@@ -161,103 +154,3 @@ def _reach_out(
         out -= 2
     out = max(0.0, out)
     return x + ux * out, y + uy * out
-
-
-def groups_split_by(picture: ClusterPicture, line: Line) -> tuple[tuple[int, ...], ...]:
-    """Return the servers on each side of a line that the user has drawn.
-
-    If the line separates no servers, return an empty tuple.
-    """
-    if not any(link.line.crossing(line) is not None for link in picture.links if link.source > 0):
-        return ()
-    sides: dict[bool, list[int]] = {True: [], False: []}
-    for server in picture.servers:
-        sides[line.side(server.x, server.y) > 0].append(server.id)
-    if not (sides[True] and sides[False]):
-        return ()
-    return tuple(sorted((tuple(sorted(sides[True])), tuple(sorted(sides[False])))))
-
-
-_NAMED = 4
-"""The maximum number of servers that ``direction_text`` lists by name."""
-
-
-class Direction(Enum):
-    """The direction in which a partition blocks messages: both directions, or only one."""
-
-    BOTH = "both"
-    FORTH = "from the first side to the second"
-    BACK = "from the second side to the first"
-
-
-@value
-class PlannedPartition:
-    """The two sides of a planned partition, and the direction in which messages are lost."""
-
-    first: frozenset[int]
-    second: frozenset[int]
-    direction: Direction = Direction.BOTH
-
-    @classmethod
-    def of_network(
-        cls, network: Network, servers: Collection[int], leader: int = 0
-    ) -> "PlannedPartition":
-        """Return a plan with the two sides of the current partition.
-
-        If the network is not divided into two sides, suggest a side with a minority and a side with
-        a majority of the servers. The minority contains ``leader``, so that the majority elects a second
-        leader.
-        """
-        if len(network.groups) == 2:
-            return cls(*network.groups)
-        ordered = sorted(servers, key=lambda server: (server < leader, server))
-        minority = max(1, (len(ordered) - 1) // 2)
-        return cls(frozenset(ordered[:minority]), frozenset(ordered[minority:]))
-
-    def with_sides(self, first: Collection[int], second: Collection[int]) -> "PlannedPartition":
-        """Return a copy of the plan with these sides."""
-        return attrs.evolve(self, first=frozenset(first), second=frozenset(second))
-
-    def with_server_moved(self, server: int) -> "PlannedPartition":
-        """Return a copy of the plan in which this server is on the other side."""
-        return self.with_sides(self.first ^ {server}, self.second ^ {server})
-
-    def with_next_direction(self) -> "PlannedPartition":
-        """Return a copy of the plan with the next value of ``Direction``."""
-        directions = list(Direction)
-        place = directions.index(self.direction) + 1
-        return attrs.evolve(self, direction=directions[place % len(directions)])
-
-    @property
-    def is_complete(self) -> bool:
-        """Whether both sides contain servers."""
-        return bool(self.first and self.second)
-
-    @property
-    def sides(self) -> tuple[frozenset[int], frozenset[int]]:
-        """The two sides of the partition.
-
-        If the partition is one-way, messages from the first side to the second side are lost.
-        """
-        is_reversed = self.direction is Direction.BACK
-        return (self.second, self.first) if is_reversed else (self.first, self.second)
-
-    @property
-    def direction_text(self) -> str:
-        """Where messages are lost: "in both directions", "from S1, S2" or "to S1, S2"."""
-        if self.direction is Direction.BOTH:
-            return "in both directions"
-        names = [name(server) for server in sorted(self.first)]
-        more = ", …" if len(names) > _NAMED else ""
-        word = "from" if self.direction is Direction.FORTH else "to"
-        return f"{word} {', '.join(names[:_NAMED])}{more}"
-
-    @property
-    def action(self) -> Partition:
-        """The action that starts the planned partition."""
-        sides = tuple(tuple(sorted(side)) for side in self.sides)
-        return Partition(sides, one_way=self.direction is not Direction.BOTH)
-
-    def preview(self, network: Network) -> Network:
-        """Return a copy of the network with this partition."""
-        return network.split(self.sides, one_way=self.direction is not Direction.BOTH)

@@ -12,8 +12,8 @@ from raftviz.ui.base.theme.geometry import Line
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.stage.ring.links import Direction, PlannedPartition, groups_split_by
 from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.planned_partition import Direction, PlannedPartition, groups_split_by
 
 _INSTRUCTION = (
     "Click a server to move it to the other side, or draw a line between the sides. Clients can "

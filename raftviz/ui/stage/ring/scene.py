@@ -29,9 +29,10 @@ from raftviz.ui.stage.ring.badges import (
 from raftviz.ui.stage.ring.free_space import FreeSpace
 from raftviz.ui.stage.ring.layout import layout
 from raftviz.ui.stage.ring.layout_types import Layout
-from raftviz.ui.stage.ring.links import PlannedPartition, links, partition_lines, rim_to_rim
+from raftviz.ui.stage.ring.links import links, partition_lines, rim_to_rim
 from raftviz.ui.stage.ring.message_data import Messages
 from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.planned_partition import PlannedPartition
 from raftviz.ui.stage.ring.server_labels import LabelContext, is_small, role_words, server_labels
 from raftviz.ui.stage.ring.symbol_data import ClientSign, LinkLine, ServerFace, ServerSign
 

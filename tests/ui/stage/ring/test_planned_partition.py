@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.sim.actions.types import Partition
-from raftviz.ui.stage.ring.links import Direction, PlannedPartition
+from raftviz.ui.stage.ring.planned_partition import Direction, PlannedPartition
 from tests.core.sim.worlds import do, led_by
 
 

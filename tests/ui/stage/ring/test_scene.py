@@ -17,10 +17,10 @@ from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.geometry import Box, Line, text_width
 from raftviz.ui.stage.ring import layout as ring
-from raftviz.ui.stage.ring.links import groups_split_by
 from raftviz.ui.stage.ring.message_data import Messages
 from raftviz.ui.stage.ring.message_layout import FALL_US, MOST_WITH_TAGS
 from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.planned_partition import groups_split_by
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from raftviz.ui.stage.ring.server_labels import (
