@@ -1,8 +1,9 @@
 """The themes of the window. Each color has one meaning.
 
-The colors of Raft terms can be distinguished by color-blind readers. None of them is red or blue,
-because red marks errors, and blue marks buttons and the current time. Several terms can have the same
-color. The window therefore always shows the number of the term, too.
+Red means a loss or a violation, green means "good", and blue marks the subject, the current time and
+controls. No Raft term has one of these colors. Consecutive terms differ in lightness as well as in
+hue, for color-blind readers and gray prints. Several terms can have the same color. The window
+therefore shows the number of the term, too.
 """
 
 from collections import Counter
@@ -11,18 +12,15 @@ from typing import Any, Literal
 
 from raftviz.system.immutable import value
 
-TERM_COLORS = ("#E69F00", "#009E73", "#F0E442", "#CC79A7", "#9BCC52", "#8A2EE6")
-"""The colors for Raft terms: orange, bluish green, yellow, pink, lime and violet.
-
-The first four are from the palette of Okabe and Ito (2008) for color-blind readers.
-"""
-
-_DARK_FILLS = ("#302F3E", "#12403C", "#2C353F", "#47294A", "#1C3D2F", "#33245C")
-"""The pale areas of these colors in dark themes.
-
-Dark orange is brown, and dark yellow is olive. So the areas of these two terms are almost gray. In dark
-themes, the text on an area has the color of the term, and tells the terms apart.
-"""
+_TERM_COLORS = {
+    "orange": (("#B85A0A", "#FFE9D2"), ("#FFA552", "#6B3410")),
+    "teal": (("#006173", "#AAE1E8"), ("#149FAE", "#053B47")),
+    "violet": (("#9D4FD0", "#F3E7FF"), ("#CE98EB", "#58308A")),
+    "gold": (("#BF9000", "#F5DC7A"), ("#FFE566", "#42350A")),
+    "pink": (("#BD2E85", "#FFE4F2"), ("#FA7EBD", "#7A2456")),
+    "indigo": (("#3F247B", "#D2C6F0"), ("#9678F0", "#2E2160")),
+}
+"""The ``solid`` and ``fill`` colors of Raft terms, for light and for dark themes."""
 
 Shape = Literal["circle", "square", "triangle", "diamond", "ring"]
 
@@ -44,8 +42,8 @@ class BranchColor:
 BRANCH_COLORS = (
     BranchColor("neutral", "circle", "#1E2733", "#F0F4F9"),
     BranchColor("indigo", "square", "#463C8E", "#D6CCFF"),
-    BranchColor("wine", "triangle", "#8E3F68", "#EBB0C2"),
-    BranchColor("brown", "diamond", "#56260A", "#CFC09A"),
+    BranchColor("wine", "triangle", "#873B54", "#EBB0C2"),
+    BranchColor("brown", "diamond", "#56260A", "#D0C19B"),
     BranchColor("teal", "ring", "#0B4145", "#9FF5BE"),
 )
 """The colors of branches. A branch stores the index of its color.
@@ -70,6 +68,7 @@ class TermColor:
     """The colors of a Raft term: ``fill`` (pale), ``solid`` (strong) and ``line`` (for lines).
 
     Text on a ``fill`` area has the color ``on_fill``, and text on a ``solid`` area ``on_solid``.
+    ``line`` is also readable as text on the theme's ``surface``.
     """
 
     fill: str
@@ -189,51 +188,40 @@ _COLORS = {
     "text": ("#1A2230", "#E8ECF1", "#FFFFFF", "#000000"),
     "muted": ("#5D6775", "#A0A9B5", "#E0E0E0", "#333B46"),
     "faint": ("#8C95A1", "#76808D", "#B4B4B4", "#5C6572"),
-    "accent": ("#0B6BCB", "#58A6FF", "#7CC4FF", "#0050A8"),
+    "accent": ("#0B6BCB", "#58A6FF", "#7CC4FF", "#0064B8"),
     "on_accent": ("#FFFFFF", "#0B1420", "#000000", "#FFFFFF"),
     "accent_soft": ("#E4EFFB", "#1C2E44", "#10304A", "#CFE3FA"),
     "broken": ("#C62828", "#F55138", "#FF6242", "#A31212"),
     "broken_soft": ("#FBE9E9", "#3A2023", "#4A1512", "#F8D7D7"),
-    "good": ("#0B7A55", "#4CC79A", "#6FE0B4", "#00583C"),
+    "good": ("#1A7A32", "#56C96A", "#7BE58C", "#0B5A20"),
     "timer": ("#7C8AA0", "#8A96A8", "#D0D0D0", "#4A5668"),
 }
 """The colors of the themes *light*, *dark*, *contrast* and *projector*, in this order."""
 
 
-def _theme(
-    at: int,
-    name: str,
-    *,
-    dark: bool = False,
-    strength: float = 0.22,
-    edge: float = 3.0,
-    **sizes: Any,
-) -> Theme:
+def _theme(at: int, name: str, *, dark: bool = False, edge: float = 4.5, **sizes: Any) -> Theme:
     """Return a theme with the colors in column ``at`` of ``_COLORS``.
 
-    ``strength`` is the share of a term's color in pale areas, from 0 to 1. ``edge`` is the minimum
-    contrast of a term's lines. ``sizes`` contains other fields of the theme.
+    ``edge`` is the minimum contrast of a term's lines. ``sizes`` contains other fields of the theme.
     """
     colors: dict[str, Any] = {part: row[at] for part, row in _COLORS.items()}
-    surface = colors["surface"]
-    fills = (blend(surface, pale, strength) for pale in (_DARK_FILLS if dark else TERM_COLORS))
     terms = [
         TermColor(
             fill=fill,
-            solid=base,
-            line=_readable(base, surface, "#FFFFFF" if dark else "#000000", edge),
-            on_fill=_readable(base, fill, "#FFFFFF", max(edge, 5.5)) if dark else colors["text"],
-            on_solid="#10151C" if contrast("#10151C", base) > 5 else "#FFFFFF",
+            solid=solid,
+            line=_readable(solid, colors["surface"], "#FFFFFF" if dark else "#000000", edge),
+            on_fill=colors["text"],
+            on_solid="#10151C" if contrast("#10151C", solid) > 5 else "#FFFFFF",
         )
-        for base, fill in zip(TERM_COLORS, fills, strict=True)
+        for solid, fill in (pairs[dark] for pairs in _TERM_COLORS.values())
     ]
     return Theme(name, dark, terms=tuple(terms), **sizes, **colors)
 
 
 LIGHT = _theme(0, "light")
-DARK = _theme(1, "dark", dark=True, strength=1.0)
-CONTRAST = _theme(2, "contrast", dark=True, strength=0.6, edge=7.0, stroke=1.5)
-PROJECTOR = _theme(3, "projector", strength=0.45, edge=4.5, stroke=1.6, text_scale=1.35)
+DARK = _theme(1, "dark", dark=True)
+CONTRAST = _theme(2, "contrast", dark=True, edge=7.0, stroke=1.5)
+PROJECTOR = _theme(3, "projector", edge=5.5, stroke=1.6, text_scale=1.35)
 
 THEMES = {theme.name: theme for theme in (LIGHT, DARK, CONTRAST, PROJECTOR)}
 """All themes by name."""

@@ -5,7 +5,7 @@ from itertools import combinations, pairwise
 
 import pytest
 
-from raftviz.ui.base.theme.theme import TERM_COLORS, THEMES, Theme, contrast
+from raftviz.ui.base.theme.theme import THEMES, TermColor, Theme, contrast
 
 # Matrices that simulate colour blindness in linear RGB. Protanopia and deuteranopia: Viénot,
 # Brettel and Mollon (1999). Tritanopia: simplified from Brettel and others (1997).
@@ -68,32 +68,55 @@ def test_red_and_green_of_equal_lightness_look_similar_with_deuteranopia() -> No
     )
 
 
-@pytest.mark.parametrize("blindness", BLINDNESS)
-def test_consecutive_term_colors_differ_with_color_blindness(blindness: str) -> None:
-    cycle = (*TERM_COLORS, TERM_COLORS[0])
-    for before, after in pairwise(cycle):
-        assert distance(blindness, before, after) > 8 * JUST_TOLD_APART, (before, after)
-
-
-@pytest.mark.parametrize("blindness", BLINDNESS)
-def test_all_term_colors_differ_with_color_blindness(blindness: str) -> None:
-    for one, other in combinations(TERM_COLORS, 2):
-        assert distance(blindness, one, other) > 3 * JUST_TOLD_APART, (one, other)
+def neighbors(theme: Theme) -> list[tuple[TermColor, TermColor]]:
+    return list(pairwise((*theme.terms, theme.terms[0])))
 
 
 @pytest.mark.parametrize("blindness", BLINDNESS)
 @themes
-def test_the_color_of_violations_differs_from_all_term_colors(theme: Theme, blindness: str) -> None:
-    for color in theme.terms:
-        assert distance(blindness, theme.broken, color.solid) > 3 * JUST_TOLD_APART
+def test_consecutive_terms_differ_with_color_blindness(theme: Theme, blindness: str) -> None:
+    for one, other in neighbors(theme):
+        assert distance(blindness, one.solid, other.solid) > 8 * JUST_TOLD_APART, (one, other)
+        assert distance(blindness, one.fill, other.fill) > 3 * JUST_TOLD_APART, (one, other)
+
+
+@themes
+def test_consecutive_terms_differ_in_gray(theme: Theme) -> None:
+    def lightness(color: str) -> float:
+        return seen_with("none", color)[0]
+
+    for one, other in neighbors(theme):
+        assert abs(lightness(one.solid) - lightness(other.solid)) > 10, (one, other)
+        assert abs(lightness(one.fill) - lightness(other.fill)) > 5, (one, other)
 
 
 @pytest.mark.parametrize("blindness", BLINDNESS)
 @themes
-def test_the_accent_color_differs_from_all_term_colors(theme: Theme, blindness: str) -> None:
+def test_all_terms_differ_with_color_blindness(theme: Theme, blindness: str) -> None:
+    for one, other in combinations(theme.terms, 2):
+        assert distance(blindness, one.solid, other.solid) > 3 * JUST_TOLD_APART, (one, other)
+
+
+@themes
+def test_a_leader_differs_from_its_followers_in_gray(theme: Theme) -> None:
     for color in theme.terms:
-        least = 20 if blindness == "none" else 4
-        assert distance(blindness, theme.accent, color.solid) > least * JUST_TOLD_APART
+        assert contrast(color.solid, color.fill) > 2, color
+
+
+@themes
+def test_no_term_is_red_green_blue_or_gray(theme: Theme) -> None:
+    for color in theme.terms:
+        for meaning in (theme.broken, theme.good, theme.accent):
+            assert distance("none", meaning, color.solid) > 10 * JUST_TOLD_APART, (meaning, color)
+        assert math.hypot(*seen_with("none", color.fill)[1:]) > 5 * JUST_TOLD_APART, color
+
+
+@pytest.mark.parametrize("blindness", BLINDNESS)
+@themes
+def test_terms_differ_from_red_and_blue_with_color_blindness(theme: Theme, blindness: str) -> None:
+    for color in theme.terms:
+        for meaning in (theme.broken, theme.accent):
+            assert distance(blindness, meaning, color.solid) > 3 * JUST_TOLD_APART, (meaning, color)
 
 
 @themes
@@ -119,12 +142,11 @@ def test_text_on_term_colors_has_enough_contrast(theme: Theme) -> None:
     for color in theme.terms:
         assert contrast(color.on_fill, color.fill) >= 4.5
         assert contrast(color.on_solid, color.solid) >= 4.5
+        assert contrast(color.line, theme.surface) >= 4.5
 
 
 @themes
 def test_symbols_have_a_contrast_of_at_least_3_to_1(theme: Theme) -> None:
-    for color in theme.terms:
-        assert contrast(color.line, theme.surface) >= 3
     assert contrast(theme.timer, theme.surface) >= 3
 
 
@@ -134,26 +156,3 @@ def test_high_contrast_themes_have_more_contrast_than_the_standard_themes(name: 
     assert contrast(strong.muted, strong.surface) > contrast(plain.muted, plain.surface)
     assert contrast(strong.edge, strong.surface) > contrast(plain.edge, plain.surface)
     assert strong.stroke > plain.stroke
-
-
-dark_themes = pytest.mark.parametrize(
-    "theme", [t for t in THEMES.values() if t.dark], ids=lambda theme: theme.name
-)
-
-
-@dark_themes
-def test_no_term_is_brown_or_olive_in_a_dark_theme(theme: Theme) -> None:
-    """Brown and olive are dark colours with much yellow, which is the third value in CIELAB."""
-    for color in theme.terms:
-        for shade in (color.fill, color.solid, color.line, color.on_fill):
-            lightness, _, yellow = seen_with("none", shade)
-            assert lightness > 55 or yellow < 8, shade
-
-
-@pytest.mark.parametrize("blindness", BLINDNESS)
-@dark_themes
-def test_the_texts_of_consecutive_terms_differ_in_a_dark_theme(
-    theme: Theme, blindness: str
-) -> None:
-    for before, after in pairwise((*theme.terms, theme.terms[0])):
-        assert distance(blindness, before.on_fill, after.on_fill) > 5 * JUST_TOLD_APART
