@@ -17,7 +17,7 @@ from PySide6.QtCore import (
 )
 from PySide6.QtGui import QAction, QDragEnterEvent, QDropEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QDialog, QLabel, QMenu, QPushButton, QTabBar
+from PySide6.QtWidgets import QApplication, QDialog, QLabel, QMenu, QPushButton, QTabBar, QWidget
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.selection import PickedMessage, PickedServer
@@ -37,6 +37,7 @@ from raftviz.ui.base.widgets.dock import Dock
 from raftviz.ui.shell.context_menu import context_actions
 from raftviz.ui.shell.docks import settle
 from raftviz.ui.shell.main_window import MainWindow
+from raftviz.ui.stage.ring.touch.buttons import SelectionButtons
 
 
 def by_id(actions: Iterable[QAction]) -> dict[str, QAction]:
@@ -62,6 +63,14 @@ def entries_of(actions: Iterable[QAction]) -> Iterator[QAction]:
             yield from entries_of(submenu.actions())
         else:
             yield action
+
+
+def selection_buttons(canvas: QWidget) -> dict[str, QPushButton]:
+    """Return the buttons beside the selected object that the user can press, by command id."""
+    found = canvas.findChild(SelectionButtons)
+    assert found is not None
+    pairs = zip(found.offers, found.buttons, strict=False)
+    return {offer.command: one for offer, one in pairs if one.isVisible() and one.isEnabled()}
 
 
 class Person:
@@ -122,6 +131,14 @@ class Person:
         """Click a button of the toolbar."""
         button = self.window.transport.button(command)
         QTest.mouseClick(button, Qt.MouseButton.LeftButton)
+
+    def offered(self) -> list[str]:
+        """Return the commands of the enabled buttons beside the selected object."""
+        return [*selection_buttons(self.window.canvas)]
+
+    def click_offer(self, command: str) -> None:
+        """Click a button beside the selected object."""
+        QTest.mouseClick(selection_buttons(self.window.canvas)[command], Qt.MouseButton.LeftButton)
 
     def click_tab(self, panel: str) -> None:
         """Click the tab of a panel. If its bar has no room for it, choose it in the menu of the bar."""

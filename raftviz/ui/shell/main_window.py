@@ -239,7 +239,6 @@ class MainWindow(WindowParts):
         A comparison has a second set of these widgets.
         """
         controller = self.controller
-        canvas.picked.connect(controller.select)
         self.cluster.connect_canvas(canvas)
         canvas.context_wanted.connect(self._show_context_menu)
         canvas.command_wanted.connect(self._commands.run)

@@ -170,7 +170,7 @@ def selections(person: Person) -> Iterator[None]:
     Repeat this several times, because a command may remove an object that another one needs.
     """
     controller = person.window.controller
-    for wanted in (gathers, gathers, gathers, writes, writes):
+    for wanted in (gathers, gathers, gathers, gathers, writes, writes):
         assert person.session.step_to(wanted)
         last = person.session.moment.last
         assert last is not None
@@ -195,6 +195,8 @@ def edits(person: Person) -> Iterator[None]:
     trigger(person, "select-2", "crash", "undo")
     yield
     trigger(person, "select-3", "isolate")
+    yield
+    trigger(person, "isolate")
     yield
     controller.dispatch(acts.EnableVariant("vote_not_persisted"))
     yield

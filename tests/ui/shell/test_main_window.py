@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeySequence
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QToolButton
+from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.session.playback import SPEEDS, speed_text
 from raftviz.core.session.selection import PickedMessage
@@ -202,12 +202,6 @@ class TestKeyboard:
         QTest.keyClick(prompt, Qt.Key.Key_Escape)
 
 
-def offered(person: Person) -> list[str]:
-    """Return the texts of the buttons at the right of the toolbar."""
-    buttons = person.window.transport.acts.findChildren(QToolButton)
-    return [button.text() for button in buttons if button.isVisible()]
-
-
 class TestMouse:
     @pytest.mark.slow
     def test_the_crash_button_crashes_and_restarts_the_selected_leader(
@@ -222,37 +216,16 @@ class TestMouse:
         old = person.leader().id
         person.click_server(old)
         assert person.selected_server() == old
-        person.click_button("crash")
+        person.click_offer("crash")
         assert person.state.hosts[old].status is Status.CRASHED
-        person.click_button("restart")
+        person.click_offer("restart")
         assert person.state.hosts[old].status is Status.UP
 
     @pytest.mark.slow
-    def test_the_toolbar_offers_what_is_possible_with_the_selected_server(
-        self, person: Person
-    ) -> None:
-        assert offered(person) == [
-            "Partition",
-            "Request",
-            "Network and timers",
-        ]  # The cluster has no leader yet.
-        play_until_led(person)
-        assert offered(person) == ["Crash leader", "Partition", "Request", "Network and timers"]
-        person.click_server(4)
-        assert offered(person) == ["Crash S4", "Partition", "Request", "Network and timers"]
-        person.click_button("crash")
-        assert offered(person)[0] == "Restart S4"
-        person.click_button("restart")
-        person.choose("pause-server")
-        assert offered(person)[0] == "Resume S4"
-        person.click_server(3)
-        assert offered(person)[0] == "Crash S3"
-
-    @pytest.mark.slow
-    def test_without_a_selection_the_crash_button_crashes_the_leader(self, person: Person) -> None:
+    def test_the_toolbar_crashes_the_leader(self, person: Person) -> None:
         play_until_led(person)
         old = person.leader().id
-        person.click_button("crash")
+        person.click_button("crash-leader")
         assert person.state.hosts[old].status is Status.CRASHED
 
     @pytest.mark.slow
@@ -282,10 +255,9 @@ class TestMouse:
         where = QPoint(round(sign.x), round(sign.y))
         QTest.mouseClick(person.window.canvas, Qt.MouseButton.LeftButton, pos=where)
         assert isinstance(person.window.controller.selected, PickedMessage)
-        assert offered(person) == ["Drop this message", "Hold", "Request", "Network and timers"]
-        person.click_button("drop")
+        person.click_offer("drop")
         assert person.selected_message() not in person.state.flights
-        assert offered(person) == ["Request", "Network and timers"]
+        assert not person.offered()
 
     @pytest.mark.slow
     def test_dragging_a_line_through_the_cluster_creates_a_partition(self, person: Person) -> None:

@@ -1,11 +1,12 @@
 """The playback toolbar: buttons for playback, speed, time, branch and frequent actions."""
 
+from operator import itemgetter
+
 from PySide6.QtCore import QEvent, QPoint, QRect, QSize, Qt
-from PySide6.QtGui import QAction, QResizeEvent
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QSizePolicy, QToolButton, QWidget
 
 from raftviz.core.session.event_search import EVENT_FILTERS, EventFilter
-from raftviz.core.session.selection import PickedMessage
 from raftviz.core.session.session import Session
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -24,28 +25,13 @@ _TIME_MENU = ("last-act", "next-act", "go-to", "until", "home", "end")
 """The commands in the menu of the time button."""
 
 _ACTS = {
-    "": (("crash",), ("heal", "partition"), ("type-request",)),
-    "server": (("restart", "resume-server", "crash"), ("heal", "partition"), ("type-request",)),
-    "message": (("drop",), ("hold",), ("type-request",)),
-}
-"""The commands on the buttons at the right, if nothing, a server or a message is selected.
-
-Each button shows the first of its commands that can run now. If none can run, the button is hidden.
-The other buttons then stay where they are, because usually only the first button disappears.
-"""
-
-_ICONS = {
-    "crash": "crash",
-    "restart": "restart",
-    "resume-server": "play",
+    "crash-leader": "crash",
     "partition": "partition",
     "heal": "heal",
     "type-request": "request",
     "load": "sliders",
-    "drop": "crash",
-    "hold": "pause",
 }
-"""The icons of these commands, by command id."""
+"""The commands on the buttons at the right, and their icons. None of them acts on the selection."""
 
 _ICON_SIZE = QSize(20, 20)
 
@@ -73,22 +59,10 @@ class PlaybackToolbar(QFrame):
         self.present = state_buttons.PresentButton()
         self.present.clicked.connect(actions["end"].trigger)
         playback = map(self._button, _PLAYBACK)
-        self.acts = ActionButtons(len(_ACTS[""]) + 1)
+        self.acts = ActionButtons([*map(self._button, _ACTS)])
         state = self.speed, self.time, self.pill, self.present
         parts = *playback, *state, None, self.acts
         row_layout(self, *parts, margins=(GAP, 2, GAP, 4), spacing=_SPACING)
-        for command in _ICONS:
-            actions[command].enabledChanged.connect(self.show_acts)
-        context.session.selection_changed.connect(self.show_acts)
-        self.show_acts()
-
-    def show_acts(self) -> None:
-        """Show the actions that are possible with the selected object."""
-        session, actions = self._context.session, self._context.actions
-        is_message = isinstance(session.selected, PickedMessage)
-        kind = "message" if is_message else "server" if session.selected_server else ""
-        choices = *_ACTS[kind], ("load",)
-        self.acts.show_first([[actions[command] for command in each] for each in choices])
 
     def _button(self, command: str) -> QToolButton:
         button = action_button(self._context.actions[_PLAYBACK.get(command, command)])
@@ -100,7 +74,7 @@ class PlaybackToolbar(QFrame):
 
     def button(self, command: str) -> QToolButton:
         """Return the button that runs the command with this id."""
-        return self._buttons.get(command) or self.acts.button(self._context.actions[command])
+        return self._buttons[command]
 
     def free_area(self) -> QRect:
         """Return the empty part of the window in the middle of the toolbar and above it."""
@@ -116,7 +90,7 @@ class PlaybackToolbar(QFrame):
         If ``playing`` is True, show a pause icon instead of the play icon.
         """
         self.pill.set_theme(theme)
-        for command, usual in {**dict(zip(_PLAYBACK, _PLAYBACK, strict=True)), **_ICONS}.items():
+        for command, usual in {**dict(zip(_PLAYBACK, _PLAYBACK, strict=True)), **_ACTS}.items():
             action = self._context.actions[_PLAYBACK.get(command, command)]
             name = "pause" if command == "play" and playing else usual
             color = theme.on_accent if command == "play" else theme.text
@@ -156,40 +130,21 @@ class PlaybackToolbar(QFrame):
 class ActionButtons(QWidget):
     """A row of buttons with icons and text.
 
-    If the toolbar is too narrow for all texts, the last buttons show only their icons.
+    If the toolbar is too narrow for all texts, the buttons with long texts show only their icons.
     """
 
-    def __init__(self, count: int) -> None:
+    def __init__(self, buttons: list[QToolButton]) -> None:
         super().__init__()
-        self._buttons = [QToolButton() for _ in range(count)]
-        for button in self._buttons:
-            button.setFocusPolicy(Qt.FocusPolicy.TabFocus)
-            button.setIconSize(_ICON_SIZE)
+        self._buttons = buttons
         row = row_layout(self, None, *self._buttons, margins=0, spacing=_ACTS_SPACING)
         row.setSizeConstraint(QHBoxLayout.SizeConstraint.SetNoConstraint)
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
 
-    def button(self, action: QAction) -> QToolButton:
-        """Return the button of a menu entry. Raises StopIteration if no button shows this entry."""
-        return next(button for button in self._buttons if button.defaultAction() is action)
-
-    def show_first(self, choices: list[list[QAction]]) -> None:
-        """On each button, show the first enabled action of its list. Without such an action, hide it."""
-        for button, actions in zip(self._buttons, choices, strict=True):
-            old = button.defaultAction()
-            new = next((action for action in actions if action.isEnabled()), actions[-1])
-            if new is not old:
-                # Without this call, Qt would show a menu with the old and the new action.
-                button.removeAction(old)
-                button.setDefaultAction(new)
-            button.setVisible(new.isEnabled())
-
     def _widths(self) -> tuple[int, list[int]]:
-        """Return the width of the row without any text, and the width of the text of each visible button."""
-        shown = [button for button in self._buttons if not button.isHidden()]
-        words = [*map(_words_px, shown)]
-        bare = _ACTS_SPACING * max(0, len(shown) - 1)
-        for button, text in zip(shown, words, strict=True):
+        """Return the width of the row without any text, and the width of the text of each button."""
+        words = [*map(_words_px, self._buttons)]
+        bare = _ACTS_SPACING * (len(words) - 1)
+        for button, text in zip(self._buttons, words, strict=True):
             has_text = button.toolButtonStyle() is Qt.ToolButtonStyle.ToolButtonTextBesideIcon
             bare += button.sizeHint().width() - has_text * text
         return bare, words
@@ -213,17 +168,16 @@ class ActionButtons(QWidget):
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:
-        """If a button's text or the text size has changed, check whether the text still fits on the buttons."""
+        """If the text size has changed, check whether the text still fits on the buttons."""
         if event.type() == QEvent.Type.LayoutRequest:
             self._show_words()
         return super().event(event)
 
     def _show_words(self) -> None:
-        """Show the text of as many buttons as possible, beginning with the first button."""
+        """Show the text of as many buttons as possible, beginning with the shortest text."""
         bare, words = self._widths()
         styles, room = Qt.ToolButtonStyle, self.width() - bare
-        shown = (button for button in self._buttons if not button.isHidden())
-        for button, text in zip(shown, words, strict=True):
+        for button, text in sorted(zip(self._buttons, words, strict=True), key=itemgetter(1)):
             room -= text
             button.setToolButtonStyle(
                 styles.ToolButtonTextBesideIcon if room >= 0 else styles.ToolButtonIconOnly

@@ -5,7 +5,7 @@ from typing import Any
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import selector_of
-from raftviz.core.sim.history import Moment
+from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.members import members_at, wanted_voters_at
 from raftviz.core.sim.units import ms
@@ -14,6 +14,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import REQUESTS_US, Command, Says, has_server, requires
 from raftviz.ui.stage.ring.controller import ClusterController
 from raftviz.ui.stage.ring.requests import RequestController
+from raftviz.ui.stage.ring.touch.island_moves import isolate, other_islands, rejoin
 
 
 def _moment(context: AppContext) -> Moment:
@@ -86,12 +87,23 @@ def _has_links(context: AppContext) -> bool:
     return len(context.session.session.history.start.hosts) > 1
 
 
-def _isolate(context: AppContext) -> acts.Action | None:
-    """Cut the selected server off from all other servers, and keep the existing partition."""
-    server = context.session.selected_server
-    groups = _moment(context).state.network.groups
-    others = [tuple(sorted(group - {server})) for group in groups if group != {server}]
-    return None if server is None else acts.Partition((*others, (server,)))
+def _moving(move: Callable[[State, int], acts.Action | None]) -> Make:
+    """Return a function that returns the action that moves the selected server between islands."""
+
+    def make(context: AppContext) -> acts.Action | None:
+        host = context.session.selected_host
+        return None if host is None else move(_moment(context).state, host.id)
+
+    return make
+
+
+_NO_ISLAND = "Partition the network first. Then select a server."
+
+
+@requires(_NO_ISLAND)
+def _has_other_island(context: AppContext) -> bool:
+    host = context.session.selected_host
+    return host is not None and bool(other_islands(_moment(context).state, host.id))
 
 
 def _enabled_variants(context: AppContext) -> tuple[str, ...]:
@@ -179,6 +191,11 @@ COMMANDS: tuple[Command, ...] = (
         _crash, says=naming_server("Crash {}", "Crash leader"),
     ),
     action_command(
+        acts.Crash, ("crash-leader", "Crash the leader", "Cluster"), "!",
+        "Crash the leader. It keeps only the data on its disk.",
+        "The cluster has no leader.", lambda _: acts.Crash("leader"), short="Crash leader",
+    ),
+    action_command(
         acts.Restart, ("restart", "Restart", "Cluster"), "R",
         "Restart the selected server with the data on its disk.",
         "Select a crashed server first.", says=naming_server("Restart {}", "Restart"),
@@ -207,7 +224,7 @@ COMMANDS: tuple[Command, ...] = (
         "Choose two groups of servers in the diagram, and cut the network between them.",
         lambda c: c.get(ClusterController).partition(), _has_links,
         says=lambda c: "Cut network" if c.get(ClusterController).is_planning else "Partition…",
-        acts=(acts.Partition,),
+        short="Partition", acts=(acts.Partition,),
     ),
     Command(
         "partition-one-way", "One-way partition…", "Cluster", ("Alt+X",),
@@ -220,9 +237,20 @@ COMMANDS: tuple[Command, ...] = (
     action_command(
         acts.Partition, ("isolate", "Isolate the selected server", "Cluster"), "Shift+X",
         "Cut all links between the selected server and the other servers.",
-        "Select a server first.", _isolate,
+        "First select a server that is not isolated yet.", _moving(isolate),
         says=naming_server("Isolate {}", "Isolate the selected server"),
         formerly=("Cut off the selected server",),
+    ),
+    action_command(
+        acts.Partition, ("rejoin", "Rejoin the largest island", "Cluster"), "<",
+        "Move the selected server to the largest other island of the partition.",
+        _NO_ISLAND, _moving(rejoin),
+    ),
+    Command(
+        "move-server", "Move to an island…", "Cluster", (">",),
+        "Choose the island of the partition that the selected server joins.",
+        lambda c: c.get(ClusterController).ask_island(), _has_other_island,
+        acts=(acts.Partition,),
     ),
     action_command(
         acts.Heal, ("heal", "Heal the network", "Cluster"), "H",
@@ -405,7 +433,7 @@ MESSAGE_COMMANDS: tuple[Command, ...] = (
     action_command(
         acts.Drop, ("drop", "Drop", "Message"), "D",
         "Remove the selected message, so that it never arrives.",
-        _NO_MESSAGE, short="Drop this message",
+        _NO_MESSAGE,
     ),
     action_command(
         acts.Duplicate, ("duplicate", "Duplicate", "Message"), "U",

@@ -1,9 +1,17 @@
 """The controller that plans partitions and performs typed actions."""
 
+from functools import partial
+
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtWidgets import QMenu
+
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
 from raftviz.ui.stage.ring.planned_partition import Direction
+from raftviz.ui.stage.ring.touch.controller import TouchController
+from raftviz.ui.stage.ring.touch.island_moves import move_to, other_islands
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 
@@ -19,7 +27,7 @@ class ClusterController:
     def connect_canvas(self, canvas: ClusterCanvas) -> None:
         """Connect a cluster diagram, so that the user's actions in the diagram change the simulation."""
         self._canvases.append(canvas)
-        canvas.acted.connect(self._context.session.dispatch)
+        TouchController(self._context, canvas)
         canvas.planner.toggled.connect(lambda: self._planning_changed(canvas.planner))
         self._context.session.comparing.changed.connect(canvas.planner.stop)
 
@@ -30,14 +38,15 @@ class ClusterController:
         self._context.update_actions()
 
     @property
-    def _planner(self) -> PartitionPlanner:
-        """The object that plans partitions in the diagram of the current branch.
-
-        While two branches are compared, there is one diagram for each branch.
-        """
+    def _canvas(self) -> ClusterCanvas:
+        """The diagram of the current branch. While two branches are compared, each has a diagram."""
         branch = self._context.session.session.branch
         shown = [one for one in self._canvases if one.isVisibleTo(self._context.window)]
-        return next((one for one in shown if one.branch is branch), shown[0]).planner
+        return next((one for one in shown if one.branch is branch), shown[0])
+
+    @property
+    def _planner(self) -> PartitionPlanner:
+        return self._canvas.planner
 
     @property
     def is_planning(self) -> bool:
@@ -61,6 +70,27 @@ class ClusterController:
             self._planner.turn()
         else:
             self._planner.begin(Direction.FORTH)
+
+    def ask_island(self) -> None:
+        """Open a menu of the islands to which the selected server can move."""
+        session, canvas = self._context.session, self._canvas
+        server, state = session.selected_server, session.session.moment.state
+        if server is None or canvas.picture is None:
+            return
+        menu = QMenu(canvas)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        for island in other_islands(state, server):
+            entry = menu.addAction(literal(f"Join {session.naming.names(island)}"))
+            entry.setEnabled(move_to(state, server, island) is not None)
+            entry.triggered.connect(partial(self._move, server, island))
+        sign = canvas.picture.server(server)
+        menu.popup(canvas.mapToGlobal(QPoint(round(sign.x), round(sign.y))))
+        menu.setActiveAction(menu.actions()[0])
+
+    def _move(self, server: int, island: tuple[int, ...]) -> None:
+        session = self._context.session
+        if (act := move_to(session.session.moment.state, server, island)) is not None:
+            session.dispatch(act)
 
     # Perform actions that the user types
 

@@ -7,8 +7,7 @@ from raftviz.core.explain.bug_text import bug_sentence
 from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.explain.tooltips import HIDDEN_BUG, item_lines
 from raftviz.core.session.selection import Picked
-from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.history import Moment, State
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.links.partition import side_members_at
@@ -19,9 +18,7 @@ from raftviz.system.plurals import counted
 from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.ring.picture import ClusterPicture
-
-Commands = tuple[tuple[str, str], ...]
-"""Commands of the menu that screen readers offer for an object. Each has a short title and its id."""
+from raftviz.ui.stage.ring.touch.offers import suitable_offers
 
 
 def summary(moment: Moment) -> str:
@@ -72,15 +69,16 @@ def accessible_things(
     ``pick`` selects an object. ``run`` also runs the command with an id.
     """
 
-    def thing(picked: Picked, words: str, box: Box, commands: Commands = ()) -> Thing:
-        runs = {title: partial(run, picked, command) for title, command in commands}
+    def thing(picked: Picked, words: str, box: Box) -> Thing:
+        offers = suitable_offers(moment, picked)
+        runs = {offer.title: partial(run, picked, offer.command) for offer in offers}
         selected = picked == picture.selected
         return Thing(picked, words, box, partial(pick, picked), runs, selected=selected)
 
     state = moment.state
     for server in picture.servers:
         lines = item_lines(moment, time_us, server.picked)
-        yield thing(server.picked, lines, server.box, _on_server(state, server.id))
+        yield thing(server.picked, lines, server.box)
     for pip in picture.pips:
         yield thing(
             pip.picked, item_lines(moment, time_us, pip.picked).replace(": ", "\n", 1), pip.box
@@ -93,9 +91,7 @@ def accessible_things(
             _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
             said = [f"“{sign.way.caption.face.words}”"] if sign.way.caption else []
             words = "\n".join([_message_name(flight, moment.naming), *said, *rest])
-            yield thing(
-                sign.picked, text_without_terms(words, moment), sign.box, _on_message(flight)
-            )
+            yield thing(sign.picked, text_without_terms(words, moment), sign.box)
 
 
 def _message_name(flight: Flight, naming: Naming) -> str:
@@ -104,28 +100,3 @@ def _message_name(flight: Flight, naming: Naming) -> str:
     in_term = "" if term is None else f", term {term}"
     ends = f"from {naming.name(flight.source)} to {naming.name(flight.target)}"
     return f"{message_name(flight.message)} {ends}{in_term}{held}"
-
-
-_ON_SERVER: tuple[tuple[str, str, Callable[[int], acts.Action]], ...] = (
-    ("Restart", "restart", acts.Restart),
-    ("Crash", "crash", acts.Crash),
-    ("Resume", "resume-server", acts.Resume),
-    ("Pause", "pause-server", acts.Pause),
-    ("Time out now", "timeout", acts.Timeout),
-    ("Isolate", "isolate", lambda server: acts.Partition(((server,),))),
-)
-"""The titles and ids of commands for a server, and the actions that these commands perform."""
-
-
-def _on_server(state: State, server: int) -> Commands:
-    """Return the commands that have an effect now."""
-    return tuple((title, id_) for title, id_, make in _ON_SERVER if not make(server).why_not(state))
-
-
-def _on_message(flight: Flight) -> Commands:
-    return (
-        ("Deliver now", "deliver"),
-        ("Drop", "drop"),
-        ("Release" if isinstance(flight, HeldFlight) else "Hold", "hold"),
-        ("Duplicate", "duplicate"),
-    )

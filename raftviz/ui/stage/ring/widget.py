@@ -53,6 +53,10 @@ class ClusterCanvas(QWidget):
     """Emitted with the id of a command that the user chose in the diagram or in a screen reader."""
     pointed = Signal(int)
     """Emitted when the mouse enters or leaves a server. The argument is the server, or 0."""
+    renewed = Signal()
+    """Emitted when the diagram has changed, so that widgets on it can follow."""
+    buttons_wanted = Signal()
+    """Emitted when the user presses Enter to reach the buttons beside the selected object."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -146,6 +150,12 @@ class ClusterCanvas(QWidget):
     def _renew(self) -> None:
         self._picture = None
         self.update()
+        self.renewed.emit()
+
+    @property
+    def is_busy(self) -> bool:
+        """Whether the user is planning a partition."""
+        return self.planner.is_active
 
     @property
     def branch(self) -> Branch | None:
@@ -199,7 +209,7 @@ class ClusterCanvas(QWidget):
     def resizeEvent(self, event: QtGui.QResizeEvent) -> None:
         """Adapt the diagram to the new size of the widget."""
         self.planner.place_bar()
-        self._picture = None
+        self._renew()
         super().resizeEvent(event)
 
     # Handle mouse input and support screen readers
@@ -360,11 +370,15 @@ class ClusterCanvas(QWidget):
 
     @guarded
     def keyPressEvent(self, event: QtGui.QKeyEvent) -> None:
-        """Select servers with the arrow keys, and handle the keys for a planned partition."""
+        """Handle the arrow keys, which select servers, the keys for a planned partition, and Enter."""
         step = _STEPS.get(Qt.Key(event.key()))
         if step is not None:
             self._select_neighbor(step, wrap=True)
-        elif not self.planner.press_key(event):
+        elif self.planner.press_key(event):
+            return
+        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self.buttons_wanted.emit()
+        else:
             super().keyPressEvent(event)
 
     @guarded(default=False)

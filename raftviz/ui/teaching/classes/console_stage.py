@@ -3,30 +3,21 @@
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
+from raftviz.core.session.selection import Picked
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.stage.ring.touch.controller import TouchController
+from raftviz.ui.stage.ring.touch.offers import OFFERS
 from raftviz.ui.stage.widget import Stage
 
-_BUTTONS = {
-    "play": "Play", "request": "Request", "crash": "Crash", "restart": "Restart",
-    "timeout": "Time out", "isolate": "Isolate", "heal": "Heal", "drop": "Drop",
-}  # fmt: skip
-"""The commands that have a button, with short texts."""
+_BUTTONS = {"play": "Play", "request": "Request", "crash-leader": "Crash leader", "heal": "Heal"}
+"""The commands that have a button below the stage, with short texts."""
 
-ACTIONS = (
-    *_BUTTONS,
-    "pause-server",
-    "resume-server",
-    "request-to",
-    "delay",
-    "hold",
-    "deliver",
-    "undo",
-)
+ACTIONS = (*_BUTTONS, *dict.fromkeys(offer.command for offer in OFFERS), "delay", "undo")
 """The commands of the teacher's screen that change the cluster. None of them opens a dialog or a panel."""
 
 
@@ -50,9 +41,9 @@ class ConsoleStage(QWidget):
         self.menu = QMenu(self)
         row = FlowRow(*self.buttons.values(), spacing=4)
         column_layout(self, (stage, 1), row, margins=0, spacing=4)
-        stage.canvas.acted.connect(controller.dispatch)
+        TouchController(context, stage.canvas)
+        stage.logs.picked.connect(controller.select)
         for part in (stage.canvas, stage.logs):
-            part.picked.connect(controller.select)
             part.context_wanted.connect(self._show_menu)
         controller.time_advanced.connect(self._show_time)
         for signal in (controller.state_changed, controller.selection_changed):
@@ -77,8 +68,8 @@ class ConsoleStage(QWidget):
         self._show_time()
 
     @guarded
-    def _show_menu(self, picked: object, at: QPoint) -> None:
-        self.stage.canvas.picked.emit(picked)
+    def _show_menu(self, picked: Picked | None, at: QPoint) -> None:
+        self._context.session.select(picked)
         self.menu.clear()
         actions = (self._context.actions[command] for command in ACTIONS)
         self.menu.addActions([action for action in actions if action.isEnabled()])

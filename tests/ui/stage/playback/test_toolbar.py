@@ -1,8 +1,8 @@
-"""The texts of the buttons in the toolbar."""
+"""The places and texts of the buttons in the toolbar."""
 
 import pytest
-from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QApplication
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtWidgets import QApplication, QToolButton
 
 from tests.ui.user import Person, SharedWindow, quiet_session
 
@@ -15,7 +15,7 @@ def person(shared_window: SharedWindow) -> Person:
 
 
 def has_button_texts(person: Person, last: str = "load") -> bool:
-    """Return whether the buttons have texts, up to the one that runs the command ``last``."""
+    """Return whether the buttons have texts, up to the length of the text of ``last``."""
     button = person.window.transport.button(last)
     return button.toolButtonStyle() is Qt.ToolButtonStyle.ToolButtonTextBesideIcon
 
@@ -54,20 +54,22 @@ def test_button_texts_are_hidden_only_if_they_do_not_fit(person: Person, scale: 
         ), width
 
 
-def test_button_texts_reappear_when_a_shorter_text_makes_them_fit(person: Person) -> None:
-    person.click_server(1)
-    widest_without_button_texts(person)
-    person.press("H")
-    person.click_server(1)
-    person.press("Shift+X")
-    QApplication.processEvents()
-    assert has_button_texts(person)  # "Heal" is shorter than "Partition".
+def test_the_buttons_stay_where_they_are(person: Person) -> None:
+    def places() -> list[tuple[QPoint, bool]]:
+        QApplication.processEvents()
+        buttons = person.window.transport.acts.findChildren(QToolButton)
+        return [(one.mapTo(person.window, QPoint()), one.isVisible()) for one in buttons]
+
+    before = places()
+    for key in ("C", "M", "D", "!", "2", "K", "X", "X", "H"):
+        person.press(key)
+        assert places() == before, key
 
 
 @pytest.mark.parametrize("scale", [1.0, 1.5])
-def test_the_first_button_keeps_its_text_in_a_narrow_window(person: Person, scale: float) -> None:
+def test_the_heal_button_keeps_its_text_in_a_narrow_window(person: Person, scale: float) -> None:
     person.window.looks.choose_text_scale(scale)
     resize(person, 1024)
     person.click_server(1)
     QApplication.processEvents()
-    assert has_button_texts(person, "crash")
+    assert has_button_texts(person, "heal")

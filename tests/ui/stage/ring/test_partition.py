@@ -73,10 +73,9 @@ def test_a_partition_can_be_created_with_only_the_keyboard(person: Person) -> No
 
 def test_a_second_click_on_the_partition_button_creates_the_partition(person: Person) -> None:
     person.click_button("partition")
-    assert person.window.transport.button("partition").text() == "Cut network"
     person.click_button("partition")
     assert groups(person) == [{1, 2}, {3, 4, 5}]
-    assert person.window.transport.button("heal").isVisible()
+    assert person.window.transport.button("heal").isEnabled()
 
 
 def test_a_button_selects_a_one_way_partition(person: Person) -> None:

@@ -9,7 +9,7 @@ from raftviz.teaching.lessons.answers import answer_words
 from raftviz.ui.teaching.classes.console import Console
 from tests.ui.teaching.classes.test_class import begin, one_screen, person, press, projected
 from tests.ui.teaching.classes.test_editing_slides import question_dialog, write_question
-from tests.ui.user import Person
+from tests.ui.user import Person, selection_buttons
 
 pytestmark = pytest.mark.slow
 
@@ -32,7 +32,7 @@ def test_the_teacher_crashes_a_server_with_two_clicks(person: Person) -> None:
     begin(person)
     console = present(person)
     click_server(console, 2)
-    console.cluster.buttons["crash"].click()
+    selection_buttons(console.cluster)["crash"].click()
     assert not person.state.hosts[2].is_up
 
 

@@ -1,0 +1,1 @@
+"""Acting on servers and messages in the ring: buttons beside the selection, and dragging."""

@@ -1,0 +1,104 @@
+"""The buttons beside the selected server or message."""
+
+from functools import partial
+
+from PySide6.QtCore import QEvent, QObject, Qt
+from PySide6.QtWidgets import QWidget
+
+from raftviz.core.session.selection import Picked, PickedServer
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.widgets.buttons import OptionButton
+from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.stage.ring.touch.offers import BUTTON_COUNT, OFFERS, Offer, button_offers
+from raftviz.ui.stage.ring.touch.placement import Side, beside, best_side
+from raftviz.ui.stage.ring.widget import ClusterCanvas
+
+
+class SelectionButtons(QWidget):
+    """Shows the most likely commands for the selected object, if the user can change the shown branch."""
+
+    def __init__(self, context: AppContext, canvas: ClusterCanvas) -> None:
+        super().__init__(canvas)
+        self._context, self._canvas = context, canvas
+        self.offers: list[Offer] = []
+        """The command of each button."""
+        self._offers_of: tuple[object, ...] = ()
+        self._beside: tuple[Picked, Side] | None = None
+        self.buttons = [OptionButton("") for _ in range(BUTTON_COUNT)]
+        column_layout(self, *self.buttons, margins=0, spacing=3)
+        for place, button in enumerate(self.buttons):
+            button.setProperty("floating", "true")
+            button.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+            button.clicked.connect(partial(self._run, place))
+            QWidget.setTabOrder([canvas, *self.buttons][place], button)
+        self.setAttribute(Qt.WidgetAttribute.WA_NoMousePropagation)
+        self.setCursor(Qt.CursorShape.ArrowCursor)
+        self.hide()
+        for command in {offer.command for offer in OFFERS}:
+            context.actions[command].changed.connect(self._follow)
+        canvas.renewed.connect(self._follow)
+        canvas.buttons_wanted.connect(self._take_focus)
+        canvas.installEventFilter(self)
+
+    def _run(self, place: int) -> None:
+        self._context.actions[self.offers[place].command].trigger()
+
+    def _take_focus(self) -> None:
+        if self.isVisible():
+            first = next(button for button in self.buttons if button.isEnabled())
+            first.setFocus(Qt.FocusReason.TabFocusReason)
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:  # noqa: ARG002
+        """Find a new place if the diagram has appeared, or if the text size has changed."""
+        if event.type() in (QEvent.Type.Show, QEvent.Type.LayoutRequest):
+            self._follow()
+        return False
+
+    @guarded
+    def _follow(self) -> None:
+        """Show the commands of the selected object beside it, or hide the buttons."""
+        canvas, picked = self._canvas, self._context.session.selected
+        is_shown = picked is not None and self._show_offers(picked) and self._place(picked)
+        if not is_shown:
+            self._beside = None
+            if any(button.hasFocus() for button in self.buttons):
+                canvas.setFocus()
+        self.setVisible(is_shown)
+
+    def _show_offers(self, picked: Picked) -> bool:
+        """Update the texts of the buttons. Return whether the user can press any of them."""
+        canvas, session = self._canvas, self._context.session.session
+        if not canvas.isVisible() or canvas.is_busy or canvas.branch is not session.branch:
+            return False
+        moment = session.moment
+        of = picked, moment.branch, moment.count, moment.secrecy
+        if of != self._offers_of:
+            self._offers_of, self.offers = of, button_offers(moment, picked)
+        for button, offer in zip(self.buttons, self.offers, strict=False):
+            action = self._context.actions[offer.command]
+            button.setText(offer.title)
+            button.setToolTip(action.toolTip())
+            button.setEnabled(action.isEnabled())
+        return bool(self.offers) and any(button.isEnabled() for button in self.buttons)
+
+    def _place(self, picked: Picked) -> bool:
+        """Move the buttons beside an object. Return False if the diagram does not show it."""
+        picture = self._canvas.picture
+        sign = picture and picture.sign(picked)
+        if picture is None or sign is None:
+            return False
+        anchor = sign.box
+        if isinstance(picked, PickedServer):
+            reach = picture.server(picked.id).reach
+            anchor = Box.around(sign.x, sign.y, reach, reach)
+        self.adjustSize()
+        size = self.width(), self.height()
+        room = Box(0, 0, self._canvas.width(), self._canvas.height())
+        before = self._beside[1] if self._beside and self._beside[0] == picked else None
+        side = best_side(picture, anchor, size, room, before)
+        self._beside, box = (picked, side), beside(anchor, side, size, room)
+        self.move(round(box.x), round(box.y))
+        return True

@@ -1,0 +1,96 @@
+"""The commands that a server or a message offers, on the buttons beside it and to screen readers."""
+
+from collections.abc import Callable
+
+from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.links.network import HeldFlight
+from raftviz.raft.server import Leader
+from raftviz.system.immutable import value
+from raftviz.ui.stage.ring.touch.island_moves import isolate, other_islands, rejoin
+
+
+@value
+class Offer:
+    """A command of ``ring/commands.py``, with a short title.
+
+    ``suits`` tells whether the command makes sense for the server or the message with an id.
+    """
+
+    title: str
+    command: str
+    suits: Callable[[Moment, int], bool] = lambda *_: True
+
+
+def _has_effect(kind: type[acts.ServerAction]) -> Callable[[Moment, int], bool]:
+    return lambda moment, server: not kind(server).why_not(moment.state)
+
+
+def _is_shown_as_leader(moment: Moment, server: int) -> bool:
+    host = moment.state.hosts[server]
+    is_leader = host.is_up and isinstance(host.server.role, Leader)
+    return is_leader and server not in moment.secrecy.unmarked_servers
+
+
+def _can_isolate(moment: Moment, server: int) -> bool:
+    return isolate(moment.state, server) is not None
+
+
+def _is_on_small_island(moment: Moment, server: int) -> bool:
+    state = moment.state
+    sizes = [*map(len, other_islands(state, server))]
+    return rejoin(state, server) is not None and len(state.hosts) - sum(sizes) <= sizes[0]
+
+
+def _is_held(moment: Moment, flight: int) -> bool:
+    return isinstance(moment.state.flights[flight], HeldFlight)
+
+
+BUTTON_COUNT = 3
+
+_OF_SERVER = (
+    (
+        Offer("Restart", "restart", _has_effect(acts.Restart)),
+        Offer("Resume", "resume-server", _has_effect(acts.Resume)),
+        Offer("Crash", "crash", _has_effect(acts.Crash)),
+    ),
+    (
+        Offer("Write", "request-to", _is_shown_as_leader),
+        Offer("Time out", "timeout", _has_effect(acts.Timeout)),
+    ),
+    (Offer("Rejoin", "rejoin", _is_on_small_island), Offer("Isolate", "isolate", _can_isolate)),
+    (Offer("Pause", "pause-server", _has_effect(acts.Pause)),),
+)
+_OF_MESSAGE = (
+    (Offer("Drop", "drop"),),
+    (Offer("Deliver now", "deliver"),),
+    (Offer("Release", "hold", _is_held), Offer("Hold", "hold", lambda *of: not _is_held(*of))),
+    (Offer("Duplicate", "duplicate"),),
+)
+"""Each of the first rows is one button. So a command stays in its place when a server changes its role."""
+
+OFFERS = tuple(offer for row in (*_OF_SERVER, *_OF_MESSAGE) for offer in row)
+
+
+def _rows(moment: Moment, picked: Picked | None) -> tuple[tuple[tuple[Offer, ...], ...], int]:
+    if isinstance(picked, PickedServer) and picked.id in moment.state.hosts:
+        return _OF_SERVER, picked.id
+    if isinstance(picked, PickedMessage) and picked.flight_id in moment.state.flights:
+        return _OF_MESSAGE, picked.flight_id
+    return (), 0
+
+
+def suitable_offers(moment: Moment, picked: Picked) -> list[Offer]:
+    """Return all commands that make sense for an object now."""
+    rows, id_ = _rows(moment, picked)
+    return [offer for row in rows for offer in row if offer.suits(moment, id_)]
+
+
+def button_offers(moment: Moment, picked: Picked | None) -> list[Offer]:
+    """Return the command of each button: the first suitable one of its row, or else the last one."""
+    rows, id_ = _rows(moment, picked)
+    return [
+        next((offer for offer in row if offer.suits(moment, id_)), row[-1])
+        for row in rows[:BUTTON_COUNT]
+    ]

@@ -1,0 +1,53 @@
+"""Finds the side of a server or a message on which its buttons cover least."""
+
+from collections.abc import Iterable
+from math import hypot
+
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.ring.picture import ClusterPicture
+
+Side = tuple[int, int]
+"""A direction, such as (1, 0) for right, or (-1, 1) for below left."""
+
+_SIDES = ((1, 0), (-1, 0), (0, 1), (0, -1), (1, 1), (-1, 1), (1, -1), (-1, -1))
+
+_GAP = 6
+"""The distance in pixels from the object, and from the edges of the diagram."""
+
+
+def beside(anchor: Box, side: Side, size: tuple[float, float], room: Box) -> Box:
+    """Return a box of this size on one side of ``anchor``. If it would leave ``room``, move it back."""
+    (w, h), nearness = size, 0.85 if all(side) else 1.0
+    x = anchor.x + (anchor.w - w) / 2 + side[0] * (nearness * anchor.w / 2 + w / 2 + _GAP)
+    y = anchor.y + (anchor.h - h) / 2 + side[1] * (nearness * anchor.h / 2 + h / 2 + _GAP)
+    x = max(room.x + _GAP, min(x, room.x + room.w - w - _GAP))
+    return Box(x, max(room.y + _GAP, min(y, room.y + room.h - h - _GAP)), w, h)
+
+
+def best_side(
+    picture: ClusterPicture, anchor: Box, size: tuple[float, float], room: Box, before: Side | None
+) -> Side:
+    """Return the side of ``anchor`` on which a box covers least.
+
+    The box leaves the side ``before`` only to uncover a server, so that it does not jump at each message.
+    Among equal sides, the outermost one wins, because messages cross the middle.
+    """
+    solid = [anchor, *(sign.box for sign in picture.servers)]
+    texts = [*picture.keep_free, *(sign.box for sign in (*picture.clients, *picture.messages))]
+
+    def cost(side: Side) -> tuple[float, ...]:
+        box = beside(anchor, side, size, room)
+        outwards = hypot(2 * box.x + box.w - room.w, 2 * box.y + box.h - room.h)
+        covered = _covered(box, solid) // (0.1 * box.w * box.h)
+        return covered, side != before, _covered(box, (*solid, *texts)), all(side), -outwards
+
+    return min(_SIDES, key=cost)
+
+
+def _covered(box: Box, others: Iterable[Box]) -> float:
+    return sum(
+        (min(box.x + box.w, other.x + other.w) - max(box.x, other.x))
+        * (min(box.y + box.h, other.y + other.h) - max(box.y, other.y))
+        for other in others
+        if box.touches(other)
+    )
