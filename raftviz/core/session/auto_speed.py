@@ -11,14 +11,18 @@ from collections.abc import Iterable, Iterator, Sequence
 from math import ceil
 from typing import TYPE_CHECKING
 
-from raftviz.core.session.milestones import milestone_at
+from raftviz.core.session.milestones import Milestone, Topic, milestone_at
 from raftviz.core.session.notability import is_notable
+from raftviz.core.session.own_commands import request_of
+from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, Record
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import NEVER, US_PER_S
 from raftviz.core.sim.world import World
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
+from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.system.immutable import frequent_value
 
@@ -38,6 +42,9 @@ This limit only applies while messages are in flight.
 MESSAGE_S = 0.1
 """The minimum number of real seconds for which playback shows a message. This is six frames."""
 
+ENTRY_S = 1.05
+"""The minimum number of real seconds for which playback shows an entry or a snapshot on its way."""
+
 NOTABLE_SLOWDOWN = 5
 """How many times slower playback is during notable events, such as elections, than between them."""
 
@@ -53,6 +60,9 @@ by a factor of at most e³, which is about 20.
 
 SLOWEST = 100.0
 """The lowest speed, in simulated µs per real second. It is above 0, so that playback never stops."""
+
+_MOST_REJECTED = 3
+"""Playback is slow for a rejected request with at most this many entries."""
 
 _STEP_S = 0.02
 """The average speed in a period is computed from its speed at intervals of this many real seconds."""
@@ -128,13 +138,19 @@ class EventLookahead:
         return self._ahead.step()
 
     @property
-    def is_own_step(self) -> bool:
-        """Whether the event that was read last is a step of the user's own command."""
-        if self._ahead is not None and self.count > len(self._branch):
-            milestone = milestone_at(self._cursor.history, self._ahead.branch, self.count - 1)
-        else:
-            milestone = self._cursor.milestones.at(self._branch, self.count - 1)
-        return milestone is not None and milestone.is_own
+    def branch(self) -> Branch:
+        """The branch that contains the event that was read last."""
+        ahead = self._ahead
+        return (
+            ahead.branch if ahead is not None and self.count > len(self._branch) else self._branch
+        )
+
+    @property
+    def milestone(self) -> Milestone | None:
+        """What matters about the event that was read last, if anything."""
+        if self.branch is self._branch:
+            return self._cursor.milestones.at(self._branch, self.count - 1)
+        return milestone_at(self._cursor.history, self.branch, self.count - 1)
 
     def _simulate_ahead(self) -> World:
         branch, history = self._branch, self._cursor.history
@@ -228,8 +244,45 @@ class SpeedLimits:
                 break
             self._known_us = record.time_us
             notable = is_notable(record) or self._cursor.is_violation(events.count - 1)
-            self._add_limits_of(record, notable=notable or events.is_own_step)
+            notable = notable or bool((milestone := events.milestone) and milestone.is_own)
+            self._add_limits_of(record, notable=notable)
+            if type(record.event) is Delivered and self._is_watched(
+                record, record.event.flight, events
+            ):
+                sent_us, now = record.event.flight.sent_us, record.time_us
+                self._add(SpeedLimit(sent_us, now, (now - sent_us) / ENTRY_S))
             left -= record.time_us > time_us
+
+    def _is_watched(self, record: Record, flight: Flight, events: EventLookahead) -> bool:
+        """Return whether people follow a delivered message with their eyes: a snapshot, or new entries.
+
+        The commands that clients send regularly only matter if they repair a log.
+        """
+        message = flight.message
+        if flight.sent_us >= record.time_us:  # A recording can lack the time of sending.
+            return False
+        if type(message) is InstallSnapshotRequest:
+            return message.done or not message.offset
+        if type(message) is not AppendEntriesRequest or not message.entries:
+            return False
+        topic = milestone.kind if (milestone := events.milestone) else None
+        if (
+            topic is Topic.REPAIR
+        ):  # Each rejected request has one more entry, so a long search speeds up.
+            return len(message.entries) <= _MOST_REJECTED
+        before, after = record.before, record.after
+        if (
+            isinstance(before, Host)
+            and isinstance(after, Host)
+            and before.server.log is after.server.log
+        ):
+            return False
+        return topic in (Topic.CATCH_UP, Topic.OVERWRITE) or any(
+            entry.command is None
+            or not (entry.command.client or self._cursor.is_recording)
+            or request_of(events.branch, flight.cause + 1, entry.command) is not None
+            for entry in message.entries
+        )
 
     def _drop_past_limits(self, time_us: float) -> None:
         """Of the limits that have ended, keep the strictest. All of them now rise at the same rate."""

@@ -1,13 +1,22 @@
 """Tests of the speed *Auto*, which shows elections slowly and quiet times fast."""
 
+from bisect import bisect_left
 from collections.abc import Callable
 from itertools import pairwise
 
 import pytest
 
 from raftviz.core.scenario.fingerprint import trace_hash
-from raftviz.core.session.auto_speed import SpeedLimits, speed_at, speed_changes
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.auto_speed import (
+    SpeedLimits,
+    frame_times,
+    motion_us,
+    speed_at,
+    speed_changes,
+)
 from raftviz.core.session.linked_cursors import LinkedCursors
+from raftviz.core.session.milestones import Topic
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.actions import types as acts
@@ -19,7 +28,7 @@ from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario
 from raftviz.files.startup_document import open_session
 from raftviz.raft.cluster import Options
-from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, RequestVoteResponse
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 
 FRAME_S = 1 / 30
@@ -225,3 +234,61 @@ def test_the_table_of_speeds_equals_the_speeds_of_the_window(run):
     assert len(changes) > 3
     for time_us, speed in changes:
         assert speed * 1e6 == pytest.approx(speed_at(time_us, limits.around(time_us)))
+
+
+STORY = """raft 1
+cluster 3 seed=1 {settings}
+timeout S1
+until leader == S1 within 9s
+until logs_agree within 9s
+partition S1 | S2 S3
+request lost=1 to S1
+timeout S2
+until leader == S2 within 9s
+until S2.commit_index == 2 within 9s
+heal
+until logs_agree within 9s
+crash S3
+request x=1 to S2
+until committed("x=1") within 9s
+compact S2
+restart S3
+until logs_agree within 9s
+run 1s
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "settings",
+    ["", "latency=0.5..1ms", "latency=30..40ms", "heartbeat=500ms election_timeout=2000..3000ms"],
+)
+def test_each_moment_of_a_story_takes_a_second(settings: str) -> None:
+    session = Session.of_scenario(parse_scenario(STORY.format(settings=settings)))
+    branch, motion = session.branch, motion_us(session.history.settings)
+    times = [*frame_times(session, 0, session.end_of(branch), FRAME_S)]
+    periods: dict[object, list[tuple[float, float]]] = {}
+    for one in session.milestones.between(branch, 0, len(branch)):
+        if one.kind in (Topic.WIN, Topic.COMMIT, Topic.OVERWRITE, Topic.ACTION):
+            start_us = branch[one.number].time_us
+            periods.setdefault(one.kind, []).append((start_us, start_us + motion))
+    for record in branch.records():
+        if isinstance(record.event, Delivered) and isinstance(record.after, Host):
+            flight = record.event.flight
+            if record.before.server.log is not record.after.server.log and flight.source > 0:
+                periods.setdefault(type(flight.message), []).append(
+                    (flight.sent_us, record.time_us)
+                )
+    assert {*periods} >= {Topic.OVERWRITE, AppendEntriesRequest, InstallSnapshotRequest}
+    for kind in {*periods} - {RequestVoteResponse}:  # A vote changes the log of the winner.
+        frames = [
+            bisect_left(times, end) - bisect_left(times, start) for start, end in periods[kind]
+        ]
+        assert min(frames) >= 1 / FRAME_S - 1, kind
+
+
+def test_the_entries_of_regular_requests_travel_faster() -> None:
+    session = Session.of_settings(Settings(seed=4, requests_us=ms(100)))
+    session.play_to(ms(900))
+    limits = SpeedLimits(session).around(ms(600))
+    assert min(one.speed for one in limits if one.speed) >= motion_us(session.history.settings)
