@@ -13,11 +13,13 @@ from raftviz.cli.output import checked, exit_on, exit_with_error, print_saved, w
 from raftviz.cli.report import pattern_option
 from raftviz.cli.run_source import RunSource, step_option
 from raftviz.core.scenario.typed_text import keyword, whole_number
+from raftviz.core.sim.details import DETAIL_TITLES, NAMED_LEVELS, Details
 from raftviz.core.sim.units import ms
 from raftviz.files.document_kind import LESSONS, DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.garbage_collection import without_gc
+from raftviz.system.input_errors import did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import run_with_progress
 from raftviz.teaching.lessons.catalog import find_lesson
@@ -59,6 +61,26 @@ class _Size(click.ParamType):  # type: ignore[type-arg]  # generic only in newer
         return width, height
 
 
+def _read_level(_context: click.Context, _option: click.Parameter, text: str) -> Details:
+    """Return the details of all levels and names in a list such as ``normal,disks``."""
+    known = NAMED_LEVELS | {name: frozenset({name}) for name in DETAIL_TITLES}
+    words = [*map(keyword, text.split(","))]
+    for word in (word for word in words if word not in known):
+        hint = did_you_mean(word, known) or f". Choose from {', '.join(known)}."
+        raise click.BadParameter(f"unknown level or detail “{word}”{hint}")
+    return Details().union(*(known[word] for word in words))
+
+
+_detail_option = click.option(
+    "--detail",
+    "level",
+    default="normal",
+    callback=_read_level,
+    metavar="LEVEL",
+    help="How much the stage shows: basic, normal (the default) or full. You can add single details, as in normal,disks.",
+)
+
+
 @click.command()
 @click.argument("out", type=FILE)
 @click.option("--session", "scenario", type=FILE_OR_NAME, multiple=True, help=_SCENARIO_HELP)
@@ -84,6 +106,7 @@ class _Size(click.ParamType):  # type: ignore[type-arg]  # generic only in newer
     type=click.Choice(LAYOUTS),
     help="The layout of the window, which determines which panels are visible.",
 )
+@_detail_option
 @exit_on(UnreadableError)
 def screenshot(
     out: Path,
@@ -95,6 +118,7 @@ def screenshot(
     theme: str | None,
     size: tuple[int, int],
     layout: str | None,
+    level: Details,
 ) -> None:
     """Save a screenshot of the window as a .png file.
 
@@ -117,7 +141,9 @@ def screenshot(
         shown, lesson = None, source.file
     elif source and source.kind in (DocumentKind.LOG, DocumentKind.CLASS_PLAN):
         shown, lesson = attrs.evolve(source, step=step).session(), None
-    still = ScreenshotOptions(shown, lesson, step, at_ms, THEMES.get(theme or ""), size, layout)
+    still = ScreenshotOptions(
+        shown, lesson, step, at_ms, THEMES.get(theme or ""), size, layout, level
+    )
     with writing(file) as path:
         render_screenshot(still, path)
 
@@ -168,6 +194,10 @@ def screenshot(
     default=LIGHT.name,
     help="The colors of an animation or a picture. A page is light or dark, as the reader's system is.",
 )
+@_detail_option
+@click.option(
+    "--logs-only", is_flag=True, help="Show only the logs in a picture, without the ring."
+)
 @exit_on(UnreadableError)
 def export(
     run: tuple[str, ...],
@@ -181,8 +211,10 @@ def export(
     pattern: Path | None,
     size: tuple[int, int] | None,
     theme: str,
+    level: Details,
     *,
     stops: bool,
+    logs_only: bool,
 ) -> None:
     """Save a run as a page that plays in every browser, as an animation, or as a picture.
 
@@ -200,13 +232,15 @@ def export(
         )
     is_page = kind is OutputKind.PAGE
     _check_picture_options(kind, at_ms, stops=stops, has_range=(from_ms, to_ms) != (None, None))
+    if logs_only and kind not in _PICTURES.values():
+        exit_with_error("--logs-only is for pictures, whose names end in .pdf, .svg or .png")
     if not is_page and title:
         exit_with_error("--title is for pages, whose names end in .html")
     if is_page and step and (from_ms, to_ms) != (None, None):
         exit_with_error(
             "the page of a step shows the whole step; remove --from and --to, or --step"
         )
-    source = RunSource.of(run, pattern, step)
+    source = attrs.evolve(RunSource.of(run, pattern, step), level=level)
     if choices_ms is not None and (not is_page or source.kind in LESSONS):
         exit_with_error("--choices-at is for the page (.html) of a scenario or a session")
     file = checked(OutputFile(out, kind, source.files))
@@ -219,7 +253,9 @@ def export(
     with exit_on(AnimationError, ShareError), writing(file) as path:
         length = ""
         if kind in _PICTURES.values():
-            length = _save_picture(source, at_ms, path, theme, size, stops=stops)
+            length = _save_picture(
+                source, at_ms, path, theme, size, stops=stops, is_logs_only=logs_only
+            )
         elif not is_page:
             length = _save_animation(source.session(), from_ms, to_ms, path, theme, size)
         elif source.kind in LESSONS and (from_ms, to_ms) == (None, None):
@@ -256,8 +292,9 @@ def _save_picture(
     size: tuple[int, int] | None,
     *,
     stops: bool,
+    is_logs_only: bool,
 ) -> str:
-    from raftviz.teaching.lessons.sharing.picture_pages import shown_page
+    from raftviz.teaching.lessons.sharing.picture_pages import logs_only, shown_page
     from raftviz.ui.screenshot import go_to
     from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
 
@@ -268,6 +305,8 @@ def _save_picture(
         if at_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
             go_to(session, at_ms)
         title, pages = session.title, [shown_page(session)]
+    if is_logs_only or (not stops and source.is_logs_only()):
+        pages = [*map(logs_only, pages)]
     painter = PicturePainter(THEMES[theme], size or PICTURE_SIZE)
     run_with_progress("Writing", PictureExport(pages, out, painter, title))
     return f"{counted(len(pages), 'page')}, " if stops else ""

@@ -12,6 +12,7 @@ import click
 from raftviz.cli.option_types import IntRange
 from raftviz.cli.output import print_warning
 from raftviz.cli.report import open_logs
+from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
 from raftviz.files.page_file import PageOpening
 from raftviz.files.scenario_files import (
@@ -31,6 +32,7 @@ from raftviz.teaching.lessons.parsing.pictures import picture_files
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step
 from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
+from raftviz.teaching.lessons.slides.moments import is_logs_only
 from raftviz.teaching.lessons.slides.slides import (
     PreparedSlide,
     SharedSlides,
@@ -66,6 +68,8 @@ class RunSource:
     step: int | None = None
     generated: GeneratedLesson | None = None
     """The lesson, if it has no file."""
+    level: Details = USUAL_DETAILS
+    """The level of detail of the run's pictures and pages."""
 
     @classmethod
     def of(
@@ -135,6 +139,11 @@ class RunSource:
 
         ``warn`` receives sentences about logs that were skipped or are incomplete.
         """
+        session = self._opened(warn)
+        session.spoilers.level = self.level
+        return session
+
+    def _opened(self, warn: Callable[[str], object]) -> "Session":
         if self.kind is DocumentKind.LOG:
             opening = open_logs(self.names, self.pattern, has_events=True)
             for note in opening.notes:
@@ -161,7 +170,9 @@ class RunSource:
             if self.kind is DocumentKind.LESSON:
                 lesson = catalog.read_with_pictures(self.generated or path)
                 title = lesson.title
-                runs = [shared_step(lesson, at) for at in self._chosen(len(lesson.steps))]
+                runs = [
+                    shared_step(lesson, at, self.level) for at in self._chosen(len(lesson.steps))
+                ]
             else:
                 plan, shared = self._plan(), SharedSlides()
                 for at in self._chosen(len(plan.slides)):
@@ -170,6 +181,13 @@ class RunSource:
         if not runs:
             raise UnreadableError(f"{self.name}: a page needs at least one slide with a cluster")
         return runs[0].title if self.step else title, runs
+
+    def is_logs_only(self) -> bool:
+        """Return whether the run is a slide whose pictures show only the logs."""
+        if self.kind is not DocumentKind.CLASS_PLAN:
+            return False
+        slides = self._plan().slides
+        return is_logs_only(slides[self._chosen(len(slides))[0]].directives)
 
     def stop_pages(self) -> tuple[str, list["PicturePage"]]:
         """Return the title of a class plan, and a page for each stop of the chosen slides."""
@@ -203,7 +221,9 @@ class RunSource:
             return read_plan(read_plan_bytes(Path(self.file)))
 
     def _prepared(self, slide: Slide) -> PreparedSlide | None:
-        return _result(preparing(slide, Path(self.file).parent, ()))
+        if prepared := _result(preparing(slide, Path(self.file).parent, ())):
+            prepared.session.spoilers.level = self.level
+        return prepared
 
     def _slide_session(self) -> "Session":
         slides = self._plan().slides

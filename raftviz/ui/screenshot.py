@@ -6,6 +6,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
+from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.startup_document import open_document
@@ -48,6 +49,7 @@ class ScreenshotOptions:
     size: tuple[int, int] = (1600, 1000)
     layout: str | None = None
     """The name of the window's layout, or None for the default layout."""
+    level: Details = USUAL_DETAILS
 
 
 def render_screenshot(options: ScreenshotOptions, out: Path) -> None:
@@ -58,6 +60,7 @@ def render_screenshot(options: ScreenshotOptions, out: Path) -> None:
     window = _lesson(options) if options.lesson is not None else _session(options)
     try:
         _lay_out(window, options)
+        window.controller.set_level(options.level)
         window.controller.refresh()
     except BaseException:
         _dispose(window)

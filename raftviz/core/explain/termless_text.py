@@ -27,8 +27,8 @@ _PLAIN = {
 
 
 def without_terms(told: Headline, moment: Moment) -> Headline:
-    """If a lesson hides terms, remove them and the name of a violated property from a headline."""
-    if not moment.secrecy.hides_terms or moment.last is None:
+    """If the stage shows no terms, remove them from a headline. A lesson also hides the names of properties."""
+    if moment.secrecy.shows_terms or moment.last is None:
         return told
     if told.is_violation:
         title, verb, explanation = told.sentence.partition(" is violated")

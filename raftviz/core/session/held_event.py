@@ -53,8 +53,10 @@ class HeldEvent:
 
     @property
     def _shown(self) -> tuple[object, ...]:
-        """Everything on which the words of the sentence depend."""
-        return self._branch, self._count, self._weight, self._secrecy.hides_conclusions
+        """Everything on which the words and the subject of the sentence depend."""
+        secrecy = self._secrecy
+        hidden = secrecy.hides_conclusions, secrecy.shows_terms, secrecy.unmarked_servers
+        return self._branch, self._count, self._weight, hidden
 
     def _tell_next(self, now_s: float) -> None:
         if not self._waiting:

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 import attrs
 
+from raftviz.core.sim.details import NO_CHANGE, USUAL_DETAILS, DetailChange, Details
 from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
 
 
@@ -12,14 +13,26 @@ class SpoilerGuard:
     """The owner of a session's ``Secrecy``. It stores no copy, so the value is never outdated."""
 
     of_lesson: Callable[[], Secrecy] | None = None
-    """A function that returns what the questions of the open lesson require."""
+    """A function that returns what the open lesson requires. It starts from ``details``."""
     is_slide: bool = False
     """Whether a class watches the session. A slide is simulated in advance, but shows only its past."""
+    level: Details = USUAL_DETAILS
+    """The level of detail that the user has chosen."""
+    of_slide: DetailChange = NO_CHANGE
+
+    @property
+    def details(self) -> Details:
+        """The details that the user and the slide ask for."""
+        return self.level if self.of_slide is NO_CHANGE else self.of_slide.applied_to(self.level)
 
     @property
     def secrecy(self) -> Secrecy:
         """What must not be shown now."""
-        secrecy = self.of_lesson() if self.of_lesson else NO_SECRETS
+        if self.of_lesson:
+            secrecy = self.of_lesson()
+        else:
+            details = self.details
+            secrecy = NO_SECRETS if details is USUAL_DETAILS else Secrecy(details=details)
         if self.is_slide and not secrecy.hides_later_events:
             return attrs.evolve(secrecy, known_count=0, known_us=0)
         return secrecy

@@ -2,6 +2,8 @@
 
 from typing import Literal, get_args
 
+from raftviz.system.immutable import value
+
 Detail = Literal[
     "terms", "votes", "commits", "voted_for", "commit_index", "indexes", "disks", "snapshots"
 ]
@@ -9,7 +11,43 @@ Detail = Literal[
 
 Details = frozenset[Detail]
 
+DETAIL_TITLES: dict[Detail, str] = {
+    "terms": "Terms",
+    "votes": "Votes of candidates",
+    "commits": "Commits",
+    "voted_for": "Vote of each server",
+    "commit_index": "Commit index of each server",
+    "indexes": "next_index and match_index",
+    "disks": "Disks",
+    "snapshots": "Contents of snapshots",
+}
+
 USUAL_DETAILS: Details = frozenset({"terms", "votes", "commits"})
 
 LEVELS: tuple[Details, ...] = (frozenset(), USUAL_DETAILS, frozenset(get_args(Detail)))
 """The levels of detail, from the fewest details to all of them."""
+
+NAMED_LEVELS = dict(zip(("basic", "normal", "full"), LEVELS, strict=True))
+"""The levels by the names that the settings and the option ``--detail`` use."""
+
+
+@value
+class DetailChange:
+    """The details that a lesson, a step or a slide adds to the user's level, and those that it removes."""
+
+    shown: Details = frozenset()
+    hidden: Details = frozenset()
+
+    def then(self, later: "DetailChange") -> "DetailChange":
+        """Return both changes as one. If they name the same detail, the later one decides."""
+        shown, hidden = self.shown - later.hidden, self.hidden - later.shown
+        return DetailChange(shown | later.shown, hidden | later.hidden)
+
+    def applied_to(self, level: Details) -> Details:
+        """Return the details to show. A class that does not know terms gets no advanced details either."""
+        return (
+            (level & USUAL_DETAILS if "terms" in self.hidden else level) | self.shown
+        ) - self.hidden
+
+
+NO_CHANGE = DetailChange()

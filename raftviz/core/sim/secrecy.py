@@ -8,6 +8,8 @@ Each ``Moment`` carries this value, so a function that describes a moment needs 
 The state of the cluster and its past are never secret. Students need them to find the answer.
 """
 
+import attrs
+
 from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.units import NEVER
 from raftviz.system.immutable import value
@@ -28,13 +30,23 @@ class Secrecy:
     unmarked_servers: frozenset[int] = frozenset()
     """The servers that raftviz must not select or highlight by itself, because each can be the answer."""
     hides_terms: bool = False
-    """Whether the stage omits terms and other details that a lesson has not introduced yet."""
+    """Whether a lesson has not introduced terms and properties yet. Then all panels omit them."""
     details: Details = USUAL_DETAILS
     """The details that the stage shows. It omits all others."""
 
     def property_name(self, title: str) -> str:
         """Return what to call the property of Raft with this title, at the start of a sentence."""
         return "A guarantee" if self.hides_terms else title
+
+    @property
+    def shows_terms(self) -> bool:
+        """Whether the stage, its sentence and the timeline name terms."""
+        return "terms" in self.details and not self.hides_terms
+
+    @property
+    def with_open_question(self) -> "Secrecy":
+        """``OPEN_QUESTION`` with the same details."""
+        return attrs.evolve(OPEN_QUESTION, hides_terms=self.hides_terms, details=self.details)
 
     @property
     def hides_later_events(self) -> bool:

@@ -10,6 +10,7 @@ from itertools import chain
 
 import attrs
 
+from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import name
 from raftviz.raft.variants import VARIANTS
@@ -30,13 +31,16 @@ class SolvedLesson:
     """The correct answers. Questions without a single correct answer are omitted."""
 
 
-def solving_lesson(lesson: Lesson, steps: int) -> Generator[None, None, SolvedLesson]:
+def solving_lesson(
+    lesson: Lesson, steps: int, level: Details = USUAL_DETAILS
+) -> Generator[None, None, SolvedLesson]:
     """Run the solutions of a lesson's first ``steps`` steps. Yield after each change.
 
     Stop at a step that its solution does not finish. The moments do not name any bug. Raises
     ScriptError if a solution cannot be run.
     """
     run, solved = LessonRun(lesson), SolvedLesson()
+    run.session.spoilers.level = level
     for step in lesson.steps[:steps]:
         solved.moments[step.line] = run.session.moment
         for _ in chain([None], run.solving(step)):

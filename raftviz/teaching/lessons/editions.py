@@ -24,7 +24,9 @@ EXPLANATION = re.compile(r"^because:.*| `(?:because|believes): [^`]*`", re.MULTI
 _DIRECTIVE = re.compile(r"\s*(`{3,}|~{3,})\s*\{\s*([\w-]+)\s*\}(.*)")
 _HEADING = re.compile(r"#(?:\s|$)")
 _END_OF_SETTINGS = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
-_SETTING_FOR_LISTS = re.compile(r"(?:title|part|order|minutes|goals|former_names):")
+_SETTING_FOR_LISTS = re.compile(r"(?:title|part|order|minutes|goals|former_names|show|hide):")
+_SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
+_WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTILINE)
 
 WorkKeys = tuple[str, ...]
 """The names under which the progress has a student's work on one edition. New work gets the first name."""
@@ -32,12 +34,18 @@ WorkKeys = tuple[str, ...]
 
 @lru_cache(maxsize=64)
 def edition_of(data: bytes) -> str:
-    """Return a hash of what affects the replay of a lesson. A correction of its prose keeps the hash.
+    """Return a hash of what affects the replay of a lesson. Other prose or other shown details keep the hash.
 
     Progress and handed-in files contain this hash. So the result for a text must never change.
     """
-    lines = _replayed_lines(decode_text(data, len(data), "lesson"))
+    lines = _replayed_lines(_WATCH.sub(_without_show, decode_text(data, len(data), "lesson")))
     return blake2b(" ".join(" ".join(lines).split()).encode(), digest_size=8).hexdigest()
+
+
+def _without_show(watch: re.Match[str]) -> str:
+    """Return a ``{watch}`` without its line ``show``, or nothing if it has only this line."""
+    rest, found = _SHOW.subn("", watch[2])
+    return "" if found and not rest.strip() else watch[1] + rest + watch[3]
 
 
 def _replayed_lines(text: str) -> Iterator[str]:

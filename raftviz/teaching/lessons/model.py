@@ -10,6 +10,7 @@ import attrs
 
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.scenario.syntax_tree import NumberedStatement
+from raftviz.core.sim.details import NO_CHANGE, DetailChange
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.state_view import StateView
@@ -239,11 +240,9 @@ class ViewDirective(Block):
     pause: bool
     select: tuple[str, ...] = ()
     """The server to select, if any."""
-    hide: tuple[str, ...] = ()
-    """What the window omits during the whole step: words from ``HIDDEN_PARTS``."""
-
-
-HIDDEN_PARTS = ("conclusions", "terms")
+    hides_conclusions: bool = False
+    details: DetailChange = NO_CHANGE
+    """Like ``hides_conclusions``, this applies to the whole step."""
 
 
 @attrs.frozen
@@ -267,6 +266,8 @@ class LessonStep:
     blocks: tuple[Block, ...]
     id: str
     """The id under which a student's progress is stored. Each step of a lesson has a different id."""
+    details: DetailChange = NO_CHANGE
+    """The details that the lesson and the directives of this step show and hide."""
 
     def all(self, kind: type[AnyBlock]) -> list[AnyBlock]:
         """Return the blocks of this type, in order."""

@@ -1,9 +1,10 @@
-"""Applies the theme, the text size and reduced motion to the main window."""
+"""Applies the theme, the text size, the level of detail and reduced motion to the main window."""
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QFont, QGuiApplication
 from PySide6.QtWidgets import QApplication, QWidget
 
+from raftviz.core.sim.details import NAMED_LEVELS
 from raftviz.ui.base.preferences import SCALES, Preferences
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.fonts import changed_font, set_word_scale
@@ -57,8 +58,9 @@ class AppearanceController:
     # Themes
 
     def apply_style(self) -> None:
-        """Apply the saved theme and the saved setting for reduced motion."""
+        """Apply the saved theme, level of detail and setting for reduced motion."""
         self.choose_theme(self.preferences.theme)
+        self._window.context.session.set_level(NAMED_LEVELS[self.preferences.detail])
         self.set_reduced_motion(reduced=self.preferences.reduced_motion)
 
     def choose_theme(self, name: str) -> None:
@@ -130,6 +132,14 @@ class AppearanceController:
         self.preferences.reduced_motion = reduced
         for pictures in self._pictures:
             pictures.set_reduced_motion(reduced=reduced)
+
+    def choose_detail(self, name: str) -> None:
+        """Apply the level of detail with this name, and save the choice. Say if a lesson or slide overrides it."""
+        controller = self._window.context.session
+        self.preferences.detail = name
+        controller.set_level(NAMED_LEVELS[name])
+        if controller.session.spoilers.secrecy.details != controller.level:
+            controller.show_status("The open lesson or slide decides about some of the details.")
 
     # Panels
 

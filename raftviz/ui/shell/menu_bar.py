@@ -3,6 +3,7 @@
 from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QMenu, QMenuBar
 
+from raftviz.core.sim.details import NAMED_LEVELS
 from raftviz.files.scenario_files import COMPARISONS, shipped_scenarios
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.qt.menu_keys import MENUS, keep_from_shortcuts
@@ -47,7 +48,7 @@ ENTRIES = {
         ("students",),
     ),
     "View": (
-        ("story", "why", "inspector", "logs", "timeline"),
+        ("story", "why", "inspector", "timeline"),
         ("machines", "clients", "plots", "rules", "election-timeouts"),
         ("theme", "larger", "smaller"),
         ("present",),
@@ -79,6 +80,11 @@ class MenuBar(QMenuBar):
     By default, Qt would run the commands that have these keys as shortcuts.
     """
 
+    def __init__(self) -> None:
+        super().__init__()
+        self.detail = QMenu("Detail", self)
+        """The levels of detail. A button below the stage opens this menu, too."""
+
     def fill(self, context: AppContext) -> None:
         """Create all menus."""
         menus = {title: self.addMenu(text) for title, text in MENUS.items()}
@@ -87,6 +93,8 @@ class MenuBar(QMenuBar):
         menus["Lessons"].addSeparator()
         self.teachers = menus["Lessons"].addMenu("For teachers")
         _fill_menu(self.teachers, FOR_TEACHERS, context)
+        _fill_menu(self.detail, (tuple(f"detail-{level}" for level in NAMED_LEVELS),), context)
+        menus["View"].insertMenu(context.actions["theme"], self.detail)
         self.scenarios = self._create_scenario_menu(context)
         menus["File"].insertMenu(context.actions["recent"], self.scenarios)
 

@@ -17,14 +17,15 @@ _FONT_PX = 13
 
 
 def paint_stage(painter: QPainter, frame: StageFrame, areas: StageLayout, theme: Theme) -> None:
-    """Paint the ring, and the logs if their area is not empty. The text size depends only on the theme."""
+    """Paint the ring and the logs, unless their area is empty. The text size depends only on the theme."""
     font, ring, logs = QFont(), areas.ring, areas.logs
     font.setPixelSize(round(_FONT_PX * theme.text_scale))
     moment, broken = frame.state.moment, frame.state.setting.around.broken
-    diagram = cluster_picture(
-        moment, moment.time_us, (ring.w, ring.h), broken=broken, text_scale=theme.text_scale
-    )
-    paint_diagram(painter, diagram, theme, font.family())
+    if ring.w:
+        diagram = cluster_picture(
+            moment, moment.time_us, (ring.w, ring.h), broken=broken, text_scale=theme.text_scale
+        )
+        paint_diagram(painter, diagram, theme, font.family())
     if logs.h:
         style, table = Style.of(theme, font), table_at(moment)
         painter.save()

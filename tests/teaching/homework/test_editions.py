@@ -162,6 +162,18 @@ class TestAnotherRelease:
     @pytest.mark.parametrize(
         ("old", "new"),
         [
+            ("servers: 5", "servers: 5\nshow: disks"),
+            ("```{watch}\n", "```{watch}\nshow: disks\n"),
+            ("```{predict}", "```{watch}\nshow: disks\n```\n\n```{predict}"),
+        ],
+    )
+    def test_shown_details_keep_the_edition(self, old, new):
+        assert old in FIRST_TEXT
+        assert edition_of(FIRST_TEXT.replace(old, new).encode()) == edition_of(FIRST_TEXT.encode())
+
+    @pytest.mark.parametrize(
+        ("old", "new"),
+        [
             (RIGHT + WRONG, WRONG + RIGHT),
             ("servers: 5", "servers: 7"),
             ("run 5ms", "run 6ms"),

@@ -5,6 +5,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
+from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.base.preferences import Preferences, saved_settings
 from raftviz.ui.base.session.controller import SessionController
@@ -24,6 +25,19 @@ def fresh_window(qtbot: QtBot) -> MainWindow:
     with qtbot.waitExposed(window):
         window.show()
     return window
+
+
+class TestDetail:
+    def test_the_next_window_has_the_chosen_level(self, qtbot: QtBot) -> None:
+        fresh_window(qtbot).why.detail.menu().actions()[-1].trigger()
+        assert fresh_window(qtbot).controller.session.moment.secrecy.details == LEVELS[-1]
+
+    def test_the_level_reaches_later_sessions_and_compared_files(self, person: Person) -> None:
+        person.window.command_actions["detail-basic"].trigger()
+        person.window.controller.open(Session.of_settings(Settings()))
+        person.window.compare.compare_with_file("new-leader")
+        cursors = person.window.controller.comparing.beside.cursors
+        assert [one.moment.secrecy.details for one in cursors] == [LEVELS[0]] * 2
 
 
 class TestThemes:

@@ -299,9 +299,8 @@ class TestCommands:
     def test_every_command_has_a_tooltip_with_its_shortcut(self, person: Person) -> None:
         for command in COMMANDS:
             action = person.window.command_actions[command.id]
-            assert command.keys
             assert command.about in action.toolTip()
-            assert len(action.toolTip()) > len(command.about)
+            assert all(key_text(key) in action.toolTip() for key in command.shown_keys)
 
     @pytest.mark.slow
     def test_commands_that_cannot_run_are_disabled(self, person: Person) -> None:

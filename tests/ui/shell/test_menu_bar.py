@@ -94,13 +94,14 @@ def test_all_menus_fit_a_low_screen_with_large_text(person: Person) -> None:
 
 
 def entries(window: MainWindow, menu: QMenu) -> Iterator[QAction]:
-    """Yield the entries of a menu and its submenus, without the names of files."""
+    """Yield the entries of a menu and its submenus, without lists of files or levels."""
     for action in menu.actions():
         if not action.isSeparator():
             yield action
             submenu = action.menu()
-            files = (window.recent, window.menu_bar.scenarios, window.class_plans.menu)
-            if isinstance(submenu, QMenu) and submenu not in files:
+            bar = window.menu_bar
+            choices = (window.recent, bar.scenarios, bar.detail, window.class_plans.menu)
+            if isinstance(submenu, QMenu) and submenu not in choices:
                 yield from entries(window, submenu)
 
 

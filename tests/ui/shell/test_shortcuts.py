@@ -59,8 +59,10 @@ def window(qtbot: QtBot) -> QMainWindow:
     return window
 
 
-def test_every_command_shows_a_shortcut(system: str) -> None:
-    assert [command.id for command in COMMANDS if not command.shown_keys] == [], system
+def test_every_command_with_shortcuts_shows_one(system: str) -> None:
+    assert [command.id for command in COMMANDS if command.keys and not command.shown_keys] == [], (
+        system
+    )
 
 
 def test_all_shown_shortcuts_work_on_the_system(system: str) -> None:
@@ -87,7 +89,7 @@ def test_menus_show_the_working_shortcut_and_keep_the_others(
     actions = create_actions(window)
     for command in COMMANDS:
         keys = actions[command.id].shortcuts()
-        assert keys[0] == QKeySequence(command.shown_keys[0]), system
+        assert keys[:1] == [QKeySequence(key) for key in command.shown_keys[:1]], system
         assert all(QKeySequence(key) in keys for key in command.keys)
 
 

@@ -24,7 +24,7 @@ from raftviz.system.text_rules import words_in
 
 _KEYS = (
     "title", "part", "order", "minutes", "servers", "seed", "cluster", "start", "goals", "challenge",
-    "allow", "forbid", "acts", "former_names", "variant",
+    "allow", "forbid", "acts", "former_names", "variant", "show", "hide",
 )  # fmt: skip
 
 _QUOTED = re.compile(r"""(["'])((?:\\.|\1\1|(?!\1)[^\\])*)\1\s*(?:#.*)?""", re.DOTALL)

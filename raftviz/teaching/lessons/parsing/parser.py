@@ -22,6 +22,7 @@ from raftviz.core.scenario.parser import ScenarioParser, read_statements
 from raftviz.core.scenario.statement_grammar import ScenarioDraft
 from raftviz.core.scenario.syntax_tree import NumberedStatement, OpenBranch
 from raftviz.core.scenario.typed_text import keyword, known_word
+from raftviz.core.sim.details import USUAL_DETAILS, DetailChange
 from raftviz.core.sim.settings import MAX_SERVERS, Settings
 from raftviz.raft.addresses import name as server_name
 from raftviz.raft.variants import VARIANTS
@@ -29,6 +30,7 @@ from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.hidden_variants import read_candidates, with_drawn_name, without_name
+from raftviz.teaching.lessons.parsing.detail_settings import read_details
 from raftviz.teaching.lessons.parsing.directive import (
     Directive,
     heading_mistake,
@@ -94,7 +96,7 @@ def read_lesson(
         head = FrontMatter(lines)
     reader = _Reader(lines, candidates, hidden)
     settings, start = reader.start(head, seed)
-    steps = tuple(reader.steps(head.end))
+    steps = tuple(reader.steps(head.end, _details_of(head)))
     if len(steps) > MAX_STEPS:
         message = f"a lesson can have at most {MAX_STEPS} steps"
         raise ScriptError(message, steps[MAX_STEPS].line, 1)
@@ -124,6 +126,15 @@ def read_lesson(
         rules=read_rules(head, steps),
         links=reader.links,
     )
+
+
+def _details_of(head: FrontMatter) -> DetailChange:
+    """Return the details of a whole lesson. Its texts can rely on the usual ones, whatever the user's level is."""
+    settings = {
+        key: (head.words(key, "").strip("[]"), head.line_of(key)) for key in ("show", "hide")
+    }
+    own = read_details(settings, lambda message, line: ScriptError(message, line, 1))
+    return DetailChange(USUAL_DETAILS).then(own)
 
 
 @attrs.define
@@ -175,7 +186,7 @@ class _Reader:
 
     # Parse steps
 
-    def steps(self, first: int) -> Iterator[model.LessonStep]:
+    def steps(self, first: int, details: DetailChange) -> Iterator[model.LessonStep]:
         """Yield the steps of the lesson, which begin after the line ``first``."""
         tokens = block_parser().parse("\n".join(self.lines[first:]))
         for sentence, line in markup_mistakes(tokens, first, _DIRECTIVES):
@@ -193,7 +204,7 @@ class _Reader:
             title = " ".join(tokens[heading + 1].content.split("\n"))
             line = first + _lines_of(tokens[heading])[0] + 1
             blocks = [tokens[at] for at in parts[number + 1 : following]]
-            yield _step(title, line, [*self._blocks(blocks, first)])
+            yield _step(title, line, [*self._blocks(blocks, first)], details)
 
     def _blocks(self, tokens: list[Token], first: int) -> Iterator[model.Block]:
         """Yield the blocks of a step, such as paragraphs and tasks.
@@ -335,7 +346,9 @@ class _Reader:
         return model.RunComparison(directive.line)
 
     def watch(self, directive: Directive) -> model.Block:
-        values = directive.settings({"panels", "speed", "highlight", "pause", "select", "hide"})
+        values = directive.settings(
+            {"panels", "speed", "highlight", "pause", "select", "show", "hide"}
+        )
         servers = ["leader", *map(server_name, range(1, self.servers + 1))]
 
         def listed(
@@ -362,7 +375,8 @@ class _Reader:
             among("highlight", "server", servers),
             directive.is_yes(values, "pause", "no"),
             selected,
-            among("hide", "part of the window", model.HIDDEN_PARTS),
+            "conclusions" in map(keyword, values.get("hide", ("", 0))[0].split(",")),
+            read_details(values, directive.error, ("conclusions",)),
         )
 
     def _speed(self, directive: Directive, text: str, at: int) -> Fraction:
@@ -397,7 +411,9 @@ def _check_ids(kind: str, things: Iterable[model.LessonStep | model.Question], f
         lines[thing.id] = thing.line
 
 
-def _step(title: str, line: int, blocks: list[model.Block]) -> model.LessonStep:
+def _step(
+    title: str, line: int, blocks: list[model.Block], details: DetailChange
+) -> model.LessonStep:
     """Create a step. Consecutive paragraphs become one block."""
     words, own = split_title(title)
     if not words:
@@ -412,8 +428,11 @@ def _step(title: str, line: int, blocks: list[model.Block]) -> model.LessonStep:
             same = [model.Prose(same[0].line, "\n\n".join(texts))]
         joined += same
     _check_behind_questions(joined)
+    for block in joined:
+        if isinstance(block, model.ViewDirective):
+            details = details.then(block.details)
     return model.LessonStep(
-        words, line, tuple(joined), own_or_derived_id(own, words, STEP_ID, line)
+        words, line, tuple(joined), own_or_derived_id(own, words, STEP_ID, line), details
     )
 
 

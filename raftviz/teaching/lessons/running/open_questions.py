@@ -3,12 +3,15 @@
 import re
 from functools import lru_cache
 
-from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
+import attrs
+
+from raftviz.core.sim.details import Details
+from raftviz.core.sim.secrecy import Secrecy
 from raftviz.teaching.lessons.model import Question, ViewDirective
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 
-def secrecy_of(progress: StepProgress, servers: int) -> Secrecy:
+def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
     """Return what must not be shown. A question is open until the lesson shows its correct answer.
 
     This includes the time in which the student still works on the tasks before the question.
@@ -19,22 +22,24 @@ def secrecy_of(progress: StepProgress, servers: int) -> Secrecy:
         if isinstance(block, Question) and not progress.is_revealed(at)
     }
     # A step can also hide what would answer a later question, or what students have not learned yet.
-    hidden = {part for view in progress.step.all(ViewDirective) for part in view.hide}
-    terms = "terms" in hidden
+    change = progress.step.details
+    hides = bool(questions) or any(
+        one.hides_conclusions for one in progress.step.all(ViewDirective)
+    )
+    secrecy = Secrecy(hides, hides_terms="terms" in change.hidden, details=change.applied_to(level))
     if not questions:
-        return Secrecy("conclusions" in hidden, hides_terms=terms) if hidden else NO_SECRETS
+        return secrecy
     unmarked = frozenset[int]().union(*(_servers_of(one, servers) for one in questions.values()))
     asked = questions.get(progress.block_index)
     # To find a bug, students experiment and move freely in time.
     if asked is None or asked.about_bug:
-        return Secrecy(hides_conclusions=True, unmarked_servers=unmarked, hides_terms=terms)
+        return attrs.evolve(secrecy, unmarked_servers=unmarked)
     position = progress.position
-    return Secrecy(
-        hides_conclusions=True,
+    return attrs.evolve(
+        secrecy,
         known_count=position.count,
         known_us=int(position.time_us),
         unmarked_servers=unmarked,
-        hides_terms=terms,
     )
 
 

@@ -85,7 +85,8 @@ class LessonRun:
     @property
     def secrecy(self) -> Secrecy:
         """What must not be shown, because it would answer an open question."""
-        return secrecy_of(self.current, len(self.session.history.start.hosts))
+        session = self.session
+        return secrecy_of(self.current, len(session.history.start.hosts), session.spoilers.details)
 
     @property
     def is_finished(self) -> bool:

@@ -27,6 +27,7 @@ class PictureSide:
     sentence: str
     is_violation: bool
     subject: SentenceSubject = NO_SUBJECT
+    is_logs_only: bool = False
 
 
 PicturePage = tuple[PictureSide, ...]
@@ -36,6 +37,11 @@ PicturePage = tuple[PictureSide, ...]
 def shown_page(session: Session) -> PicturePage:
     """Return the displayed moment of a session."""
     return tuple(map(_side, sides_of(session)))
+
+
+def logs_only(page: PicturePage) -> PicturePage:
+    """Return a page without its rings, like the figures of the Raft paper."""
+    return tuple(attrs.evolve(side, is_logs_only=True) for side in page)
 
 
 def _side(cursor: HistoryCursor) -> PictureSide:
@@ -48,7 +54,7 @@ def _side(cursor: HistoryCursor) -> PictureSide:
 def stop_pages(slide: PreparedSlide) -> Generator[None, None, list[PicturePage]]:
     """Return a page for each stop of a slide. This moves the slide's session. Raises SlideError.
 
-    At a question, the page asks this question instead of telling the last event.
+    At a question, the page asks this question instead of telling the last event, and highlights nothing.
     """
     pages: list[PicturePage] = []
     session, run = slide.session, slide.run
@@ -62,7 +68,7 @@ def stop_pages(slide: PreparedSlide) -> Generator[None, None, list[PicturePage]]
         page = shown_page(session)
         if run is not None and (question := run.current.question) is not None:
             asking = attrs.evolve(page[0], sentence=question.question, is_violation=False)
-            page = (asking, *page[1:])
-        pages.append(page)
+            page = tuple(attrs.evolve(side, subject=NO_SUBJECT) for side in (asking, *page[1:]))
+        pages.append(logs_only(page) if slide.moment and slide.moment.is_logs_only else page)
         yield
     return pages

@@ -12,8 +12,9 @@ from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy
+from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
 from raftviz.core.sim.units import US_PER_S, ms_text
 from raftviz.raft.server import Candidate
 from raftviz.teaching.lessons import model
@@ -100,7 +101,7 @@ class SharedRun:
     def moments(self, stretch: Stretch) -> Iterator[Moment]:
         """Yield the moments of a stretch. Those that readers can see before an answer keep it secret."""
         questions = [one for one in self.passages if isinstance(one, Prediction)]
-        secret = attrs.evolve(OPEN_QUESTION, hides_terms=self.secrecy.hides_terms)
+        secret = self.secrecy.with_open_question
         for moment in stretch.moments(self.secrecy):
             is_open = questions and any(one.is_open_at(moment) for one in questions)
             yield attrs.evolve(moment, secrecy=secret) if is_open else moment
@@ -132,12 +133,14 @@ def shared_session(
         raise ShareError(
             f"a page can show at most {MAX_SHARED_EVENTS:,} events; choose a shorter period"
         )
-    return SharedRun(title, stretches, is_whole=from_us is None and to_us is None)
+    secrecy = Secrecy(details=sides[0].spoilers.secrecy.details)
+    return SharedRun(title, stretches, is_whole=from_us is None and to_us is None, secrecy=secrecy)
 
 
-def shared_step(lesson: model.Lesson, number: int) -> SharedRun:
+def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAILS) -> SharedRun:
     """Return the step with this index, in which the lesson has done the tasks. Raises ScriptError."""
     run = LessonRun(lesson)
+    run.session.spoilers.level = level
     if number:
         run.go(number)
     session, step = run.session, lesson.steps[number]

@@ -27,6 +27,7 @@ from raftviz.core.sim.units import US_PER_S, instant_text
 from raftviz.files import page_file, scenario_files
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.model import Question
+from raftviz.teaching.lessons.parsing.detail_settings import read_details
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS, parse_question
 from raftviz.teaching.lessons.sharing.shared_run import (
@@ -37,7 +38,19 @@ from raftviz.teaching.lessons.sharing.shared_run import (
     yes_or_no,
 )
 
-SETTINGS = ("scenario", "at", "event", "to", "until", "play", "panels", "select")
+SETTINGS = (
+    "scenario",
+    "at",
+    "event",
+    "to",
+    "until",
+    "play",
+    "panels",
+    "select",
+    "show",
+    "hide",
+    "picture",
+)
 RUNS = ("session", "recording")
 
 SPEEDS = {"steps": None, "auto": None, "slowly": Fraction(1, 50)}
@@ -61,6 +74,7 @@ class ShownMoment:
     selected: Picked | None
     comparison: tuple[HistoryCursor | None, bool]
     """The values of ``Session.compared`` and ``Session.is_right``, which change when a comparison ends."""
+    is_logs_only: bool
 
 
 def reading_moment(
@@ -74,6 +88,7 @@ def reading_moment(
     moment = named.get("moment") or Directive("moment", "", [], directives[0].line)
     settings = moment.settings(SETTINGS)
     session = yield from _opening(directives, moment, folder)
+    session.spoilers.of_slide = read_details(settings, moment.error)
 
     _seek_start(session, moment)
     start, branch = session.cursor, session.branch
@@ -111,7 +126,26 @@ def reading_moment(
     selected = selected if has_servers_of(selected, session.history.start.hosts) else None
     panels = _panels(moment, *settings.get("panels", ("", 0)))
     comparison = session.compared, session.is_right
-    return ShownMoment(session, end, prediction, keyword(play), panels, selected, comparison)
+    return ShownMoment(
+        session,
+        end,
+        prediction,
+        keyword(play),
+        panels,
+        selected,
+        comparison,
+        is_logs_only([moment]),
+    )
+
+
+def is_logs_only(directives: Sequence[Directive]) -> bool:
+    """Return whether the exported pictures of a slide show the logs without the ring. Raises ScriptError."""
+    for moment in (one for one in directives if one.name == "moment"):
+        text, at = moment.settings(SETTINGS).get("picture", ("stage", 0))
+        if keyword(text) not in ("stage", "logs"):
+            raise moment.error("“picture” must be stage or logs", at)
+        return keyword(text) == "logs"
+    return False
 
 
 def first_position(session: Session, until: Condition) -> Cursor | None:

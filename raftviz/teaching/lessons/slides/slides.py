@@ -13,6 +13,7 @@ from raftviz.core.session.selection import Picked, server_of
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.secrecy import Secrecy
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import catalog, model
 from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer
@@ -121,7 +122,9 @@ class PreparedSlide:
             # The title of a step on a page begins with the title of its lesson.
             if all(title != lesson.steps[number].title for number in self.steps):
                 lesson = attrs.evolve(lesson, title=title)
-            return [shared_step(lesson, number) for number in self.steps]
+            return [
+                shared_step(lesson, number, self.session.spoilers.level) for number in self.steps
+            ]
         start, end = self.stops[0].cursor, self.moment.end
         stretches = tuple(
             Stretch(side, start, end)
@@ -130,7 +133,8 @@ class PreparedSlide:
             for side in sides_of(self.session)
         )
         questions = tuple(filter(None, [self.moment.prediction]))
-        return [SharedRun(title, stretches, questions, shows_notes=False)]
+        secrecy = Secrecy(details=self.session.spoilers.details)
+        return [SharedRun(title, stretches, questions, shows_notes=False, secrecy=secrecy)]
 
 
 class SharedSlides:

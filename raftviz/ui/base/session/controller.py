@@ -25,6 +25,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor, Edit, EditError
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.types import Action
+from raftviz.core.sim.details import Details
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, Moment, Record
 from raftviz.core.sim.host import Host
@@ -71,6 +72,8 @@ class SessionController(SessionPlayer):
         self._undo_stack = QUndoStack(self)
         self._undo_stack.indexChanged.connect(self.edited)
         self.comparing = SecondBranch(self, self.refresh)
+        self.level = session.spoilers.level
+        """The level of detail that the user has chosen. It applies to each session that the window shows."""
         self._shown_state = self._state
         session.on_edit = self._push
         self._held_event = HeldEvent()
@@ -104,8 +107,17 @@ class SessionController(SessionPlayer):
 
     def refresh(self) -> None:
         """Update all panels after a change of the displayed time, the branch or the state."""
+        beside = self.comparing.beside
+        for cursor in beside.cursors if beside else (self.session,):
+            cursor.spoilers.level = self.level
         self.comparing.follow()
         self._update_views()
+
+    def set_level(self, level: Details) -> None:
+        """Choose the level of detail."""
+        if level != self.level:
+            self.level = level
+            self.refresh()
 
     def _update_views(self) -> None:
         """Update all panels.
@@ -164,7 +176,7 @@ class SessionController(SessionPlayer):
         self.comparing.stop()
         self.session.on_edit = lambda _: None
         self.session = session
-        session.on_edit = self._push
+        session.on_edit, session.spoilers.level = self._push, self.level
         if self._chosen_speed is not None:
             session.playback.speed = self._chosen_speed
         # Clear the undo stack without emitting ``edited``, because the new session was not edited.

@@ -17,6 +17,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.stage.timeline.widget import TimelineView
+from raftviz.ui.stage.widget import Stage
 
 if TYPE_CHECKING:
     from raftviz.ui.panels.compare.page import CompareView
@@ -58,6 +59,7 @@ class CompareController(QObject):
         self.view: CompareView | None = None
         self._comparing.changed.connect(self._changed)
         self._comparing.read_on.connect(self._read_on)
+        self._controller.playback_changed.connect(self._show_playback)
 
     @property
     def showing(self) -> bool:
@@ -113,6 +115,7 @@ class CompareController(QObject):
             return
         was_closed = not self._is_open
         view = self._opened()
+        self._show_playback()
         view.show_sides(beside)
         if was_closed:
             view.fit_all()
@@ -151,6 +154,7 @@ class CompareController(QObject):
         view.step_wanted.connect(self._move_to)
         for pane in view.panes.values():
             self._connect_views(pane)
+            pane.stage.rests_slowly = self._context.get(Stage).rests_slowly
             pane.stage.set_text_scale(self._text_scale)
             pane.stage.set_reduced_motion(reduced=self._context.preferences.reduced_motion)
         view.set_theme(self._theme)
@@ -234,6 +238,10 @@ class CompareController(QObject):
         beside = self._comparing.beside
         if beside is not None and self.view is not None:
             self.view.show_time(beside)
+
+    def _show_playback(self) -> None:
+        for pane in self.view.panes.values() if self.view is not None else ():
+            pane.stage.set_playing(playing=self._controller.session.playback.playing)
 
     def show_selection(self) -> None:
         """Mark the selected server, message or log entry in both branches."""

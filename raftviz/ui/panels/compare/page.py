@@ -190,7 +190,7 @@ class CompareView(QWidget):
             pane.show_name(label.name, label.color)
             is_secret = cursor.moment.secrecy.awaits_prediction
             pane.show_note("" if is_secret else label.note, has_line=has_notes)
-            pane.show_moment(cursor.moment, cursor.violations)
+            pane.show_moment(cursor)
         self.show_selection(beside, picked)
         self.show_differences(beside)
 

@@ -5,7 +5,8 @@ from PySide6.QtGui import QFocusEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel
 
 from raftviz.core.compare.event_differences import Comparison, Side
-from raftviz.core.properties.properties import Violation
+from raftviz.core.explain.subject import subject_of
+from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.selection import Picked, PickedMessage, server_of
 from raftviz.core.sim.history import Moment, hosts_at
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -70,11 +71,17 @@ class Pane(QFrame):
 
     # Update the widgets
 
-    def show_moment(self, moment: Moment, violations: list[Violation]) -> None:
-        """Show the state of the branch at this moment."""
-        self.stage.set_violations(violations)
+    def show_moment(self, cursor: HistoryCursor) -> None:
+        """Show the state of the branch at the position of its cursor."""
+        moment, violations = cursor.moment, cursor.violations
+        secrecy, is_read = moment.secrecy, cursor.milestones.is_near(cursor.branch, cursor.count)
+        self.stage.set_violations(violations, named=not secrecy.hides_terms)
+        self.stage.set_subject(subject_of(cursor.told_moment if is_read else moment, violations))
         self.timeline.set_violations(
-            [(v.time_us, sorted(v.servers), v.property.title) for v in violations]
+            [
+                (v.time_us, sorted(v.servers), secrecy.property_name(v.property.title))
+                for v in violations
+            ]
         )
         self.show_time(moment)
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QEvent, QRect, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
-from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
+from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy, QToolButton
 
 from raftviz.core.explain.outcomes import moment_headline, silence
 from raftviz.core.explain.termless_text import without_terms
@@ -19,6 +19,7 @@ from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
@@ -144,7 +145,13 @@ class ReasonBand(QFrame):
         self.steps = DecisionLine()
         self.steps.setToolTip(native_keys("Show all steps of this decision, and their code   F2"))
         texts = column_layout(None, (self._sentence, 1), self.steps, margins=0, spacing=0)
-        row_layout(self, (texts, 1), self._why, margins=(_SIDE, _TOP, _SIDE, _TOP), spacing=_GAP)
+        self.detail = tool_button("Detail ▾", tip="Choose how much the stage shows", name="Detail")
+        self.detail.setObjectName("detail")
+        self.detail.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
+        self._why.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self._links = column_layout(None, None, self._why, self.detail, None, margins=0, spacing=0)
+        self._links.setAlignment(self.detail, Qt.AlignmentFlag.AlignRight)
+        row_layout(self, (texts, 1), self._links, margins=(_SIDE, _TOP, _SIDE, _TOP), spacing=_GAP)
         self.steps.hide()
         self._fit()
         self._mark(is_violation=False)
@@ -155,7 +162,8 @@ class ReasonBand(QFrame):
         self.setFixedHeight(max(_LEAST_HEIGHT, round(metrics.lineSpacing() * _LINES) + 2 * _TOP))
 
     def hide_link(self) -> None:
-        """Hide “Why?”, for a picture in which it cannot be clicked."""
+        """Hide “Why?” and “Detail”, for a picture in which they cannot be clicked."""
+        self.detail.hide()
         self._why.hide()
 
     def enlarge(self, times: float) -> None:
@@ -221,7 +229,7 @@ class ReasonBand(QFrame):
         text = f"{self._event_text} {self._silence}".rstrip()
         font = changed_font(self._sentence.usual_font(), _STEPS_SCALE)
         area = self.contentsRect().adjusted(_SIDE, _TOP, -_SIDE, -_TOP)
-        width = area.width() - _GAP - self._why.sizeHint().width()
+        width = area.width() - _GAP - self._links.sizeHint().width()
         room = area.height() - QFontMetrics(font, self).height()
         needed = None if self._decision is None else self._sentence.height_in(text, width, room)
         if needed is None:
@@ -267,7 +275,7 @@ class ReasonBand(QFrame):
 
 
 def _decision_at(moment: Moment) -> "Decision | None":
-    if not moment.count:
+    if not moment.count or not moment.secrecy.shows_terms:  # Most decisions compare terms.
         return None
     from raftviz.core.explain.decision_steps import decision_at  # noqa: PLC0415 - not needed for the first frame
 

@@ -197,7 +197,7 @@ class TimelineRenderer:
             later = QRectF(x, 0, self.scale.width - x, picture.lanes.foot)
             painter.fillRect(later, QColor(style.theme.raised))
             pills, words = self._labels_until(x)
-        if moment.secrecy.hides_terms:
+        if not moment.secrecy.shows_terms:
             pills = [pill for pill in pills if pill.plain]
         begins_us = self.index.branch.begins_us
         marker_painter.paint_axis(

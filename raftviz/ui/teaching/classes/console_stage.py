@@ -3,6 +3,7 @@
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
+from raftviz.core.explain.subject import subject_of
 from raftviz.core.session.selection import Picked
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -28,7 +29,9 @@ class ConsoleStage(QWidget):
         super().__init__()
         self._context, controller = context, context.session
         self.stage = stage = Stage()
+        stage.rests_slowly = context.get(Stage).rests_slowly
         stage.set_theme(theme)
+        stage.set_reduced_motion(reduced=context.preferences.reduced_motion)
         self.buttons: dict[str, QPushButton] = {}
         for command, text in _BUTTONS.items():
             action = context.actions[command]
@@ -49,12 +52,22 @@ class ConsoleStage(QWidget):
         for signal in (controller.state_changed, controller.selection_changed):
             signal.connect(self._show_state)
         controller.playback_changed.connect(self._show_playback)
-        self._show_state()
+        controller.explained_moment_changed.connect(self._show_subject)
+        for show in (self._show_state, self._show_subject, self._show_playback):
+            show()
 
     @guarded
     def _show_playback(self) -> None:
         is_playing = self._context.session.session.playback.playing
         self.buttons["play"].setText("Pause" if is_playing else _BUTTONS["play"])
+        self.stage.set_playing(playing=is_playing)
+
+    @guarded
+    def _show_subject(self) -> None:
+        controller = self._context.session
+        self.stage.set_subject(
+            subject_of(controller.explained_moment, controller.session.violations)
+        )
 
     @guarded
     def _show_time(self) -> None:
@@ -63,7 +76,10 @@ class ConsoleStage(QWidget):
     @guarded
     def _show_state(self) -> None:
         controller = self._context.session
-        self.stage.set_violations(controller.session.violations)
+        session = controller.session
+        self.stage.set_violations(
+            session.violations, named=not session.spoilers.secrecy.hides_terms
+        )
         self.stage.set_selected(controller.selected)
         self._show_time()
 

@@ -35,7 +35,9 @@ def _with_slides(
             if row not in (None, number - 1):
                 continue
             try:
-                yield from take(slide, (yield from show.fresh(slide))) or ()
+                if prepared := (yield from show.fresh(slide)):
+                    prepared.session.spoilers.level = context.session.level
+                yield from take(slide, prepared) or ()
             except (SlideError, ScriptError) as error:
                 raise SlideError(
                     f"nothing was saved, because of slide {number}: {error}"

@@ -7,8 +7,10 @@ from PySide6.QtWidgets import QDialogButtonBox, QFormLayout, QLineEdit, QPlainTe
 
 from raftviz.core.reference.panel_titles import panel_id, panel_title
 from raftviz.core.scenario.condition_parser import parse_condition
+from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.details import DETAIL_TITLES, USUAL_DETAILS
 from raftviz.core.sim.units import instant_text
 from raftviz.files.session_writer import UnwritableError
 from raftviz.system.input_errors import ScriptError
@@ -24,6 +26,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import CheckBox
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
+from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
@@ -132,10 +135,19 @@ class SlideDialog(_FormDialog):
         self.panels = {one: CheckBox(panel_title(one)) for one in (*_USUAL_PANELS, *shown)}
         for panel, box in self.panels.items():
             box.setChecked(panel in shown)
+        named = [*map(keyword, settings.get("show", "").split(","))]
+        self.details = {
+            name: CheckBox(title)
+            for name, title in DETAIL_TITLES.items()
+            if name not in USUAL_DETAILS or name in named
+        }
+        for name, box in self.details.items():
+            box.setChecked(name in named)
         self.form.addRow("Show", self.end)
         self.form.addRow(native_keys("Page Down"), self.play)
         self.form.addRow("Ask first", self.question)
         self.form.addRow("Panels", row_layout(None, *self.panels.values(), None, margins=0))
+        self.form.addRow("Details", FlowRow(*self.details.values(), spacing=12))
 
     @property
     def _slide(self) -> Slide:
@@ -161,6 +173,7 @@ class SlideDialog(_FormDialog):
         panels = ", ".join(panel for panel, box in self.panels.items() if box.isChecked())
         play = self.play.currentData().replace("steps", "")
         chosen = {"until": "", "to": "", key: value, "play": play, "panels": panels}
+        chosen["show"] = ", ".join(name for name, box in self.details.items() if box.isChecked())
         runs = (one for one in old if one.name in moments.RUNS)
         return moments.moment_directive(self._settings | chosen), *asked, *runs
 
@@ -262,6 +275,7 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
     # The story or the inspector is nearly always open, and needs too much room on a projector.
     visible = [panel for panel in visible if panel not in ("story", "inspector")]
     settings = {"panels": ", ".join(visible), "select": moments.picked_text(controller.selected)}
+    settings["show"] = ", ".join(sorted(session.spoilers.secrecy.details - USUAL_DETAILS))
     others, runs = {}, list[Directive]()
     if run is not None and lessons.source is not None and not lessons.hides_solutions:
         others["This step of the lesson"] = lesson_slide(run.lesson, run.current.step)

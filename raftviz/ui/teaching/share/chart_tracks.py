@@ -89,7 +89,7 @@ def _timeline(
         if one.event >= stretch.start.count
     ]
     pills, words = placed_labels(index, picture, style, violations)
-    pills = tuple(pill for pill in pills if pill.plain or not secrecy.hides_terms)
+    pills = tuple(pill for pill in pills if pill.plain or secrecy.shows_terms)
 
     def paint(painter: QPainter, style: Style) -> None:
         painter.translate(left, 0)

@@ -12,7 +12,12 @@ from PySide6.QtWidgets import QDialogButtonBox, QFormLayout, QWidget
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import US_PER_MS
 from raftviz.system.progress_bar import Work
-from raftviz.teaching.lessons.sharing.picture_pages import PICTURE_SUFFIXES, PicturePage, shown_page
+from raftviz.teaching.lessons.sharing.picture_pages import (
+    PICTURE_SUFFIXES,
+    PicturePage,
+    logs_only,
+    shown_page,
+)
 from raftviz.teaching.lessons.sharing.shared_run import ShareError
 from raftviz.ui.base.files.controller import EXPORT_CANCELED
 from raftviz.ui.base.session.app_context import AppContext
@@ -35,6 +40,8 @@ from raftviz.ui.teaching.share.time_box import TimeBox
 
 _LATEST_MS = 2**31 - 1
 """The largest number that a field of Qt can contain. Logs can cover a longer time."""
+
+_LOGS_ONLY = "Only the logs, as"
 
 CALCULATING = "Calculating the length of the animation…"
 
@@ -199,6 +206,7 @@ def ask_to_save_pages(
 ) -> None:
     """Ask for a file name with one of these suffixes, and save pictures. ``caption`` names the dialog."""
     kinds = {f"{suffix[1:].upper()} (*{suffix})": suffix for suffix in suffixes}
+    kinds |= {f"{_LOGS_ONLY} {kind}": suffix for kind, suffix in kinds.items()}
 
     def save(path: Path) -> None:
         if path.suffix.lower() not in suffixes:
@@ -206,7 +214,9 @@ def ask_to_save_pages(
             if path.exists():  # The dialog has not asked whether to replace this file.
                 context.session.show_status(f"{path} already exists. Choose another name.")
                 return
-        export = PictureExport(pages, path, PicturePainter(_theme(context)), title)
+        is_logs_only = dialog.selectedNameFilter().startswith(_LOGS_ONLY)
+        chosen = [*map(logs_only, pages)] if is_logs_only else pages
+        export = PictureExport(chosen, path, PicturePainter(_theme(context)), title)
         run_export(context, "picture", export, lambda: context.session.show_saved_file(path))
 
     dialog = context.ask_for_new_file(caption, ";;".join(kinds), f"raftviz{suffixes[0]}", save)

@@ -105,7 +105,8 @@ class ShareDialog(ScrollingDialog):
     def _shared(self) -> SharedRun:
         kind = self.contents.currentData()
         if kind == "step" and self._lesson:
-            return shared_run.shared_step(self._lesson.lesson, self._lesson.number)
+            level = self._sides[0].spoilers.level
+            return shared_run.shared_step(self._lesson.lesson, self._lesson.number, level)
         faults_at = self._sides[0].cursor if self.faults.isChecked() else None
         return with_choices(self._shared_session(kind), faults_at)
 

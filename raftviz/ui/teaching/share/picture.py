@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Generator, Sequence
+from math import ceil
 from pathlib import Path
 
 import attrs
@@ -11,18 +12,23 @@ from PySide6.QtGui import QColor, QFont, QFontMetricsF, QImage, QPageSize, QPain
 from PySide6.QtSvg import QSvgGenerator
 
 from raftviz.system.atomic_write import write_atomically
-from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, PictureSide
+from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.drawing import paint_stage
-from raftviz.ui.stage.layout import stage_layout
+from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.model.frame import still_frame
 
 PICTURE_SIZE = (900, 500)
 """The default width and height of one stage with its sentence, in pixels of 1/96 inch."""
 
 _DPI, _POINTS_PER_INCH = 96, 72
-_MARGIN = 6
-_SENTENCE_PX, _SMALLEST_PX, _SENTENCE_LINES = 18, 9, 3
+_MARGIN, _SIDE = 6, 16
+_SENTENCE_PX, _SMALLEST_PX = 18, 13
+_BAND = 60
+"""The height below the stage: two lines of the largest text, or three of the smallest."""
+_LEFT = Qt.TextFlag.TextWordWrap | Qt.AlignmentFlag.AlignTop
+_CENTERED = _LEFT | Qt.AlignmentFlag.AlignHCenter
 _SHARPNESS, _MOST_PIXELS = 2, 8_000
 """An image has this many pixels for each pixel of its layout, unless a side would exceed the maximum."""
 
@@ -63,30 +69,36 @@ class PicturePainter:
     def paint(self, painter: QPainter, page: PicturePage, area: QRect) -> None:
         """Paint an area of a page. Its top left corner is at the origin of the painter."""
         width, height = self.size
-        band = round(_SENTENCE_LINES * 1.3 * _SENTENCE_PX * self.theme.text_scale)
-        areas = stage_layout((width, height - band), self.theme.text_scale)
+        fitted = [self.fit_sentence(side.sentence) for side in page]
+        top = height - max(band for _, band in fitted)
         painter.save()
         painter.translate(-area.topLeft())
         painter.fillRect(area, QColor(self.theme.surface))
-        for side in page:
+        for side, (font, _) in zip(page, fitted, strict=True):
+            areas, align = stage_layout((width, top), self.theme.text_scale), _CENTERED
+            if side.is_logs_only:
+                areas, align = StageLayout(Box(0, 0, 0, 0), Box(0, 0, width, top)), _LEFT
             frame = still_frame(side.moment, side.violations, side.subject)
             paint_stage(painter, frame, areas, self.theme)
-            box = QRectF(0, height - band, width, band).adjusted(16, _MARGIN, -16, 0)
-            self._paint_sentence(painter, side, box)
+            painter.setFont(font)
+            painter.setPen(QColor(self.theme.broken if side.is_violation else self.theme.text))
+            box = QRectF(_SIDE, top + _MARGIN, width - 2 * _SIDE, height - top)
+            painter.drawText(box, align | Qt.TextFlag.TextDontClip, side.sentence)
             painter.translate(width, 0)
         painter.restore()
 
-    def _paint_sentence(self, painter: QPainter, side: PictureSide, box: QRectF) -> None:
-        flags = Qt.TextFlag.TextWordWrap | Qt.AlignmentFlag.AlignHCenter | Qt.AlignmentFlag.AlignTop
-        font = QFont()
+    def fit_sentence(self, sentence: str) -> tuple[QFont, int]:
+        """Return the font of a sentence, and the height below the stage. Only a very long one needs more."""
+        font, scale = QFont(), self.theme.text_scale
         font.setBold(True)
-        for pixels in range(round(_SENTENCE_PX * self.theme.text_scale), _SMALLEST_PX - 1, -1):
+        band, box = round(_BAND * scale), QRectF(0, 0, self.size[0] - 2 * _SIDE, 0)
+        needed = band
+        for pixels in range(round(_SENTENCE_PX * scale), round(_SMALLEST_PX * scale) - 1, -1):
             font.setPixelSize(pixels)
-            if QFontMetricsF(font).boundingRect(box, flags, side.sentence).height() <= box.height():
+            needed = ceil(QFontMetricsF(font).boundingRect(box, _LEFT, sentence).height()) + _MARGIN
+            if needed <= band:
                 break
-        painter.setFont(font)
-        painter.setPen(QColor(self.theme.broken if side.is_violation else self.theme.text))
-        painter.drawText(box, flags | Qt.TextFlag.TextDontClip, side.sentence)
+        return font, min(max(band, needed), self.size[1] // 2)
 
 
 @attrs.define

@@ -107,8 +107,9 @@ class SentenceTracks:
         else:
             told = milestone_headline(moment, self._by_count.get(moment.count))
         details = " ".join([one.sentence for one in last.because]) if last else ""
-        if moment.secrecy.hides_terms:
+        if not moment.secrecy.shows_terms:
             told, details = without_terms(told, moment), text_without_terms(details, moment)
+            has_steps = False
         level = notability(last) if last else Notability.ROUTINE
         return (
             Notability.VIOLATION if told.is_violation else level,

@@ -11,9 +11,9 @@ from PySide6.QtWidgets import QLabel
 from raftviz.cli.run_source import RunSource
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
 from raftviz.ui.teaching.share.animation import SIZE, AnimationPicture
-from raftviz.ui.teaching.share.picture import PICTURE_SIZE
+from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PicturePainter
 from tests.cli.test_run import raftviz
 from tests.ui.base.files.test_save_and_open import choose_file, file_dialog
 from tests.ui.user import Person, SharedWindow
@@ -79,6 +79,20 @@ def test_an_svg_has_the_ring_and_the_logs_as_text_but_no_link() -> None:
     assert b"<image" not in svg
 
 
+def test_a_picture_of_the_logs_names_each_server_once() -> None:
+    assert texts_of(exported("own.raft a.svg --logs-only")).count("S2") == 1
+
+
+@pytest.mark.parametrize(("theme", "smallest"), [(LIGHT, 12), (PROJECTOR, 18)])
+def test_a_long_sentence_stays_readable(theme: Theme, smallest: int) -> None:
+    font, _ = PicturePainter(theme, (1000, 520)).fit_sentence("word " * 120)
+    assert font.pixelSize() >= smallest
+
+
+def test_a_usual_sentence_leaves_most_room_to_the_stage() -> None:
+    assert PicturePainter(LIGHT, (1000, 520)).fit_sentence("word " * 40)[1] <= 70
+
+
 def test_a_picture_shows_the_chosen_time() -> None:
     assert "x=7" not in texts_of(exported("own.raft a.svg --at 40"))
 
@@ -130,6 +144,8 @@ def test_the_stop_at_a_question_asks_it_and_hides_conclusions() -> None:
         ("a.plan.md a.pdf", "--step"),
         ("own.raft a.png --to 3", "--at"),
         ("own.raft a.gif --at 3", "--from"),
+        ("own.raft a.gif --logs-only", ".svg"),
+        ("own.raft a.svg --detail disk", "disks"),
     ],
 )
 def test_options_that_do_not_fit_write_nothing(command: str, words: str) -> None:
@@ -154,6 +170,12 @@ class TestTheWindow:
     ) -> None:
         choose_file(person, tmp_path / "mine")
         assert "S5" in texts_of((tmp_path / "mine.svg").read_bytes())
+
+    @pytest.mark.slow
+    def test_a_file_type_saves_only_the_logs(self, person: Person, tmp_path: Path) -> None:
+        file_dialog(person).selectNameFilter(file_dialog(person).nameFilters()[4])
+        choose_file(person, tmp_path / "mine")
+        assert texts_of((tmp_path / "mine.svg").read_bytes()).count("S5") == 1
 
     @pytest.mark.slow
     def test_an_added_suffix_replaces_no_file(self, person: Person, tmp_path: Path) -> None:

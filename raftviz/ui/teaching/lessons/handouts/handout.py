@@ -4,6 +4,7 @@ from collections.abc import Generator, Sequence
 from html import escape
 from pathlib import Path
 
+import attrs
 from PySide6.QtCore import QBuffer, QIODevice, QMarginsF, QRectF, QSizeF, Qt
 from PySide6.QtGui import QPageSize, QPainter, QPdfWriter
 
@@ -111,7 +112,10 @@ def _ask(
     kinds = _FILE_TYPES | (_LONG_FILE_TYPES if is_class else {})
 
     def saving(path: Path, *, answers: bool, is_brief: bool) -> Generator[None, None, None]:
-        data = yield from _exporting(title, parts, path.suffix, answers=answers, is_brief=is_brief)
+        detailed = [attrs.evolve(part, level=context.session.level) for part in parts]
+        data = yield from _exporting(
+            title, detailed, path.suffix, answers=answers, is_brief=is_brief
+        )
         context.save_file(path, lambda: write_atomically(path, data))
 
     def report(error: Exception) -> None:

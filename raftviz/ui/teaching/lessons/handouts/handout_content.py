@@ -16,8 +16,8 @@ from math import inf
 import attrs
 
 from raftviz.core.session.stretch import Stretch
+from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons import model
@@ -59,6 +59,8 @@ class HandoutPart:
     title: str
     content: tuple[model.Lesson, range] | SharedRun | None
     note: str = ""
+    level: Details = USUAL_DETAILS
+    """The level of detail to which a lesson adds its own details."""
 
 
 @attrs.frozen
@@ -144,11 +146,13 @@ class _Composer:
         if isinstance(part.content, SharedRun):
             yield from self._add_run(part.content)
         else:
-            yield from self._add_lesson(*part.content)
+            yield from self._add_lesson(*part.content, part.level)
         self.solutions.add(text_html(part.note))
 
-    def _add_lesson(self, lesson: model.Lesson, numbers: range) -> Generator[None, None, None]:
-        solved = yield from solving_lesson(lesson, max(numbers, default=-1) + 1)
+    def _add_lesson(
+        self, lesson: model.Lesson, numbers: range, level: Details
+    ) -> Generator[None, None, None]:
+        solved = yield from solving_lesson(lesson, max(numbers, default=-1) + 1, level)
         if len(numbers) == len(lesson.steps):
             about = f"{escape(lesson.part)} · {counted(lesson.minutes, 'minute')}"
             self.solutions.heading += f"<p>{about}</p>"
@@ -228,7 +232,9 @@ class _Composer:
                 question, correct = passage.question, passage.correct
                 answer = None if correct is None else answer_words(question, correct)
                 servers = len(moments[0].state.hosts)
-                self._add_question(sheet + self._new_picture(moments), question, servers, answer)
+                self._add_question(
+                    sheet + self._run_picture(run, moments), question, servers, answer
+                )
                 sheet, has_asked = "", True
             elif has_asked and at > asked[-1]:
                 self.solutions.add(text_html(passage, run.pictures))
@@ -239,8 +245,11 @@ class _Composer:
             # What happens during this slide can be the answer to a later question about its cluster.
             is_secret = any(_cluster_of(one) == self._cluster and _asks(one) for one in self.later)
             moments = (start_moments if is_secret else key_moments)(run.stretches)
-            self._add_to_sheets(sheet + self._new_picture(moments))
+            self._add_to_sheets(sheet + self._run_picture(run, moments))
             yield
+
+    def _run_picture(self, run: SharedRun, moments: Sequence[Moment]) -> str:
+        return self._new_picture([attrs.evolve(one, secrecy=run.secrecy) for one in moments])
 
     def _new_picture(self, moments: Sequence[Moment]) -> str:
         """Return a picture of each branch, or a sentence if the previous picture is the same.
@@ -249,7 +258,7 @@ class _Composer:
         """
         picture = "".join(
             (f"<p><i>Branch: {escape(moment.branch.name)}</i></p>" if len(moments) > 1 else "")
-            + f"<p>{picture_html(attrs.evolve(moment, secrecy=OPEN_QUESTION))}</p>"
+            + f"<p>{picture_html(attrs.evolve(moment, secrecy=moment.secrecy.with_open_question))}</p>"
             for moment in moments
         )
         if picture and picture == self._picture:

@@ -1,0 +1,32 @@
+"""Read the settings ``show`` and ``hide``, with which a lesson, a step or a slide names details."""
+
+from collections.abc import Callable, Collection, Mapping
+
+from raftviz.core.scenario.typed_text import known_word
+from raftviz.core.sim.details import DETAIL_TITLES, DetailChange, Details
+from raftviz.system.input_errors import ScriptError, did_you_mean
+
+
+def read_details(
+    settings: Mapping[str, tuple[str, int]],
+    error: Callable[[str, int], ScriptError],
+    can_hide: Collection[str] = (),
+) -> DetailChange:
+    """Return the details that the settings name. Raises ScriptError.
+
+    Each setting has a text, and a place for ``error``. ``can_hide`` has further words that ``hide`` accepts.
+    """
+
+    def named(key: str, known: Collection[str]) -> Details:
+        text, at = settings.get(key, ("", 0))
+        words = {word: known_word(word, known) for word in map(str.strip, text.split(",")) if word}
+        for word in (word for word, found in words.items() if found is None):
+            hint = did_you_mean(word, known) or f". Choose from {', '.join(known)}"
+            raise error(f"unknown detail “{word}” in “{key}”{hint}", at)
+        return frozenset(one for one in DETAIL_TITLES if one in words.values())
+
+    change = DetailChange(named("show", DETAIL_TITLES), named("hide", (*can_hide, *DETAIL_TITLES)))
+    if both := change.shown & change.hidden:
+        message = f"“{min(both)}” is in “show” and in “hide”; delete it from one of the lines"
+        raise error(message, settings["hide"][1])
+    return change
