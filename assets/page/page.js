@@ -275,7 +275,7 @@
       logs.canvas.onwheel = (event) => event.deltaX && (event.preventDefault(), this.scrollBy(event.deltaX));
       logs.canvas.onkeydown = (event) => {
         const columns = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-        if (columns) event.stopPropagation(), this.scrollBy(columns * valueAt(this.logs.views, this.count)[0]);
+        if (columns) event.stopPropagation(), this.scrollBy(columns * this.logs.grid[1]);
       };
     }
 
@@ -326,12 +326,11 @@
       const cursor = this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
-      const parts = this.motions.map(([since, duration]) => clamp((time - since) / duration, 0, 1));
-      const isMoving = parts.some((part) => part > 0 && part < 1);
-      if ((isBlank || isMoving || isDue(0)) && this.changes("logs", count, this.scroll, parts)) {
+      const parts = this.motions.map(([motion]) => this.remaining(motion));
+      if ((isBlank || parts.some(Boolean) || isDue(0)) && this.changes("logs", count, this.scroll, this.told, parts)) {
         // Between two events, only the pieces that move need to be painted again.
-        const isSame = !this.changes("entries", count, this.scroll) && playing && this.scroll === null;
-        if (isSame && this.motions.length) this.boards.logs.repaint(around(this.motions.flatMap((motion) => motion[2])), () => this.showLogs());
+        const isSame = !this.changes("entries", count, this.scroll, this.told) && playing && this.scroll === null;
+        if (isSame && this.motions.length) this.boards.logs.repaint(around(this.motions.flatMap((motion) => motion[1])), () => this.showLogs());
         else this.showLogs();
       }
       if ((isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
@@ -408,50 +407,81 @@
       }
     }
 
-    /** Scroll the logs. If `scroll` is null, they show the same columns as the window. */
+    /** Scroll the logs. `scroll` is the number of hidden indexes. If it is null, the logs look as in the window. */
     scrollBy(change) {
-      const [column, folded, last, end] = valueAt(this.logs.views, this.count);
-      const scroll = clamp((this.scroll ?? folded) + change / column, Math.min(folded, this.logs.first - 1), folded + end - last);
-      this.scroll = Math.abs(scroll - folded) < 0.01 ? null : scroll;
+      const { lists, views, grid, size, first } = this.logs;
+      const farthest = Math.max(0, lists[valueAt(views, this.count)][0] - Math.floor((size[0] - grid[0]) / grid[1]));
+      const scroll = clamp((this.scroll ?? farthest) + change / grid[1], Math.min(farthest, first - 1), farthest);
+      this.scroll = farthest - scroll < 0.01 ? null : scroll;
       show();
     }
 
-    showLogs() {
-      const [board, { logs, count }] = [this.boards.logs, this];
-      const [cellX, top, pitch, left] = logs.grid;
-      const [column, folded, last, end] = valueAt(logs.views, count);
-      const scroll = Math.min(this.scroll ?? folded, folded + end - last);
-      const shift = (folded - scroll) * column;
-      const [from, to] = [Math.floor(scroll) + 1, Math.ceil(scroll) + last - folded];
-      const x = (index) => cellX + (index - 1 - scroll) * column;
-      this.motions = [];
-      const layer = (tracks, moved = 0) => {
-        for (const [symbol, x, y, since, duration, dx, dy, appears] of tracks.flatMap((track) => logs.lists[valueAt(track, count)])) {
-          const part = duration && !stillness.matches ? (time - since) / duration : 1;
-          const rest = part > 0 && part < 1 ? (1 - part) ** 2 : 0;
-          if (duration) this.motions.push([since, duration, [edgesOf(symbol, x, y), edgesOf(symbol, x + dx, y + dy)]]);
-          if (appears && !rest) continue;
-          board.context.globalAlpha = appears ? Math.min(1, 5 * part) : 1;
-          board.put(symbol, x + moved + (rest && dx * rest), y + (rest && dy * rest), "Logs: ");
-          board.context.globalAlpha = 1;
-        }
-      };
-      board.clear();
-      if (!shift) layer(logs.folds);
-      logs.cells.forEach((cells, row) => {
-        const compacted = valueAt(logs.snapshots[row], count);
-        for (let index = from; index <= to; index++) {
-          const symbol = index > compacted ? valueAt(cells[index], count) : shift && logs.snapshot;
-          board.put(symbol, x(index), top + row * pitch, `${logs.servers[row]}, entry ${index}: `, shift && column);
-        }
-      });
-      layer(logs.marks, shift);
-      if (shift) {
-        Object.assign(board.context, { font: `${13 * board.scale}px ${SANS}`, fillStyle: theme().muted, textAlign: "center" });
-        for (let index = from; index <= to; index++) board.context.fillText(index, (x(index + 0.5) - 2) * board.scale, (top - 8) * board.scale, column * board.scale);
-        board.clear(0, left - 1);
+    /** Return the part of its way that a piece of the logs still has to go, as `Motion.remaining` does. */
+    remaining([kind, since, , duration = this.logs.motion]) {
+      const part = playing && !stillness.matches ? (time - since) / duration : 1;
+      return part < 0 || part >= 1 ? 0 : 1 - (kind === "fly" ? part : part * part * (3 - 2 * part));
+    }
+
+    /** Place a piece of the logs, as `paint_pieces` in raftviz/ui/stage/logs/painter.py does. */
+    putPiece(symbol, x, y, motion, prefix) {
+      const { context, scale } = this.boards.logs;
+      const [kind, since, distance] = motion ?? [];
+      const rest = motion ? this.remaining(motion) : 0;
+      const [left, top, right, bottom] = edgesOf(symbol, x, y);
+      if (motion && (kind === "fly" || time < since + this.logs.motion)) this.motions.push([motion, [0, kind === "grow" ? 0 : distance].map((dy) => edgesOf(symbol, x, y + dy))]);
+      if (!rest) return kind === "fly" || this.boards.logs.put(symbol, x, y, prefix);
+      context.save();
+      if (kind === "grow") {
+        context.beginPath();
+        context.rect(...[left, top, right - left - 5 - rest * distance, bottom - top].map((side) => side * scale));
+        context.clip();
+      } else context.translate(0, rest * distance * scale);
+      if (kind === "fly") {
+        const shrunk = 0.6 * (1 - (1 - rest) ** 6);
+        context.transform(1 - shrunk, 0, 0, 1 - shrunk, (shrunk * (left + right) * scale) / 2, (shrunk * (top + bottom) * scale) / 2);
       }
-      layer(logs.fixed);
+      this.boards.logs.put(symbol, x, y, prefix);
+      context.restore();
+    }
+
+    showLogs() {
+      const { lists, below, above, rows, grid, ...logs } = this.logs;
+      const now = (track) => valueAt(track, this.count);
+      const layer = (track, name, top = 0, glide = null) => {
+        for (const [symbol, x, y, index, motion] of lists[now(track)]) this.putPiece(symbol, x, top + y, glide ?? motion, `${name}, entry ${index}: `);
+      };
+      this.motions = [];
+      this.boards.logs.clear();
+      const [, pitch, [halo, haloX, haloY], ...columns] = lists[now(logs.views)];
+      if (this.scroll === null) {
+        for (const track of below) layer(track);
+        const [actors, first, last] = valueAt(logs.subjects, this.told);
+        for (const [server, y, glide] of now(logs.places).filter(([server]) => actors.includes(server))) {
+          const tiles = lists[now(rows[server].body)].map((spot) => spot[3]);
+          this.putPiece(halo, haloX, y + haloY, glide);
+          for (const [index, x, symbol] of columns) if (first <= index && index <= last && tiles.includes(index)) this.putPiece(symbol, x, y - grid[3], glide);
+        }
+        for (const [server, y, glide] of now(logs.places)) layer(rows[server].body, rows[server].name, y, glide);
+        for (const track of above) layer(track);
+      } else this.showScrolledLogs(now(logs.places), pitch);
+      for (const [server, y, glide] of now(logs.places)) layer(rows[server].head, "", y, glide);
+    }
+
+    /** Show each entry in a column of the same width, with the band behind those that are committed. */
+    showScrolledLogs(places, pitch) {
+      const [board, { rows, grid, size, bands, snapshot }] = [this.boards.logs, this.logs];
+      const [[left, column, font], { context, scale }] = [grid, board];
+      const x = (index) => left + (index - 1 - this.scroll) * column;
+      const indexes = Array.from({ length: Math.ceil((size[0] - left) / column) + 1 }, (_, at) => Math.floor(this.scroll) + 1 + at);
+      for (const [server, y] of places) {
+        const [compacted, committed] = valueAt(rows[server].ends, this.count);
+        context.fillStyle = bands[+darkness.matches];
+        context.fillRect(0, (y - 0.12 * pitch) * scale, clamp(x(committed + 1), 0, size[0]) * scale, pitch * scale + 1);
+        for (const index of indexes) board.put(index > compacted ? valueAt(rows[server].cells[index], this.count) : snapshot, x(index) + 2, y, `${rows[server].name}, entry ${index}: `);
+      }
+      Object.assign(context, { font: `${font * scale}px ${SANS}`, fillStyle: theme().muted, textAlign: "center" });
+      for (const index of indexes) context.fillText(index, x(index + 0.5) * scale, (places[0][1] - 10) * scale, column * scale);
+      board.clear(0, left - 1);
     }
 
     showTimeline(cursor) {

@@ -18,14 +18,15 @@ from selenium.webdriver.common.actions.action_builder import ActionBuilder
 from selenium.webdriver.common.actions.pointer_input import PointerInput
 
 from raftviz.core.explain.story import Story
+from raftviz.core.explain.subject import subject_of
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.stage.layout import stage_layout
-from raftviz.ui.stage.logs.layout import entry_words
-from raftviz.ui.stage.logs.model import cells, table_of
 from raftviz.ui.stage.logs.widget import LogsView
+from raftviz.ui.stage.logs.words import entry_words
+from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.teaching.share.page import STAGE, TEXT_SCALE
@@ -110,15 +111,18 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
                 window.canvas.picture,
                 browser.texts(".unseen li"),
             )
-            rows = table_of(moment.state.hosts, moment.last, moment.committed).rows
+            rows = window.logs.table.rows
             servers = [f"{sign.face.name}: {sign.face.words}" for sign in picture.servers]
-            # The page shows the last columns of the logs.
-            first = min((int(at) for at in re.findall(r"entry (\d+):", " ".join(shown))), default=1)
-            assert first <= max(1, max(row.log.last_index for row in rows) - 4)
+            # The page folds other entries than the window, because its logs have another size.
+            indexes = {int(at) for at in re.findall(r"entry (\d+):", " ".join(shown))}
+            assert max(indexes, default=0) == window.logs.table.last_index
             entries = [
-                f"{name(row.server)}, entry {cell.index}: {entry_words(cell, STANDARD_NAMING)}"
+                f"{name(row.server)}, entry {entry.index}: {entry_words(entry, STANDARD_NAMING)}, "
+                + "not " * (entry.index > row.body.committed)
+                + "committed"
                 for row in rows
-                for cell in cells(row, first, 100)
+                for entry in row.body.log
+                if entry.index in indexes
             ]
             assert [line for line in shown if re.match(r"S\d[:,]", line)] == servers + entries
             assert sum(not line.startswith(("S", "Lost", "Logs")) for line in shown) == len(
@@ -148,7 +152,8 @@ def logs(browser: Browser, session, theme) -> tuple[Image.Image, Image.Image]:
     view.horizontalScrollBar().setFixedHeight(0)
     view.resize(*map(int, PARTS.logs[2:]))
     view.show()
-    view.show_moment(session.moment)
+    told = session.milestones.told_moment(session.moment)
+    view.show_frame(still_frame(session.moment, subject=subject_of(told)))
     return images(browser, ".logs canvas", view)
 
 

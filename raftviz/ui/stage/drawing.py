@@ -4,11 +4,8 @@ from PySide6.QtGui import QFont, QPainter
 
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.layout import StageLayout
-from raftviz.ui.stage.logs.layout import grid_for
-from raftviz.ui.stage.logs.model import table_at
-from raftviz.ui.stage.logs.painter import paint_logs
+from raftviz.ui.stage.logs.painter import logs_room, paint_logs
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.vector_painter import paint_diagram
@@ -27,8 +24,8 @@ def paint_stage(painter: QPainter, frame: StageFrame, areas: StageLayout, theme:
         )
         paint_diagram(painter, diagram, theme, font.family())
     if logs.h:
-        style, table = Style.of(theme, font), table_at(moment)
+        style = Style.of(theme, font)
         painter.save()
         painter.translate(logs.x, logs.y)
-        paint_logs(painter, table, grid_for(table, logs.w, logs.h, style.unit), style, 0, NoCache())
+        paint_logs(painter, frame, logs_room(logs.w, logs.h, style, centered=not logs.x), style)
         painter.restore()

@@ -117,7 +117,7 @@ class Stage(QWidget):
             clock = MotionClock(moment.time_us, motion_us(history.settings), self._settled, rest)
         frame = StageFrame(self._state, moment.time_us, self._subject, clock, not self._is_playing)
         self.canvas.show_picture(moment, frame.time_us)
-        self.logs.show_moment(moment)
+        self.logs.show_frame(frame)
 
     def set_violations(self, violations: Iterable[Violation], *, named: bool = True) -> None:
         """Mark the servers that violate a property of Raft, with its name if ``named`` is true."""
@@ -144,7 +144,6 @@ class Stage(QWidget):
     def set_reduced_motion(self, *, reduced: bool) -> None:
         """Set whether messages, timers and entries move in steps instead of smoothly."""
         self.canvas.set_reduced_motion(reduced=reduced)
-        self.logs.set_reduced_motion(reduced=reduced)
         self._has_reduced_motion = reduced
         self._show_frame()
 

@@ -29,7 +29,7 @@ from raftviz.core.session.selection import (
     PickedVote,
     Subject,
 )
-from raftviz.core.sim.history import Moment, hosts_at
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.addresses import STANDARD_NAMING
@@ -40,8 +40,6 @@ from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.panels.clients.model import Operations, verdict_words
 from raftviz.ui.panels.inspector.model import inspect
 from raftviz.ui.panels.state_machines.model import applications, machines_table, standing_words
-from raftviz.ui.stage.logs.layout import cell_words, row_words
-from raftviz.ui.stage.logs.model import cells, table_of
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
 from raftviz.ui.stage.timeline.hit_test import band_words, leg_words
@@ -55,6 +53,7 @@ from tests.core.recordings.recording_builder import (
 )
 from tests.core.sim.worlds import played
 from tests.tools.search.random_run import run_random
+from tests.ui.stage.logs.tables import all_words
 from tests.ui.worlds import timeline_index
 
 MEMBERS = """cluster 4 seed=3 members=3 pre_vote=on check_quorum=on sessions=1 snapshot_every=1
@@ -130,11 +129,7 @@ def show_moment(moment: Moment) -> None:
     picture = cluster_picture(moment, moment.time_us + 0.5, (900.0, 700.0))
     things = accessible_things(moment, moment.time_us, picture, print, print)
     assert all(thing.name for thing in things)
-    table = table_of(hosts_at(moment), moment.last, moment.committed)
-    for row in table.rows:
-        assert row_words(row)
-        for cell in cells(row, 1, 9):
-            assert cell_words(table, row, cell.index)
+    assert all(all_words(moment))
     things: list[Picked | None] = [None, PickedLink(1, 2)]
     things += [PickedServer(server) for server in state.hosts]
     things += [PickedClient(client) for client in state.clients]

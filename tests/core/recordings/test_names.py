@@ -18,12 +18,11 @@ from raftviz.core.session import selection
 from raftviz.core.sim.history import Moment, Recording
 from raftviz.core.sim.host import Host
 from raftviz.ui.panels.inspector.model import inspect
-from raftviz.ui.stage.logs.layout import cell_words, row_words
-from raftviz.ui.stage.logs.model import cells, table_of
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.core.recordings.recording_builder import ParsedRecording, read_bytes, write_recording
 from tests.core.sim.worlds import played
+from tests.ui.stage.logs.tables import all_words
 
 RUN = """cluster 4 seed=3 members=3 pre_vote=on
 until leader
@@ -69,15 +68,13 @@ def descriptions(found: ParsedRecording) -> Iterator[str]:
             ]
             picked += [selection.PickedVote(server.id, 1, server.current_term)]
             yield host_line(record.after, moment.naming)
-        table = table_of(moment.state.hosts, record, moment.committed, 0, moment.naming)
         picture = cluster_picture(moment, record.time_us, (900.0, 700.0))
         shown = [
             event_sentence(record, moment.naming),
             headline(record, moment.naming),
             summary(moment),
             [(picture.servers, picture.labels)],
-            [row_words(row) for row in table.rows],
-            [cell_words(table, row, c.index) for row in table.rows for c in cells(row, 1, 9)],
+            all_words(moment),
             build_page(causality, moment, selection.PickedEvent(number), []),
         ]
         for one in picked:

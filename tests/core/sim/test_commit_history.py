@@ -4,12 +4,11 @@ from typing import Any
 
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.commit_history import Committed
-from raftviz.core.sim.history import hosts_at
 from raftviz.core.sim.world import World
 from raftviz.ui.panels.inspector.model import inspect
-from raftviz.ui.stage.logs.model import table_of
 from tests.core.recordings.recording_builder import JsonObject, read
 from tests.core.sim.worlds import do, led_by, wait
+from tests.ui.stage.logs.tables import table_at
 from tests.ui.worlds import now
 
 
@@ -47,12 +46,12 @@ def test_all_panels_show_the_same_committed_entries() -> None:
     moment = now(with_crashed_leader())
     cluster = {row.title: row.text for row in inspect(moment, None).rows}
     entry = {row.title: row.text for row in inspect(moment, PickedEntry(2, 2, 1)).rows}
-    logs = table_of(hosts_at(moment), moment.last, moment.committed)
+    logs = table_at(moment)
 
     assert cluster["committed"].endswith(" 2")
     assert entry["committed"].startswith("yes")
-    assert logs.last_committed == 2
-    assert {row.last_committed for row in logs.rows} == {2}
+    assert logs.commit.index == 2
+    assert {row.body.committed for row in logs.rows} == {2}
 
 
 # Recordings with unknown fields, and bugs

@@ -1,96 +1,112 @@
-"""Paints a log entry as a tile. The logs and the messages that carry entries show the same tile."""
+"""Paints a log entry as a tile. A text that does not fit is shortened, but never made smaller."""
 
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
-from PySide6.QtGui import QFont, QFontMetricsF, QPainter
+from PySide6.QtGui import QFont, QFontMetricsF, QPainter, QPainterPath
 
 from raftviz.raft.log import Entry
 from raftviz.raft.quorum import Configuration
+from raftviz.system.immutable import Replaceable, frequent_value
 from raftviz.system.text_rules import for_display
-from raftviz.ui.base.theme.chart_style import CENTER, LEFT, colored, pen, write
+from raftviz.ui.base.theme.chart_style import (
+    CENTER,
+    LEFT,
+    colored,
+    paint_not_durable,
+    paint_stripes,
+    pen,
+    write,
+)
 from raftviz.ui.base.theme.short_terms import short_terms
-from raftviz.ui.base.theme.theme import Theme, blend, contrast
-
-_SMALLEST_PX = 9
-"""A text that does not fit in this size is shortened."""
+from raftviz.ui.base.theme.theme import Theme, blend
 
 _MOST_DOTS = 12
 """An entry that changes the members shows a dot for each server, up to this number of servers."""
 
-_PALE = 0.55
-"""The share of the term's color in a committed entry, if its server does not know about the commit."""
-
-_NARROWEST, _LOWEST, _HIGH = 30, 28, 32
-"""The width that a command needs, and the heights that two and three lines need, in pixels."""
+_LONGEST_TEXT = 40
 
 
-def paint_tile(
-    painter: QPainter,
-    box: QRectF,
-    entry: Entry,
-    theme: Theme,
-    family: str,
-    *,
-    committed: bool,
-    pale: bool = False,
-    struck: bool = False,
-    has_term: bool = True,
-) -> None:
-    """Paint an entry with its term and its command. The texts grow with the box.
+@frequent_value
+class TileLook(Replaceable):
+    """How an entry looks. ``sizes`` are those of its text and of its term, in pixels.
 
-    A ``committed`` entry has a solid border and, unless it is ``pale``, a strong color. Other entries
-    have a dashed border. A ``struck`` entry is crossed out. Without ``has_term``, only the command is written.
+    An entry that is not committed ``is_dashed``, and an entry of a crashed server ``is_inactive``.
+    ``stripes`` is the pattern of its term, or 0.
     """
-    colors, side = theme.term(entry.term), min(box.width(), box.height())
-    fill = blend(theme.surface, colors.solid, _PALE if pale else 1.0) if committed else colors.fill
-    if pale and theme.dark:  # Orange or yellow mixed with a dark ground would be brown or olive.
-        fill = colors.fill
-    width = max(1.3, side / 28) * min(theme.stroke, 1.3)
-    outline = pen(colors.line, width, *(() if committed else (2.5, 1.8)))
-    inner = box.adjusted(width / 2, width / 2, -width / 2, -width / 2)
-    colored(painter, outline, fill).drawRoundedRect(inner, side / 7, side / 7)
-    if struck:
+
+    term: int
+    text: str = ""
+    sizes: tuple[int, int] = (12, 12)
+    members: Configuration | None = None
+    has_term: bool = True
+    is_no_op: bool = False
+    is_dashed: bool = False
+    is_struck: bool = False
+    is_inactive: bool = False
+    is_in_memory: bool = False
+    stripes: int = 0
+
+
+def tile_text(entry: Entry) -> str:
+    """Return the text on the tile of an entry. A no-op has none."""
+    if entry.configuration is not None:
+        return "joint" if entry.configuration.outgoing else "config"
+    return for_display(entry.command.text[:_LONGEST_TEXT]) if entry.command else ""
+
+
+def paint_tile(painter: QPainter, box: QRectF, look: TileLook, theme: Theme, family: str) -> None:
+    """Paint an entry in the pale color of its term."""
+    colors, corner = theme.term(look.term), min(box.width(), box.height()) / 7
+    fill, line, ink = colors.fill, colors.line, colors.on_fill
+    if look.is_inactive:
+        fill, line, ink = blend(theme.surface, fill, 0.3), theme.faint, theme.muted
+    width = 1.3 * theme.stroke
+    inner, shape = box.adjusted(width / 2, width / 2, -width / 2, -width / 2), QPainterPath()
+    shape.addRoundedRect(inner, corner, corner)
+    outline = pen(line, width, *(3.0, 2.0) * look.is_dashed)
+    if look.stripes:
+        colored(painter, None, fill).drawPath(shape)
+        paint_stripes(painter, shape, look.stripes, blend(fill, line, 0.22))
+    colored(painter, outline, None if look.stripes else fill).drawPath(shape)
+    if look.is_struck:
         # The texts are painted over the line, so that they stay readable.
-        painter.setPen(pen(blend(fill, theme.text, 0.6), 1.5 * width))
-        painter.drawLine(QLineF(inner.bottomLeft(), inner.topRight()))
-        painter.drawLine(QLineF(inner.topLeft(), inner.bottomRight()))
-    strong = max(colors.on_solid, theme.text, key=lambda color: contrast(color, fill))
-    ink = strong if committed else colors.on_fill
-    room = box.adjusted(2, 1, -2, -1)
-    if has_term:
-        _write_entry(painter, room, entry, family, ink)
-    else:
-        size = min(0.6 * room.height(), 0.36 * room.width())
-        write_fitted(painter, room, for_display(entry.text[:80]), family, size, ink, bold=True)
+        ends = inner.adjusted(2, 2, -2, -2)
+        painter.setPen(pen(theme.broken, 1.4 * width))
+        painter.drawLine(QLineF(ends.bottomLeft(), ends.topRight()))
+    _write_entry(painter, box.adjusted(2, 1, -2, -1), look, family, ink)
+    if look.is_in_memory:
+        paint_not_durable(painter, box.topRight(), 0.8 * look.sizes[1], theme)
 
 
-def _write_entry(painter: QPainter, room: QRectF, entry: Entry, family: str, ink: str) -> None:
-    x, y, wide, high = room.x(), room.y(), room.width(), room.height()
-    term, members = short_terms(f"t{entry.term}"), entry.configuration
-    words = for_display(entry.text[:80])
-    if members is not None:
-        words = "joint" if members.outgoing else "config"
-    if wide + 4 < _NARROWEST:
-        write_fitted(painter, room, term, family, min(0.6 * high, 15), ink, bold=True)
-    elif high + 2 < (_LOWEST if wide >= 38 else _LOWEST - 7):
-        font = sized_font(family, max(_SMALLEST_PX, 0.42 * high))
-        used = QFontMetricsF(font).horizontalAdvance(term) + 2
-        if len(term) > len("t99") and used > wide / 2:
-            used = 0  # The command needs the room, and the color still shows the term.
-        else:
-            write(painter, room.adjusted(1, 0, 0, 0), term, font, ink, LEFT)
-        rest = room.adjusted(used, 0, 0, 0)
-        write_fitted(painter, rest, words, family, 0.58 * high, ink, bold=True)
-    else:
-        has_dots = members is not None and high + 2 >= _HIGH and members.members[-1] <= _MOST_DOTS
-        upper, lower = (0.34, 0.32) if has_dots else (0.4, 0.5)
-        size = min(0.36 * high, 0.33 * wide)
-        term_size = max(10, min(0.29 * high, 0.5 * wide))
-        above = QRectF(x + 2, y + 1, wide - 2, upper * high)
-        write_fitted(painter, above, term, family, term_size, ink, align=LEFT)
-        below = QRectF(x, y + upper * high, wide, lower * high)
-        write_fitted(painter, below, words, family, max(12, size), ink, bold=True)
-        if members is not None and has_dots:
-            _paint_members(painter, members, QRectF(x, y + 0.67 * high, wide, 0.3 * high), ink)
+def _write_entry(painter: QPainter, room: QRectF, look: TileLook, family: str, ink: str) -> None:
+    (size, small), members = look.sizes, look.members
+    term = short_terms(f"t{look.term}") if look.has_term else ""
+    if QFontMetricsF(sized_font(family, small)).horizontalAdvance(term) > room.width():
+        term = term[1:]
+    if term and not look.text and not (look.is_no_op and room.height() >= 2.2 * small):
+        write_line(painter, room, term, family, small, ink)
+        return
+    if term and room.height() < 2.2 * small:
+        used = QFontMetricsF(sized_font(family, small)).horizontalAdvance(term) + 4
+        write_line(painter, room.adjusted(1, 0, 0, 0), term, family, small, ink, align=LEFT)
+        write_line(painter, room.adjusted(used, 0, 0, 0), look.text, family, small, ink)
+        return
+    heights = [1.1 * small * bool(term), 1.1 * size, 0.0]
+    if members and members.members[-1] <= _MOST_DOTS and room.height() >= sum(heights) + 7:
+        heights[2] = min(0.9 * size, room.height() - sum(heights))
+    top = room.center().y() - sum(heights) / 2
+    upper, middle, lower = (
+        QRectF(room.x(), top + sum(heights[:at]), room.width(), high)
+        for at, high in enumerate(heights)
+    )
+    write_line(painter, upper, term, family, small, ink)
+    write_line(painter, middle, look.text, family, size, ink)
+    if look.is_no_op:
+        half = QPointF(0.25 * size, 0)
+        colored(painter, pen(ink, size / 11)).drawLine(
+            middle.center() - half, middle.center() + half
+        )
+    if members and heights[2]:
+        _paint_members(painter, members, lower, ink)
 
 
 def _paint_members(painter: QPainter, members: Configuration, room: QRectF, ink: str) -> None:
@@ -121,7 +137,7 @@ def sized_font(family: str, size: float, *, bold: bool = False) -> QFont:
     return font
 
 
-def write_fitted(
+def write_line(
     painter: QPainter,
     box: QRectF,
     text: str,
@@ -132,14 +148,7 @@ def write_fitted(
     bold: bool = False,
     align: Qt.AlignmentFlag = CENTER,
 ) -> None:
-    """Write one line in ``size`` pixels. If it is wider than the box, make it smaller, and then shorter."""
-    font = sized_font(family, max(size, _SMALLEST_PX), bold=bold)
-    while QFontMetricsF(font).horizontalAdvance(text) > box.width():
-        if font.pixelSize() > _SMALLEST_PX:
-            font.setPixelSize(font.pixelSize() - 1)
-        elif font.bold():
-            font.setBold(False)
-        else:
-            text = QFontMetricsF(font).elidedText(text, Qt.TextElideMode.ElideRight, box.width())
-            break
-    write(painter, box.adjusted(0, -size, 0, size), text, font, color, align)
+    """Write one line in ``size`` pixels. If it is wider than the box, shorten it."""
+    font = sized_font(family, size, bold=bold)
+    if text := QFontMetricsF(font).elidedText(text, Qt.TextElideMode.ElideRight, box.width()):
+        write(painter, box.adjusted(0, -size, 0, size), text, font, color, align)

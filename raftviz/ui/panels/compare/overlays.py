@@ -16,12 +16,10 @@ from raftviz.core.sim.history import Record
 from raftviz.raft.log import Log
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import Style, pen
-from raftviz.ui.base.theme.entry_tile import write_fitted
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
-from raftviz.ui.stage.logs.scene import LogsScene
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.stage.timeline.widget import TimelineView
@@ -135,8 +133,6 @@ class EntryMarks(Marks):
 
     def paint(self, painter: QPainter) -> None:
         """Paint a frame and a ≠ symbol for each differing entry."""
-        grid = self._logs.grid
-        painter.setClipRect(QRectF(grid.left - 6, grid.top - 8, grid.width, grid.height))
         for box, is_here in self.places():
             # Paint the symbol ≠ on the corner of the cell. In the middle of the cell, the symbol
             # would hide the term of the entry.
@@ -144,29 +140,25 @@ class EntryMarks(Marks):
             self._kept.paint(painter, room, is_here, partial(self._paint_entry, is_here=is_here))
 
     def _paint_entry(self, painter: QPainter, room: QRectF, *, is_here: bool) -> None:
-        unit = min(self._logs.grid.unit, 1.3)
+        unit = min(self._logs.grid.shape.small / 12, 1.3)
         box = room.adjusted(_CORNER, _CORNER, 0, 0)
         painter.setPen(pen(self.theme.accent, 2.0 * unit, *(() if is_here else (2.0, 2.0))))
         painter.drawRoundedRect(box, 4, 4)
-        if not is_here:
-            write_fitted(painter, box, "none", self.font().family(), 12 * unit, self.theme.muted)
         corner = QPointF(box.left() + 2 * unit, box.top() - unit)
         paint_sign(painter, corner, 5.5 * unit, self.theme, 1.2 * unit)
 
     def places(self) -> Iterator[tuple[QRectF, bool]]:
         """Yield the box of each log entry that differs, and whether this branch has the entry."""
-        table, grid = self._logs.table, self._logs.grid
-        if table is None:
+        if (table := self._logs.table) is None:
             return
-        first, last = LogsScene(table, grid).columns
-        for at in grid.rows(len(table.rows)):
-            row = table.rows[at]
-            other = self._others.get(row.server)
-            if other is None:
-                continue
-            until = min(last, max(row.log.last_index, other.last_index))
-            for index in differing_entries(row.log, other, first, until):
-                yield QRectF(*grid.cell(index, grid.y(at))), index <= row.log.last_index
+        grid = self._logs.grid
+        for at in grid.places.visible:
+            log, other = table.rows[at].body.log, self._others.get(table.rows[at].server)
+            for shown in grid.indexes if other is not None else ():
+                box = grid.cell(shown, at)
+                if other is not None and box and shown <= max(log.last_index, other.last_index):
+                    for index in differing_entries(log, other, shown, shown):
+                        yield QRectF(*box), index <= log.last_index
 
 
 # The marks on the timelines

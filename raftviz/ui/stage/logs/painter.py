@@ -1,9 +1,11 @@
 """Paints the pieces of the logs. Pieces that look the same are painted once and then copied."""
 
 from collections.abc import Iterable
+from functools import partial
+from math import hypot
 
-from PySide6.QtCore import QPointF, QRectF, Qt
-from PySide6.QtGui import QBrush, QColor, QFontMetricsF, QPainter
+from PySide6.QtCore import QPointF, QRectF
+from PySide6.QtGui import QPainter, QPainterPath
 
 from raftviz.ui.base.theme.chart_style import (
     CENTER,
@@ -12,51 +14,52 @@ from raftviz.ui.base.theme.chart_style import (
     Style,
     colored,
     paint_not_durable,
-    paint_selection,
     pen,
 )
-from raftviz.ui.base.theme.entry_tile import paint_tile, sized_font, write_fitted
-from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
-from raftviz.ui.stage.logs.layout import LogGrid
-from raftviz.ui.stage.logs.model import LogsTable
+from raftviz.ui.base.theme.entry_tile import TileLook, paint_tile, write_line
+from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.base.widgets.pixmap_cache import NoCache, PixmapCache
+from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.pieces import (
-    AreaLook,
+    BandLook,
+    BlockLook,
     CopiesLook,
+    FrameLook,
     Look,
     Piece,
     SignLook,
-    SnapshotLook,
     TextLook,
-    TileLook,
 )
-from raftviz.ui.stage.logs.scene import SELECTION_GAP, logs_pieces
+from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.model.frame import StageFrame
 
-_CRASHED = 0.7
-"""The opacity of the entries of a crashed server."""
+_SMALLEST_PX, _PROJECTED_PX = 12, 18
+_CORNER = 7.0
 
-_CORNERS = {
+_OUTLINES = {
     "next_index": ((0.5, 0), (1, 1), (0, 1)),
     "crown": ((0, 0.1), (0.28, 0.5), (0.5, 0), (0.72, 0.5), (1, 0.1), (0.88, 1), (0.12, 1)),
 }
-"""The outlines of signs, in parts of their width and height."""
+_STROKES = {
+    "match": (((0.27, 0.52), (0.44, 0.69), (0.74, 0.33)),),
+    "mismatch": (((0.3, 0.3), (0.7, 0.7)), ((0.3, 0.7), (0.7, 0.3))),
+    "paused": (((0.3, 0.1), (0.3, 0.9)), ((0.7, 0.1), (0.7, 0.9))),
+    "commit_index": (((0, 0), (0.78, 0), (0.78, 1), (0, 1)),),
+}
+"""The outlines and the lines of signs, in parts of their width and height."""
 
 
-def paint_logs(
-    painter: QPainter,
-    table: LogsTable,
-    grid: LogGrid,
-    style: Style,
-    selected: int,
-    kept: PixmapCache,
-    *,
-    time_us: float | None = None,
-) -> None:
-    """Paint the visible part of the logs. Without ``time_us``, nothing is shown in motion.
+def logs_room(width: float, height: float, style: Style, *, centered: bool = False) -> LogsRoom:
+    """Return the room of the logs with the text sizes of a style."""
+    least = _PROJECTED_PX if style.theme.text_scale > 1 else _SMALLEST_PX
+    return LogsRoom(width, height, round(_SMALLEST_PX * style.unit), least, centered)
 
-    ``selected`` is the selected server. ``kept`` stores the images of pieces.
-    """
-    paint_pieces(painter, logs_pieces(table, grid, selected), style, kept, time_us)
+
+def paint_logs(painter: QPainter, frame: StageFrame, room: LogsRoom, style: Style) -> None:
+    """Paint the logs of a frame, without a widget."""
+    table = logs_table(frame.state, frame.subject)
+    paint_pieces(painter, logs_pieces(table, grid_for(table, room)), style, NoCache(), frame)
 
 
 def paint_pieces(
@@ -64,9 +67,9 @@ def paint_pieces(
     pieces: Iterable[Piece],
     style: Style,
     kept: PixmapCache,
-    time_us: float | None = None,
+    frame: StageFrame | None = None,
 ) -> None:
-    """Paint pieces where they are at ``time_us``."""
+    """Paint pieces where they are in a frame. Without a frame, they are at rest."""
     theme, family = style.theme, style.font.family()
     painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
 
@@ -74,102 +77,145 @@ def paint_pieces(
         paint_look(painter, piece.look, box, theme, family)
 
     for piece in pieces:
-        box, opacity = piece.at(time_us)
-        if opacity == 1:
-            kept.paint(painter, QRectF(*box), piece.look, paint)
-        elif opacity:
-            painter.setOpacity(opacity)
-            kept.paint(painter, QRectF(*box), piece.look, paint)
-            painter.setOpacity(1.0)
+        motion, box = piece.motion, QRectF(*piece.box)
+        rest = motion.remaining(frame) if motion and frame else 0.0
+        if motion is None or motion.kind == "glide":
+            kept.paint(
+                painter,
+                box.translated(0, rest * motion.distance) if motion else box,
+                piece.look,
+                paint,
+            )
+        elif motion.kind == "grow":
+            painter.save()
+            if rest:
+                painter.setClipRect(box.adjusted(-2, -2, -rest * motion.distance, 2))
+            kept.paint(painter, box, piece.look, paint)
+            painter.restore()
+        elif rest:
+            # The copy is small on its way, and grows into its slot.
+            shrunk = 0.3 * (1 - (1 - rest) ** 6)
+            dx, dy = shrunk * box.width(), shrunk * box.height()
+            paint(painter, box.adjusted(dx, dy, -dx, -dy).translated(0, rest * motion.distance))
+
+
+def band_color(theme: Theme) -> str:
+    """Return the color of the band of committed entries."""
+    return blend(theme.surface, theme.muted, 0.2 if theme.dark else 0.14)
 
 
 def paint_look(painter: QPainter, look: Look, box: QRectF, theme: Theme, family: str) -> None:
     """Paint one piece in a box."""
     match look:
         case TileLook():
-            _tile(painter, look, box, theme, family)
-        case TextLook():
-            _text(painter, look, box, theme, family)
-        case AreaLook(ink, line, dotted):
-            color, corner = getattr(theme, ink), min(7.0, box.width() / 2)
-            outline = pen(color, line, *((1.5, 2.0) if dotted else ())) if line else None
-            colored(painter, outline, None if line else color).drawRoundedRect(box, corner, corner)
-        case SnapshotLook():
-            _snapshot(painter, look, box, theme, family)
+            paint_tile(painter, box, look, theme, family)
+        case TextLook(text, size, ink, align, bold):
+            color, place = getattr(theme, ink), (LEFT, CENTER, RIGHT)[align + 1]
+            write_line(painter, box, text, family, size, color, bold=bold, align=place)
+        case FrameLook(ink, line):
+            outline = pen(getattr(theme, ink), line * theme.stroke)
+            colored(painter, outline).drawRoundedRect(box, _CORNER, _CORNER)
+        case BandLook():
+            _band(painter, look, box, theme)
+        case BlockLook():
+            _block(painter, look, box, theme, family)
         case CopiesLook():
             _copies(painter, look, box, theme)
         case SignLook():
             _sign(painter, look, box, theme)
 
 
-def _tile(painter: QPainter, look: TileLook, box: QRectF, theme: Theme, family: str) -> None:
-    opacity = painter.opacity()
-    painter.setOpacity(opacity * (_CRASHED if look.crashed else 1.0))
-    entry, committed = look.entry, look.committed
-    paint_tile(
-        painter,
-        box,
-        entry,
-        theme,
-        family,
-        committed=committed,
-        pale=look.pale,
-        struck=look.struck,
-        has_term=look.has_term,
+def _band(painter: QPainter, look: BandLook, box: QRectF, theme: Theme) -> None:
+    points, y = [(look.left, 0.0)], 0.0
+    for right, lower in look.steps:
+        points += (right, y), (right, lower)
+        y = lower
+    points += (0.0, y), (0.0, look.steps[-2][1]), (look.left, look.steps[-2][1])
+    outline = pen(theme.muted, 1.25 * theme.stroke) if theme.stroke > 1 else None
+    colored(painter, outline, band_color(theme)).drawPath(
+        _rounded(points).translated(box.topLeft())
     )
-    painter.setOpacity(opacity)
-    if not look.durable:
-        paint_not_durable(painter, box.topRight(), max(7.0, box.height() / 4), theme)
 
 
-def _text(painter: QPainter, look: TextLook, box: QRectF, theme: Theme, family: str) -> None:
-    color, align = getattr(theme, look.ink), (LEFT, CENTER, RIGHT)[look.align + 1]
-    if look.framed:
-        corner = box.height() / 2
-        colored(painter, pen(color, 1.0), theme.surface).drawRoundedRect(box, corner, corner)
-        box = box.adjusted(2, 0, -2, 0)
-    if not look.wraps:
-        write_fitted(painter, box, look.text, family, look.size, color, bold=look.bold, align=align)
-        return
-    flags = Qt.TextFlag.TextWordWrap | Qt.AlignmentFlag.AlignTop
-    font = sized_font(family, look.size, bold=look.bold)
-    while (
-        font.pixelSize() > 9
-        and QFontMetricsF(font).boundingRect(box, flags, look.text).height() > box.height() + 2
-    ):
-        font.setPixelSize(font.pixelSize() - 1)
-    painter.setFont(font)
-    colored(painter, color).drawText(box.adjusted(0, 0, 0, 2), flags, look.text)
+def _rounded(points: list[tuple[float, float]]) -> QPainterPath:
+    """Return a polygon of horizontal and vertical lines, with round corners."""
+
+    def neighbors(ring: list[tuple[float, float]]) -> list[tuple[tuple[float, float], ...]]:
+        return [(ring[at - 1], one, ring[(at + 1) % len(ring)]) for at, one in enumerate(ring)]
+
+    points = [one for before, one, _ in neighbors(points) if one != before]
+    corners = [b for a, b, c in neighbors(points) if a[0] != c[0] and a[1] != c[1]]
+    path = QPainterPath()
+    for at, (before, (x, y), after) in enumerate(neighbors(corners)):
+        start, end = (
+            QPointF(x, y) + QPointF(a - x, b - y) * min(0.5, _CORNER / (hypot(a - x, b - y) or 1))
+            for a, b in (before, after)
+        )
+        (path.lineTo if at else path.moveTo)(start)
+        path.quadTo(QPointF(x, y), end)
+    path.closeSubpath()
+    return path
 
 
-def _snapshot(
-    painter: QPainter, look: SnapshotLook, box: QRectF, theme: Theme, family: str
-) -> None:
-    stripes = QBrush(QColor(theme.link), Qt.BrushStyle.BDiagPattern)
-    for fill in (QBrush(QColor(theme.raised)), stripes):
-        colored(painter, pen(theme.muted, 1.2), fill).drawRoundedRect(box, 6, 6)
-    wide = QFontMetricsF(sized_font(family, look.size)).horizontalAdvance(look.text) + 4
-    label = QRectF(0, 0, min(wide, box.width() - 2), min(1.5 * look.size, box.height() - 3))
-    label.moveCenter(box.center())
-    painter.fillRect(label, QColor(theme.raised))
-    write_fitted(painter, label, look.text, family, look.size, theme.text)
+def _block(painter: QPainter, look: BlockLook, box: QRectF, theme: Theme, family: str) -> None:
+    line = (1.0 if look.is_fold else 1.5) * theme.stroke
+    outline = pen(theme.faint if look.is_fold else theme.muted, line, *(3, 2) * look.is_dashed)
+    inner, corner = box.adjusted(1, 1, -1, -1), min(box.height(), box.width()) / 7
+    colored(painter, outline, theme.surface).drawRoundedRect(inner, corner, corner)
+    high = 1.2 * look.size
+    for at, text in enumerate(look.lines):
+        y = box.center().y() + (at - len(look.lines) / 2) * high
+        room = QRectF(box.x() + 2, y, box.width() - 4, high)
+        is_last = at == len(look.lines) - 1 and not look.is_fold
+        write_line(painter, room, text, family, look.size, theme.text if is_last else theme.muted)
+    if not look.lines:
+        step = min(0.45 * look.size, box.width() / 4.5)
+        for at in (-1, 0, 1):
+            middle = box.center() + QPointF(at * step, 0)
+            colored(painter, None, theme.muted).drawEllipse(middle, step / 4, step / 4)
 
 
 def _copies(painter: QPainter, look: CopiesLook, box: QRectF, theme: Theme) -> None:
-    colors, pitch = theme.term(look.term), min(box.width() / look.needed, box.height())
-    for at in range(look.needed):
-        middle = box.center() + QPointF(pitch * (at - (look.needed - 1) / 2), 0)
-        line, fill = (colors.line, colors.solid) if at < look.known else (theme.muted, None)
-        colored(painter, pen(line, 1.2), fill).drawEllipse(middle, 0.36 * pitch, 0.36 * pitch)
+    color, x = theme.term(look.term).line, box.left()
+    pitch = box.width() / (sum(needed + 1 for _, needed in look.groups) - 1)
+    for known, needed in look.groups:
+        for at in range(needed):
+            colored(painter, pen(color, 1.3 * theme.stroke), color if at < known else None)
+            middle = QPointF(x + (at + 0.5) * pitch, box.center().y())
+            painter.drawEllipse(middle, 0.35 * pitch, 0.35 * pitch)
+        x += (needed + 1) * pitch
+
+
+def _placed(box: QRectF, points: tuple[tuple[float, float], ...]) -> list[QPointF]:
+    return [box.topLeft() + QPointF(x * box.width(), y * box.height()) for x, y in points]
 
 
 def _sign(painter: QPainter, look: SignLook, box: QRectF, theme: Theme) -> None:
-    if look.shape == "selection":
-        gap = SELECTION_GAP
-        paint_selection(painter, box.adjusted(gap, gap, -gap, -gap), theme, round_ends=False)
-    elif look.shape == "match_index":
-        colored(painter, None, theme.text).drawEllipse(box)
-    else:
-        color = theme.term(look.term).line if look.shape == "crown" else theme.accent
-        points = [QPointF(x * box.width(), y * box.height()) for x, y in _CORNERS[look.shape]]
-        colored(painter, None, color).drawPolygon([box.topLeft() + point for point in points])
+    placed = partial(_placed, box)
+    shape, line, edge = look.shape, 1.3 * theme.stroke, pen(theme.surface, 1.0)
+    ink, corner = theme.text, min(box.width(), box.height()) / 7
+    match shape:
+        case "halo":
+            color = blend(theme.accent_soft, theme.accent, 0.16)
+            colored(painter, None, color).drawRoundedRect(box, 10, 10)
+        case "slot":
+            colored(painter, pen(theme.term(look.term).line, line, 1, 2.2))
+            painter.drawRoundedRect(box.adjusted(1, 1, -1, -1), corner, corner)
+        case "border":
+            colored(painter, pen(theme.faint, line, 4, 3)).drawPolyline(
+                placed(((0, 0.5), (1, 0.5)))
+            )
+        case "crashed":
+            colored(painter, pen(theme.muted, 1.2 * line, 1, 1.2)).drawEllipse(box)
+        case "memory":
+            paint_not_durable(painter, box.topRight(), box.width(), theme)
+        case "match_index" | "match":
+            colored(painter, edge, ink).drawEllipse(box)
+        case "mismatch":
+            colored(painter, edge, ink).drawRoundedRect(box, 2, 2)
+        case "crown" | "next_index":
+            colors = (None, theme.term(look.term).line) if look.term else (edge, ink)
+            colored(painter, *colors).drawPolygon(placed(_OUTLINES[shape]))
+    ink = theme.surface if shape in ("match", "mismatch") else ink
+    for points in _STROKES.get(shape, ()):
+        colored(painter, pen(ink, 2.0 * min(theme.stroke, 1.3))).drawPolyline(placed(points))

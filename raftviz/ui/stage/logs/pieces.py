@@ -7,113 +7,106 @@ only once, in the window and in a shared page. Sizes of texts and lines are in p
 from typing import Literal
 
 from raftviz.raft.log import Entry
-from raftviz.system.immutable import frequent_value
+from raftviz.system.immutable import Replaceable, frequent_value
+from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.model.motion import AT_REST, Start
 
-Ink = Literal["text", "muted", "good", "accent", "raised", "accent_soft"]
+Ink = Literal["text", "muted", "faint", "accent", "broken"]
 """The name of a color of the theme."""
 
 
 @frequent_value
-class TileLook:
-    """A log entry. The index of ``entry`` is 0. The other fields are described in ``paint_tile``."""
-
-    entry: Entry
-    committed: bool = False
-    pale: bool = False
-    struck: bool = False
-    durable: bool = True
-    crashed: bool = False
-    has_term: bool = True
-
-
-@frequent_value
 class TextLook:
-    """A text. ``align`` is -1 for left, 0 for centered, and 1 for right.
-
-    If ``wraps`` is True, the text can have several lines. If ``framed`` is True, it is a tag with a border.
-    """
+    """One line of text. ``align`` is -1 for left, 0 for centered, and 1 for right."""
 
     text: str
-    size: float
+    size: int
     ink: Ink = "muted"
     align: int = 0
     bold: bool = False
-    wraps: bool = False
-    framed: bool = False
 
 
 @frequent_value
-class AreaLook:
-    """A rectangle with round corners. It is filled, unless ``line`` is the width of its outline."""
+class FrameLook:
+    """The outline of a rectangle with round corners."""
 
     ink: Ink
-    line: float = 0.0
-    dotted: bool = False
+    line: float
 
 
 @frequent_value
-class SnapshotLook:
-    """A hatched area with a text, for entries that a snapshot has replaced or that are unknown."""
+class BandLook:
+    """The band of committed entries. ``steps`` has the right and the lower edge of each of its parts.
 
-    text: str
-    size: float
+    The band begins at ``left``. Its last part holds a word, and begins at 0.
+    """
+
+    steps: tuple[tuple[float, float], ...]
+    left: float
+
+
+@frequent_value
+class BlockLook:
+    """One block for many entries: a snapshot, unknown entries, or a fold. Without lines, a fold has dots."""
+
+    lines: tuple[str, ...]
+    size: int
+    is_fold: bool = False
+    is_dashed: bool = False
 
 
 @frequent_value
 class CopiesLook:
-    """A dot for each copy that an entry needs. ``known`` dots are filled with the color of the term."""
+    """A dot for each copy that an entry needs. ``groups`` has the known and the needed copies."""
 
-    known: int
-    needed: int
+    groups: tuple[tuple[int, int], ...]
     term: int
 
 
 @frequent_value
 class SignLook:
-    """A small sign, or the frame around a selected entry. A crown has the color of its ``term``."""
+    """A sign without text, such as a ``crown``, a ``halo`` or a ``slot``. Some have the color of a ``term``."""
 
-    shape: Literal["next_index", "match_index", "crown", "selection"]
+    shape: str
     term: int = 0
 
 
-Look = TileLook | TextLook | AreaLook | SnapshotLook | CopiesLook | SignLook
+Look = TileLook | TextLook | FrameLook | BandLook | BlockLook | CopiesLook | SignLook
 
 
 @frequent_value
 class Motion:
-    """Between two simulated times, a piece moves to its place from ``dx`` and ``dy`` pixels away.
+    """How a piece comes to its place after the event ``start``.
 
-    If ``appears`` is True, the piece fades in quickly, and it is invisible at all other times.
+    - ``glide``: the piece begins ``distance`` pixels lower.
+    - ``grow``: at first, this number of pixels is missing on the right.
+    - ``fly``: a small copy glides with a message until ``end_us``. At other times, it is invisible.
     """
 
-    start_us: int
-    end_us: int
-    dx: float
-    dy: float
-    appears: bool = False
+    kind: Literal["glide", "grow", "fly"]
+    start: Start
+    distance: float
+    end_us: int = 0
 
-    def is_running(self, time_us: float | None) -> bool:
-        """Return whether the piece is moving. ``time_us`` is None in a picture without motion."""
-        return time_us is not None and self.start_us < time_us < self.end_us
+    def remaining(self, frame: StageFrame) -> float:
+        """Return the part of the way that is still ahead, from 1 to 0."""
+        clock, since_us = frame.clock, self.start.time_us
+        if self.kind != "fly":
+            return clock.remaining(self.start)
+        # In a picture at rest, a flying copy would hide the entries that it passes.
+        if clock is AT_REST or (frame.is_still and clock.settled >= frame.state.moment.count):
+            return 0.0
+        is_flying = since_us < frame.time_us < self.end_us
+        return (self.end_us - frame.time_us) / (self.end_us - since_us) if is_flying else 0.0
 
 
 @frequent_value
-class Piece:
-    """A look at a place."""
+class Piece(Replaceable):
+    """A look at a place. A tile of a log has its ``entry``."""
 
     look: Look
     box: Box
     motion: Motion | None = None
-
-    def at(self, time_us: float | None) -> tuple[Box, float]:
-        """Return the place and the opacity at a time. ``time_us`` is None in a picture without motion."""
-        motion = self.motion
-        if motion is None:
-            return self.box, 1.0
-        if time_us is None or not motion.is_running(time_us):
-            return self.box, 0.0 if motion.appears else 1.0
-        part = (time_us - motion.start_us) / (motion.end_us - motion.start_us)
-        rest = (1 - part) ** 2
-        opacity = min(1.0, 5 * part) if motion.appears else 1.0
-        return self.box.moved(motion.dx * rest, motion.dy * rest), opacity
+    entry: Entry | None = None

@@ -2,31 +2,27 @@
 
 from functools import partial
 
-import attrs
 from PySide6.QtCore import QEvent, QPointF, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QAccessible, QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QWheelEvent
 
 from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.reference.panel_titles import panel_title
-from raftviz.core.session.selection import Picked, PickedEntry, PickedServer
-from raftviz.core.sim.history import Moment
+from raftviz.core.session.selection import Picked, PickedEntry, PickedServer, server_of
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import Style
-from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
 from raftviz.ui.stage.logs.goto_entry import GoToEntry
-from raftviz.ui.stage.logs.model import (
-    LogsTable,
-    commit_words,
-)
+from raftviz.ui.stage.logs.model import LogsTable, logs_table
+from raftviz.ui.stage.logs.painter import logs_room
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.renderer import LogsRenderer
-from raftviz.ui.stage.logs.scene import empty_note, logs_pieces
-from raftviz.ui.stage.logs.table_reader import TableReader
+from raftviz.ui.stage.logs.scene import logs_pieces, user_marks
+from raftviz.ui.stage.logs.words import cell_words, copies_words, row_words, table_words
+from raftviz.ui.stage.model.frame import StageFrame
 
 
 class LogsView(PaintedArea):
@@ -49,18 +45,16 @@ class LogsView(PaintedArea):
         super().__init__()
         self._style = Style.of(self._theme, self.font())
         self._renderer = LogsRenderer(self._style)
-        self._grid = layout.LogGrid.of(5, *self.SIZE, self._style.unit)
-        self._reduced_motion = False
+        self._grid: layout.LogGrid | None = None
         self._pointed = self._under_mouse = 0
         self.table: LogsTable | None = None
-        self._moment: Moment | None = None
+        self._frame: StageFrame | None = None
         self._selected = 0
         self._entry = 0
         self._highlights: dict[str, frozenset[Picked]] = {}
         self._follows = True
         self._moves_itself = False
         self._reach = 0
-        self._reader = TableReader()
         self._shown: tuple[int, ...] = ()
         self.setAccessibleName(panel_title("logs"))
         self.horizontalScrollBar().valueChanged.connect(self._scrolled)
@@ -80,24 +74,23 @@ class LogsView(PaintedArea):
 
     # Update the displayed data
 
-    def show_moment(self, moment: Moment) -> None:
-        """Show the logs at this point of the simulation. If only the time has changed, this is fast."""
-        before, self._moment = self._moment, moment
-        if before is None or moment.history is not before.history:
+    def show_frame(self, frame: StageFrame) -> None:
+        """Show the logs of a frame. If only the time has changed, this is fast."""
+        before, self._frame = self._frame, frame
+        if before is None or frame.state.moment.history is not before.state.moment.history:
             self._follows, self._marked = True, 0
-        table = self._reader.read(moment, self._selected)
-        if table is not self.table:
-            self.table = table
-            self._fit()
-            self._describe(table)
-        if self._renderer.set_time(None if self._reduced_motion else moment.time_us):
+        if before is None or before.state is not frame.state or before.subject is not frame.subject:
+            self._read(frame)
+        if self._renderer.set_frame(frame):
             self.viewport().update()
 
-    def set_reduced_motion(self, *, reduced: bool) -> None:
-        """Set whether entries and the commit line appear at their places without moving."""
-        self._reduced_motion = reduced
-        if self._moment is not None:
-            self.show_moment(self._moment)
+    def _read(self, frame: StageFrame) -> None:
+        before, selected = self.table, 0 if self._entry else self._selected
+        self.table = logs_table(frame.state, frame.subject, selected, before)
+        if self.table != before:
+            self._fit()
+        if (words := table_words(frame.state, self.table)) != self.accessibleDescription():
+            self.setAccessibleDescription(words)
 
     def set_pointed(self, server: int) -> None:
         """Mark the row of the server at which the mouse points. 0 removes the mark."""
@@ -122,12 +115,12 @@ class LogsView(PaintedArea):
     def set_selected(self, server: int, entry: int = 0) -> None:
         """Highlight the row of a server, and an entry in this row.
 
-        ``server`` or ``entry`` is 0 if nothing must be highlighted. If the server is a leader, the
-        panel shows its next_index and match_index for each follower.
+        ``server`` or ``entry`` is 0 if nothing must be highlighted. The row of a selected follower
+        shows its next_index and match_index.
         """
         self._selected, self._entry = server, entry
-        if self._moment is not None:
-            self.show_moment(self._moment)
+        if self._frame is not None:
+            self._read(self._frame)
         if entry:
             self._bring_into_view(entry)
         if server:
@@ -137,16 +130,21 @@ class LogsView(PaintedArea):
     def show_servers(self, servers: tuple[int, ...]) -> None:
         """Scroll until the rows of these servers are visible. If not all rows fit, show the first one."""
         self._shown = servers
-        grid, down = self.grid, self.verticalScrollBar()
-        rows = self.table.rows if self.table is not None else ()
+        down, rows = self.verticalScrollBar(), self.table.rows if self.table else ()
         for at in reversed([at for at, row in enumerate(rows) if row.server in servers]):
-            down.setValue(min(max(down.value(), at + 1 - grid.row_count), at))
+            down.setValue(min(max(down.value(), at + 1 - len(self.grid.places.visible)), at))
 
     def _bring_into_view(self, index: int) -> None:
-        (first, last), across = self.grid.columns, self.horizontalScrollBar()
-        if not first <= index <= last - (across.value() < across.maximum()):
-            wanted = index - 1 - self._skipped - self.grid.column_count // 2
-            across.setValue(min(max(0, wanted), across.maximum()))
+        if self._grid is not None and index not in self._grid.indexes:
+            self._scroll_to(index)
+
+    def _scroll_to(self, index: int) -> None:
+        self._follows, self._moves_itself, across = False, True, self.horizontalScrollBar()
+        wanted = index - 1 - self._skipped - self.grid.column_count // 2
+        across.setValue(min(max(0, wanted), across.maximum()))
+        self._moves_itself = False
+        self.scrolled.emit(across.value())
+        self._fit()
 
     def follow_head(self) -> None:
         """Scroll to the newest entries. Continue to do this when new entries appear."""
@@ -159,13 +157,10 @@ class LogsView(PaintedArea):
 
     def go_to(self, index: int) -> None:
         """Scroll to the entries with this index, and put a frame around them."""
-        self._follows, self._marked = False, index
-        across = self.horizontalScrollBar()
-        wanted = index - 1 - self._skipped - self.grid.column_count // 2
-        self._moves_itself = True
-        across.setValue(min(max(0, wanted), across.maximum()))
-        self._moves_itself = False
-        self._fit()
+        self._marked = index
+        if self.horizontalScrollBar().maximum():
+            self._scroll_to(index)
+        self._repaint()
 
     def reach_to(self, index: int) -> None:
         """Add empty columns up to this index.
@@ -177,16 +172,8 @@ class LogsView(PaintedArea):
             self._reach = index
             self._fit()
 
-    def _describe(self, table: LogsTable) -> None:
-        name = table.rows[0].naming.name
-        leader = f"Leader: {name(table.leader)}" if table.leader else "No leader"
-        words = f"{leader}. Last committed entry: {table.last_committed or 'none'}. Last entry: {table.last_index or 'none'}."
-        words = " ".join((words, *commit_words(table)))
-        if words != self.accessibleDescription():
-            self.setAccessibleDescription(words)
-
     def _apply_theme(self) -> None:
-        theme, self._renderer = self._style.theme, LogsRenderer(self._style, self._renderer.time_us)
+        theme, self._renderer = self._style.theme, LogsRenderer(self._style, self._frame)
         for widget in (self._button, self.going.button, self.going.field):
             widget.setFont(self._style.small)
         sheet = (
@@ -203,7 +190,8 @@ class LogsView(PaintedArea):
 
     @property
     def grid(self) -> layout.LogGrid:
-        """The current positions of rows and columns."""
+        """The current positions of rows and columns. The view must show a frame."""
+        assert self._grid is not None
         return self._grid
 
     @property
@@ -222,19 +210,25 @@ class LogsView(PaintedArea):
         table, size, skipped = self.table, self.viewport().size(), self._skipped
         if table is None or self._moves_itself:
             return
-        grid = layout.grid_for(table, size.width(), size.height(), self._style.unit, self._reach)
+        room = logs_room(size.width(), size.height(), self._style)
         across, down = self.horizontalScrollBar(), self.verticalScrollBar()
+        grid = layout.grid_for(table, room, self._reach, (None, down.value()))
+        count, rows = grid.column_count, len(grid.places.visible)
+        # A folded log can be scrolled by one column at least.
+        has_fold = any(column.is_fold for column in grid.shape.columns)
+        farthest = max(1, self._last_index - count - skipped) if has_fold else 0
         self._moves_itself = True
-        set_scroll_range(
-            across, grid.column_count - 1, 1, grid.farthest(self._last_index) - skipped
-        )
-        set_scroll_range(down, grid.row_count, 1, max(0, len(table.rows) - grid.row_count))
+        set_scroll_range(across, max(1, count - 1), 1, farthest)
+        set_scroll_range(down, rows, 1, len(table.rows) - rows)
+        self._follows |= not farthest
         if self._follows:
-            across.setValue(max(0, grid.folded - skipped))
+            across.setValue(farthest)
+        else:
+            scroll = skipped + across.value(), down.value()
+            grid = layout.grid_for(table, room, self._reach, scroll)
         self._moves_itself = False
-        folded = grid.folded if self._follows else skipped + across.value()
         self.going.set_last(table.last_index)
-        self._grid = attrs.evolve(grid, folded=folded, scroll_y=down.value() * grid.pitch)
+        self._grid = grid
         self._place_button()
         self._repaint()
 
@@ -242,25 +236,12 @@ class LogsView(PaintedArea):
         """Scroll the logs. If the newest entries are now visible, also show new entries from now on."""
         if not self._moves_itself:
             self.scrolled.emit(value)
-            self._follows = value >= self.horizontalScrollBar().maximum() and self._shows_end
+            self._follows = value >= self.horizontalScrollBar().maximum()
             self._fit()
 
-    @property
-    def _shows_end(self) -> bool:
-        """Whether the most interesting entries are the newest entries."""
-        table, grid = self.table, self.grid
-        if table is None:
-            return True
-        best = layout.grid_for(table, grid.width, grid.height, self._style.unit, self._reach)
-        return best.columns[1] >= self._last_index
-
     def _place_button(self) -> None:
-        """Place the buttons “Newest” and “Go to…” below the names. Hide the buttons that are not needed.
-
-        If the footer is too low, the buttons stand side by side.
-        """
-        grid = self.grid
-        left, bottom = 4, round(grid.height) - 1
+        """Place the buttons “Newest” and “Go to…” in the lower left corner, if they are needed."""
+        left, bottom = 4, self.viewport().height() - 1
         self._button.setVisible(not self._follows)
         self.going.setVisible(self.horizontalScrollBar().maximum() > 0 or self.going.is_asking)
         for widget in (self.going, self._button):
@@ -268,10 +249,7 @@ class LogsView(PaintedArea):
                 continue
             wide, high = widget.sizeHint().width(), widget.sizeHint().height()
             widget.setGeometry(QRect(left, bottom - high, wide, high))
-            if grid.footer > 2 * grid.line:
-                bottom -= high + 2
-            else:
-                left += wide + 4
+            left += wide + 4
 
     # Handle Qt events
 
@@ -279,22 +257,13 @@ class LogsView(PaintedArea):
         self._renderer.paint(painter, area, self._pieces)
 
     def _pieces(self) -> list[Piece]:
-        table, grid = self.table, self.grid
-        if table is None:
+        table, grid = self.table, self._grid
+        if table is None or grid is None:
             return []
-        pointed = self._under_mouse or self._pointed
-        pieces = logs_pieces(
-            table,
-            grid,
-            self._selected,
-            entry=self._entry,
-            framed=self._marked,
-            pointed=pointed,
-            highlighted=frozenset[Picked]().union(*self._highlights.values()),
-        )
-        if self._moment is not None:
-            pieces += empty_note(table, grid, self._moment)
-        return pieces
+        selected, pointed = (self._selected, self._entry), self._under_mouse or self._pointed
+        highlighted = frozenset[Picked]().union(*self._highlights.values())
+        marks = user_marks(table, grid, selected, pointed, self._marked, highlighted)
+        return [*logs_pieces(table, grid), *marks]
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:  # noqa: ARG002
@@ -317,9 +286,8 @@ class LogsView(PaintedArea):
     @guarded
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
         """Mark the row at the mouse position."""
-        rows = self.table.rows if self.table is not None else ()
-        at = self.grid.row_at(event.position().y(), len(rows))
-        self._point_at(0 if at is None else rows[at].server)
+        found = self._found(event.position())
+        self._point_at(server_of(found) or 0)
 
     @guarded
     def leaveEvent(self, event: QEvent) -> None:  # noqa: ARG002
@@ -334,9 +302,9 @@ class LogsView(PaintedArea):
 
     def _found(self, position: QPointF) -> PickedEntry | PickedServer | None:
         """Return the entry or server at a position in the widget."""
-        if self.table is None:
+        if self.table is None or (at := self.grid.row_at(position.y())) is None:
             return None
-        return layout.item_at(self.table, self.grid, position.x(), position.y())
+        return layout.item_in_row(self.table.rows[at], self.grid.index_at(position.x()))
 
     def _context_at(self, at: QPointF | None) -> tuple[object, QPointF]:
         if at is not None:
@@ -365,8 +333,9 @@ class LogsView(PaintedArea):
                 across.setValue(across.value() + across.pageStep())
             case Qt.Key.Key_Up | Qt.Key.Key_Down if self.table is not None:
                 step = 1 if event.key() == Qt.Key.Key_Down else -1
-                chosen = min(max(self._selected + step, 1), len(self.table.rows))
-                self.picked.emit(PickedServer(chosen))
+                servers = [row.server for row in self.table.rows]
+                at = servers.index(self._selected) + step if self._selected in servers else 0
+                self.picked.emit(PickedServer(servers[min(max(at, 0), len(servers) - 1)]))
             case _:
                 event.ignore()
 
@@ -389,32 +358,21 @@ class LogsView(PaintedArea):
 
     def accessible_things(self) -> list[Thing]:
         """Return the visible servers and entries for screen readers."""
-        table, grid = self.table, self.grid
-        if table is None or self._moment is None:
+        table, grid, frame = self.table, self._grid, self._frame
+        if table is None or grid is None or frame is None:
             return []
-        plain = partial(text_without_terms, moment=self._moment)
-        first, last = grid.columns
-        things = []
-        for at in grid.rows(len(table.rows)):
+        plain, things = partial(text_without_terms, moment=frame.state.moment), []
+        for at in grid.places.visible:
             row = table.rows[at]
-            server, y = row.server, grid.y(at)
-            head = Box(0, y, grid.left, grid.pitch)
-            pick = partial(self.picked.emit, PickedServer(server))
-            marks = (
-                layout.mark_words(table, row, row.next_index or 0)
-                if self._selected == table.leader
-                else ""
-            )
-            about = ". ".join(filter(None, (plain(layout.row_words(row)), marks)))
-            things.append(Thing((server, 0), about, head, pick))
-            for index in range(first, min(last, table.last_index) + 1):
-                words = plain(layout.cell_words(table, row, index))
-                if words:
-                    words = f"{row.naming.name(server)}: {words}"
-                    box = Box(grid.x(index), y, grid.column, grid.pitch)
+            pick = partial(self.picked.emit, PickedServer(row.server))
+            about = plain(row_words(frame.state, row))
+            things.append(Thing((row.server, 0), about, grid.head(at), pick))
+            for index in grid.indexes:
+                words, box = plain(cell_words(frame.state, table, row, index)), grid.cell(index, at)
+                if words and box:
                     pick = partial(self.picked.emit, layout.item_in_row(row, index))
-                    role = QAccessible.Role.Cell
-                    things.append(Thing((server, index), words, box, pick, role=role))
+                    words, role = f"{row.head.name}: {words}", QAccessible.Role.Cell
+                    things.append(Thing((row.server, index), words, box, pick, role=role))
         return things
 
     def words_at(self, position: QPointF) -> str:
@@ -422,7 +380,19 @@ class LogsView(PaintedArea):
 
         If there is nothing at this position, return an empty text.
         """
-        if self.table is None or self._moment is None:
+        table, grid, x = self.table, self._grid, position.x()
+        if table is None or grid is None or self._frame is None:
             return ""
-        words = layout.tooltip_at(self.table, self.grid, position.x(), position.y())
-        return text_without_terms(words, self._moment)
+        state, at = self._frame.state, grid.row_at(position.y())
+        column = next((one for one in grid.shape.columns if one.x <= x < one.x + one.w), None)
+        if column is None:
+            words = (
+                row_words(state, table.rows[at]) if at is not None and x < grid.shape.left else ""
+            )
+        elif at is None:
+            words = "\n".join(copies_words(table, column.first, state.moment.naming))
+        elif column.is_fold and column.first > table.rows[at].body.log.snapshot_index:
+            words = f"Entries {column.first} to {column.last} are folded. Scroll to see them."
+        else:
+            words = cell_words(state, table, table.rows[at], column.first)
+        return text_without_terms(words, state.moment)

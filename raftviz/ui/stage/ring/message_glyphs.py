@@ -7,7 +7,7 @@ from PySide6.QtCore import QLineF, QPointF, QRectF
 from PySide6.QtGui import QPainter
 
 from raftviz.ui.base.theme.chart_style import colored
-from raftviz.ui.base.theme.entry_tile import paint_tile
+from raftviz.ui.base.theme.entry_tile import TileLook, paint_tile, tile_text
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS
 from raftviz.ui.base.theme.theme import Theme, blend
@@ -66,7 +66,8 @@ def caption(p: QPainter, face: CaptionFace, theme: Theme, family: str) -> None:
     x += tag + wide + 0.3 * size
     for entry, is_committed in face.tiles:
         tile = QRectF(x, box.top() + 2.5, TILE * size - 2, box.height() - 5)
-        paint_tile(p, tile, entry, theme, family, committed=is_committed, has_term=bool(face.term))
+        look = TileLook(entry.term, tile_text(entry), has_term=False, is_dashed=not is_committed)
+        paint_tile(p, tile, look, theme, family)
         x += TILE * size
     if face.has_more:
         words(p, "…", x + 0.45 * size, 0, font_of(family, size), theme.text)

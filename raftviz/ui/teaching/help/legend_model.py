@@ -109,39 +109,35 @@ rules | Enabled bug | Servers run a version of Raft with this bug. Click this la
     diagram to enable or disable bugs.
 
 Logs
+cell:committed | Committed entries | Entries on the gray band are committed, even if their server
+    does not know this yet. An entry without a term has the term of the entry before it.
 cell:uncommitted | Uncommitted entry | A dashed border: the entry is not committed. The text shows
     the entry's term and command.
-cell:committed | Committed entry | A solid border: the entry is committed.
+cell:no-op | No-op | A narrow entry without a command. Each leader begins its term with one.
 cell:members | New members | An entry that changes the members of the cluster. A filled dot is a
     member that can vote. A ring is a learner, which cannot vote. During joint consensus, the
     upper row shows the old members, and the lower row shows the new members.
-cell:unknown | Committed, but not known yet | A solid border and a pale color: this server does not
-    know yet that the entry is committed.
-cell:unapplied | Not applied yet | The server knows that the entry is committed, but
-    has not applied it to its state machine yet.
-cell:not durable | Not on disk yet | A small triangle: the entry is not on the server's disk yet. If
-    the server crashed now, the entry would be lost.
-cell:conflicts | Not in the leader's log | The leader's log does not contain this
-    entry. An entry from the leader will replace it.
-slot | On its way | A request with this entry is in flight. The entry lands here if the follower
-    accepts the request.
-check | Consistency check | The follower has compared the entry before the new entries with the
-    leader's entry. It accepts the request only if both have the same term.
-cell:struck | Will be deleted | A request in flight has another entry for this index. The follower
-    will delete the conflicting entry and all later entries.
-copies | Copies | “2 of 3”: the leader knows of 2 copies of the entry, and needs 3 to commit it. “Old
-    term”: the leader commits this entry only together with an entry of its own term.
-cell:gone | Just deleted | The server deleted this entry, because it conflicted with the leader's
-    log.
-cell:snapshot | Snapshot | A hatched area: a snapshot of the state machine replaces these entries.
-row:crashed | Crashed | Pale entries: the server has crashed, but these entries
-    are still on its disk.
-mark:next_index | ▲ next_index | The next entry that the leader will send to this follower. Select
-    the leader to see it.
-mark:match_index | ● match_index | The leader knows that this follower's log matches the leader's
-    log up to this entry. Select the leader to see it.
-line:commit | Last committed entry | A vertical line after the last committed entry. A server can
-    learn later that the entry is committed.
+mark:slot | On its way | A request with this entry is in flight. The entry lands here if the
+    follower accepts the request.
+mark:copies | Copies | A dot for each copy that the entry needs. The leader knows of the filled
+    ones. “Old term”: the leader commits this entry only together with an entry of its own term.
+mark:check | Consistency check | The follower has compared this entry with the leader's entry. A
+    check mark means that both have the same term. After a cross, the follower rejects the request.
+cell:struck | Deleted | A request in flight will delete this entry. After the deletion, the entry
+    falls out of its row.
+cell:crashed | Crashed | Gray entries: the server has crashed, but these entries are still on its
+    disk.
+cell:fold | Folded entries | Scroll to see these entries. If a log ends among them, the text shows
+    its last index.
+cell:snapshot | Snapshot | A snapshot of the state machine replaces these entries.
+cell:memory | Only in memory | A small triangle: the entry is not on the server's disk yet. If the
+    server crashed now, the entry would be lost.
+mark:commit_index | commit_index | The server knows that the entries before this bracket are
+    committed.
+mark:match_index | match_index | The leader knows that this follower's log matches the leader's log
+    up to this entry. Select the follower to see it.
+mark:next_index | next_index | The next entry that the leader will send to this follower. Select the
+    follower to see it.
 
 Timeline
 band:follower | Follower | A thin line in the color of the term: the server is a follower.

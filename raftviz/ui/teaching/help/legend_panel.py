@@ -17,10 +17,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
-from raftviz.ui.stage.logs.layout import LogGrid
-from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.painter import paint_pieces
-from raftviz.ui.stage.logs.scene import LogsScene
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.scene import cluster_picture
@@ -28,7 +25,7 @@ from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.marker_painter import paint_signs, paint_strips
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help.legend_model import Row, rows_for
-from raftviz.ui.teaching.help.legend_samples import CRASHES, HEIGHT, WIDTH, Sample
+from raftviz.ui.teaching.help.legend_samples import CRASHES, HEIGHT, WIDTH, LogsSample, Sample
 
 _GAP = 12
 
@@ -69,22 +66,15 @@ class SamplePainter:
 
 
 def paint_chart_sample(
-    painter: QPainter, sample: LogsTable | TimelinePicture, style: Style, kept: PixmapCache
+    painter: QPainter, sample: LogsSample | TimelinePicture, style: Style, kept: PixmapCache
 ) -> None:
-    """Paint a part of the timeline, or one row of the logs without the server's name and the indexes."""
+    """Paint a part of the timeline, or some pieces of the logs."""
     if isinstance(sample, TimelinePicture):
         paint_chart(painter, sample, style)
         paint_strips(painter, sample, style)
         paint_signs(painter, sample, style, CRASHES, ())
         return
-    has_footer = bool(sample.last_committed or sample.replication.tallies)
-    pitch, marks = (HEIGHT - 22, 2.0) if has_footer else (HEIGHT - 4, 13.0)
-    left = 2.0 if sample.last_index > 1 else WIDTH / 4 + 1
-    column = (WIDTH - 4) / max(sample.last_index, 2)
-    grid = LogGrid(left, 3.0, column, pitch, marks, WIDTH, 2 * HEIGHT)
-    scene = LogsScene(sample, grid)
-    pieces = [*scene.folds(0), *scene.tiles(0), *scene.commit_line(), *scene.marks(0)]
-    paint_pieces(painter, (*pieces, *scene.counts()), style, kept)
+    paint_pieces(painter, sample, style, kept)
 
 
 class _Model(RowModel):

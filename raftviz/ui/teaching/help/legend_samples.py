@@ -16,14 +16,14 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import new_history
-from raftviz.raft.log import Command, Entry, Log
+from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
+from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box, Line
 from raftviz.ui.base.theme.message_symbols import SHAPES, Shape
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
-from raftviz.ui.stage.logs.model import LogRow, LogsTable
-from raftviz.ui.stage.logs.replication import Arrival, ConsistencyCheck, Replication, Tally
+from raftviz.ui.stage.logs.pieces import BandLook, BlockLook, CopiesLook, Look, Piece, SignLook
 from raftviz.ui.stage.ring import message_layout as flying
 from raftviz.ui.stage.ring.captions import caption_face
 from raftviz.ui.stage.ring.message_data import CaptionSign, JumpSign, LostSign, Messages, Route, Way
@@ -54,7 +54,8 @@ WIDTH, HEIGHT = 116.0, 52.0
 _X, _Y = WIDTH / 2, HEIGHT / 2
 _RADIUS, _SIZE = 19.0, 11.0
 
-Sample = ClusterPicture | LogsTable | TimelinePicture
+LogsSample = tuple[Piece, ...]
+Sample = ClusterPicture | LogsSample | TimelinePicture
 
 _FACE = ServerFace(3, "S3", 2, "2", "follower", Status.UP, _RADIUS, is_small=True)
 
@@ -146,28 +147,18 @@ def _link(y: float = _Y, **cut: bool) -> LinkLine:
     return LinkLine(1, 2, Line(6.0, y, WIDTH - 6.0, y), mark)
 
 
-def _log(log: Log, commit: int = 0, **changes: Any) -> LogsTable:
-    """Return a picture of a log. ``changes`` contains fields of ``LogRow``."""
-    fields: dict[str, Any] = {"log": log, "durable": log, "gone_after": log.last_index}
-    fields |= dict.fromkeys(("commit_index", "last_applied", "last_committed"), commit)
-    fields |= {"server": 2, "status": Status.UP, "term": 2, "leads": False}
-    row = LogRow(**(fields | changes))
-    return LogsTable(
-        (row,),
-        1,
-        0,
-        (row.gone or log).last_index,
-        shows_indexes=bool(row.next_index or row.match_index),
-    )
+_TILE = Box(_X - 24, _Y - 20, 48, 40)
 
 
-def _replicating(log: Log, **fields: Any) -> LogsTable:
-    """Return a picture of a log. ``fields`` are those of ``Replication``."""
-    return attrs.evolve(_log(log), last_index=2, replication=Replication(**fields))
+def _tile(dx: float = 0.0, **look: Any) -> Piece:
+    """Return a log entry. ``look`` contains fields of ``TileLook``."""
+    return Piece(TileLook(**{"term": 2, "text": "x=1", **look}), _TILE.moved(dx, 0))
 
 
-_ONE, _TWO = Log.of_terms(2), Log.of_terms(2, 2)
-_MEMBERS = Log((Entry(1, 2, configuration=Configuration((1, 2, 3), learners=(4,))),))
+def _marked_tile(look: Look, x: float, y: float, half: float = 5.0) -> LogsSample:
+    """Return a log entry with a sign, whose center is at this distance from that of the entry."""
+    return _tile(), Piece(look, Box.around(_X + x, _Y + y, half, half))
+
 
 LANES = Lanes(1, 4.0, HEIGHT - 8.0, 6.0)
 _PAIR = Lanes(2, 2.0, HEIGHT - 4.0, 4.0)
@@ -254,25 +245,25 @@ SAMPLES: dict[str, Sample] = {
     ),
     "rules": _cluster(rules=RulesMark("Bug: name", Box(4.0, _Y - 11.0, WIDTH - 8.0, 22.0), 11.0)),
     # Logs
-    "cell:uncommitted": _log(_ONE),
-    "cell:committed": _log(_ONE, commit=1),
-    "cell:members": _log(_MEMBERS, commit=1),
-    "cell:unknown": _log(_ONE, last_committed=1),
-    "cell:unapplied": _log(_ONE, commit=1, last_applied=0),
-    "cell:not durable": _log(_ONE, durable=Log()),
-    "cell:conflicts": _log(Log.of_terms(1), leader_log=_ONE),
-    "cell:gone": _log(_ONE, gone=Log.of_terms(2, 1), gone_after=1),
-    "cell:snapshot": _log(Log.of_terms(1, 1, 1).compact(2), commit=3),
-    "row:crashed": _log(_TWO, last_committed=1, status=Status.CRASHED),
-    "mark:next_index": _log(_TWO, next_index=1),
-    "mark:match_index": _log(_TWO, match_index=2),
-    "line:commit": attrs.evolve(_log(Log.of_terms(2, 2, 2), commit=2), last_committed=2),
-    "slot": _replicating(_ONE, arrivals=(Arrival(1, 2, (_TWO[2],)),)),
-    "check": _replicating(_TWO, checks=(ConsistencyCheck(1, 2, 1, 2, 2),)),
-    "cell:struck": _replicating(
-        Log.of_terms(1, 1), arrivals=(Arrival(1, 2, (_TWO[2],), conflict=2),)
+    "cell:committed": (
+        Piece(BandLook(((WIDTH - 4, 0), (WIDTH - 4, HEIGHT)), 0), Box(2, 0, WIDTH - 4, HEIGHT)),
+        _tile(-26),
+        _tile(26, text="y=2", has_term=False),
     ),
-    "copies": _replicating(_TWO, tallies=(Tally(2, 2, _TWO, 1, ((2, 1, 0, 0, 0),)),)),
+    "cell:uncommitted": (_tile(is_dashed=True),),
+    "cell:no-op": (Piece(TileLook(2, is_no_op=True), _TILE.grown(-12, 0)),),
+    "cell:members": (_tile(text="config", members=Configuration((1, 2, 3), learners=(4,))),),
+    "cell:struck": (_tile(is_dashed=True, is_struck=True),),
+    "cell:crashed": (_tile(is_inactive=True),),
+    "cell:fold": (Piece(BlockLook((), 12, is_fold=True), _TILE),),
+    "cell:snapshot": (Piece(BlockLook(("snapshot",), 12), _TILE.grown(24, 0)),),
+    "cell:memory": (_tile(is_in_memory=True),),
+    "mark:slot": (Piece(SignLook("slot", 2), _TILE),),
+    "mark:check": _marked_tile(SignLook("match"), -23, -18, 7),
+    "mark:copies": (Piece(CopiesLook(((1, 3),), 2), _TILE),),
+    "mark:commit_index": (_tile(), Piece(SignLook("commit_index"), Box(_X + 19, 3, 9, HEIGHT - 6))),
+    "mark:match_index": _marked_tile(SignLook("match_index"), 0, 20),
+    "mark:next_index": _marked_tile(SignLook("next_index"), 0, 20),
     # Timeline
     **{f"band:{role.name.lower()}": _band(role) for role in RoleCode},
     **{f"band:{status.name.lower()}": _band(status=status) for status in StatusCode},

@@ -43,7 +43,7 @@ from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, S
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.layout import stage_layout
-from raftviz.ui.stage.logs.model import LogsTable
+from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help import legend_samples
@@ -175,7 +175,7 @@ class PageExport:
         size, text_scale = (STAGE, TEXT_SCALE) if len(run.stretches) == 1 else (COMPARED_STAGE, 1.0)
         stage = stage_layout(size)
         diagram = DiagramTracks(self._diagram, start_us, stage.ring[2:], text_scale)
-        logs = LogTracks(self._drawings, self._family, next(run.moments(stretch)), stage.logs[2:])
+        logs = LogTracks(self._drawings, self._family, stretch, stage.logs[2:])
         sentences, broken = SentenceTracks(self._texts, stretch), dict[int, str]()
         chapters: list[tuple[Any, ...]] = [
             (*_place(stretch, one), one.name, one.note, "bookmark") for one in marks
@@ -183,7 +183,7 @@ class PageExport:
         by_count: dict[int, list[Violation]] = {}
         for one in violations:
             by_count.setdefault(max(start.count, one.event + 1), []).append(one)
-        moments = enumerate(run.moments(stretch))
+        moments, state = enumerate(run.moments(stretch)), None
         while batch := [*islice(moments, _AT_A_TIME)]:
             leaderless = set()
             for count, moment in batch:
@@ -195,7 +195,8 @@ class PageExport:
                     leaderless.add(count)
             yield
             for count, moment in batch:
-                logs.note(count, moment)
+                state = stage_state(moment, previous=state)
+                logs.note(count, state, by_count.get(moment.count, ()))
             yield
             for count, moment in batch:
                 violated = by_count.get(moment.count, ())
@@ -246,7 +247,7 @@ class PageExport:
                     spots = [(self._chart_sample(sample, box), 0, 0)]
                 yield row.title, row.words, spots, box[2:]
 
-    def _chart_sample(self, sample: LogsTable | TimelinePicture, box: Box) -> int:
+    def _chart_sample(self, sample: legend_samples.LogsSample | TimelinePicture, box: Box) -> int:
         return self._charts.number(
             id(sample), box, lambda p, style: paint_chart_sample(p, sample, style, NoCache())
         )

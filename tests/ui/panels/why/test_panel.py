@@ -390,7 +390,7 @@ class TestWaysToOpen:
         step_to_a_commit(person)
         logs = person.window.logs
         grid = logs.grid
-        where = QPoint(round(grid.x(2) + grid.column / 2), round(grid.y(0) + 6))
+        where = QPoint(*(round(at + 9) for at in grid.cell(2, 0)[:2]))
         QTest.mouseClick(logs.viewport(), LEFT, pos=where)
         assert person.window.controller.selected == PickedEntry(1, 2, 1)
         assert person.selected_server() is None
@@ -403,7 +403,7 @@ class TestWaysToOpen:
         step_to_a_commit(person)
         logs = person.window.logs
         grid = logs.grid
-        where = QPoint(round(grid.x(2) + grid.column / 2), round(grid.y(2) + 6))
+        where = QPoint(*(round(at + 9) for at in grid.cell(2, 2)[:2]))
         from PySide6.QtGui import QContextMenuEvent
 
         with qtbot.waitSignal(logs.context_wanted) as wanted:

@@ -19,10 +19,11 @@ from raftviz.core.sim.world import World, new_history
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.server import Persistent
 from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
-from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.widget import LogsView
+from raftviz.ui.stage.model.frame import StageFrame, still_frame
+from raftviz.ui.stage.model.motion import AT_REST, MotionClock
 from tests.core.sim.worlds import led_by
-from tests.ui.stage.logs.test_replication import sending
+from tests.ui.stage.logs.tables import sending
 
 LEFT = Qt.MouseButton.LeftButton
 
@@ -41,21 +42,17 @@ def view(qtbot: QtBot, world: World) -> LogsView:
     view.resize(390, 410)
     with qtbot.waitExposed(view):
         view.show()
-    view.show_moment(now(world))
+    view.show_frame(now(world))
     return view
 
 
-def now(world: World) -> Moment:
-    return Moment(world.history, world.branch, len(world.branch), world.time_us)
+def now(world: World) -> StageFrame:
+    return still_frame(Moment(world.history, world.branch, len(world.branch), world.time_us))
 
 
-def grid(view: LogsView) -> LogGrid:
-    return view.grid
-
-
-def spot(view: LogsView, row: int, index: int) -> QPoint:
-    where = grid(view)
-    return QPoint(round(where.x(index) + where.column / 2), round(where.y(row) + 8))
+def spot(view: LogsView, row: int, index: int = 0) -> QPoint:
+    box = view.grid.cell(index, row) if index else view.grid.head(row)
+    return QPoint(round(box.x + box.w / 2), round(box.y + box.h / 2))
 
 
 def turn(view: LogsView, notches: int) -> None:
@@ -74,8 +71,7 @@ def turn(view: LogsView, notches: int) -> None:
 
 
 def in_view(view: LogsView, index: int) -> bool:
-    where = grid(view)
-    return where.left <= where.x(index) and where.x(index + 1) <= where.width
+    return index in view.grid.indexes
 
 
 def test_an_empty_logs_panel_can_be_painted(qtbot: QtBot) -> None:
@@ -92,7 +88,7 @@ def test_the_newest_entry_is_visible(view: LogsView, world: World) -> None:
 def test_the_newest_entry_stays_visible_as_entries_are_added(view: LogsView, world: World) -> None:
     for until in range(2_000, 3_000, 100):
         world.run_until(ms(until))
-        view.show_moment(now(world))
+        view.show_frame(now(world))
 
         assert in_view(view, max(h.server.log.last_index for h in world.hosts.values()))
 
@@ -101,23 +97,21 @@ def test_the_newest_entry_is_visible_if_its_index_is_very_high(view: LogsView) -
     last = 2**52
     log = Log([Entry(last, 1, Command("x=1"))], last - 1, 1)
     history = new_history(Settings(start={1: Persistent(1, 0, log), 2: Persistent()}))
-    view.show_moment(Moment(history, history.root, 0, 0))
+    view.show_frame(still_frame(Moment(history, history.root, 0, 0)))
     view.grab()
 
-    left = view.grid.x(last)
-    assert view.grid.left <= left < view.grid.width
-    assert "x=1" in view.words_at(QPointF(left + 9, view.grid.y(0) + 8))
+    assert "x=1" in view.words_at(QPointF(spot(view, 0, last)))
     for index in (1, last):
         view.go_to(index)
         view.set_selected(1, index)
-    assert view.grid.columns[0] <= last <= view.grid.columns[1]
+    assert in_view(view, last)
 
 
 def test_scrolling_back_stops_following_new_entries(view: LogsView, world: World) -> None:
     turn(view, 3)
     there = view.horizontalScrollBar().value()
     world.run_until(ms(3_000))
-    view.show_moment(now(world))
+    view.show_frame(now(world))
 
     assert not view._follows
     assert view.horizontalScrollBar().value() == there
@@ -151,7 +145,7 @@ def test_scrolling_to_the_end_follows_new_entries_again(view: LogsView) -> None:
 
 
 def test_a_click_on_an_entry_selects_it(qtbot: QtBot, view: LogsView) -> None:
-    index = grid(view).columns[0] + 2
+    index = view.grid.indexes[0] + 2
     with qtbot.waitSignal(view.picked) as picked:
         QTest.mouseClick(view.viewport(), LEFT, pos=spot(view, 2, index))
 
@@ -160,7 +154,7 @@ def test_a_click_on_an_entry_selects_it(qtbot: QtBot, view: LogsView) -> None:
 
 def test_a_click_on_a_server_name_selects_the_server(qtbot: QtBot, view: LogsView) -> None:
     with qtbot.waitSignal(view.picked) as picked:
-        QTest.mouseClick(view.viewport(), LEFT, pos=QPoint(20, spot(view, 3, 1).y()))
+        QTest.mouseClick(view.viewport(), LEFT, pos=QPoint(20, spot(view, 3).y()))
 
     assert picked.args == [PickedServer(4)]
 
@@ -174,7 +168,7 @@ def test_the_down_key_selects_the_next_server(qtbot: QtBot, view: LogsView) -> N
 
 
 def test_the_tooltip_of_an_entry_describes_it(view: LogsView) -> None:
-    index = grid(view).columns[0] + 1
+    index = view.grid.indexes[0] + 1
     words = view.words_at(QPointF(spot(view, 0, index)))
 
     assert words.startswith(f"Entry {index}, term 1, ")
@@ -182,7 +176,7 @@ def test_the_tooltip_of_an_entry_describes_it(view: LogsView) -> None:
 
 
 def test_the_tooltip_of_a_server_name_describes_the_server(view: LogsView) -> None:
-    words = view.words_at(QPointF(20, spot(view, 0, 1).y()))
+    words = view.words_at(QPointF(20, spot(view, 0).y()))
 
     assert words.startswith("S1: ")
     assert "commit_index" in words
@@ -199,7 +193,7 @@ def test_the_selected_server_is_highlighted(view: LogsView) -> None:
 def test_the_theme_sets_the_background_color(view: LogsView, theme: Theme) -> None:
     view.set_theme(theme)
 
-    assert view.viewport().grab().toImage().pixelColor(3, 60).name().upper() == theme.surface
+    assert view.viewport().grab().toImage().pixelColor(6, 6).name().upper() == theme.surface
 
 
 def test_the_focus_is_visible(qtbot: QtBot, view: LogsView) -> None:
@@ -214,9 +208,8 @@ def test_the_focus_is_visible(qtbot: QtBot, view: LogsView) -> None:
 
 def test_the_accessible_description_names_the_leader(view: LogsView) -> None:
     assert view.accessibleName()
-    table = view.table
-    assert table is not None
-    assert f"S{table.leader}" in view.accessibleDescription()
+    leader = next(row.head.name for row in view.table.rows if row.head.sign == "crown")
+    assert leader in view.accessibleDescription()
 
 
 def test_the_logs_panel_ignores_the_left_and_right_keys(view: LogsView) -> None:
@@ -237,7 +230,7 @@ def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
     view.resize(390, 410)
     with qtbot.waitExposed(view):
         view.show()
-    view.show_moment(now(world))
+    view.show_frame(now(world))
     calls = itertools.count()
     sys.setprofile(lambda *_: next(calls))
     view.viewport().grab()
@@ -250,11 +243,11 @@ def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
 def test_going_to_an_entry_centers_it_and_stops_following(view: LogsView, world: World) -> None:
     view.go_to(20)
     world.run_until(ms(3_000))
-    view.show_moment(now(world))
+    view.show_frame(now(world))
 
     assert not view._follows
     assert in_view(view, 20)
-    assert grid(view).x(20) == pytest.approx(view.viewport().width() / 2, abs=150)
+    assert spot(view, 0, 20).x() == pytest.approx(view.viewport().width() / 2, abs=150)
 
 
 def test_a_button_opens_the_field_for_an_index(view: LogsView) -> None:
@@ -297,7 +290,7 @@ def test_escape_closes_the_field_for_an_index(view: LogsView) -> None:
 def test_pointing_at_a_row_names_its_server(view: LogsView) -> None:
     told = []
     view.pointed.connect(told.append)
-    place = QPointF(20, view.grid.y(2) + 8)
+    place = QPointF(spot(view, 2))
     none = Qt.MouseButton.NoButton
     move = QMouseEvent(
         QEvent.Type.MouseMove, place, place, none, none, Qt.KeyboardModifier.NoModifier
@@ -316,28 +309,28 @@ def test_the_row_of_a_server_in_the_ring_can_be_marked(view: LogsView) -> None:
 
 
 @pytest.mark.parametrize("reduced", [False, True])
-def test_a_tile_lands_unless_motion_is_reduced(view: LogsView, reduced: bool) -> None:
-    moment = now(sending())
-    view.set_reduced_motion(reduced=reduced)
-    view.show_moment(moment)
-    before = view.grab().toImage()
-    arrives_us = min(one.arrives_us for one in view.table.replication.arrivals)
-    view.show_moment(attrs.evolve(moment, time_us=arrives_us - 100))
+def test_a_tile_flies_unless_motion_is_reduced(view: LogsView, reduced: bool) -> None:
+    frame = now(sending())
+    view.show_frame(frame)
+    before, time_us = view.grab().toImage(), frame.time_us + 500
+    clock = AT_REST if reduced else MotionClock(time_us)
+    view.show_frame(attrs.evolve(frame, time_us=time_us, clock=clock, is_still=False))
 
     assert (view.grab().toImage() == before) is reduced
 
 
-def test_heartbeats_neither_read_nor_arrange_the_logs(view: LogsView, monkeypatch) -> None:
+def test_heartbeats_do_not_arrange_the_logs(view: LogsView, monkeypatch) -> None:
     world = led_by()
     world.run_until(world.time_us + ms(100))
-    view.show_moment(now(world))
+    view.show_frame(now(world))
     view.grab()
-    for name in ("table_reader.table_at", "widget.logs_pieces"):
-        monkeypatch.setattr(f"raftviz.ui.stage.logs.{name}", lambda *_, **__: calls.append(1) or [])
+    monkeypatch.setattr(
+        "raftviz.ui.stage.logs.widget.logs_pieces", lambda *_: calls.append(1) or []
+    )
     calls: list[int] = []
     for _ in range(40):
         world.step()
-        view.show_moment(now(world))
+        view.show_frame(now(world))
         view.grab()
 
     assert not calls

@@ -7,9 +7,10 @@ import attrs
 from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
+from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
 from raftviz.ui.base.theme.message_symbols import SHAPES
-from raftviz.ui.stage.logs.model import Cell, LogRow
+from raftviz.ui.stage.logs.model import Pointer
 from raftviz.ui.stage.ring.message_data import MessageFace
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import ClientSign, ServerFace, ServerSign, Tone
@@ -26,7 +27,7 @@ PLAIN = {
     ServerSign: {"face", "x", "y"},
     ClientSign: {"id", "name", "x", "y", "half"},
     MessageFace: {"term", "size", "half_w", "half_h"},
-    Cell: {"index", "entry"},
+    TileLook: {"term", "text", "sizes", "has_term", "stripes"},
     ClusterPicture: {
         *("width", "height", "messages", "servers", "clients", "pips", "labels"),
         *("tags", "captions"),
@@ -57,13 +58,13 @@ SHOWN = {
         "held": {"held"},
         "says": {"shape:dot"},
     },
-    Cell: {
-        "committed": {"cell:committed", "cell:uncommitted"},
-        "known_committed": {"cell:unknown"},
-        "applied": {"cell:unapplied"},
-        "durable": {"cell:not durable"},
-        "gone": {"cell:gone"},
-        "conflicts": {"cell:conflicts"},
+    TileLook: {
+        "members": {"cell:members"},
+        "is_no_op": {"cell:no-op"},
+        "is_dashed": {"cell:committed", "cell:uncommitted"},
+        "is_struck": {"cell:struck"},
+        "is_inactive": {"cell:crashed"},
+        "is_in_memory": {"cell:memory"},
     },
     ClusterPicture: {
         "links": {"cut:both", "cut:one way", "client:waiting"},
@@ -98,11 +99,7 @@ def test_votes_messages_and_tones_are_explained() -> None:
 
 
 def test_rows_of_the_logs_are_explained() -> None:
-    fields = {field.name for field in attrs.fields(LogRow)}
-
-    assert {"next_index", "match_index", "log", "status"} <= fields
-    assert {"mark:next_index", "mark:match_index", "cell:snapshot", "row:crashed"} <= KINDS
-    assert "line:commit" in KINDS
+    assert {f"mark:{name}" for name in get_args(Pointer)} | {"cell:snapshot", "cell:fold"} <= KINDS
 
 
 def test_bands_and_arrows_of_the_timeline_are_explained() -> None:

@@ -779,7 +779,7 @@ def test_a_lesson_shows_the_logs_of_nine_servers_at_once(qtbot: QtBot, file: Pat
         person.window.layouts.show_for_step(("logs",))
         QApplication.processEvents()
         grid = person.window.logs.grid
-    assert len(grid.rows(9)) == 9
+    assert len(grid.places.visible) == 9
 
 
 @pytest.mark.parametrize("size", [(1600, 1000), (1280, 720)])
@@ -794,8 +794,7 @@ def test_a_step_scrolls_the_logs_to_the_server_that_it_describes(
     window.lessons.steps.go(run.lesson.ids.steps.index("the-odd-one"))  # about S5, the last row
     QApplication.processEvents()
     grid = window.logs.grid
-    assert grid.y(4) > grid.top
-    assert grid.y(4) + grid.pitch - grid.marks <= grid.height
+    assert 4 in grid.places.visible
 
 
 def test_the_highlighted_leader_is_the_one_with_the_highest_term(

@@ -16,11 +16,11 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.experiments.failover import Measurement
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.panels.bugs.panel import VariantsView
-from raftviz.ui.stage.logs.model import table_at
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.teaching.lessons.panel import LessonPanel
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.tools.experiments.panel import FailoverView
+from tests.ui.stage.logs.tables import table_at
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -387,11 +387,11 @@ def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Per
         person.press("Right")
     moment = person.session.moment
     ring = cluster_picture(moment, moment.time_us, (500.0, 400.0))
-    table = table_at(moment, selected=1)
+    table = table_at(moment, selected=2)
     assert {server.face.term_words for server in ring.servers} == {""}
     assert {caption.face.term for caption in ring.captions} == {0}
-    assert not any(row.shows_terms for row in table.rows)
-    assert not table.shows_indexes
+    assert "terms" not in table.details
+    assert not any(row.body.pointers for row in table.rows)
     assert not table.replication.checks
 
 

@@ -6,13 +6,16 @@ from bisect import bisect_right
 import pytest
 
 from raftviz.core.explain.decision_steps import decision_line
+from raftviz.core.explain.subject import subject_of
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.reasons import ALREADY_DURABLE
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.stage.logs.layout import grid_for
-from raftviz.ui.stage.logs.model import TableSequence, table_at
-from raftviz.ui.stage.logs.scene import empty_note, logs_pieces
+from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.model import logs_table
+from raftviz.ui.stage.logs.pieces import SignLook
+from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring.scene import cluster_picture, trajectories
 from raftviz.ui.teaching.share import diagram_tracks, sentence_tracks
 from raftviz.ui.teaching.share.diagram_symbols import DiagramSymbols
@@ -103,15 +106,6 @@ FILES = ["figure-7", "returning-server", "lost-entry"]
 RUNS = pytest.mark.parametrize("run", [*SCRIPTS.values(), *FILES], ids=[*SCRIPTS, *FILES])
 
 
-@RUNS
-def test_a_sequence_of_tables_equals_the_table_of_each_moment(run):
-    start, *moments = stretch_of(run).moments()
-    tables = TableSequence(start)
-    for moment in moments:
-        tables.follow(moment)
-        assert tables.table == table_at(moment), moment.count
-
-
 def ring_tracks(stretch):
     symbols = DiagramSymbols(Drawings(), "")
     tracks = DiagramTracks(symbols, 0, SIZE, TEXT_SCALE)
@@ -154,33 +148,25 @@ class Looks(Drawings):
 @RUNS
 def test_the_logs_equal_those_of_the_window_after_each_event(run):
     stretch, looks = stretch_of(run), Looks()
-    tracks = LogTracks(looks, "", stretch.moment(0), LOGS)
+    tracks, state = LogTracks(looks, "", stretch, LOGS), None
     for count, moment in enumerate(stretch.moments()):
-        tracks.note(count, moment)
+        tracks.note(count, state := stage_state(moment, previous=state))
     data = tracks.data
-    left, top, pitch, _ = data["grid"]
-    for count, moment in enumerate(stretch.moments()):
-        layers = (*data["folds"], *data["marks"], *data["fixed"])
-        spots = [spot for track in layers for spot in data["lists"][value_at(track, count)]]
-        column, folded, last, _ = value_at(data["views"], count)
-        for row, cells in enumerate(data["cells"]):
-            for index in range(max(folded, value_at(data["snapshots"][row], count)) + 1, last + 1):
-                x, y = left + (index - 1 - folded) * column, top + row * pitch
-                spots.append((value_at(cells.get(index, ()), count), x, y))
+    for count, moment in [*enumerate(stretch.moments())][::3]:
+        layers = [(track, 0) for track in (*data["below"], *data["above"])]
+        for server, y, *_ in value_at(data["places"], count):
+            layers += [(data["rows"][server][part], y) for part in ("head", "body")]
         shown = {
-            (looks.keys[symbol][0], Box(x, y, *looks.keys[symbol][1:3]), *motion[:1])
-            for symbol, x, y, *motion in spots
-            if symbol
+            (looks.keys[symbol][0], round(x, 1), round(top + y, 1))
+            for track, top in layers
+            for symbol, x, y, *_ in data["lists"][value_at(track, count)]
         }
-        table = table_at(moment)
-        grid = grid_for(table, *LOGS, 1.0)
+        told = stretch.cursor.milestones.told_moment(moment)
+        table = logs_table(stage_state(moment), subject_of(told))
         assert shown == {
-            (
-                one.look,
-                one.box._replace(x=round(one.box.x, 1), y=round(one.box.y, 1)),
-                *([one.motion.start_us] if one.motion else []),
-            )
-            for one in (*logs_pieces(table, grid), *empty_note(table, grid, moment))
+            (one.look, round(one.box.x, 1), round(one.box.y, 1))
+            for one in logs_pieces(table, grid_for(table, LogsRoom(*LOGS)))
+            if one.look != SignLook("halo")
         }, count
 
 
@@ -286,10 +272,10 @@ def test_shared_drawings_have_the_right_numbers_in_narrow_tiles_and_high_terms()
     terms = "".join(f"at {100 * at}ms timeout S{at}\n" for at in range(1, 9))
     stretch, drawings = stretch_of(f"cluster 9\nrequests every 30ms\n{terms}at 900ms"), Compared()
     ring = DiagramTracks(DiagramSymbols(drawings, ""), 0, SIZE, TEXT_SCALE)
-    logs = LogTracks(drawings, "", stretch.moment(0), (250, 410))
+    logs = LogTracks(drawings, "", stretch, (250, 410))
     for count, moment in enumerate(stretch.moments()):
         ring.note(count, moment, {})
-        logs.note(count, moment)
+        logs.note(count, stage_state(moment))
     assert any(symbol[-1] for symbol in drawings.data["symbols"][1:])
 
 

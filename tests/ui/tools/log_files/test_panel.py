@@ -13,10 +13,10 @@ from raftviz.core.sim.settings import Settings
 from raftviz.files import log_files
 from raftviz.tools.log_files.conclusions.evidence import Statement
 from raftviz.ui.base.widgets.row_list import ROW
-from raftviz.ui.stage.logs.model import table_at
 from raftviz.ui.tools.log_files.panel import LogReportView
 from raftviz.ui.tools.log_files.rows import TOO_LONG, ReportRows
 from tests.tools.log_files.sample_logs import etcd_lines, opened, write_etcd_logs
+from tests.ui.stage.logs.tables import table_at
 from tests.ui.user import Person, SharedWindow
 
 
@@ -120,7 +120,7 @@ def test_a_log_that_becomes_unknown_has_lost_no_entries(person: Person, tmp_path
     open_logs(person, tmp_path)
     for number in range(len(person.session.branch)):
         person.window.controller.seek_event(number)
-        assert all(row.gone is None for row in table_at(person.session.moment).rows)
+        assert table_at(person.session.moment).focus.deletion is None
 
 
 def test_a_violation_is_marked(person: Person, tmp_path: Path) -> None:

@@ -11,7 +11,6 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import StageLayout, stage_layout
-from raftviz.ui.stage.logs.model import table_at
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.screen_reader_text import summary
 
@@ -38,7 +37,7 @@ def picture_html(moment: Moment) -> str:
 
 def _image(moment: Moment) -> QImage:
     """Paint the stage. Omit the logs if all are empty."""
-    areas = _areas(table_at(moment).last_index)
+    areas = _areas(max(host.server.log.last_index for host in moment.state.hosts.values()))
     logs = areas.logs
     size = QSize(_WIDTH, round(logs.y + logs.h))
     image = QImage(size * _PIXEL_RATIO, QImage.Format.Format_RGB32)

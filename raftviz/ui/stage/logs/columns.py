@@ -1,0 +1,130 @@
+"""Chooses which log indexes have a column, and how wide it is. The other indexes are folded."""
+
+from collections.abc import Collection, Iterator
+from functools import lru_cache
+from math import floor
+from typing import NamedTuple
+
+from raftviz.raft.log import Log
+from raftviz.ui.base.theme.entry_tile import tile_text
+from raftviz.ui.base.theme.geometry import text_width
+
+NARROW, _TIGHT, _USUAL, _WIDEST = 2.15, 3.6, 4.0, 8.0
+"""The widths of columns as multiples of the text size: for a term, and for short to long commands."""
+
+_THINNEST, _FOLD = 1.9, 2.9
+
+
+class Column(NamedTuple):
+    """The place of one index, or a fold for the indexes from ``first`` to ``last``."""
+
+    first: int
+    last: int
+    x: float
+    w: float
+    is_fold: bool = False
+
+
+class ColumnRoom(NamedTuple):
+    """The room for all columns, the text size, and the width of the first fold, in pixels."""
+
+    left: float
+    width: float
+    size: int
+    fold: float
+
+    @property
+    def count(self) -> int:
+        """The number of columns with commands that fit beside the first fold."""
+        return max(1, floor((self.width - self.fold) / (_TIGHT * self.size)))
+
+
+@lru_cache(maxsize=8)
+def columns_for(
+    room: ColumnRoom,
+    logs: tuple[Log, ...],
+    span: tuple[int, int],
+    shown: range | tuple[int, ...],
+) -> tuple[Column, ...]:
+    """Return a column for each index of ``shown``, and folds for the others.
+
+    ``span`` is the index up to which all logs have a snapshot, and the last index.
+    """
+    (compacted, last), parts, before = span, [], 0
+    for index in (*shown, last + 1):
+        if index > before + 1:
+            parts.append((before + 1, index - 1, _FOLD * room.size if parts else room.fold, True))
+        if index <= last:
+            wide = NARROW * room.size if index <= compacted else _wanted(logs, index, room.size)
+            parts.append((index, index, wide, False))
+        before = index
+    # The widest columns shrink first.
+    free = room.width - sum([wide for _, _, wide, is_fold in parts if is_fold])
+    widths, most = sorted([wide for _, _, wide, is_fold in parts if not is_fold]), room.width
+    for at, wide in enumerate(widths):
+        if wide * (len(widths) - at) > free:
+            most = max(free / (len(widths) - at), room.size)
+            break
+        free -= wide
+    columns, x = [], room.left
+    for first, end, wide, is_fold in parts:
+        columns.append(Column(first, end, x, floor(wide if is_fold else min(wide, most)), is_fold))
+        x += columns[-1].w
+    return tuple(columns)
+
+
+def _wanted(logs: tuple[Log, ...], index: int, size: int) -> float:
+    """Return the width that the entries at an index need."""
+    texts = [tile_text(log[index]) for log in logs if log.snapshot_index < index <= log.last_index]
+    if texts and not any(texts):
+        return NARROW * size
+    longest = max([text_width(text, size) for text in texts], default=0.0) + 0.7 * size
+    return min(max(longest, _USUAL * size), _WIDEST * size)
+
+
+def shown_indexes(
+    room: ColumnRoom,
+    logs: tuple[Log, ...],
+    last: int,
+    conflicts: tuple[int, ...],
+    important: list[int],
+) -> range | tuple[int, ...]:
+    """Return the indexes that have a column: the ``conflicts``, the ``important`` ones and the newest.
+
+    If there is no room for all of these, the first ones stay.
+    """
+    size, count = room.size, room.count
+    narrow, tight, everything = _THINNEST * size, _TIGHT * size, range(1, last + 1)
+    if last * narrow <= room.width:
+        needed = sum([min(_wanted(logs, index, size), tight) for index in everything])
+        if needed <= room.width or last <= count + 1:
+            return everything
+    wanted = [index for index in (*conflicts, *important, last) if 0 < index <= last]
+    # The entry before a conflict shows up to where the logs agree.
+    first = min(*wanted, *[max(1, index - 1) for index in conflicts], last)
+    if first > last - count:
+        return range(max(1, last - count + 1), last + 1)
+    # As in the figures of the paper, narrow tiles show only their terms.
+    if conflicts and _width(room, range(first, last + 1), narrow, last) <= room.width:
+        return everything if last * narrow <= room.width else range(first, last + 1)
+    chosen: set[int] = set()
+    for index in wanted:
+        if not chosen or _width(room, chosen | {index}, narrow, last) <= room.width:
+            chosen.add(index)
+    for index in _neighbors(conflicts, last, count):
+        if _width(room, chosen | {index}, tight, last) <= room.width:
+            chosen.add(index)
+    return tuple(sorted(chosen))
+
+
+def _neighbors(conflicts: tuple[int, ...], last: int, count: int) -> Iterator[int]:
+    yield from (index - 1 for index in conflicts if index > 1)
+    yield from range(last, max(0, last - count), -1)
+
+
+def _width(room: ColumnRoom, shown: Collection[int], column: float, last: int) -> float:
+    """Return the width of these columns and of the folds between them."""
+    if (wide := len(shown) * column) > room.width:
+        return wide
+    folds = sum([index < last and index + 1 not in shown for index in shown])
+    return wide + folds * _FOLD * room.size + (0 if 1 in shown else room.fold)

@@ -1,0 +1,132 @@
+"""Arranges one row of the logs. The upper edge of its tiles is at y = 0."""
+
+from collections.abc import Iterator
+from math import floor
+
+from raftviz.core.sim.details import Details
+from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
+from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.theme import Stripes
+from raftviz.ui.stage.logs.columns import NARROW, Column
+from raftviz.ui.stage.logs.layout import RowShape
+from raftviz.ui.stage.logs.model import RowBody, RowHead
+from raftviz.ui.stage.logs.pieces import BlockLook, Ink, Motion, Piece, SignLook, TextLook
+from raftviz.ui.stage.model.motion import Start
+
+
+def fitting(texts: tuple[str, ...], size: int, width: float) -> str:
+    """Return the first text that fits into a width, or the last one."""
+    # The estimate of the width is generous, and the painter shortens a text that is still too wide.
+    return next((one for one in texts if 0.9 * text_width(one, size) <= width), texts[-1])
+
+
+def head_pieces(head: RowHead, box: Box, size: int) -> Iterator[Piece]:
+    """Yield the name of a server, and the sign before it."""
+    ink: Ink = "broken" if head.is_broken else "muted" if head.sign == "crashed" else "text"
+    name = Box(box.x + 1.4 * size + 2, 0, box.w - 1.4 * size - 2, box.h)
+    yield Piece(TextLook(head.name, size, ink, -1, head.sign != "crashed"), name)
+    if head.sign:
+        half = (0.5 * size, 0.4 * size) if head.sign == "crown" else (0.45 * size, 0.45 * size)
+        yield Piece(
+            SignLook(head.sign, head.term), Box.around(box.x + 0.75 * size, box.h / 2, *half)
+        )
+
+
+def body_pieces(
+    body: RowBody, shape: RowShape, details: Details, stripes: Stripes, new_snapshot: Start | None
+) -> Iterator[Piece]:
+    """Yield the entries of a row, the slots of those that are on their way, and the signs of indexes."""
+    log = body.log
+    if "log" in body.unknown:
+        wide = max(shape.right - shape.left, 8 * shape.size) - 4
+        yield Piece(
+            BlockLook(("log unknown",), shape.small), Box(shape.left + 2, 0, wide, shape.high)
+        )
+        return
+    if log.snapshot_index:
+        yield _snapshot(body, shape, details, new_snapshot)
+    expected = {entry.index: entry.term for entry in body.expected}
+    has_terms, patterns, term_before = "terms" in details, dict(stripes), None
+    for column in shape.columns:
+        index = column.first
+        if column.is_fold:
+            yield from _fold(body, shape, column)
+            term_before = None
+        elif log.snapshot_index < index <= log.last_index:
+            entry, is_open, box = log[index], index > body.committed, shape.tile(column)
+            text = tile_text(entry)
+            if has_terms and box.w < 2.4 * shape.size:
+                text = ""
+            elif not text:
+                box = box.grown(min(0, (floor(NARROW * shape.size) - column.w) // 2), 0)
+            # A committed entry shows its term only at the beginning of a run of this term.
+            has_term = has_terms and (is_open or entry.term != term_before or not text)
+            look = TileLook(
+                entry.term,
+                text,
+                (shape.size, shape.small),
+                entry.configuration,
+                has_term,
+                entry.content is None,
+                is_open,
+                index >= body.doomed,
+                body.is_crashed,
+                index > body.durable,
+                patterns.get(entry.term, 0),
+            )
+            yield Piece(look, box, None, entry)
+            term_before = entry.term
+        elif index in expected:
+            yield Piece(SignLook("slot", expected[index]), shape.tile(column))
+    for name, index in body.pointers:
+        yield _pointer(name, index, shape)
+
+
+def _snapshot(body: RowBody, shape: RowShape, details: Details, start: Start | None) -> Piece:
+    index, size = body.log.snapshot_index, shape.small
+    column = shape.column_of(index)
+    assert column is not None  # the columns cover all indexes
+    right = column.x + column.w
+    if index < min(column.last, body.log.last_index):
+        right -= _stub(shape)
+    box = Box(shape.left + 2, 0, right - shape.left - 4, shape.high)
+    word = "unknown" if "entries" in body.unknown else "snapshot"
+    texts: tuple[str, ...] = f"{word} up to {index}", word, word[:4] + ".", ""
+    if "snapshots" in details and "terms" in details and word == "snapshot":
+        last = f"{index}, {short_terms(f't{body.log.snapshot_term}')}"
+        texts = f"snapshot up to {last}", f"up to {last}", *texts
+    lines: tuple[str, ...] = (fitting(texts, size, box.w - 6),)
+    if body.state:
+        lines = (*lines, body.state) if box.h >= 2.3 * size else (f"{lines[0]}: {body.state}",)
+    return Piece(BlockLook(lines, size), box, start and Motion("grow", start, box.w))
+
+
+def _stub(shape: RowShape) -> int:
+    """Return the width of the folded entries that follow a snapshot in the same column."""
+    return round(1.3 * shape.size)
+
+
+def _fold(body: RowBody, shape: RowShape, column: Column) -> Iterator[Piece]:
+    log, box = body.log, shape.tile(column)
+    last = min(log.last_index, column.last)
+    if last < column.first or last <= log.snapshot_index:
+        return
+    lines: tuple[str, ...] = ()
+    if log.snapshot_index >= column.first:
+        box = box._replace(x=box.x + box.w + 4 - _stub(shape), w=_stub(shape) - 4)
+    elif last < column.last:
+        lines = (fitting((f"to {last}", str(last)), shape.small, box.w - 4),)
+    yield Piece(BlockLook(lines, shape.small, is_fold=True, is_dashed=last > body.committed), box)
+
+
+def _pointer(name: str, index: int, shape: RowShape) -> Piece:
+    """Return the sign of an index: a bar after the commit_index, or a sign on the tile's lower edge."""
+    half = round(0.36 * shape.small)
+    if name == "commit_index":
+        return Piece(SignLook(name), Box(shape.end_of(index) - 7, -3, 9, shape.high + 6))
+    if column := shape.column_of(index):
+        x = column.x + column.w / 2 + column.is_fold * (half if name == "next_index" else -half)
+    else:
+        x = shape.right + half + 2 if index else shape.left - half
+    return Piece(SignLook(name), Box.around(x, shape.high + half / 2, half, half))

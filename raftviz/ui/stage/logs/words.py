@@ -1,0 +1,132 @@
+"""Describes the logs in words, for tooltips and screen readers."""
+
+from raftviz.core.explain.unknown_values import UNKNOWN, value_or_unknown
+from raftviz.core.sim.host import CRASHED, Host
+from raftviz.raft.addresses import Naming
+from raftviz.raft.log import Entry
+from raftviz.raft.state_machine import command_words
+from raftviz.ui.stage.logs.focus import shown_log
+from raftviz.ui.stage.logs.model import LogRow, LogsTable, durable_index, leaders_of, snapshot_state
+from raftviz.ui.stage.model.state import StageState
+
+
+def table_words(state: StageState, table: LogsTable) -> str:
+    """Name the leader and the last entries, and say why each leader's next entry is not committed."""
+    naming, leaders = state.moment.naming, leaders_of(state.cluster.hosts)
+    leader = f"Leader: {naming.name(leaders[0].id)}" if leaders else "No leader"
+    committed = state.moment.committed.last_index
+    words = f"{leader}. Last committed entry: {committed or 'none'}. Last entry: {table.last_index or 'none'}."
+    counts = [
+        tally.words(tally.next_to_commit, naming)
+        if tally.leader == leaders[0].id or tally.next_to_commit > committed
+        else f"{naming.name(tally.leader)} is an old leader. Its own entry {tally.next_to_commit} is not committed."
+        for tally in table.tallies
+    ]
+    return " ".join((words, *counts))
+
+
+def row_words(state: StageState, row: LogRow) -> str:
+    """Describe a server in one line: its status, its term, and how much of its log is committed."""
+    host = state.cluster.hosts[row.server]
+    shown = next(one for one in state.servers if one.id == row.server)
+    what, server = shown.word or shown.role, host.server
+    if host.status is CRASHED and not host.unknown & {"durable", "status"}:
+        what = f"{what} (this row shows the log on its disk)"
+    term = value_or_unknown(host, "current_term", server.current_term)
+    last = value_or_unknown(host, "log", row.body.log.last_index)
+    commit = value_or_unknown(host, "commit_index", server.commit_index)
+    applied = value_or_unknown(host, "last_applied", server.last_applied)
+    words = f"{row.head.name}: {what}, term {term}, last entry {last}, commit_index {commit}, last_applied {applied}"
+    pointers = dict(row.body.pointers)
+    if pointers.keys() - {"commit_index"}:
+        match, following = pointers.get("match_index", UNKNOWN), pointers.get("next_index", UNKNOWN)
+        words += (
+            f"\nThe leader stores for {row.head.name}: match_index {match}, next_index {following}"
+        )
+    return words
+
+
+def cell_words(state: StageState, table: LogsTable, row: LogRow, index: int) -> str:
+    """Describe the place of an index in a row. If nothing is there, return an empty text."""
+    host, name, log = state.cluster.hosts[row.server], row.head.name, row.body.log
+    naming = state.moment.naming
+    if "log" in host.unknown:
+        return f"The recording does not contain the log of {name}."
+    if index <= log.snapshot_index and "entries" in host.unknown:
+        return f"The recording does not contain the entries of {name} up to entry {log.snapshot_index}."
+    if index <= log.snapshot_index:
+        values = snapshot_state(host)
+        words = f"{name} has a snapshot of all entries up to entry {log.snapshot_index}."
+        return f"{words}\nIt contains: {values}" if values else words
+    lines = _entry_lines(state, host, log[index]) if index <= log.last_index else []
+    deletion, check = table.focus.deletion, table.focus.check
+    if deletion and deletion.server == row.server and index >= deletion.first:
+        for entry in deletion.log.slice(index, index):
+            lines.append(f"Just deleted from the log of {name}: {_title(entry, naming)}.")
+    if check and check.index == index and row.server in (check.leader, check.follower):
+        lines.append(check.words(naming))
+    for one in row.arrivals:
+        leader = naming.name(one.leader)
+        if 0 < one.conflict <= index <= log.last_index:
+            lines.append(f"A request from {leader} will delete this entry.")
+        coming = (entry for entry in one.entries if entry.index == index)
+        lines += [f"On its way from {leader}: {_title(entry, naming)}." for entry in coming]
+    return "\n".join((*dict.fromkeys(lines), *copies_words(table, index, naming, row.server)))
+
+
+def copies_words(table: LogsTable, index: int, naming: Naming, leader: int = 0) -> list[str]:
+    """Say what this leader, or each leader, knows about the copies of its entry at ``index``."""
+    return [
+        tally.words(index, naming)
+        for tally in table.tallies
+        if leader in (0, tally.leader) and tally.first <= index <= tally.log.last_index
+    ]
+
+
+def entry_words(entry: Entry, naming: Naming) -> str:
+    """Describe a log entry in a few words, without its index."""
+    changes = "" if entry.configuration is None else "members "
+    words = command_words(entry.text) if entry.command is not None else entry.text_in(naming)
+    return f"term {entry.term}, {changes}{words}"
+
+
+def _title(entry: Entry, naming: Naming) -> str:
+    return f"Entry {entry.index}, {entry_words(entry, naming)}"
+
+
+def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[str]:
+    naming, index, server = state.moment.naming, entry.index, host.server
+    lines = [_title(entry, naming), _commit_words(state, host, entry)]
+    if "durable" in host.unknown:
+        lines.append("The recording does not show whether the entry is on disk.")
+    elif index <= durable_index(host):
+        lines.append("On disk.")
+    else:
+        lines.append("Not on disk yet. The entry would be lost if the server crashed now.")
+    for leader in leaders_of(state.cluster.hosts)[:1]:
+        term = leader.server.log.term_at(index)
+        if index > leader.server.log.snapshot_index and term != entry.term:
+            held = "no entry" if term is None else f"an entry from term {term}"
+            lines.append(f"The leader {naming.name(leader.id)} has {held} at this index.")
+    if server.last_applied < index <= server.commit_index and "last_applied" not in host.unknown:
+        lines.append(f"{naming.name(host.id)} has not applied the entry yet.")
+    return lines
+
+
+def _commit_words(state: StageState, host: Host, entry: Entry) -> str:
+    """Say whether an entry is committed, and which servers know this."""
+    hosts, index = state.cluster.hosts.values(), entry.index
+    knowing = ", ".join(
+        state.moment.naming.name(one.id)
+        for one in hosts
+        if index <= one.server.commit_index and shown_log(one).slice(index, index) == (entry,)
+    )
+    if index <= state.moment.committed.last_index_in(shown_log(host)):
+        if knowing:
+            return f"Committed. Servers that know about the commit: {knowing}."
+        return "Committed, but no running server knows about the commit."
+    if knowing:
+        return f"Not committed. Servers that treat the entry as committed: {knowing}."
+    if all("commit_index" not in one.unknown for one in hosts):
+        return "Not committed."
+    return "The recording does not show whether the entry is committed."
