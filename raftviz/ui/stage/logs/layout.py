@@ -185,7 +185,7 @@ def _text_sizes(room: LogsRoom, names: tuple[str, ...]) -> tuple[int, int, int]:
     """Return the text size of commands, the size of other texts, and the width of the names."""
     lines = max(len(names), 5)
     roomy = min(room.width / 30, room.height / (3.2 * lines + 5), _LARGEST_PX)
-    most = min(room.width / 22, room.height / (1.9 * lines + 4))
+    most = min(room.width / 27, room.height / (1.9 * lines + 4))
     size = max(room.least, floor(min(max(room.size, roomy), most)))
     small = max(room.least, min(room.size, size), round(0.86 * size))
     longest = max([text_width(name, size, bold=True) for name in names])

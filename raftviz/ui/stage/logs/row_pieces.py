@@ -27,7 +27,7 @@ def head_pieces(head: RowHead, box: Box, size: int) -> Iterator[Piece]:
     name = Box(box.x + 1.4 * size + 2, 0, box.w - 1.4 * size - 2, box.h)
     yield Piece(TextLook(head.name, size, ink, -1, head.sign != "crashed"), name)
     if head.sign:
-        half = (0.5 * size, 0.4 * size) if head.sign == "crown" else (0.45 * size, 0.45 * size)
+        half = (size // 2, size // 2 - 1) if head.sign == "crown" else (size // 2 - 1,) * 2
         yield Piece(
             SignLook(head.sign, head.term), Box.around(box.x + 0.75 * size, box.h / 2, *half)
         )

@@ -3,6 +3,7 @@
 import re
 from bisect import bisect_right
 
+import attrs
 import pytest
 
 from raftviz.core.explain.decision_steps import decision_line
@@ -161,7 +162,9 @@ def test_the_logs_equal_those_of_the_window_after_each_event(run):
             for track, top in layers
             for symbol, x, y, *_ in data["lists"][value_at(track, count)]
         }
-        told = stretch.cursor.milestones.told_moment(moment)
+        told = stretch.cursor.milestones.told_moment(
+            attrs.evolve(moment, time_us=moment.time_us + 1)
+        )
         table = logs_table(stage_state(moment), subject_of(told))
         assert shown == {
             (one.look, round(one.box.x, 1), round(one.box.y, 1))
