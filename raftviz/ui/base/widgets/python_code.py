@@ -44,18 +44,20 @@ def _formatter(theme: Theme) -> HtmlFormatter:  # type: ignore[type-arg]
 
 def _style(theme: Theme) -> type[Style]:
     """Return the theme's colors for Python code, in the format of Pygments."""
+    # Green and blue have meanings in the panels that show code.
+    keyword, literal = f"bold {theme.branch(1)}", theme.branch(2)
     styles = {
         Token: theme.text,
-        Keyword: theme.accent,
-        Operator.Word: theme.accent,
-        Keyword.Constant: theme.accent,
+        Keyword: keyword,
+        Operator.Word: keyword,
+        Keyword.Constant: keyword,
         Name.Function: f"bold {theme.text}",
         Name.Class: f"bold {theme.text}",
         Name.Decorator: theme.muted,
-        String: theme.good,
+        String: literal,
         String.Doc: f"italic {theme.muted}",
-        String.Affix: theme.good,
-        Number: theme.good,
+        String.Affix: literal,
+        Number: literal,
         Comment: f"italic {theme.muted}",
     }
     return type("ThemeStyle", (Style,), {"styles": styles, "background_color": theme.surface})

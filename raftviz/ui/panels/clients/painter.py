@@ -116,7 +116,7 @@ def _paint_bar(painter: QPainter, bar: Bar, rows: Rows, *, selected: bool) -> No
         if bar.operation.unexplained
         else (theme.muted, theme.surface)
         if bar.waits
-        else (theme.accent, theme.accent_soft)
+        else (theme.muted, theme.ring)
     )
     colored(painter, None, ground).drawRoundedRect(box, 4, 4)
     if bar.waits:
@@ -151,13 +151,13 @@ def _paint_words(painter: QPainter, seen: Chart, rows: Rows) -> None:
 
 def _paint_crowd(painter: QPainter, crowd: Crowd, rows: Rows) -> None:
     style, theme, box = rows.style, rows.style.theme, rows.bar(crowd.row, crowd.x0, crowd.x1, 4.0)
-    dots = QBrush(QColor(theme.accent), Qt.BrushStyle.Dense6Pattern)
-    for fill in (QBrush(QColor(theme.accent_soft)), dots):
-        colored(painter, pen(theme.accent, 1.0), fill).drawRoundedRect(box, 4, 4)
+    dots = QBrush(QColor(theme.muted), Qt.BrushStyle.Dense6Pattern)
+    for fill in (QBrush(QColor(theme.ring)), dots):
+        colored(painter, pen(theme.muted, 1.0), fill).drawRoundedRect(box, 4, 4)
     text = f"{counted(crowd.count, 'operation')} · zoom in to see single operations"
     width = QFontMetricsF(style.small).horizontalAdvance(text) + 12
     if width < box.width():
         label = QRectF(0, 0, width, box.height() - 2)
         label.moveCenter(QPointF(max(box.left(), 0) + width / 2 + 6, box.center().y()))
-        painter.fillRect(label, QColor(theme.accent_soft))
+        painter.fillRect(label, QColor(theme.ring))
         write(painter, label, text, style.small, theme.text)

@@ -468,14 +468,14 @@ class Panel:
             line.setPen(None)
             line.setSymbol("o")
             line.setSymbolSize(5)
-            line.setSymbolPen(pg.mkPen(theme.accent))
-            line.setSymbolBrush(pg.mkBrush(theme.accent_soft))
+            line.setSymbolPen(pg.mkPen(theme.muted))
+            line.setSymbolBrush(pg.mkBrush(theme.ring))
         elif name == "low":
             line.setPen(pg.mkPen(theme.muted, width=1, style=Qt.PenStyle.DotLine))
         elif name == "one":
             line.setPen(pg.mkPen(theme.text, width=1, style=Qt.PenStyle.DashLine))
         else:
-            line.setPen(pg.mkPen(theme.accent, width=1))
+            line.setPen(pg.mkPen(theme.text, width=1))
 
     def time_at(self, at: QPointF) -> float | None:
         """Return the time in ms at a point of the plot.

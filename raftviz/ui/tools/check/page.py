@@ -119,7 +119,7 @@ class CheckPage(QWidget):
             return
         self.verdict.setText(summary(report))
         self.legend.setText(LEGEND if report.findings else "")
-        tone = "accent" if report.verdict is Verdict.CLEAN else "strong"
+        tone = "good" if report.verdict is Verdict.CLEAN else "strong"
         set_style_property(self.verdict, "tone", tone)
         self.cards += [FindingCard(one, self._checks, self._show_rule) for one in report.findings]
         self.cards += map(ProblemCard, report.problems)

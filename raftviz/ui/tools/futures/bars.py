@@ -21,7 +21,7 @@ _TRACK_PX, _PADDING_PX, _SHORTEST_PX = 10, 4, 70
 
 def bar_color(theme: Theme, side: int) -> str:
     """Return the color of the bars of the first branch (``side`` is 0) or of the second branch."""
-    return blend(theme.surface, theme.timer if side else theme.accent, 0.72)
+    return blend(theme.surface, theme.timer if side else theme.text, 0.72)
 
 
 class ShareBar(OptionButton):

@@ -207,9 +207,9 @@ def test_code_uses_the_colors_of_the_theme(person: Person, theme: Theme) -> None
 
     html = colored(source_of(RULES["commit"].code[0]), theme)
 
-    assert theme.accent.lower() in html.lower()
+    assert theme.branch(1).lower() in html.lower()
     assert "<pre" in html
-    for color in (theme.accent, theme.good, theme.muted, theme.text):
+    for color in (theme.branch(1), theme.branch(2), theme.muted, theme.text):
         assert contrast(color, theme.surface) >= 4.5
 
 
