@@ -104,6 +104,6 @@ class ViewUpdater(QObject):
     def _show_selection(self) -> None:
         window, controller = self._window, self._controller
         window.stage.set_selected(controller.selected)
-        window.timeline.set_selected(controller.selected_server or 0)
+        window.timeline.set_selected(controller.selected)
         self._compare.show_selection()
         window.context.update_actions()

@@ -116,15 +116,10 @@ class Style:
             color = blend(self.theme.muted, color, strength**3)
         return QColor(blend(self.theme.surface, color, strength))
 
-    def message_pen(self, kind: Kind, term: int, *, plain: bool) -> QPen:
-        """Return the pen for the line of a message.
-
-        If ``plain`` is True, the line is thin and has no dashes. Charts use such lines if they show
-        many messages.
-        """
-        pen = QPen(self.line_color(term, kind.strength))
-        pen.setWidthF(1.0 if plain else kind.width * max(1.0, self.unit))
-        if kind.line == "dashed" and not plain:
+    def message_pen(self, kind: Kind, term: int) -> QPen:
+        """Return the pen for the line of a message."""
+        pen = QPen(self.line_color(term, kind.strength), kind.width * max(1.0, self.unit))
+        if kind.line == "dashed":
             pen.setDashPattern([3.0, 2.5])
         pen.setCapStyle(Qt.PenCapStyle.FlatCap)
         return pen

@@ -28,8 +28,8 @@ class Kind(IntEnum):
         kind.line, kind.width, kind.strength, kind.end = line, width, strength, end
         return kind
 
-    HEARTBEAT = 0, "solid", 1.0, 0.55
-    HEARTBEAT_ANSWER = 1, "dashed", 1.0, 0.42
+    HEARTBEAT = 0, "solid", 1.0, 0.75
+    HEARTBEAT_ANSWER = 1, "dashed", 1.0, 0.68
     ENTRIES = 2, "solid", 1.8, 1.0, "arrow"
     ENTRIES_ANSWER = 3, "dashed", 1.3, 0.85, "arrow"
     ENTRIES_REFUSED = 4, "dashed", 1.3, 0.85, "bar"

@@ -96,7 +96,7 @@ class Lanes:
     size.
 
     If ``is_compact`` is True, the rows are too low for labels between them. Then bookmarks and the
-    labels of all actions are in the row of the clients, and messages are thin lines.
+    labels of all actions are in the row of the clients.
     """
 
     servers: int

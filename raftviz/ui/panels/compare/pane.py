@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel
 from raftviz.core.compare.event_differences import Comparison, Side
 from raftviz.core.explain.subject import subject_of
 from raftviz.core.session.history_cursor import HistoryCursor
-from raftviz.core.session.selection import Picked, PickedMessage, server_of
+from raftviz.core.session.selection import Picked, PickedMessage
 from raftviz.core.sim.history import Moment, hosts_at
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.icons import branch_icon
@@ -134,7 +134,7 @@ class Pane(QFrame):
         if isinstance(picked, PickedMessage) and not message:
             picked = None
         self.stage.set_selected(picked)
-        self.timeline.set_selected(server_of(picked) or 0)
+        self.timeline.set_selected(picked)
 
     def show_focus(self, *, has: bool, can_change: bool) -> None:
         """Show whether this side has the focus.

@@ -18,10 +18,16 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import LabelSizes, Pill
-from raftviz.ui.stage.timeline.scene import Arrows, Band, Mark, TimelinePicture, arrows, legs_in
-
-_CROWD = 200
-"""If more arrows than this are near the mouse, the user cannot select any of them."""
+from raftviz.ui.stage.timeline.scene import (
+    Arrows,
+    Band,
+    Mark,
+    Split,
+    TimelinePicture,
+    arrows,
+    legs_in,
+)
+from raftviz.ui.stage.timeline.shown_messages import shown_rows
 
 Hit = Mark | Band | int
 """What is at the mouse position: an action, a change of a server's state, or a message.
@@ -68,6 +74,11 @@ def band_at(picture: TimelinePicture, pointer: Pointer) -> Band | None:
     return next((band for band in under if _near_lane(picture, band.lane, pointer)), None)
 
 
+def split_at(picture: TimelinePicture, pointer: Pointer) -> Split | None:
+    """Return the partition at the time of the mouse pointer, or None."""
+    return next((split for split in picture.splits if split.x0 <= pointer.x <= split.x1), None)
+
+
 def _near_lane(picture: TimelinePicture, lane: int, pointer: Pointer) -> bool:
     lanes = picture.lanes
     reach = min(1.5 * pointer.reach, (lanes.pitch if lane else lanes.strip) / 2)
@@ -80,7 +91,8 @@ def _nearest_leg(
     scale = picture.scale
     first, last = (scale.time_us(pointer.x + side * pointer.reach) for side in (-1, 1))
     rows = legs_in(index, first, last, head_us)
-    if not 0 < len(rows) <= _CROWD:
+    rows = shown_rows(index, rows, picture.shown, picture.known_count)
+    if not len(rows):
         return None
     distance = _distance(arrows(index, rows, scale, picture.lanes, head_us), pointer)
     nearest = int(np.argmin(distance))
@@ -186,6 +198,12 @@ def mark_tip(index: TimelineIndex, mark: Mark) -> str:
     reasons = [because.sentence for because in record.because]
     when = index.history.times.when("at", record.time_us)
     return "\n".join([f"{mark_words(index, mark)}{when}", *reasons])
+
+
+def split_words(index: TimelineIndex, split: Split) -> str:
+    """Describe a partition: when it began, and the servers of each island."""
+    islands = (", ".join(map(index.history.naming.name, island)) for island in split.islands)
+    return f"Partition{index.history.times.when('since', split.start_us)}: {' | '.join(islands)}"
 
 
 def _host_of(index: TimelineIndex, band: Band) -> Host:

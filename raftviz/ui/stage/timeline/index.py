@@ -1,7 +1,7 @@
 """The events of one branch, in tables that the timeline can search quickly.
 
-There are three kinds of tables: ``legs`` for messages, ``spans`` for servers and ``marks`` for
-actions. Most messages have one leg, from the sender to the receiver. If an action changes the
+The tables are ``legs`` for messages, ``spans`` for servers, ``marks`` for actions and ``splits`` for
+partitions. Most messages have one leg, from the sender to the receiver. If an action changes the
 delivery of a message, a new leg begins. During a span, a server's term, role and status stay the
 same.
 """
@@ -11,27 +11,25 @@ from functools import partial
 import numpy as np
 
 from raftviz.core.session.branch_index import BranchIndex, Indexes
-from raftviz.core.session.int_columns import Columns, Floats
+from raftviz.core.session.int_columns import Columns
 from raftviz.core.sim.actions.types import Drop
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import SHUT_DOWN, Host, Status
-from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.links.network import Flight, HeldFlight, Network
 from raftviz.core.sim.members import members_of, role_in_cluster
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import AppendEntriesRequest, Message
 from raftviz.raft.quorum import Configuration
 from raftviz.ui.base.theme.event_codes import ROLE_WORDS, Fate, Kind, RoleCode, StatusCode
 from raftviz.ui.base.theme.message_symbols import SHAPES, shape_of
+from raftviz.ui.stage.model.islands import Groups, groups_of
 
 WHOLE_WAY = 1_000_000
 """If the column ``part`` of ``legs`` has this value, the message has reached the receiver."""
 
 _STATUS = {status: StatusCode[status.name] for status in Status}
 _ROLES = {words: role for role, words in ROLE_WORDS.items()}
-
-_FAINT_WEIGHT = 0.3
-"""In the areas that show many messages, a heartbeat counts as this fraction of a message."""
 
 _SEEN_IN_SPANS = frozenset({"role", "status", "current_term"})
 
@@ -79,6 +77,9 @@ class TimelineIndex(BranchIndex):
     initial state.
 
     ``marks`` has one row per action. If the action concerns no single server, ``lane`` is 0.
+
+    ``splits`` has the time, the event and the islands of each change of the islands. ``decisive``
+    caches the results of ``shown_messages``.
     """
 
     def __init__(
@@ -93,8 +94,7 @@ class TimelineIndex(BranchIndex):
         self.held_rows: list[int] = []
         self._members = self._members_at(self.read)
         self._flying: dict[int, int] = {}
-        self._cover: Floats = np.zeros((len(history.start.hosts) + 1, 1))
-        self._covered = 0
+        self.decisive: dict[int, bool] = {}
         if parent is None:
             self._begin_fresh()
         else:
@@ -121,13 +121,6 @@ class TimelineIndex(BranchIndex):
         since = self.legs.column("since")[rows].min() if rows else self.head_us
         return min(int(since), self.head_us)
 
-    def extend(self, most: int = NEVER) -> bool:
-        """Read up to ``most`` more events of the branch. Return whether the index contains all events."""
-        is_read = super().extend(most)
-        if not is_read:
-            self.cover()  # At the end, calculating all totals at once would take too long.
-        return is_read
-
     def _begin_fresh(self) -> None:
         self.legs = Columns(
             "id", "source", "target", "kind", "term", "since", "end", "arrives", "part", "event",
@@ -140,6 +133,8 @@ class TimelineIndex(BranchIndex):
         }
         for server, host in self.history.start.hosts.items():
             self._open_span(server, self.branch.begins_us, host, -1)
+        islands = groups_of(tuple(self.spans), self.history.network_at(self.branch, 0))
+        self.splits: list[tuple[int, int, Groups]] = [(self.branch.begins_us, -1, islands)]
 
     def _members_at(self, count: int) -> Configuration:
         """Return the members of the cluster after this number of events."""
@@ -164,6 +159,7 @@ class TimelineIndex(BranchIndex):
             for server, spans in parent.spans.items()
         }
         self.marks = parent.marks.first(int(np.searchsorted(parent.marks.column("event"), fork)))
+        self.splits = [split for split in parent.splits if split[1] < fork]
         self.longest_us = parent.longest_us
         self.held_rows = [row for row in parent.held_rows if row < size]
         self.has_clients = bool((self.legs.column("kind") == Kind.CLIENT_REQUEST).any())
@@ -175,6 +171,10 @@ class TimelineIndex(BranchIndex):
             self._launch(flight, number, record)
         if record.part > 0:
             self._note_span(number, record)
+        elif type(record.after) is Network:
+            islands = groups_of(tuple(self.spans), record.after)
+            if islands != self.splits[-1][2]:
+                self.splits.append((record.time_us, number, islands))
         if type(record.event) is Acted:
             self.marks.append(record.time_us, max(0, record.part), number)
 
@@ -258,30 +258,6 @@ class TimelineIndex(BranchIndex):
             self.legs.change(row, "end", time_us)
             self.legs.change(row, "ended", number)
             self.legs.change(row, "fate", fate)
-
-    def cover(self) -> Floats:
-        """Return how many messages cross the gap below each server's line, as running totals.
-
-        ``cover()[gap, n]`` is the total weight of the messages that cross this gap, among
-        the first ``n`` rows of ``legs``. To get the weight in a time range, subtract two
-        totals.
-        """
-        done, size = self._covered, len(self.legs)
-        if size >= self._cover.shape[1]:
-            roomier = np.zeros((self._cover.shape[0], 2 * size + 1))
-            roomier[:, : done + 1] = self._cover[:, : done + 1]
-            self._cover = roomier
-        if done < size:
-            source, target = self.legs.column("source")[done:], self.legs.column("target")[done:]
-            low, high = np.minimum(source, target), np.maximum(source, target)
-            faint = self.legs.column("kind")[done:] <= Kind.HEARTBEAT_ANSWER
-            weight = np.where(faint, _FAINT_WEIGHT, 1.0)
-            gaps = np.arange(self._cover.shape[0])[:, None]
-            crossing = np.where((low <= gaps) & (gaps < high), weight, 0.0)
-            block = np.cumsum(crossing, axis=1) + self._cover[:, done : done + 1]
-            self._cover[:, done + 1 : size + 1] = block
-            self._covered = size
-        return self._cover[:, : size + 1]
 
 
 def timeline_indexes(history: History) -> Indexes[TimelineIndex]:

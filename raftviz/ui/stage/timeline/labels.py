@@ -67,6 +67,7 @@ class Pill:
     plain: bool
     box: Box
     event: int = -1
+    is_leader: bool = False
 
 
 @value
@@ -202,7 +203,7 @@ def _places(
     if not saying.lane or lanes.is_compact:
         yield above_all
         return
-    fits_between_lines = lanes.pitch >= high + 10 * unit
+    fits_between_lines = lanes.pitch >= high + 13 * unit
     if fits_between_lines:
         yield Box(start, y - high - 6 * unit, wide, high)
     for pill in pills:
@@ -215,19 +216,26 @@ def _places(
 
 
 def pills(
-    bands: "Sequence[Band]", acted: frozenset[int], lanes: Lanes, width: float, sizes: LabelSizes
+    bands: "Sequence[Band]",
+    acted: frozenset[int],
+    lanes: Lanes,
+    width: float,
+    sizes: LabelSizes,
+    *,
+    terms: bool = True,
 ) -> tuple[Pill, ...]:
     """Return the labels with the terms and roles of servers.
 
     Leaders, and servers that are not running or do not vote, have labels. Each other term has only one
     label, because all its lines have the same color. ``acted`` contains the numbers of the events that
     are actions. If a label begins at such an event, it is placed to the right of the action's symbol.
+    If ``terms`` is False, the labels name only roles.
     """
     taken, said, found = _Taken([]), set(), []
     for band in sorted(bands, key=lambda band: (_rank(band), band.x0)):
         if _rank(band) == _ORDINARY and band.term in said:
             continue
-        pill = _pill(band, acted, lanes, width, sizes)
+        pill = _pill(band, _texts(band, terms=terms), acted, lanes, width, sizes)
         if pill is not None and taken.leaves(pill.box):
             taken.add(pill.box, margin=1)
             found.append(pill)
@@ -247,7 +255,12 @@ def _rank(band: "Band") -> int:
 
 
 def _pill(
-    band: "Band", acted: frozenset[int], lanes: Lanes, width: float, sizes: LabelSizes
+    band: "Band",
+    texts: Iterator[str],
+    acted: frozenset[int],
+    lanes: Lanes,
+    width: float,
+    sizes: LabelSizes,
 ) -> Pill | None:
     unit = sizes.unit
     left, right = max(band.x0, 0.0), min(band.x1, width)
@@ -256,17 +269,18 @@ def _pill(
     if band.x0 >= 0 and band.event in acted:
         left += 7 * unit
     room = right - left - 4 * unit
-    for text in map(short_terms, _texts(band)):
+    for text in map(short_terms, texts):
         wide = sizes.measure(text) + 8 * unit
         if wide <= room:
             high = min(sizes.height * 0.98, max(lanes.pitch - 2, 11 * unit))
             top = max(lanes.y(band.lane) - high / 2, lanes.top + lanes.strip)
             box = Box(left + 2, min(top, lanes.bottom - high), wide, high)
-            return Pill(band.lane, text, band.term, band.status != StatusCode.UP, box, band.event)
+            plain, is_leader = band.status != StatusCode.UP, band.role == RoleCode.LEADER
+            return Pill(band.lane, text, band.term, plain, box, band.event, is_leader)
     return None
 
 
-def _texts(band: "Band") -> Iterator[str]:
+def _texts(band: "Band", *, terms: bool) -> Iterator[str]:
     """Yield the possible texts of a label, the longest first."""
     if band.status == StatusCode.CRASHED:
         yield "crashed"
@@ -277,10 +291,10 @@ def _texts(band: "Band") -> Iterator[str]:
     elif band.status == StatusCode.PAUSED:
         yield "‖ paused"
         yield "‖"
-    elif band.term:
+    elif band.term and terms:
         if band.role not in (RoleCode.FOLLOWER, RoleCode.UNKNOWN):
             yield f"term {band.term} · {ROLE_WORDS[RoleCode(band.role)]}"
         yield f"term {band.term}"
         yield str(band.term)
-    elif band.role in (RoleCode.LEARNER, RoleCode.NOT_A_MEMBER):
+    elif band.role not in (RoleCode.FOLLOWER, RoleCode.UNKNOWN):
         yield ROLE_WORDS[RoleCode(band.role)]

@@ -1,36 +1,27 @@
-"""Paints the chart of the timeline: the lines of the servers, and the messages between them.
-
-Messages are arrows. If there are too many messages, dark areas show when most of them were sent.
-"""
+"""Paints the chart of the timeline: the lines of the servers, partitions, and the messages."""
 
 from collections import defaultdict
+from itertools import groupby
 
-import numpy as np
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
-from PySide6.QtGui import QBrush, QColor, QImage, QPainter, QPen
+from PySide6.QtGui import QBrush, QColor, QPainter
 
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.chart_style import Style, colored, pen
 from raftviz.ui.base.theme.event_codes import DOWN, Fate, Kind, RoleCode, StatusCode
-from raftviz.ui.stage.timeline.marker_painter import crosses, paint_clearly
-from raftviz.ui.stage.timeline.scene import DENSE_ABOVE, Arrows, Band, Density, TimelinePicture
-
-_SMOOTH_BELOW = 1_200
-"""If the chart has more lines than this, antialiasing is off, because it would be too slow."""
-
-_ENDS_BELOW = 350
-"""If the chart has more arrows than this, they have no arrowheads."""
+from raftviz.ui.base.theme.theme import blend
+from raftviz.ui.stage.timeline.scene import Arrows, Band, Split, TimelinePicture
+from raftviz.ui.stage.timeline.shown_messages import Shown
 
 _DASHES = {RoleCode.LEARNER: (2.6, (5.0, 1.6)), RoleCode.NOT_A_MEMBER: (1.4, (8.0, 6.0))}
 """The widths and dash patterns of the lines of servers that do not vote."""
 
+_STRONG = {Kind.HEARTBEAT: Kind.OTHER, Kind.HEARTBEAT_ANSWER: Kind.OTHER_ANSWER}
+"""A heartbeat that matters looks like any other message."""
+
+_THIN = 0.2
 _THICKNESS = {RoleCode.LEADER: 1.0, RoleCode.CANDIDATE: 0.72, RoleCode.PRE_CANDIDATE: 0.72}
 """The thickness of a server's line while it has this role. For other roles, the line is thin."""
-
-
-def crowd(legs: int) -> int:
-    """Return how much to simplify a chart with this number of messages: from 0 (not at all) to 3."""
-    return (legs > _ENDS_BELOW) + (legs > _SMOOTH_BELOW) + (legs > DENSE_ABOVE)
 
 
 def paint_chart(painter: QPainter, picture: TimelinePicture, style: Style) -> None:
@@ -42,14 +33,28 @@ def paint_chart(painter: QPainter, picture: TimelinePicture, style: Style) -> No
     painter.setBrushOrigin(QPointF(-picture.scale.start_us / picture.scale.us_per_px % 8, 0))
     chart = _Chart(painter, picture, style)
     chart.ground()
-    if picture.density is not None:
-        chart.density(picture.density)
-    if picture.arrows is not None:
-        chart.arrows(picture.arrows)
+    for split in picture.splits:
+        chart.split(split)
+    chart.arrows(picture.arrows, is_strong=picture.shown is not Shown.ALL)
     for band in picture.bands:
         chart.band(band)
-    if picture.arrows is not None:
-        chart.ends(picture.arrows)
+
+
+def paint_subject(
+    painter: QPainter, picture: TimelinePicture, arrows: Arrows, style: Style
+) -> None:
+    """Paint messages with a halo, whether or not the chart shows them."""
+    halo = QColor(style.theme.accent)
+    halo.setAlpha(60)
+    wide = pen(halo, 9 * style.unit)
+    wide.setCapStyle(Qt.PenCapStyle.RoundCap)
+    colored(painter, wide).drawLines(_lines(arrows))
+    _Chart(painter, picture, style).arrows(arrows, is_strong=True)
+
+
+def _lines(arrows: Arrows) -> list[QLineF]:
+    ends = (column.tolist() for column in (arrows.x0, arrows.y0, arrows.x1, arrows.y1))
+    return [QLineF(*line) for line in zip(*ends, strict=True)]
 
 
 @value(eq=False)
@@ -84,89 +89,76 @@ class _Chart:
             painter.setPen(pen(theme.link))
             painter.drawLine(QLineF(begin, round(lanes.y(0)), end, round(lanes.y(0))))
 
+    def split(self, split: Split) -> None:
+        """Paint an area behind each island. The largest island has the weakest tint."""
+        lanes, theme = self.picture.lanes, self.style.theme
+        left, right = max(split.x0, -20.0), min(split.x1, self.picture.scale.width + 20.0)
+        largest, gap = max(split.islands, key=len), min(1.5, lanes.pitch / 12)
+        island_of = {server: island for island in split.islands for server in island}
+        self.smooth(on=True)
+        for island, neighbors in groupby(sorted(island_of), island_of.get):
+            servers = list(neighbors)
+            top = lanes.y(servers[0]) - lanes.pitch / 2 + gap
+            box = QRectF(left, top, right - left, len(servers) * lanes.pitch - 2 * gap)
+            fill = blend(theme.surface, theme.timer, 0.13 if island == largest else 0.28)
+            colored(self.painter, None, fill).drawRoundedRect(box, 5, 5)
+
     # Arrows
 
-    def arrows(self, arrows: Arrows) -> None:
-        """Paint the lines of all messages."""
-        style, legs = self.style, self.picture.legs
-        self.smooth(on=legs <= _SMOOTH_BELOW)
-        lines: defaultdict[tuple[int, int], list[QLineF]] = defaultdict(list)
-        held_lines: list[QLineF] = []
-        ends = (arrows.x0, arrows.y0, arrows.x1, arrows.y1)
-        kinds = (arrows.kind, arrows.term, arrows.held)
-        table = zip(*(column.tolist() for column in (*kinds, *ends)), strict=True)
-        for kind, term, held, *line in table:
-            (held_lines if held else lines[kind, term]).append(QLineF(*line))
-        for kind, term in sorted(lines):
-            self.painter.setPen(self.message_pen(Kind(kind), term))
-            self.painter.drawLines(lines[kind, term])
-        if held_lines:
-            # Messages that an action holds back are dotted lines with a pause symbol.
-            self.painter.setPen(pen(style.theme.muted, 1.4 * style.unit, 1.2, 2.4))
-            self.painter.drawLines(held_lines)
-            high, gap = 4.2 * style.unit, 1.9 * style.unit
-            places = [(line.x1() + side, line.y1()) for line in held_lines for side in (-gap, gap)]
-            bars = [QLineF(x, y - high, x, y + high) for x, y in places]
-            paint_clearly(self.painter, bars, style, 1.5, 3.4)
-
-    def message_pen(self, kind: Kind, term: int) -> QPen:
-        """Return the pen for messages. In a compact chart, they are paler than the servers' lines."""
-        style, picture = self.style, self.picture
-        if not picture.lanes.is_compact:
-            return style.message_pen(kind, term, plain=picture.legs > _ENDS_BELOW)
-        return pen(style.line_color(term, 0.5) if kind.end else style.theme.ring)
-
-    def ends(self, arrows: Arrows) -> None:
-        """Paint arrowheads for received messages, bars for rejections, and crosses for lost messages."""
+    def arrows(self, arrows: Arrows, *, is_strong: bool) -> None:
+        """Paint messages. Unless ``is_strong`` is True, heartbeats are pale."""
+        style = self.style
         self.smooth(on=True)
-        lost, is_compact = np.flatnonzero(arrows.fate == Fate.LOST), self.picture.lanes.is_compact
-        if len(lost) <= _SMOOTH_BELOW:
-            points = zip(arrows.x1[lost].tolist(), arrows.y1[lost].tolist(), strict=True)
-            if is_compact:
-                self.painter.setPen(pen(self.style.theme.faint))
-                self.painter.drawLines(crosses(points, 2.0 * self.style.unit))
+        alike: defaultdict[tuple[Kind, int], list[tuple[QLineF, int]]] = defaultdict(list)
+        columns = (arrows.kind, arrows.term, arrows.fate, arrows.held)
+        table = zip(_lines(arrows), *(column.tolist() for column in columns), strict=True)
+        for line, number, term, fate, held in table:
+            kind = Kind(number)
+            if held:
+                self.held(line)
             else:
-                lines = crosses(points, 3.6 * self.style.unit)
-                paint_clearly(self.painter, lines, self.style, 1.5, 3.6)
-        if is_compact or self.picture.legs > _ENDS_BELOW:
-            return
-        arrived = (arrows.fate == Fate.ARRIVED) | (arrows.fate == Fate.WAITS)
-        for row in np.flatnonzero(arrived).tolist():
-            kind = Kind(int(arrows.kind[row]))
-            if kind.end:
-                color = self.style.line_color(int(arrows.term[row]), kind.strength)
-                ends = (arrows.x0, arrows.y0, arrows.x1, arrows.y1)
-                line = QLineF(*(float(column[row]) for column in ends))
-                self.end(line, color, bar=kind.end == "bar")
+                alike[_STRONG.get(kind, kind) if is_strong else kind, term].append((line, fate))
+        for (kind, term), some in sorted(alike.items()):
+            self.painter.setPen(style.message_pen(kind, term))
+            self.painter.drawLines([line for line, _ in some])
+            for line, fate in some:
+                if kind.end and fate in (Fate.ARRIVED, Fate.WAITS):
+                    self.end(line, kind, style.line_color(term, kind.strength))
+        for line, fate in (one for some in alike.values() for one in some):
+            if fate == Fate.LOST:
+                self.cross(line.p2())
 
-    def end(self, line: QLineF, color: QColor, *, bar: bool) -> None:
+    def held(self, line: QLineF) -> None:
+        """Paint a message that an action holds back, as a dotted line after a pause symbol."""
+        theme, unit, x, y = self.style.theme, self.style.unit, line.x1(), line.y1()
+        colored(self.painter, pen(theme.muted, 1.4 * unit, 1.2, 2.4)).drawLine(line)
+        self.painter.setPen(pen(theme.text, 1.5 * unit))
+        for side in (-1.9 * unit, 1.9 * unit):
+            self.painter.drawLine(QLineF(x + side, y - 4.2 * unit, x + side, y + 4.2 * unit))
+
+    def cross(self, at: QPointF) -> None:
+        """Paint the end of a lost message. The cross fits between two lanes."""
+        arm = min(3.2 * self.style.unit, 0.2 * self.picture.lanes.pitch)
+        self.painter.setPen(pen(self.style.theme.broken, 1.5 * self.style.unit))
+        for corner in (QPointF(arm, arm), QPointF(arm, -arm)):
+            self.painter.drawLine(QLineF(at - corner, at + corner))
+
+    def end(self, line: QLineF, kind: Kind, color: QColor) -> None:
         """Paint an arrowhead or a bar at the end of a message's line."""
         unit, length = self.style.unit, max(line.length(), 1e-6)
         along = QPointF(line.dx() / length, line.dy() / length)
         across = QPointF(-along.y(), along.x())
-        # The colored band of the receiver covers the end of the arrow. So the arrowhead ends at the
-        # edge of the band.
-        tip = line.p2() - along * 2.5
-        if bar:
+        # The receiver's band covers the end of the line. Leaders and candidates have thick bands.
+        is_thick = kind.line == "dashed" or kind is Kind.CLIENT_REQUEST
+        edge = self.style.band_px(self.picture.lanes, 1.0 if is_thick else _THIN) / 2
+        tip = line.p2() - along * min(edge / max(abs(along.y()), 0.05), length / 2)
+        if kind.end == "bar":
             self.painter.setPen(pen(color, 1.8 * unit))
             side = across * (4.0 * unit)
             self.painter.drawLine(QLineF(tip - side, tip + side))
         else:
             back, side = tip - along * (6.5 * unit), across * (2.8 * unit)
             colored(self.painter, None, color).drawPolygon([tip, back + side, back - side])
-
-    def density(self, density: Density) -> None:
-        """Paint how many messages are sent between neighboring servers.
-
-        Darker pixels mean more messages.
-        """
-        image = _density_image(density, self.style)
-        self.smooth(on=False)
-        self.painter.setRenderHint(QPainter.RenderHint.SmoothPixmapTransform, on=False)
-        lanes, width = self.picture.lanes, self.picture.scale.width
-        for gap in range(lanes.servers):
-            target = QRectF(0, lanes.y(gap), width, lanes.y(gap + 1) - lanes.y(gap))
-            self.painter.drawImage(target, image, QRectF(0, gap, width / density.column_px, 1))
 
     # Bands
 
@@ -187,7 +179,7 @@ class _Chart:
             color = style.line_color(band.term) if band.term else QColor(theme.muted)
             dots = pen(color, width * style.unit, *dashes)
         else:
-            thick = style.band_px(self.picture.lanes, _THICKNESS.get(RoleCode(band.role), 0.3))
+            thick = style.band_px(self.picture.lanes, _THICKNESS.get(RoleCode(band.role), _THIN))
             self.bar(band, QRectF(left, y - thick / 2, right - left, thick))
             return
         dots.setDashOffset((left - band.x0) / dots.widthF())
@@ -215,24 +207,3 @@ class _Chart:
             pattern = Qt.BrushStyle.BDiagPattern if is_candidate else Qt.BrushStyle.Dense6Pattern
             stripes = colored(self.painter, None, QBrush(QColor(colors.line), pattern))
             stripes.drawRect(box.adjusted(0.5, 0.5, -0.5, -0.5))
-
-
-def _density_image(density: Density, style: Style) -> QImage:
-    gaps, columns = density.weight.shape
-    # Use the average of neighboring columns. Otherwise, regular heartbeats would look like stripes.
-    padded = np.pad(density.weight, ((0, 0), (2, 2)), mode="edge")
-    even = sum(
-        part * padded[:, at : at + columns] for at, part in enumerate((0.1, 0.25, 0.3, 0.25, 0.1))
-    )
-    strength = np.sqrt(even / max(float(np.max(even)), 1e-9))
-    alpha = np.where(even > 0, 30.0 + 190.0 * strength, 0.0)
-    known = np.unique(density.term)
-    lines = [style.line_color(int(term), 0.7) for term in known]
-    palette = np.array([(line.red(), line.green(), line.blue()) for line in lines])
-    color = palette[np.searchsorted(known, density.term)]
-    pixels = np.empty((gaps, columns, 4), dtype=np.uint8)
-    pixels[..., :3] = color[None, :, ::-1] * (alpha[..., None] / 255.0)
-    pixels[..., 3] = alpha
-    # QImage uses the bytes, but does not keep them in memory. So copy the image.
-    form = QImage.Format.Format_ARGB32_Premultiplied
-    return QImage(pixels.tobytes(), columns, gaps, 4 * columns, form).copy()

@@ -1,6 +1,6 @@
 """Paints everything over the chart of the timeline, such as labels, branches, bookmarks and the time axis."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Protocol
 
@@ -30,20 +30,6 @@ _TURN_PX = 5.0
 """The radius of the curve at the beginning of another branch, in pixels."""
 
 
-def crosses(points: Iterable[tuple[float, float]], arm: float) -> list[QLineF]:
-    """Return the lines of a cross at each point. ``arm`` is half the width of a cross."""
-    ends = [(x, y, side * arm) for x, y in points for side in (1, -1)]
-    return [QLineF(x - arm, y - down, x + arm, y + down) for x, y, down in ends]
-
-
-def paint_clearly(
-    painter: QPainter, lines: list[QLineF], style: Style, width: float, edge: float
-) -> None:
-    """Paint lines with an edge in the background color, so that they stand out."""
-    for color, wide in ((style.theme.surface, edge), (style.theme.text, width)):
-        colored(painter, pen(color, wide * style.unit)).drawLines(lines)
-
-
 # Actions, violations and their labels
 
 
@@ -51,28 +37,18 @@ def paint_signs(
     painter: QPainter,
     picture: "TimelinePicture",
     style: Style,
-    crashes: Collection[int],
     violations: Sequence[Violation],
 ) -> None:
-    """Paint the symbols of actions and violations, but not their labels.
-
-    ``crashes`` contains the numbers of the events in which an action crashed a server.
-    """
+    """Paint the symbols of actions and violations, but not their labels."""
     lanes, theme, arm = picture.lanes, style.theme, 4.6 * style.unit
     if lanes.is_compact:
         arm = 3.8 * style.unit
     painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
     for mark in picture.marks:
         x, y = mark.x, lanes.y(mark.lane)
-        if not mark.lane:  # lane 0 means that the action concerns all servers
-            colored(painter, pen(theme.muted, 1.0, 1.0, 3.0))
-            painter.drawLine(QLineF(x, y, x, lanes.bottom))
-        if mark.event in crashes:
-            paint_clearly(painter, crosses([(x, y)], arm), style, 2.4, 5.0)
-        else:
-            corners = ((0, -arm), (arm, 0), (0, arm), (-arm, 0))
-            colored(painter, pen(theme.surface, 1.5), theme.text)
-            painter.drawPolygon([QPointF(x + dx, y + dy) for dx, dy in corners])
+        corners = ((0, -arm), (arm, 0), (0, arm), (-arm, 0))
+        colored(painter, pen(theme.surface, 1.5), theme.text)
+        painter.drawPolygon([QPointF(x + dx, y + dy) for dx, dy in corners])
     for time_us, servers, _ in violations:
         x = picture.scale.x(time_us)
         if -10 <= x <= picture.scale.width + 10:
@@ -94,7 +70,7 @@ def paint_words(painter: QPainter, words: Sequence[Word], style: Style) -> None:
     for word in words:
         box = QRectF(*word.box)
         colored(painter, None, ground).drawRoundedRect(box.adjusted(-2, 0, 2, 0), 3, 3)
-        write(painter, box, word.text, style.bold, getattr(style.theme, word.tone))
+        write(painter, box, word.text, style.font, getattr(style.theme, word.tone))
 
 
 def paint_end_note(
@@ -121,17 +97,20 @@ def paint_terms(painter: QPainter, pills: Sequence[Pill], style: Style, kept: Pi
     Equal labels are painted only once and then copied.
     """
     for pill in pills:
-        key = (pill.text, pill.term, pill.plain)
+        key = (pill.text, pill.term, pill.plain, pill.is_leader)
         kept.paint(painter, QRectF(*pill.box), key, partial(_paint_pill, pill=pill, style=style))
 
 
 def _paint_pill(painter: QPainter, box: QRectF, *, pill: Pill, style: Style) -> None:
     theme, colors = style.theme, style.theme.term(pill.term)
-    line, fill = (theme.muted, theme.surface) if pill.plain else (colors.line, colors.fill)
-    path = QPainterPath()
-    path.addRoundedRect(box, box.height() / 2.6, box.height() / 2.6)
-    colored(painter, pen(line, 1.0), fill).drawPath(path)
-    write(painter, box, pill.text, style.small, theme.text)
+    line, fill, ink = colors.line, colors.fill, colors.on_fill
+    if pill.plain:
+        line, fill, ink = theme.muted, theme.surface, theme.text
+    elif pill.is_leader:
+        fill, ink = colors.solid, colors.on_solid
+    corner = box.height() / 2.6
+    colored(painter, pen(line, 1.0), fill).drawRoundedRect(box, corner, corner)
+    write(painter, box, pill.text, style.small, ink)
 
 
 # The time cursor, the time axis and the names beside the lanes

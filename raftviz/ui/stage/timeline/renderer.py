@@ -5,13 +5,14 @@ from math import inf
 
 import attrs
 import numpy as np
-from PySide6.QtCore import QLineF, QPointF, QRectF
+from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter
 
 from raftviz.core.session.bookmarks import bookmarks_text
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.units import NEVER
 from raftviz.ui.base.theme.chart_style import Style, colored, paint_selection, pen
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
@@ -20,16 +21,18 @@ from raftviz.ui.stage.timeline import branches_and_bookmarks, hit_test, labels, 
 from raftviz.ui.stage.timeline.branch_drag import BRANCH_HINT, HINT, Control, Pull, Spot
 from raftviz.ui.stage.timeline.chart_cache import EDGE_PX, Chart
 from raftviz.ui.stage.timeline.index import TimelineIndex
-from raftviz.ui.stage.timeline.lane_painter import crowd, paint_chart
+from raftviz.ui.stage.timeline.lane_painter import paint_chart, paint_subject
 from raftviz.ui.stage.timeline.scene import (
     Band,
     Mark,
+    Split,
     TimelinePicture,
     arrows,
     legs_in,
     timeline_picture,
 )
 from raftviz.ui.stage.timeline.server_names import server_names
+from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at
 
 Found = (
     hit_test.Hit
@@ -53,24 +56,24 @@ def picture_of(
     head_us: int,
     style: Style,
     context: branches_and_bookmarks.TimelineContext,
-    ratio: float = 1.0,
+    known_count: int = NEVER,
     fresh_us: float = -inf,
 ) -> TimelinePicture:
-    """Return the result of ``timeline_picture`` for the fonts of a style and a device pixel ratio."""
+    """Return the result of ``timeline_picture`` for the fonts of a style."""
     return timeline_picture(
         index,
         scale,
         lanes,
         head_us,
         tick_px=84 * style.unit,
-        column_px=1 / ratio,
+        known_count=known_count,
         fresh_us=fresh_us,
         context=context,
         measure=QFontMetricsF(style.small).horizontalAdvance,
     )
 
 
-def crashes_in(index: TimelineIndex, picture: TimelinePicture) -> frozenset[int]:
+def _crashes_in(index: TimelineIndex, picture: TimelinePicture) -> frozenset[int]:
     """Return the numbers of the visible events in which an action crashed a server."""
     events = {mark.event: index.branch[mark.event].event for mark in picture.marks}
     return frozenset(
@@ -86,20 +89,23 @@ def placed_labels(
     style: Style,
     violations: Sequence[labels.Violation],
     earlier: hit_test.EarlierAction | None = None,
+    *,
+    terms: bool = True,
 ) -> tuple[tuple[labels.Pill, ...], tuple[labels.Word, ...]]:
     """Return the labels of terms and roles, and the labels of actions and violations."""
     lanes, scale = picture.lanes, picture.scale
     acted = frozenset(mark.event for mark in picture.marks)
-    pills = labels.pills(picture.bands, acted, lanes, scale.width, _label_sizes(style.small, style))
+    small = _label_sizes(style.small, style)
+    pills = labels.pills(picture.bands, acted, lanes, scale.width, small, terms=terms)
     if earlier is not None:
         pills += (earlier.pill,)
     # If a server has the label “crashed”, the action needs no second label.
-    told = crashes_in(index, picture) & {pill.event for pill in pills}
+    told = _crashes_in(index, picture) & {pill.event for pill in pills}
     told |= {earlier.event} if earlier else set()
     marks = [mark for mark in picture.marks if mark.event not in told]
     said = [labels.Saying.of_violation(one, scale) for one in violations]
     said += [labels.Saying(mark.x, mark.lane, hit_test.mark_words(index, mark)) for mark in marks]
-    sizes = _label_sizes(style.bold, style)
+    sizes = _label_sizes(style.font, style)
     flags = picture.flags.boxes(lanes)
     return pills, labels.placed_words(said, lanes, scale.width, sizes, pills, flags)
 
@@ -128,6 +134,8 @@ class TimelineRenderer:
     _violations: Sequence[labels.Violation]
     context: branches_and_bookmarks.TimelineContext
     _marks: PaintMarks | None = None
+    known_count: int = NEVER
+    shows_terms: bool = True
     read: int = attrs.field(init=False)
     picture: TimelinePicture = attrs.field(init=False)
     earlier: hit_test.EarlierAction | None = attrs.field(init=False)
@@ -143,7 +151,7 @@ class TimelineRenderer:
         flags = picture.flags.boxes(picture.lanes)
         self.earlier = None if earlier and any(map(earlier.pill.box.touches, flags)) else earlier
         self.pills, self.words = placed_labels(
-            self.index, picture, self.style, self._violations, self.earlier
+            self.index, picture, self.style, self._violations, self.earlier, terms=self.shows_terms
         )
 
     def _painted_chart(self) -> TimelinePicture:
@@ -155,38 +163,40 @@ class TimelineRenderer:
             flags=bool(context.marked or context.beginnings),
             others=len(context.others),
         )
-        legs = len(legs_in(index, scale.start_us, scale.end_us, self.head_us))
-        of = (index, style, lanes, scale.us_per_px, crowd(legs), self._violations)
+        shown = shown_at(scale, len(legs_in(index, scale.start_us, scale.end_us, self.head_us)))
+        of = (index, style, lanes, scale.us_per_px, shown, self.known_count, self._violations)
         x = self._chart.carry_on(of, scale, self.height, self.ratio)
         fresh_us = scale.time_us(x - EDGE_PX)
         picture = picture_of(
-            index, scale, lanes, self.head_us, style, context, self.ratio, fresh_us
+            index, scale, lanes, self.head_us, style, context, self.known_count, fresh_us
         )
-        crashes = crashes_in(index, picture)
         with self._chart.painter(x, QColor(style.theme.surface)) as painter:
             paint_chart(painter, picture, style)
-            marker_painter.paint_signs(painter, picture, style, crashes, self._violations)
-        # If there are many messages, the darkest color stands for their highest density. A new
-        # message can increase this density, and then all colors change. So the chart must be
-        # painted again after each new message.
-        self._chart.settle(index.settled_us if picture.density is None else -inf)
+            marker_painter.paint_signs(painter, picture, style, self._violations)
+        self._chart.settle(index.settled_us)
         return picture
 
     def paint(
-        self, painter: QPainter, moment: Moment, hovered: Found | None, pull: Pull | None = None
+        self,
+        painter: QPainter,
+        moment: Moment,
+        hovered: Found | None,
+        pull: Pull | None = None,
+        subjects: Sequence[int] = (),
     ) -> None:
         """Paint the whole timeline.
 
         ``hovered`` is the item under the mouse pointer. ``pull`` is the branch that the user is
-        creating by dragging.
+        creating by dragging. ``subjects`` are the rows of the messages that have a halo.
         """
         style, picture, cursor_us = self.style, self.picture, moment.time_us
         painter.save()
         self._enter_chart(painter)
         painter.drawPixmap(0, 0, self._chart.pixmap)
         marker_painter.paint_end_note(painter, picture, self.words, style)
-        if isinstance(hovered, int):
-            self._paint_leg(painter, hovered)
+        if rows := {*subjects, *([hovered] if isinstance(hovered, int) else [])}:
+            place = (self.scale, picture.lanes, self.head_us, self.known_count)
+            paint_subject(painter, picture, arrows(self.index, np.array([*rows]), *place), style)
         # Paint the labels after the marks, so that no mark covers a label.
         if self._marks is not None:
             self._marks(painter, picture.scale, picture.lanes, style)
@@ -197,8 +207,6 @@ class TimelineRenderer:
             later = QRectF(x, 0, self.scale.width - x, picture.lanes.foot)
             painter.fillRect(later, QColor(style.theme.raised))
             pills, words = self._labels_until(x)
-        if not moment.secrecy.shows_terms:
-            pills = [pill for pill in pills if pill.plain]
         begins_us = self.index.branch.begins_us
         marker_painter.paint_axis(
             painter, picture, style, cursor_us, begins_us=begins_us, grip=self._can_fork
@@ -228,7 +236,9 @@ class TimelineRenderer:
         bands = (attrs.evolve(band, x1=min(band.x1, x)) for band in self.picture.bands)
         marks = (mark for mark in self.picture.marks if mark.x <= x)
         known = attrs.evolve(self.picture, bands=tuple(bands), marks=tuple(marks))
-        pills, words = placed_labels(self.index, known, self.style, self._violations, self.earlier)
+        pills, words = placed_labels(
+            self.index, known, self.style, self._violations, self.earlier, terms=self.shows_terms
+        )
         return (
             [pill for pill in pills if pill.box.x + pill.box.w <= x],
             [word for word in words if word.box.x + word.box.w <= x],
@@ -246,9 +256,17 @@ class TimelineRenderer:
         """Return whether the painted timeline is still valid after new events."""
         if context is not self.context:
             return False
-        if self.picture.density is not None:
+        if self.picture.shown is Shown.NONE:
             return int(self.scale.x(head_us)) == int(self.scale.x(self.head_us))
         return head_us == self.head_us and read == self.read
+
+    def rows_of(self, message: int | None, events: Sequence[int]) -> list[int]:
+        """Return the visible legs of the message with this id, and of those that these events received or lost."""
+        if message is None and not events:
+            return []
+        rows = legs_in(self.index, self.scale.start_us, self.scale.end_us, self.head_us)
+        ids, ended = (self.index.legs.column(field)[rows] for field in ("id", "ended"))
+        return [int(row) for row in rows[(ids == message) | np.isin(ended, events)]]
 
     def paint_lit(self, painter: QPainter, events: Sequence[int]) -> None:
         """Paint circles around the event that the *Why* panel explains, and around its causes.
@@ -281,20 +299,17 @@ class TimelineRenderer:
     def hint(self) -> str:
         """The tooltip for empty parts of the timeline."""
         hint = f"{HINT}\n{BRANCH_HINT}" if self._can_fork else HINT
-        if self.picture.density is None:
-            return hint
-        count = f"{self.picture.density.legs:,}"
-        return f"{count} messages. Darker areas contain more messages. Zoom in to see single messages.\n{hint}"
+        return hint if self.picture.shown is Shown.ALL else f"Zoom in to see all messages.\n{hint}"
 
     def hit(self, x: float, y: float, moment: Moment) -> Found | None:
         """Return the item at a position in the widget, or None. ``moment`` is the displayed one."""
         found = self._item_at(x, y, moment.time_us)
         return None if self._is_hidden(found, moment) else found
 
-    def _is_hidden(self, found: Found | None, moment: Moment) -> bool:
+    def _is_hidden(self, found: Found | Split | None, moment: Moment) -> bool:
         """Return whether the description of an item would reveal a hidden event."""
         match found:
-            case Mark(event=number) | Band(event=number):
+            case Mark(event=number) | Band(event=number) | Split(event=number):
                 return number >= moment.known_count
             case int(row):
                 return self.index.legs.value(row, "ended") >= moment.known_count or (
@@ -370,9 +385,10 @@ class TimelineRenderer:
 
         In an empty area, return an empty text.
         """
-        found = self.hit(x, y, moment)
+        found: Found | Split | None = self.hit(x, y, moment)
         if found is None and x >= self.style.gutter and y < self.picture.lanes.bottom:
-            found = hit_test.band_at(self.picture, self._pointer(x, y))
+            at = self._pointer(x, y)
+            found = hit_test.band_at(self.picture, at) or hit_test.split_at(self.picture, at)
         match None if self._is_hidden(found, moment) else found:
             case branches_and_bookmarks.FlagSign(marked=marked):
                 words = bookmarks_text(marked, self.picture.times)
@@ -382,6 +398,8 @@ class TimelineRenderer:
                 words = hit_test.mark_tip(self.index, mark)
             case Band() as band:
                 words = hit_test.band_words(self.index, band)
+            case Split() as split if self.scale.time_us(x - self.style.gutter) <= moment.known_us:
+                words = hit_test.split_words(self.index, split)
             case int(row):
                 words = hit_test.leg_words(self.index, row, self.head_us)
             case hit_test.EarlierAction(tip=words) | Control(value=words):
@@ -392,10 +410,3 @@ class TimelineRenderer:
 
     def _pointer(self, x: float, y: float) -> hit_test.Pointer:
         return hit_test.Pointer(x - self.style.gutter, y, 5.0 * self.style.unit)
-
-    def _paint_leg(self, painter: QPainter, row: int) -> None:
-        picture = self.picture
-        leg = arrows(self.index, np.array([row]), picture.scale, picture.lanes, self.head_us)
-        line = QLineF(*(float(ends[0]) for ends in (leg.x0, leg.y0, leg.x1, leg.y1)))
-        painter.setPen(pen(self.style.theme.text, 2.6 * self.style.unit))
-        painter.drawLine(line)

@@ -1,9 +1,8 @@
-"""Calculates the positions of everything on the timeline, such as arrows and symbols.
+"""Calculates the positions of everything on the timeline, such as arrows and symbols."""
 
-If more than ``DENSE_ABOVE`` messages are visible, shaded areas replace the arrows.
-"""
-
+from bisect import bisect_right
 from collections.abc import Iterator
+from operator import itemgetter
 
 import numpy as np
 
@@ -15,11 +14,10 @@ from raftviz.system.immutable import value
 from raftviz.ui.base.theme.event_codes import Fate
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
+from raftviz.ui.stage.model.islands import Groups
 from raftviz.ui.stage.timeline import branches_and_bookmarks
 from raftviz.ui.stage.timeline.index import WHOLE_WAY, TimelineIndex
-
-DENSE_ABOVE = 3_000
-"""The maximum number of messages that are shown as arrows."""
+from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at, shown_rows
 
 _MIN_BAND_PX = 2.0
 _MIN_MARK_PX = 4.0
@@ -48,21 +46,15 @@ class Arrows:
         return len(self.rows)
 
 
-@value(eq=False)
-class Density:
-    """The number of messages between neighboring servers. It is shown if there are too many arrows.
+@value
+class Split:
+    """A period from ``x0`` to ``x1`` in which the network is partitioned into ``islands``."""
 
-    ``weight[gap, column]`` is the number of messages that cross the gap between two servers'
-    lines, for each column of ``column_px`` pixels. Heartbeats count less than other messages.
-    Gap 0 is between the line of the clients and the line of S1. ``term[column]`` is the highest
-    current term of any server at the end of this column. ``legs`` is the number of all visible
-    messages.
-    """
-
-    weight: Floats
-    term: Ints
-    column_px: float
-    legs: int
+    x0: float
+    x1: float
+    islands: Groups
+    event: int
+    start_us: int
 
 
 @value
@@ -109,19 +101,18 @@ class Fork:
 class TimelinePicture:
     """The positions of everything that the timeline shows.
 
-    If too many messages are visible, ``arrows`` is None, and ``density`` is shown instead.
-    Otherwise, ``density`` is None. ``begin_x`` is the position at which the history begins, and
-    ``head_x`` is the position of the last event. ``legs`` is
-    the number of visible messages. ``end_note`` is the text in the empty part after the last event.
+    ``shown`` says which messages have arrows. ``begin_x`` is the position at which the history begins,
+    and ``head_x`` is the position of the last event. ``end_note`` is the text in the empty part after
+    the last event. Arrows reveal no event after the first ``known_count`` events.
     """
 
     scale: TimeScale
     lanes: Lanes
     begin_x: float
     head_x: float
-    legs: int
-    arrows: Arrows | None
-    density: Density | None
+    shown: Shown
+    arrows: Arrows
+    splits: tuple[Split, ...]
     bands: tuple[Band, ...]
     marks: tuple[Mark, ...]
     forks: tuple[Fork, ...]
@@ -132,6 +123,7 @@ class TimelinePicture:
     begins_later: bool = False
     """Whether the history does not contain the first events, because they were deleted."""
     times: TimeDisplay = SINCE_START
+    known_count: int = NEVER
 
 
 def _estimated(text: str) -> float:
@@ -145,7 +137,7 @@ def timeline_picture(
     head_us: int,
     *,
     tick_px: float = 90.0,
-    column_px: float = 1.0,
+    known_count: int = NEVER,
     fresh_us: float = -NEVER,
     context: branches_and_bookmarks.TimelineContext | None = None,
     measure: branches_and_bookmarks.Measure = _estimated,
@@ -157,18 +149,18 @@ def timeline_picture(
     """
     context = context or branches_and_bookmarks.context_of(index.history, index.branch)
     rows = legs_in(index, scale.start_us, scale.end_us, head_us)
-    count = len(rows)
-    dense = count > DENSE_ABOVE
-    if not dense and fresh_us > scale.start_us:
+    shown = shown_at(scale, len(rows))
+    if fresh_us > scale.start_us:
         rows = rows[index.legs.column("end")[rows] >= fresh_us]
+    rows = shown_rows(index, rows, shown, known_count)
     return TimelinePicture(
         scale,
         lanes,
         scale.x(index.branch.begins_us),
         scale.x(head_us),
-        count,
-        None if dense else arrows(index, rows, scale, lanes, head_us),
-        density(index, scale, head_us, column_px) if dense else None,
+        shown,
+        arrows(index, rows, scale, lanes, head_us, known_count),
+        tuple(_splits(index, scale, head_us)),
         tuple(band for lane in index.spans for band in _bands(index, lane, scale, head_us)),
         _marks(index, scale),
         _forks(context, scale),
@@ -178,6 +170,7 @@ def timeline_picture(
         end_note(index.history),
         begins_later=index.branch.begins_us > 0,
         times=index.history.times,
+        known_count=known_count,
     )
 
 
@@ -202,10 +195,16 @@ def legs_in(index: TimelineIndex, first_us: float, last_us: float, head_us: int)
 
 
 def arrows(
-    index: TimelineIndex, rows: Ints, scale: TimeScale, lanes: Lanes, head_us: int
+    index: TimelineIndex,
+    rows: Ints,
+    scale: TimeScale,
+    lanes: Lanes,
+    head_us: int,
+    known_count: int = NEVER,
 ) -> Arrows:
     """Return the arrows of the messages in ``rows``. Arrows end at ``head_us`` at the latest."""
     take = {field: index.legs.column(field)[rows] for field in index.legs.fields}
+    take["fate"] = np.where(take["ended"] < known_count, take["fate"], Fate.FLYING)
     since, until = take["since"], np.minimum(take["end"], head_us)
     span = np.maximum(take["arrives"] - since, 1)
     begun: Floats = take["part"] / float(WHOLE_WAY)
@@ -214,12 +213,18 @@ def arrows(
     covered = np.where(arrived, 1.0, covered)
     lane_y = np.array([lanes.y(lane) for lane in range(lanes.servers + 1)], dtype=np.float64)
     source, target = lane_y[take["source"]], lane_y[take["target"]]
+    x0, x1 = _x(since, scale), _x(until, scale)
+    y0, y1 = source + (target - source) * begun, source + (target - source) * covered
+    if (lost := take["fate"] == Fate.LOST).any():
+        y1[lost] = _between_lanes(y0[lost], source[lost], target[lost], lane_y)
+        # With one length, the lost messages of a broadcast share their cross.
+        x1[lost] = np.minimum(x1[lost], x0[lost] + lanes.pitch)
     return Arrows(
         rows,
-        _x(since, scale),
-        source + (target - source) * begun,
-        _x(until, scale),
-        source + (target - source) * covered,
+        x0,
+        y0,
+        x1,
+        y1,
         *(take[key] for key in ("kind", "term", "fate", "held")),
     )
 
@@ -228,34 +233,22 @@ def _x(times_us: Ints, scale: TimeScale) -> Floats:
     return (times_us.astype(np.float64) - scale.start_us) / scale.us_per_px
 
 
-def density(
-    index: TimelineIndex, scale: TimeScale, head_us: int, column_px: float = 1.0
-) -> Density:
-    """Return how many messages are sent between neighboring servers, for each column of pixels."""
-    since, cover = index.legs.column("since"), index.cover()
-    columns = int(np.ceil(scale.width / column_px))
-    edges = scale.start_us + np.arange(columns + 1) * (column_px * scale.us_per_px)
-    at = np.searchsorted(since, edges)
-    high = int(np.searchsorted(since, head_us, side="right"))
-    return Density(
-        cover[:, at[1:]] - cover[:, at[:-1]],
-        _highest_terms(index, edges[1:]),
-        column_px,
-        int(min(at[-1], high) - at[0]),
-    )
+def _between_lanes(y: Floats, source: Floats, target: Floats, lane_y: Floats) -> Floats:
+    """Return where lost legs that begin at ``y`` end: between the lanes around ``y``, and so on no server."""
+    middles = (lane_y[:-1] + lane_y[1:]) / 2
+    inside = np.clip(y, np.minimum(source, target) + 1, np.maximum(source, target) - 1)
+    ends: Floats = middles[np.clip(np.searchsorted(lane_y, inside) - 1, 0, len(middles) - 1)]
+    return ends
 
 
-def _highest_terms(index: TimelineIndex, times_us: Floats) -> Ints:
-    """Return the highest current term of any server at each time.
-
-    The terms in the messages are not suitable. The messages of clients have no term, and pre-vote
-    requests contain the next term, even if no election follows.
-    """
-    spans = index.spans.values()
-    starts = np.concatenate([span.column("start") for span in spans])
-    order = np.argsort(starts, kind="stable")
-    highest = np.maximum.accumulate(np.concatenate([span.column("term") for span in spans])[order])
-    return highest[np.maximum(np.searchsorted(starts[order], times_us, side="right") - 1, 0)]
+def _splits(index: TimelineIndex, scale: TimeScale, head_us: int) -> Iterator[Split]:
+    low = max(0, bisect_right(index.splits, scale.start_us, key=itemgetter(0)) - 1)
+    high = bisect_right(index.splits, min(scale.end_us, head_us), key=itemgetter(0))
+    for row in range(low, high):
+        start_us, event, islands = index.splits[row]
+        end_us = min(index.splits[row + 1][0], head_us) if row + 1 < len(index.splits) else head_us
+        if islands and end_us - start_us >= scale.us_per_px:
+            yield Split(scale.x(start_us), scale.x(end_us), islands, event, start_us)
 
 
 def _bands(index: TimelineIndex, lane: int, scale: TimeScale, head_us: int) -> Iterator[Band]:

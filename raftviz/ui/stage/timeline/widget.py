@@ -12,7 +12,9 @@ from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_index import SLICE, Indexes
+from raftviz.core.session.selection import Picked, PickedMessage, server_of
 from raftviz.core.sim.history import History, Moment
+from raftviz.core.sim.units import NEVER
 from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -41,6 +43,12 @@ if TYPE_CHECKING:
 
 _FIRST_US_PER_PX = 420.0
 """The initial zoom in µs per pixel. It shows one election and the first heartbeats."""
+
+
+def _secrets(moment: Moment) -> tuple[int, bool]:
+    """Return the number of events that the timeline may reveal, and whether it shows terms."""
+    known_count = moment.known_count if moment.known_count < len(moment.branch) else NEVER
+    return known_count, moment.secrecy.shows_terms
 
 
 class TimelineView(TimeChart):
@@ -102,7 +110,7 @@ class TimelineView(TimeChart):
         self._context = TimelineContext()
         self._company_of: tuple[object, ...] = ()
         self._lit: tuple[int, ...] = ()
-        self._selected = 0
+        self._selected: Picked | None = None
         self._marks: PaintMarks | None = None
         self._sheet: TimelineRenderer | None = None
         self._hovered: Found | None = None
@@ -150,6 +158,7 @@ class TimelineView(TimeChart):
             or not same
             or sheet.index is not self._index
             or sheet.scale is not self.scale
+            or (sheet.known_count, sheet.shows_terms) != _secrets(moment)
             or not sheet.still_shows(head, len(sheet.index), self._context)
         ):
             self._forget()
@@ -205,10 +214,10 @@ class TimelineView(TimeChart):
             self._lit = tuple(events)
             self.viewport().update()
 
-    def set_selected(self, server: int) -> None:
-        """Mark the name of the selected server. If ``server`` is 0, mark no server."""
-        if server != self._selected:
-            self._selected = server
+    def set_selected(self, selected: Picked | None) -> None:
+        """Mark the name of the selected server, or show the selected message."""
+        if selected != self._selected:
+            self._selected = selected
             self.viewport().update()
 
     @property
@@ -270,7 +279,9 @@ class TimelineView(TimeChart):
             index, height = self._index, self.viewport().height()
             look = (self.scale, self._style, height, ratio, self._chart, self._kept)
             marks = (self._violations, self._context, self._marks)
-            self._sheet = TimelineRenderer(index, self.head_us, *look, *marks)
+            self._sheet = TimelineRenderer(
+                index, self.head_us, *look, *marks, *_secrets(self._moment)
+            )
             self.setToolTip(self._sheet.hint)
         return self._sheet
 
@@ -286,10 +297,11 @@ class TimelineView(TimeChart):
             self._first_painted.emit()
             return
         pull = self._drag.pull if self._drag is not None else None
-        sheet.paint(painter, self._moment, self._hovered, pull)
+        message = self._selected.flight_id if isinstance(self._selected, PickedMessage) else None
+        sheet.paint(painter, self._moment, self._hovered, pull, sheet.rows_of(message, self._lit))
         sheet.paint_lit(painter, self._lit)
-        if self._selected:
-            sheet.paint_selected(painter, self._selected)
+        if server := server_of(self._selected):
+            sheet.paint_selected(painter, server)
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:

@@ -150,18 +150,19 @@ band:not_a_member | Not a member | A thin dashed line: the server does not belon
 band:crashed | Crashed | A dotted line: the server has crashed.
 band:paused | Paused | An empty band: the server is paused.
 arrow:entries, arrow:vote_request, arrow:client_request, arrow:other | Request | An arrow from the
-    sender of a request to its receiver. The steeper the arrow, the faster the message. A low
-    timeline shows all messages as thin lines. Make it higher to see their kinds.
+    sender of a request to its receiver. The timeline shows the messages that matter, such as the
+    deciding vote. Zoom in to see all messages.
 arrow:entries_answer, arrow:vote_granted, arrow:client_answer, arrow:other_answer | Response | A
     dashed arrow from the receiver of a request back to its sender.
 arrow:vote_refused, arrow:entries_refused | Rejection | A dashed line that ends in a bar: a server
     rejected a request.
 arrow:heartbeat, arrow:heartbeat_answer | Heartbeat | A thin, pale line: a heartbeat or the response
     to it.
-fate:lost | Lost | A line that ends in a cross: the message was lost at this time.
+fate:lost | Lost | A line that ends in a red cross between two rows: the message was lost.
 fate:held | Held | Two bars and a dotted line: the message does not arrive until you release it.
-act | Action | You or a scenario performed an action, such as a partition of the network.
-act:stopped | Crash | You or a scenario crashed this server.
+split | Partition | Gray areas: the network is partitioned. The largest group of servers has the
+    weakest tint.
+act | Action | You or a scenario performed an action, such as a crash.
 fork:own | Beginning of this branch | Events after this line belong to this branch only.
 fork:other | Another branch begins | Both branches share the events before this line.
 """

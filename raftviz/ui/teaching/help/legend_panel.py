@@ -25,7 +25,7 @@ from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.marker_painter import paint_signs, paint_strips
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help.legend_model import Row, rows_for
-from raftviz.ui.teaching.help.legend_samples import CRASHES, HEIGHT, WIDTH, LogsSample, Sample
+from raftviz.ui.teaching.help.legend_samples import HEIGHT, WIDTH, LogsSample, Sample
 
 _GAP = 12
 
@@ -72,7 +72,7 @@ def paint_chart_sample(
     if isinstance(sample, TimelinePicture):
         paint_chart(painter, sample, style)
         paint_strips(painter, sample, style)
-        paint_signs(painter, sample, style, CRASHES, ())
+        paint_signs(painter, sample, style, ())
         return
     paint_pieces(painter, sample, style, kept)
 

@@ -44,9 +44,11 @@ from raftviz.ui.stage.timeline.scene import (
     Band,
     Fork,
     Mark,
+    Split,
     TimelinePicture,
     timeline_picture,
 )
+from raftviz.ui.stage.timeline.shown_messages import Shown
 
 WIDTH, HEIGHT = 116.0, 52.0
 """The width and the height of each picture in the legend, in logical pixels."""
@@ -162,6 +164,9 @@ def _marked_tile(look: Look, x: float, y: float, half: float = 5.0) -> LogsSampl
 
 LANES = Lanes(1, 4.0, HEIGHT - 8.0, 6.0)
 _PAIR = Lanes(2, 2.0, HEIGHT - 4.0, 4.0)
+_FOLLOWERS = tuple(
+    Band(lane, 4.0, WIDTH - 4.0, 2, RoleCode.FOLLOWER, StatusCode.UP, 0, 0) for lane in (1, 2)
+)
 
 
 @cache
@@ -186,18 +191,12 @@ def _band(
 def _arrow(kind: Kind, fate: Fate = Fate.ARRIVED, *, held: bool = False) -> TimelinePicture:
     """Return a picture of a message on the timeline."""
     top, bottom = _PAIR.y(1), _PAIR.y(2)
-    part = 0.6 if fate is Fate.LOST else 1.0
+    part = 0.5 if fate is Fate.LOST else 1.0
     y1 = top if held else top + part * (bottom - top)
     columns = ([0], [28.0], [top], [28.0 + part * 60.0], [y1], [kind], [2], [fate], [int(held)])
-    pieces = tuple(
-        Band(lane, 4.0, WIDTH - 4.0, 2, RoleCode.FOLLOWER, StatusCode.UP, 0, 0) for lane in (1, 2)
-    )
     arrows = Arrows(*(np.array(column) for column in columns))
-    return attrs.evolve(_quiet(), lanes=_PAIR, legs=1, arrows=arrows, bands=pieces)
+    return attrs.evolve(_quiet(), lanes=_PAIR, shown=Shown.ALL, arrows=arrows, bands=_FOLLOWERS)
 
-
-CRASHES = (1,)
-"""The events in the samples of the timeline that crashed a server."""
 
 SAMPLES: dict[str, Sample] = {
     # Servers. Some are smaller, so that there is room for the ring around them.
@@ -271,7 +270,12 @@ SAMPLES: dict[str, Sample] = {
     "fate:lost": _arrow(Kind.ENTRIES, Fate.LOST),
     "fate:held": _arrow(Kind.ENTRIES, Fate.FLYING, held=True),
     "act": _band(marks=(Mark(WIDTH / 2, 1, 0),)),
-    "act:stopped": _band(marks=(Mark(WIDTH / 2, 1, 1),)),
+    "split": attrs.evolve(
+        _quiet(),
+        lanes=_PAIR,
+        bands=_FOLLOWERS,
+        splits=(Split(24.0, WIDTH - 24.0, ((1,), (2,)), 0, 0),),
+    ),
     "fork:own": _band(forks=(Fork(WIDTH / 2, "what if", own=True, color=1),)),
     "fork:other": _band(forks=(Fork(WIDTH / 2, "what if", own=False, color=1),)),
 }

@@ -7,9 +7,10 @@ from PySide6.QtGui import QFont, QPainter
 
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_index import SLICE
+from raftviz.core.session.int_columns import Ints
 from raftviz.core.session.stretch import Stretch
-from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.units import NEVER
+from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import Theme
@@ -19,14 +20,12 @@ from raftviz.ui.stage.timeline import marker_painter
 from raftviz.ui.stage.timeline.branches_and_bookmarks import TimelineContext
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
-from raftviz.ui.stage.timeline.renderer import crashes_in, picture_of, placed_labels
+from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
+from raftviz.ui.stage.timeline.scene import arrows
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings
 
 _WIDTHS = (350, 620, 1200)
 """The widths of the timeline for a phone, a side of a comparison and a laptop. A page scales the nearest."""
-
-_PX_PER_ARROW = 4
-"""The timeline shows the messages only if it has this many pixels for each of them."""
 
 
 class ChartSymbols:
@@ -50,7 +49,7 @@ class ChartSymbols:
 
 
 def timelines(
-    symbols: ChartSymbols, stretch: Stretch, bookmarks: Sequence[Bookmark], secrecy: Secrecy
+    symbols: ChartSymbols, stretch: Stretch, bookmarks: Sequence[Bookmark], run: SharedRun
 ) -> Generator[None, None, list[dict[str, object]]]:
     """Return the timeline of a stretch in several widths."""
     index = TimelineIndex(stretch.history, stretch.branch)
@@ -58,7 +57,18 @@ def timelines(
     while not index.knows(stretch.end.count):
         index.extend(min(SLICE, stretch.end.count - index.read))
         yield
-    return [_timeline(symbols, stretch, index, bookmarks, width, secrecy) for width in _WIDTHS]
+    return [_timeline(symbols, stretch, index, bookmarks, width, run) for width in _WIDTHS]
+
+
+def rows_without_hints(index: TimelineIndex, rows: Ints, asked: Sequence[int]) -> Ints:
+    """Leave out the messages that are in flight when a question is asked after one of these numbers of events.
+
+    The beginning of an arrow would reveal that the message is decisive, or that it is lost.
+    """
+    for count in asked:
+        begun, ended = (index.legs.column(field)[rows] for field in ("event", "ended"))
+        rows = rows[(begun >= count) | (ended < count)]
+    return rows
 
 
 def _timeline(
@@ -67,7 +77,7 @@ def _timeline(
     index: TimelineIndex,
     bookmarks: Sequence[Bookmark],
     width: int,
-    secrecy: Secrecy,
+    run: SharedRun,
 ) -> dict[str, object]:
     style, start_us, end_us = symbols.style, stretch.start.time_us, int(stretch.end.time_us)
     left, wide = style.gutter, width - style.gutter - 10
@@ -77,24 +87,25 @@ def _timeline(
     picture = picture_of(
         index, scale, lanes, end_us, style, TimelineContext(marked=tuple(bookmarks))
     )
+    asked = [one.asked.count for one in run.passages if isinstance(one, Prediction)]
     picture = attrs.evolve(
         picture,
-        arrows=picture.arrows if picture.legs * _PX_PER_ARROW <= wide else None,
-        density=None,
+        arrows=arrows(
+            index, rows_without_hints(index, picture.arrows.rows, asked), scale, lanes, end_us
+        ),
         marks=tuple(mark for mark in picture.marks if mark.event >= stretch.start.count),
     )
     violations = [
-        (one.time_us, sorted(one.servers), secrecy.property_name(one.property.title))
+        (one.time_us, sorted(one.servers), run.secrecy.property_name(one.property.title))
         for one in stretch.violations
         if one.event >= stretch.start.count
     ]
-    pills, words = placed_labels(index, picture, style, violations)
-    pills = tuple(pill for pill in pills if pill.plain or secrecy.shows_terms)
+    pills, words = placed_labels(index, picture, style, violations, terms=run.secrecy.shows_terms)
 
     def paint(painter: QPainter, style: Style) -> None:
         painter.translate(left, 0)
         paint_chart(painter, picture, style)
-        marker_painter.paint_signs(painter, picture, style, crashes_in(index, picture), violations)
+        marker_painter.paint_signs(painter, picture, style, violations)
         marker_painter.paint_terms(painter, pills, style, NoCache())
 
     def paint_frame(painter: QPainter, style: Style) -> None:

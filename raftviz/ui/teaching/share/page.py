@@ -219,7 +219,7 @@ class PageExport:
             **sentences.data,
             "diagram": diagram.data,
             "logs": logs.data,
-            "timelines": (yield from timelines(self._charts, stretch, marks, run.secrecy)),
+            "timelines": (yield from timelines(self._charts, stretch, marks, run)),
             "chapters": sorted(chapters, key=lambda chapter: chapter[:2]),
             "violations": cards,
             "bugs": [*_bugs(stretch.moment(stretch.end.count))],

@@ -15,17 +15,17 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms, ms_text
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import STANDARD_NAMING
-from raftviz.raft.cluster import Options
-from raftviz.raft.server import Follower
 from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale, tick_step_us, ticks
 from raftviz.ui.stage.timeline.hit_test import Pointer, hit, leg_words, mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import merged_violations
 from raftviz.ui.stage.timeline.scene import Mark, TimelinePicture, legs_in, timeline_picture
+from raftviz.ui.teaching.share.chart_tracks import rows_without_hints
 from tests.ui.worlds import timeline_index
 
 SCALE = TimeScale(start_us=1_000, us_per_px=100, width=800)
+CLOSE = TimeScale(start_us=0, us_per_px=250, width=4_000)
 LANES = Lanes(servers=5, top=20, height=170, strip=20)
 
 
@@ -185,15 +185,6 @@ def test_each_record_is_read_only_once() -> None:
     assert rows_of(index) == before
 
 
-def test_the_density_of_messages_is_calculated_while_the_events_are_read() -> None:
-    world = played(ms(2000))
-    index = TimelineIndex(world.history, world.branch)
-    while not index.extend(10):
-        covered = len(index.legs)
-
-    assert index._covered == covered > 100
-
-
 def test_every_message_sent_has_a_leg() -> None:
     world = played(ms(600), requests_us=ms(40))
     sent = sum(len(record.flights) for record in world.branch.records())
@@ -288,8 +279,7 @@ def test_only_legs_that_overlap_the_visible_time_are_included() -> None:
 def test_the_arrow_of_a_received_message_connects_both_lanes() -> None:
     world = played(ms(500))
     index = index_for(world)
-    arrows = picture_of(world, index).arrows
-    assert arrows is not None
+    arrows = picture_of(world, index, CLOSE).arrows
     arrived = np.flatnonzero(arrows.fate == Fate.ARRIVED)
     source, target = index.legs.column("source"), index.legs.column("target")
 
@@ -297,24 +287,19 @@ def test_the_arrow_of_a_received_message_connects_both_lanes() -> None:
     assert arrows.y1[arrived] == pytest.approx([LANES.y(t) for t in target[arrived].tolist()])
 
 
-def test_the_arrow_of_a_lost_message_ends_between_the_lanes() -> None:
+def test_the_arrow_of_a_lost_message_ends_before_it_reaches_another_lane() -> None:
     world = played(ms(900), loss=0.3)
-    index = index_for(world)
-    arrows = picture_of(world, index).arrows
-    assert arrows is not None
-    row = int(np.flatnonzero(arrows.fate == Fate.LOST)[0])
-    source, target = (
-        LANES.y(index.legs.value(int(arrows.rows[row]), end)) for end in ("source", "target")
-    )
+    arrows = picture_of(world, index_for(world), CLOSE).arrows
+    heights = np.abs(arrows.y1 - arrows.y0)[arrows.fate == Fate.LOST]
 
-    assert min(source, target) < arrows.y1[row] < max(source, target)
+    assert len(heights) > 5
+    assert heights == pytest.approx(LANES.pitch / 2)
 
 
 def test_the_arrow_of_a_message_in_flight_ends_at_its_current_position() -> None:
     world = played(ms(600), requests_us=ms(10))
     index = index_for(world)
-    picture = picture_of(world, index)
-    assert picture.arrows is not None
+    picture = picture_of(world, index, CLOSE)
     flying = picture.arrows.fate == Fate.FLYING
 
     assert bool((picture.arrows.x1[flying] <= picture.head_x + 1e-6).all())
@@ -344,36 +329,70 @@ def test_a_crash_starts_a_band_marked_as_crashed() -> None:
     assert bands[-1].status == StatusCode.CRASHED
 
 
-def test_too_many_messages_are_shown_as_a_density() -> None:
-    world = played(ms(10_000), requests_us=ms(15))
-    picture = picture_of(world, index_for(world))
+def test_an_election_shows_the_deciding_vote_and_the_response_that_commits() -> None:
+    world = played(ms(900))
+    kinds = picture_of(world, index_for(world)).arrows.kind.tolist()
 
-    assert picture.arrows is None
-    assert picture.density is not None
-    assert picture.density.legs == len(index_for(world).legs)
+    assert kinds == [Kind.VOTE_GRANTED, Kind.ENTRIES_ANSWER]
 
 
-def test_the_density_is_zero_where_no_message_was_sent() -> None:
-    world = played(ms(10_000), requests_us=ms(15))
-    density = picture_of(world, index_for(world)).density
-    assert density is not None
+def test_zooming_in_shows_all_messages() -> None:
+    world = played(ms(900))
+    index = index_for(world)
 
-    assert density.weight[:, -15:].sum() == 0
-    assert density.weight[:, 100:700].sum() > 0
+    assert len(picture_of(world, index, CLOSE).arrows) == len(index.legs)
 
 
-@pytest.mark.slow
-def test_the_density_has_the_color_of_the_current_term_during_pre_votes() -> None:
-    world = played(ms(2_000), options=Options(pre_vote=True), requests_us=ms(15))
-    follower = next(
-        server for server, host in world.hosts.items() if isinstance(host.server.role, Follower)
-    )
-    perform(world, acts.Partition(((follower,),)))
-    world.run_until(ms(20_000))
-    density = picture_of(world, index_for(world)).density
-    assert density is not None
+@pytest.mark.parametrize("action", [acts.Drop, acts.Hold])
+def test_a_message_that_the_user_changed_is_shown(action: type[acts.MessageAction]) -> None:
+    world = played(ms(600), requests_us=ms(10))
+    flight = next(iter(world.flights))
+    perform(world, action(acts.MessageSelector("message", id=flight)))
+    world.run_until(ms(610))
+    index = index_for(world)
+    legs = np.flatnonzero(index.legs.column("id") == flight)
 
-    assert density.term.max() == max(host.server.current_term for host in world.hosts.values())
+    assert np.isin(legs, picture_of(world, index).arrows.rows).all()
+
+
+def test_the_arrows_do_not_reveal_which_vote_will_decide() -> None:
+    world = played(ms(900))
+    index = index_for(world)
+    win = index.legs.value(int(picture_of(world, index).arrows.rows[0]), "ended")
+    scale = SCALE.fitted(world.time_us)
+
+    assert not len(timeline_picture(index, scale, LANES, world.time_us, known_count=win).arrows)
+
+
+def test_a_page_omits_the_messages_in_flight_at_a_question() -> None:
+    world = played(ms(900))
+    index = index_for(world)
+    rows = picture_of(world, index).arrows.rows
+    before_win = index.legs.value(int(rows[0]), "ended")
+
+    assert rows_without_hints(index, rows, [before_win]).tolist() == rows[1:].tolist()
+
+
+def test_a_partition_is_a_period_that_ends_when_the_network_heals() -> None:
+    world = played(ms(300))
+    perform(world, acts.Partition(((1, 3),)))
+    world.run_until(ms(400))
+    perform(world, acts.Heal())
+    world.run_until(ms(500))
+    (split,) = picture_of(world, index_for(world), CLOSE).splits
+
+    assert (split.x0, split.x1) == (CLOSE.x(ms(300)), CLOSE.x(ms(400)))
+    assert set(split.islands) == {(1, 3), (2, 4, 5)}
+
+
+def test_a_message_without_an_arrow_cannot_be_clicked() -> None:
+    world = played(ms(900))
+    index = index_for(world)
+    picture = picture_of(world, index)
+    between = (LANES.y(2) + LANES.y(3)) / 2
+    pointers = (Pointer(x, between, 4) for x in range(500, 700, 4))
+
+    assert {hit(index, picture, world.time_us, at) for at in pointers} == {None}
 
 
 def test_a_branch_marks_its_beginning_and_its_parent_marks_the_fork() -> None:
@@ -394,7 +413,6 @@ def test_an_arrow_is_found_at_its_position() -> None:
     world = played(ms(500))
     index = index_for(world)
     picture = picture_of(world, index, TimeScale(ms(280), 100, 1_500))
-    assert picture.arrows is not None
     row = 3
     x = float(picture.arrows.x0[row] + picture.arrows.x1[row]) / 2
     y = float(picture.arrows.y0[row] + picture.arrows.y1[row]) / 2

@@ -1,5 +1,6 @@
 """The timeline widget with mouse and keyboard input."""
 
+import attrs
 import numpy as np
 import pytest
 from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
@@ -8,14 +9,17 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
+from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import DARK, LIGHT
+from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.stage.timeline.branch_drag import HINT
 from raftviz.ui.stage.timeline.chart_cache import Chart
 from raftviz.ui.stage.timeline.scene import arrows, legs_in
@@ -102,6 +106,7 @@ def move(view: TimelineView, spot: QPoint, held: Qt.MouseButton) -> None:
 
 def arrow_spot(view: TimelineView, world: World) -> tuple[int, QPoint]:
     """Return the flight and the middle of an arrow that has no other arrows nearby."""
+    view.look_like(TimeScale(0, 250, view.scale.width))
     index = timeline_index(world.history, world.branch)
     lanes = Style.of(LIGHT, view.font()).lanes(5, view.height())
     rows = legs_in(index, 0, ms(290), world.time_us)
@@ -497,7 +502,7 @@ def test_during_playback_only_the_end_of_the_chart_is_painted(
 
 
 @pytest.mark.slow
-def test_the_cursor_moves_during_playback_if_messages_are_shown_as_a_density(
+def test_the_cursor_moves_during_playback_if_no_messages_are_shown(
     view: TimelineView, world: World
 ) -> None:
     world.run_until(ms(20_000))
@@ -517,8 +522,23 @@ def test_the_selected_server_has_a_ring_around_its_name(view: TimelineView) -> N
         return view.grab().toImage().copy(0, 0, round(gutter(view)), view.height())
 
     before = names()
-    view.set_selected(2)
+    view.set_selected(PickedServer(2))
     selected = names()
-    view.set_selected(0)
+    view.set_selected(None)
     assert selected != before
     assert names() == before
+
+
+def test_a_selected_message_is_shown_although_it_does_not_matter(view: TimelineView) -> None:
+    before = grabbed(view)
+    view.set_selected(PickedMessage(view._shown().index.legs.value(0, "id")))
+    assert grabbed(view) != before
+
+
+def test_without_terms_a_leader_has_a_label_without_a_number(
+    view: TimelineView, world: World
+) -> None:
+    view.show_moment(attrs.evolve(now(world), secrecy=Secrecy(details=frozenset())))
+    texts = [pill.text for pill in view._shown().pills]
+    assert texts
+    assert not any(map(str.isdigit, "".join(texts)))

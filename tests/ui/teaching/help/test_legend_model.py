@@ -33,7 +33,7 @@ PLAIN = {
         *("tags", "captions"),
     },
     TimelinePicture: {
-        *("scale", "lanes", "head_x", "legs", "ticks", "arrows", "bands", "density"),
+        *("scale", "lanes", "head_x", "shown", "ticks", "arrows", "bands", "known_count"),
         *("tracks", "flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
     },
 }
@@ -78,7 +78,8 @@ SHOWN = {
         "highlighted": {"highlighted"},
     },
     TimelinePicture: {
-        "marks": {"act", "act:stopped"},
+        "marks": {"act"},
+        "splits": {"split"},
         "forks": {"fork:own", "fork:other"},
     },
 }
