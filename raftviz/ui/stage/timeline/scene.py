@@ -19,6 +19,7 @@ from raftviz.ui.stage.timeline import branches_and_bookmarks
 from raftviz.ui.stage.timeline.index import WHOLE_WAY, TimelineIndex
 from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at, shown_rows
 
+_LOST_PX = 16.0
 _MIN_BAND_PX = 2.0
 _MIN_MARK_PX = 4.0
 _MAX_BANDS = 400
@@ -218,7 +219,7 @@ def arrows(
     if (lost := take["fate"] == Fate.LOST).any():
         y1[lost] = _between_lanes(y0[lost], source[lost], target[lost], lane_y)
         # With one length, the lost messages of a broadcast share their cross.
-        x1[lost] = np.minimum(x1[lost], x0[lost] + lanes.pitch)
+        x1[lost] = np.minimum(x1[lost], x0[lost] + _LOST_PX * lanes.unit)
     return Arrows(
         rows,
         x0,
