@@ -9,7 +9,7 @@ from raftviz.raft.log import Log
 from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.base.theme.geometry import text_width
 
-NARROW, _TIGHT, _USUAL, _WIDEST = 2.15, 3.6, 4.0, 8.0
+NARROW, _TIGHT, _USUAL, _ROOMY, _WIDEST = 2.15, 3.6, 4.0, 5.2, 8.0
 """The widths of columns as multiples of the text size: for a term, and for short to long commands."""
 
 _THINNEST, _FOLD = 1.9, 2.9
@@ -26,17 +26,18 @@ class Column(NamedTuple):
 
 
 class ColumnRoom(NamedTuple):
-    """The room for all columns, the text size, and the width of the first fold, in pixels."""
+    """The room for all columns, the text size, and the widths of the first fold and of a command, in pixels."""
 
     left: float
     width: float
     size: int
     fold: float
+    tight: float
 
     @property
     def count(self) -> int:
         """The number of columns with commands that fit beside the first fold."""
-        return max(1, floor((self.width - self.fold) / (_TIGHT * self.size)))
+        return max(1, floor((self.width - self.fold) / self.tight))
 
 
 @lru_cache(maxsize=8)
@@ -73,12 +74,20 @@ def columns_for(
     return tuple(columns)
 
 
+@lru_cache(maxsize=8)
+def tight_width(log: Log, size: int) -> float:
+    """Return the width below which columns are folded. It suffices for the newest commands, if they are short."""
+    newest = range(max(log.snapshot_index, log.last_index - 3) + 1, log.last_index + 1)
+    wanted = max([_wanted((log,), index, size) for index in newest], default=0.0)
+    return min(wanted, _ROOMY * size) if wanted > _USUAL * size else _TIGHT * size
+
+
 def _wanted(logs: tuple[Log, ...], index: int, size: int) -> float:
     """Return the width that the entries at an index need."""
     texts = [tile_text(log[index]) for log in logs if log.snapshot_index < index <= log.last_index]
     if texts and not any(texts):
         return NARROW * size
-    longest = max([text_width(text, size) for text in texts], default=0.0) + 0.7 * size
+    longest = max([text_width(text, size) for text in texts], default=0.0) + 0.8 * size
     return min(max(longest, _USUAL * size), _WIDEST * size)
 
 
@@ -94,7 +103,7 @@ def shown_indexes(
     If there is no room for all of these, the first ones stay.
     """
     size, count = room.size, room.count
-    narrow, tight, everything = _THINNEST * size, _TIGHT * size, range(1, last + 1)
+    narrow, tight, everything = _THINNEST * size, room.tight, range(1, last + 1)
     if last * narrow <= room.width:
         needed = sum([min(_wanted(logs, index, size), tight) for index in everything])
         if needed <= room.width or last <= count + 1:

@@ -7,7 +7,13 @@ from typing import NamedTuple
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.system.immutable import frequent_value
 from raftviz.ui.base.theme.geometry import Box, text_width
-from raftviz.ui.stage.logs.columns import Column, ColumnRoom, columns_for, shown_indexes
+from raftviz.ui.stage.logs.columns import (
+    Column,
+    ColumnRoom,
+    columns_for,
+    shown_indexes,
+    tight_width,
+)
 from raftviz.ui.stage.logs.model import LogRow, LogsTable
 from raftviz.ui.stage.model.islands import Groups
 
@@ -165,7 +171,8 @@ def grid_for(
         for name, _ in row.body.pointers:
             signs.add(name)
     fold = (9.5 if "snapshots" in details else 5.6) if extent.has_snapshot else 3.3
-    across = ColumnRoom(names, room.width - names - size, size, min(fold * size, room.width / 3))
+    fold, tight = min(fold * size, room.width / 3), tight_width(logs[0], size)
+    across = ColumnRoom(names, room.width - names - size, size, fold, tight)
     if scroll[0] is None:
         shown = shown_indexes(across, logs, last, extent.conflicts, important)
     else:

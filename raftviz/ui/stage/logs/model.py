@@ -6,7 +6,7 @@ The table contains only what is visible. So if two tables are equal, their pictu
 from collections.abc import Mapping
 from itertools import combinations
 from operator import attrgetter
-from typing import Literal, NamedTuple
+from typing import Literal
 
 import attrs
 
@@ -101,7 +101,8 @@ class Extent:
     has_snapshot: bool = False
 
 
-class _Inputs(NamedTuple):
+@frequent_value
+class _Inputs:
     """What a table was calculated from. The next table keeps each part whose inputs are the same."""
 
     shared: tuple[object, ...]
@@ -152,44 +153,59 @@ def logs_table(
     moment, hosts, setting = state.moment, state.cluster.hosts, state.setting
     committed, flights, details = moment.committed, _requests(state), setting.around.details
     commits = [commits[known - 1] for commits, known in committed.logs]
-    shared = setting, moment.branch, selected, moment.history.own_rules, commits
+    is_past = subject.number < moment.count
+    shared = setting, moment.branch, selected, moment.history.own_rules, commits, is_past
     old = previous.inputs if previous else None
     if previous is None or old is None or old.shared != shared:
         previous = old = None
     elif old.hosts is hosts and old.flights == flights and old.subject is subject:
         return previous
     leaders = leaders_of(hosts)
-    pointers = _pointers(hosts, leaders, details, selected)
-    commit = previous.commit if previous else _commit(state, committed)
-    order = [server for group in setting.groups for server in group] or hosts
-    rows = []
-    for at, server in enumerate(order):
-        host, mine, marks = hosts[server], flights.get(server), pointers.get(server)
-        if (
-            previous and old
-            and old.hosts[server] is host
-            and old.flights.get(server) == mine
-            and old.pointers.get(server) == marks
-        ):  # fmt: skip
-            rows.append(previous.rows[at])
-        else:
-            rows.append(_row(state, host, committed, mine or [], marks or ()))
-    logs = [row.body.log for row in rows]
-    has_same_logs = previous and logs == [row.body.log for row in previous.rows]
+    inputs = _Inputs(shared, hosts, flights, subject, _pointers(hosts, leaders, details, selected))
+    rows = _rows(state, committed, inputs, previous)
+    if previous and (rows == previous.rows or _logs(rows) == _logs(previous.rows)):
+        extent = previous.extent
+    else:
+        extent = extent_of(_logs(rows))
     counted = leaders if "commits" in details else ()
-    is_past = old and old.subject is subject and subject.number < moment.count
+    has_same_subject = old and old.subject is subject
     return LogsTable(
-        tuple(rows),
-        previous.extent if previous and has_same_logs else extent_of(logs),
-        commit,
+        rows,
+        extent,
+        previous.commit if previous else _commit(state, committed),
         tuple([tally for one in counted if (tally := tally_of(moment, committed, one))]),
-        previous.focus if previous and is_past else focus_of(moment, subject),
+        previous.focus if previous and has_same_subject else focus_of(moment, subject),
         details,
         state.stripes,
         setting.groups,
         setting.regrouping,
-        _Inputs(shared, hosts, flights, subject, pointers),
+        inputs,
     )
+
+
+def _rows(
+    state: StageState, committed: Committed, now: _Inputs, previous: LogsTable | None
+) -> tuple[LogRow, ...]:
+    hosts, flights, pointers = now.hosts, now.flights, now.pointers
+    if previous is None or (old := previous.inputs) is None:
+        order = [server for group in state.setting.groups for server in group] or hosts
+        return tuple([_row(state, committed, now, server) for server in order])
+    rows = [*previous.rows]
+    has_same_marks = old.flights == flights and old.pointers == pointers
+    for at, row in enumerate(rows):
+        server = row.server
+        if old.hosts[server] is not hosts[server] or not (
+            has_same_marks
+            or (old.flights.get(server), old.pointers.get(server))
+            == (flights.get(server), pointers.get(server))
+        ):
+            fresh = _row(state, committed, now, server)
+            rows[at] = row if fresh == row else fresh
+    return tuple(rows)
+
+
+def _logs(rows: tuple[LogRow, ...]) -> list[Log]:
+    return [row.body.log for row in rows]
 
 
 def leaders_of(hosts: Mapping[int, Host]) -> list[Host]:
@@ -260,10 +276,13 @@ def _commit(state: StageState, committed: Committed) -> Commit:
     return Commit(committed.last_index, branch.committed(event).last_index, start)
 
 
-def _row(
-    state: StageState, host: Host, committed: Committed, flights: list[Flight], pointers: Pointers
-) -> LogRow:
-    details, log, server = state.setting.around.details, shown_log(host), host.server
+def _row(state: StageState, committed: Committed, inputs: _Inputs, server: int) -> LogRow:
+    host, details = inputs.hosts[server], state.setting.around.details
+    log, flights, pointers = (
+        shown_log(host),
+        inputs.flights.get(server, ()),
+        inputs.pointers.get(server, ()),
+    )
     arrivals = [one for flight in flights if (one := arrival_of(state.moment, flight, host))]
     expected, doomed = list[Entry](), NEVER
     for arrival in arrivals:
@@ -283,7 +302,7 @@ def _row(
             band_end = own
     is_crashed = host.status is CRASHED
     if "commit_index" in details and not is_crashed and "commit_index" not in host.unknown:
-        pointers = ("commit_index", server.commit_index), *pointers
+        pointers = ("commit_index", host.server.commit_index), *pointers
     body = RowBody(
         log,
         own,
@@ -295,12 +314,13 @@ def _row(
         is_crashed,
         host.unknown,
     )
-    return LogRow(server.id, _head(state, host), body, band_end, tuple(arrivals))
+    return LogRow(server, _head(state, host), body, band_end, tuple(arrivals))
 
 
 def _head(state: StageState, host: Host) -> RowHead:
     server, status = host.server, host.status
-    name, is_broken = state.moment.naming.name(server.id), server.id in state.setting.around.broken
+    shown = state.servers[server.id - 1]
+    name, is_broken = shown.name, shown.is_broken
     if status is CRASHED or status is PAUSED:
         return RowHead(name, "crashed" if status is CRASHED else "paused", 0, is_broken)
     if type(server.role) is Leader:

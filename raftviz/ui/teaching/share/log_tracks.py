@@ -61,6 +61,7 @@ class LogTracks:
         self._logs = dict.fromkeys(servers, Log())
         self._cells: dict[int, dict[int, Track]] = {one: defaultdict(Track) for one in servers}
         self._row_list = lru_cache(maxsize=16)(self._list)
+        self._spot = lru_cache(maxsize=256)(self._new_spot)
         self._cell = lru_cache(maxsize=64)(self._cell_symbol)
 
     @property
@@ -175,7 +176,7 @@ class LogTracks:
     def _list(self, part: ScenePart) -> int:
         return self._lists.number(tuple([self._spot(one) for one in part.arrange(*part.arguments)]))
 
-    def _spot(self, piece: Piece) -> tuple[object, ...]:
+    def _new_spot(self, piece: Piece) -> tuple[object, ...]:
         """Return the symbol and the position of a piece, followed by its index and its motion."""
         look, (x, y, wide, high), entry = piece.look, piece.box, piece.entry
         about = ""
