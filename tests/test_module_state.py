@@ -14,8 +14,6 @@ ALLOWED = {
     # Each item belongs to one object, and is deleted with this object.
     "core/scenario/condition_functions.py": {"_RESPONSE_READERS"},
     "ui/base/qt/accessibility.py": {"_kept"},
-    # A cache that changes only the speed: it is used only for the same messages, layout and names.
-    "ui/stage/ring/scene.py": {"_latest_ways"},
     # The text size is a setting of the application, like its font.
     "ui/base/theme/fonts.py": {"_scale"},
 }

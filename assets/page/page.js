@@ -91,11 +91,14 @@
     context.restore();
   }
 
-  /** Return the left, top, right and bottom edge of a symbol at a position, with a small margin. */
-  function edgesOf(symbol, x, y) {
+  /** Return the left, top, right and bottom edge of a symbol at a position, with a margin. */
+  function edgesOf(symbol, x, y, margin = 3) {
     const box = data.symbols[symbol];
-    return [x + box[0] - 3, y + box[1] - 3, x + box[0] + box[2] + 3, y + box[1] + box[3] + 3];
+    return [x + box[0] - margin, y + box[1] - margin, x + box[0] + box[2] + margin, y + box[1] + box[3] + margin];
   }
+
+  /** Return a point of a lane, which is a quadratic curve. */
+  const onLane = (lane, part) => [0, 1].map((i) => (1 - part) ** 2 * lane[i] + 2 * (1 - part) * part * lane[2 + i] + part ** 2 * lane[4 + i]);
 
   const overlap = (a, b) => a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3];
   const around = (areas) => [0, 1, 2, 3].map((side) => (side < 2 ? Math.min : Math.max)(...areas.map((area) => area[side])));
@@ -160,9 +163,14 @@
       if (data.symbols[symbol][4]) this.named.push([symbol, x, y, prefix]);
     }
 
-    line(...ends) {
-      const [x1, y1, x2, y2] = ends.map((value) => value * this.scale);
-      Object.assign(this.context, { strokeStyle: theme().muted, lineWidth: this.scale }).stroke(new Path2D(`M${x1},${y1}L${x2},${y2}`));
+    /** Paint a lane up to the position `part`, with a color and a width. */
+    stroke([x1, y1, cx, cy, ...end], part, [color, width], isDotted) {
+      const { context, scale } = this;
+      Object.assign(context, { strokeStyle: color, lineWidth: width * scale, lineCap: "round" }).setLineDash(isDotted ? [0.01, 3 * width * scale] : []);
+      context.beginPath();
+      context.moveTo(x1 * scale, y1 * scale);
+      context.quadraticCurveTo(...[x1 + (cx - x1) * part, y1 + (cy - y1) * part, ...onLane([x1, y1, cx, cy, ...end], part)].map((at) => at * scale));
+      context.stroke();
     }
 
     /** Place a symbol. If it is a timer, show only the fraction `left` of its ring. */
@@ -227,7 +235,7 @@
 
   class Pane {
     constructor(pane) {
-      Object.assign(this, pane, { count: 0, told: 0, scroll: null, motions: [] });
+      Object.assign(this, pane, { count: 0, told: 0, settled: 0, scroll: null, motions: [] });
       let sum = 0;
       [this.times, this.levels, this.sentences, this.sections, this.details, this.decisions] = pane.events;
       this.times = this.times.map((step) => (sum += step));
@@ -318,11 +326,11 @@
         const sent = rank(all.length, (i) => all[i][0], count);
         this.flying = [];
         for (let i = 0; i < sent; i++) if (all[i][1] > count) this.flying.push(all[i]);
-        // After its times, a message can have a caption: its symbol, its places, its rank and its id.
-        this.flying.sort((a, b) => (a[8] ?? 99) - (b[8] ?? 99) || a[9] - b[9] || 0);
       }
-      this.showDiagram();
+      // A step ends all motions, so that the picture is clear. They do not repeat when playback goes on.
+      if (!playing || count < this.settled) this.settled = isOnEvent || time === this.times[count] ? count : 0;
       this.chooseSentence(now);
+      this.showDiagram();
       const cursor = this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
@@ -337,74 +345,68 @@
       if (isDue(2) && this.changes("texts", count, this.scroll, this.told, stage(), playing || time)) this.showTexts();
     }
 
+    /** Return the part of its way that a motion still has to go, as `MotionClock.remaining` in raftviz does. */
+    remaining(start) {
+      if (!start || start[0] <= this.settled || stillness.matches) return 0;
+      const part = clamp((time - start[1]) / this.diagram.motion, 0, 1);
+      return 1 - part * part * (3 - 2 * part);
+    }
+
     showDiagram() {
       const [board, { diagram, count }] = [this.boards.diagram, this];
-      const layer = (track) => diagram.lists[valueAt(track, count)].forEach((spot) => board.place(spot));
+      const [ground, clients, servers, [start, ...offsets]] = [diagram.ground, diagram.clients, diagram.servers, diagram.glides].map((track) => diagram.lists[valueAt(track, count)]);
+      const [actors, glide] = [valueAt(diagram.subjects, this.told), this.remaining(start)];
+      const moved = ([symbol, x, y, ...rest], [dx, dy] = [0, 0], part = glide) => [symbol, x + dx * part, y + dy * part, ...rest];
+      const notes = servers.map(([id, , , , , usual, asSubject]) => (actors.includes(id) ? [0, asSubject] : [1, usual]));
+      const { lanes, tokens, words } = this.messages(notes.sort((a, b) => a[0] - b[0]).flatMap(([, note]) => (note ? [note] : [])));
+      const fading = (paint) => (((board.context.globalAlpha = (1 - glide) ** 3), paint()), (board.context.globalAlpha = 1));
       board.clear();
-      layer(diagram.links);
-      const places = this.flying.map(([, , symbol, route, since, duration, caption, spots]) => {
-        const [tail, arrow, x, y, endX, endY] = diagram.routes[route];
-        const part = duration ? clamp((time - since) / duration, 0, 1) : 0;
-        return [tail, symbol, x + (endX - x) * part, y + (endY - y) * part, caption, spots, arrow];
+      fading(() => {
+        for (const spot of ground) board.put(...spot);
+        for (const [[lane, , , head, ...pens], part, factor] of lanes) {
+          const [behind, ahead] = pens[+darkness.matches].map(([color, width]) => [color, width * factor]);
+          if (head) board.stroke(lane, 1, ahead, true), board.put(...head);
+          board.stroke(lane, part, behind);
+        }
       });
-      const captioned = places.slice(0, diagram.captions[0]).filter((place) => place[4]);
-      for (const arrow of new Set(captioned.map((place) => place[6]))) board.put(arrow);
-      const lost = diagram.losses.filter(([first, since, duration]) => first <= count && since <= time && time < since + duration);
-      const captions = this.placed([...captioned.map((place) => place.slice(2)), ...lost.reverse().map((one) => one.slice(3))]);
-      for (const [, x, y, dotX, dotY, wide, high] of captions) {
-        if (Math.abs(x - dotX) > wide || Math.abs(y - dotY) > high) board.line(dotX, dotY, clamp(dotX, x - wide + high, x + wide - high), y);
-      }
-      this.uncover(places, captions);
-      for (const [tail, , x, y] of places) board.put(tail, x, y);
-      for (const [, symbol, x, y] of places) board.put(symbol, x, y);
-      for (const path of diagram.fading) {
-        // After the first event and the symbol, the path has a time, x, y and an opacity for each point.
-        if (path[0] > count || time < path[2] || time >= path.at(-4)) continue;
-        const at = 2 + 4 * (rank((path.length - 2) / 4, (i) => path[2 + 4 * i], time) - 1);
-        const part = (time - path[at]) / (path[at + 4] - path[at]);
-        const [x, y, opacity] = [1, 2, 3].map((i) => path[at + i] + (path[at + 4 + i] - path[at + i]) * part);
-        board.context.globalAlpha = opacity;
-        board.put(path[1], x, y, "Lost or skipped: ");
-        board.context.globalAlpha = 1;
-      }
-      for (const track of diagram.timers) {
-        const [spot, since, duration] = valueAt(track, count) ?? [];
-        if (duration) board.place(diagram.lists[spot], clamp(1 - (time - since) / duration, 0, 1));
-      }
-      [diagram.clients, diagram.resting, diagram.servers].forEach(layer);
-      for (const [symbol, x, y] of captions) board.put(symbol, x, y, "Says: ");
+      for (const [id, client, halo] of clients) actors.includes(id) && board.put(...halo), board.put(...client);
+      servers.forEach(([id, disc, halo, timer, crown], i) => {
+        const [since, duration] = valueAt(diagram.timers[i], count) ?? [];
+        if (actors.includes(id)) board.put(...moved(halo, offsets[i]));
+        board.put(...moved(disc, offsets[i]));
+        if (duration) board.place(moved(timer, offsets[i]), clamp(1 - (time - since) / duration, 0, 1));
+        if (crown) board.put(...moved(moved(crown[0], offsets[i]), crown[2], this.remaining(crown[1])));
+      });
+      fading(() => [...tokens, ...words.reverse()].forEach((spot) => board.put(...spot)));
     }
 
-    /** Return the captions that have room, as `placed` in raftviz/ui/stage/ring/captions.py does. */
-    placed(wanted) {
-      const { captions, lists, places } = this.diagram;
-      const [most, tried, gap] = captions;
-      const taken = lists[valueAt(this.diagram.taken, this.count)].map(([x, y, w, h]) => [x + w / 2, y + h / 2, w / 2 + gap, h / 2 + gap]);
-      return wanted.slice(0, most).flatMap(([x, y, symbol, number]) => {
-        const [[x1, y1, x2, y2], ...spots] = places[number];
-        const [wide, high] = data.symbols[symbol].slice(2, 4).map((side) => side / 2 - 1);
-        const isFree = ([a, b]) => !taken.some(([x, y, w, h]) => Math.abs(b - y) < high + h && Math.abs(a - x) < wide + w);
-        const [dx, dy] = [x2 - x1, y2 - y1];
-        const part = clamp(((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1), 0, 1);
-        const away = ([a, b, more]) => Math.hypot(a - x, b - y) + more;
-        const at = [[x1 + dx * part, y1 + dy * part]].find(isFree) ?? spots.sort((a, b) => away(a) - away(b)).slice(0, tried).find(isFree)?.slice(0, 2);
-        if (at) taken.push([...at, wide + gap, high + gap]);
-        return at ? [[symbol, ...at, x, y, wide, high]] : [];
+    /** Return the lanes, the tokens, and the capsules and notes that have room. raftviz/ui/stage/ring/scene.py does the same. */
+    messages(notes) {
+      const { looks, routes, most } = this.diagram;
+      const ways = this.flying.flatMap(([, , look, event, since, duration, progress = 0, until = Infinity]) => {
+        const [route, says, rank, short, full] = looks[look];
+        const [part, isSubject] = [clamp(progress + (duration && (time - since) / duration), 0, 1), event === this.told];
+        return time < until ? [{ route: routes[route], says, rank, part, duration, isSubject, capsule: isSubject && full.length ? full : short }] : [];
       });
-    }
-
-    /** Move the messages that captions would hide, as `uncovered` in raftviz/ui/stage/ring/captions.py does. */
-    uncover(places, captions) {
-      const [most, room, steps] = this.diagram.dots;
-      const isFree = ([a, b]) => !captions.some(([, x, y, , , wide, high]) => Math.abs(a - x) < wide + room && Math.abs(b - y) < high + room);
-      for (const [i, place] of places.length <= most ? places.entries() : []) {
-        const [, , x, y, caption] = place;
-        if (isFree([x, y]) || captions.some((one) => one[0] === caption && one[3] === x && one[4] === y)) continue;
-        const [, , x1, y1, x2, y2] = this.diagram.routes[this.flying[i][3]];
-        const points = Array.from({ length: steps + 1 }, (_, step) => [x1 + ((x2 - x1) * step) / steps, y1 + ((y2 - y1) * step) / steps]);
-        const away = ([a, b]) => Math.hypot(a - x, b - y);
-        place.splice(2, 2, ...(points.sort((a, b) => away(a) - away(b)).find(isFree) ?? [x, y]));
+      const [said, words, worded] = [[], [], []];
+      const hasRoom = (spot) => !words.some((other) => overlap(...[spot, other].map(([symbol, x, y]) => edgesOf(symbol, x, y, -1)))) && words.push(spot);
+      for (const way of ways.filter((one) => one.capsule.length).sort((a, b) => b.isSubject - a.isSubject || a.rank - b.rank)) {
+        if (said.length === most[0] || said.includes(way.says) || (way.route[2] && !way.isSubject && (said.length || playing))) continue;
+        const [symbol, first, last] = way.capsule;
+        way.part = way.duration ? first + (last - first) * way.part : clamp(way.part, first, last);
+        way.hasWords = hasRoom([symbol, ...onLane(way.route[0], way.part), "Says: "]);
+        if (said.push(way.says) === 1) notes.splice(0).forEach(hasRoom);
+        worded.push(way);
       }
+      notes.forEach(hasRoom);
+      const others = ways.filter((way) => !worded.includes(way) && !(playing && way.route[2])).sort((a, b) => a.route[2] - b.route[2]);
+      const lanes = new Map();
+      for (const way of [...worded, ...others]) {
+        const key = `${way.route[0]} ${!way.route[3]}`;
+        if (!lanes.has(key)) lanes.set(key, [way.route, way.part, worded.includes(way) ? most[2] : 1]);
+      }
+      const tokens = ways.filter((way) => !way.hasWords).map(({ route, part }) => [route[1], ...onLane(route[0], part)]);
+      return { lanes: [...lanes.values()].slice(0, lanes.size > most[1] + worded.length ? worded.length : Infinity), tokens, words };
     }
 
     /** Scroll the logs. `scroll` is the number of hidden indexes. If it is null, the logs look as in the window. */

@@ -1,7 +1,7 @@
 """A simple widget that paints only circles, as a baseline for the speed of the stage.
 
 For each symbol, label and log entry, the widget paints a circle with the same size and position. It
-paints no links and no text, and does not compute a layout. So the stage cannot be much faster
+paints no lanes and no text, and does not compute a layout. So the stage cannot be much faster
 than this widget.
 """
 
@@ -16,8 +16,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.stage.ring.layout_types import arc_room
-from raftviz.ui.stage.ring.message_data import MessageSign
+from raftviz.ui.stage.ring.layout_types import rim_room
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.sprites import draw_fragments
 from raftviz.ui.stage.widget import Stage
@@ -66,31 +65,11 @@ def boxes_of(stage: Stage) -> Iterator[Box]:
 
 
 def _ring_boxes(picture: ClusterPicture) -> Iterator[Box]:
-    """Yield the bounding box of each message, server, client, vote and label in a diagram."""
-    for sign in picture.messages:
-        yield sign.box
-        if sign.tail:
-            yield _tail_box(sign)
-    yield from (lost.box for lost in picture.lost)
+    """Yield the bounding box of each message, server, client and note in a diagram. Lanes do not count."""
     for server in picture.servers:
-        yield _square(server.x, server.y, server.radius + arc_room(server.radius))
-    yield from (client.box for client in picture.clients)
-    yield from (_square(pip.x, pip.y, pip.reach) for pip in picture.pips)
-    yield from (label.box for label in picture.labels)
-    yield from (caption.box for caption in picture.captions)
-
-
-def _tail_box(sign: MessageSign) -> Box:
-    way = sign.way
-    ux, uy = way.line.direction
-    wide, high = abs(ux) * sign.tail, abs(uy) * sign.tail
-    left = sign.x if ux < 0 else sign.x - wide
-    top = sign.y if uy < 0 else sign.y - high
-    return Box(left, top, wide, high).grown(0.18 * way.face.size, 0.18 * way.face.size)
-
-
-def _square(x: float, y: float, half: float) -> Box:
-    return Box(x - half, y - half, 2 * half, 2 * half)
+        yield server.box.grown(*[rim_room(server.radius)] * 2)
+    yield from (sign.box for sign in (*picture.messages, *picture.clients))
+    yield from (note.box for note in picture.notes)
 
 
 def _circles(

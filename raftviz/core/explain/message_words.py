@@ -16,7 +16,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
 from raftviz.raft.state_machine import INVALID_COMMAND, SESSION_EXPIRED, command_words
-from raftviz.system.immutable import value
+from raftviz.system.immutable import frequent_value
 from raftviz.system.text_rules import for_display
 
 _LONGEST = 14
@@ -38,15 +38,26 @@ class Importance(IntEnum):
     REQUEST = 4
     CONFIRMATION = 5
     LOSS = 6
+    ROUTINE = 7
+    ROUTINE_RESPONSE = 8
 
 
-@value
+@frequent_value
 class MessageWords:
-    """The words of a message, and the log entries that it carries."""
+    """The words of a message, the log entries that it carries, and the values by which the receiver decides.
+
+    ``term`` is the term of a request whose receiver had another term, or else 0.
+    """
 
     text: str
     importance: Importance
     entries: tuple[Entry, ...] = ()
+    values: str = ""
+    term: int = 0
+
+
+_HEARTBEAT = MessageWords("heartbeat", Importance.ROUTINE)
+_HEARD = MessageWords("got the heartbeat", Importance.ROUTINE_RESPONSE)
 
 
 _REFUSALS = {
@@ -62,6 +73,39 @@ _REFUSALS = {
     extensions.REFUSE_PRE_VOTE_TERM: "no: I am in term {my_term}",
     extensions.REFUSE_PRE_VOTE_LOG: "no: my log is newer",
 }
+
+
+def stage_words(moment: Moment, flight: Flight, *, has_terms: bool) -> MessageWords:
+    """Return what a message says on the stage. Unless it ``has_terms``, it names no term."""
+    message, words = flight.message, message_words(moment, flight)
+    words = words or (_HEARTBEAT if type(message) is raft.AppendEntriesRequest else _HEARD)
+    if not has_terms:
+        return MessageWords("no", words.importance) if " term " in words.text else words
+    if flight.unknown or not isinstance(message, _DECIDED_BY_LOGS):
+        return words
+    if isinstance(message, raft.AppendEntriesRequest):
+        index, term = message.prev_log_index, message.prev_log_term
+        values = (
+            f"after #{index} of term {term}"
+            if index
+            else "as the first entry" * bool(words.entries)
+        )
+    elif isinstance(message, raft.InstallSnapshotRequest):
+        values = f"ends with term {message.last_included_term}"
+    else:
+        index, term = message.last_log_index, message.last_log_term
+        values = f"my last: #{index} of term {term}" if index else "my log is empty"
+    receiver = moment.history.host_at(moment.branch, flight.target, max(0, flight.cause))
+    term = message.term * (receiver.server.current_term != message.term)
+    return MessageWords(words.text, words.importance, words.entries, values, term)
+
+
+_DECIDED_BY_LOGS = (
+    raft.AppendEntriesRequest,
+    raft.RequestVoteRequest,
+    raft.PreVoteRequest,
+    raft.InstallSnapshotRequest,
+)
 
 
 def message_words(moment: Moment, flight: Flight) -> MessageWords | None:
@@ -161,7 +205,12 @@ def _refusal(moment: Moment, flight: Flight) -> str:
 
 
 def _decision(moment: Moment, flight: Flight) -> Record | None:
-    """Return the event in which the sender decided to send a message, or None if it is unknown.
+    number = decision_of(moment, flight)
+    return moment.branch[number] if number >= 0 else None
+
+
+def decision_of(moment: Moment, flight: Flight) -> int:
+    """Return the index of the event in which the sender decided to send a message, or -1 if it is unknown.
 
     If the message had to wait for the disk, this event is earlier than the event that sent it.
     """
@@ -172,14 +221,14 @@ def _decision(moment: Moment, flight: Flight) -> Record | None:
             break
         writes = record.before.disk.writes if isinstance(record.before, Host) else ()
         # Compare identities, because an equal message can wait for the disk at the same time.
-        if not any(
+        if not writes or not any(
             target == flight.target and message is flight.message
             for write in writes
             for target, message in write.messages
         ):
-            return record
+            return number
         number = branch.last_change(flight.source, number)
-    return None
+    return -1
 
 
 def _client_text(moment: Moment, flight: Flight) -> str:

@@ -80,13 +80,6 @@ def rules_lines(moment: Moment) -> Iterator[str]:
     yield from map(title_of, on)
 
 
-JOINT_CONSENSUS = (
-    "Joint consensus: servers that know the new members need a majority of the old members and a "
-    "majority of the new members."
-)
-"""The tooltip of the legend that explains the symbols of old and new members."""
-
-
 def server_lines(
     host: Host, time_us: float, members: Configuration, naming: Naming
 ) -> Iterator[str]:

@@ -8,7 +8,7 @@ from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.logs.painter import logs_room, paint_logs
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.ring.scene import cluster_picture
-from raftviz.ui.stage.ring.vector_painter import paint_diagram
+from raftviz.ui.stage.ring.shapes import paint_diagram
 
 _FONT_PX = 13
 
@@ -17,11 +17,8 @@ def paint_stage(painter: QPainter, frame: StageFrame, areas: StageLayout, theme:
     """Paint the ring and the logs, unless their area is empty. The text size depends only on the theme."""
     font, ring, logs = QFont(), areas.ring, areas.logs
     font.setPixelSize(round(_FONT_PX * theme.text_scale))
-    moment, broken = frame.state.moment, frame.state.setting.around.broken
     if ring.w:
-        diagram = cluster_picture(
-            moment, moment.time_us, (ring.w, ring.h), broken=broken, text_scale=theme.text_scale
-        )
+        diagram = cluster_picture(frame, (ring.w, ring.h), theme.text_scale)
         paint_diagram(painter, diagram, theme, font.family())
     if logs.h:
         style = Style.of(theme, font)

@@ -116,13 +116,12 @@ class Stage(QWidget):
             rest = self._rest.currentTime() / _REST_MS if is_resting else 0.0
             clock = MotionClock(moment.time_us, motion_us(history.settings), self._settled, rest)
         frame = StageFrame(self._state, moment.time_us, self._subject, clock, not self._is_playing)
-        self.canvas.show_picture(moment, frame.time_us)
+        self.canvas.show_frame(frame)
         self.logs.show_frame(frame)
 
     def set_violations(self, violations: Iterable[Violation], *, named: bool = True) -> None:
         """Mark the servers that violate a property of Raft, with its name if ``named`` is true."""
         self._broken = violation_labels(violations, named=named)
-        self.canvas.set_broken(self._broken)
         self._show_frame()
 
     def set_selected(self, selected: Picked | None) -> None:

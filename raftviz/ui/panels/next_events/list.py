@@ -14,9 +14,10 @@ from raftviz.ui.base.theme.chart_style import write
 from raftviz.ui.base.theme.message_symbols import shape_of
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
 from raftviz.ui.panels.next_events.model import Next, about, due_words, sentence
+from raftviz.ui.stage.model.state import ClientState
 from raftviz.ui.stage.ring import glyphs as signs
+from raftviz.ui.stage.ring.capsules import token_face
 from raftviz.ui.stage.ring.message_glyphs import message
-from raftviz.ui.stage.ring.message_layout import face
 from raftviz.ui.stage.ring.symbol_data import ClientSign
 
 
@@ -99,10 +100,12 @@ class NextDelegate(RowDelegate):
         theme, family = self.theme, self._list.font().family()
         if row.flight is not None:
             sent, held = row.flight.message, isinstance(row.flight, HeldFlight)
-            term = getattr(sent, "term", 0)
-            message(painter, face(shape_of(sent), term, 2 * size, held=held), theme)
+            shape, term = shape_of(sent), getattr(sent, "term", 0)
+            face = token_face(shape, term, size, is_routine=shape == "dot", fate="held" * held)
+            message(painter, face, theme)
         elif row.address < 0:
-            sign = ClientSign(row.address, name(row.address), "", 0, 0, (2.1 * size, 1.5 * size))
+            client = ClientState(row.address, name(row.address))
+            sign = ClientSign(client, 0, 0, (2.1 * size, 1.5 * size), 1.6 * size)
             signs.client(painter, sign, theme, family)
         else:
             self._paint_server(painter, row, 1.7 * size)

@@ -45,12 +45,11 @@ _LAST_ENTRIES = 16
 
 @frequent_value
 class ClientState:
-    """A client. ``command`` is the command for which it waits, or "". ``asked`` is the server, or 0."""
+    """A client. ``command`` is the command for which it waits, or ""."""
 
     id: Address
     name: str
     command: str = ""
-    asked: int = 0
 
 
 @value(eq=False)
@@ -189,7 +188,7 @@ def _client(moment: Moment, client: Client) -> ClientState:
     command = for_display(operation.command.text)
     if len(command) > _LONGEST_COMMAND:
         command = command[: _LONGEST_COMMAND - 1] + "…"
-    return ClientState(client.id, name, command, operation.asked)
+    return ClientState(client.id, name, command)
 
 
 def _islands(moment: Moment, cluster: State, setting: Setting) -> tuple[Island, ...]:

@@ -1,25 +1,34 @@
 """Calculates the positions of the servers and the clients.
 
-The servers are on a ring that is as large as possible, because the labels of messages need the room
-between them. The clients stand in the corners, outside the ring. Nothing moves when a client appears.
+The servers are on a ring that is as large as possible, because the messages need the room between them.
+During a partition, each island has a ring of its own. The clients stand in the corners, and the ring has
+room for two of them from the start.
 """
 
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from itertools import accumulate, pairwise, product, starmap
+from itertools import accumulate, combinations, pairwise, product
 from math import ceil, cos, hypot, pi, sin, sqrt
-from typing import NamedTuple
 
 import attrs
 
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.theme.geometry import Box, Line
-from raftviz.ui.stage.ring.layout_types import Layout, Position, Ring, arc_room
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.model.islands import Groups
+from raftviz.ui.stage.ring.layout_types import (
+    IslandArea,
+    Layout,
+    Position,
+    Ring,
+    line_height,
+    rim_room,
+)
 
 _MARGIN = 3.0
 """The minimum distance in pixels between the edge of the diagram and its contents."""
 
-WIDEST = 1.5
-"""The largest ratio of the ring's width to its height."""
+_WIDEST = 1.55
+"""The largest ratio of a ring's width to its height, and of its height to its width."""
 
 _MOST_WITH_LABELS = 12
 """The maximum number of servers in a diagram with labels."""
@@ -27,11 +36,17 @@ _MOST_WITH_LABELS = 12
 _TINY_RADIUS = 12.0
 """The minimum radius in pixels of a server in a diagram with labels."""
 
-_FONT = 13.0
-"""The text size of the labels in pixels, if the diagram is small and the text is not enlarged."""
+_FONT = 13.4
+"""The text size in pixels, unless the diagram is very large or very small. The projector makes it 18."""
 
-_SHARE = {2: 0.16, 3: 0.16, 4: 0.19, 5: 0.22, 6: 0.23, 7: 0.25}
-"""The radius of a server, as a fraction of the distance to the next server, by the number of servers."""
+_RADIUS = 2.9
+"""The radius of a server that has room, in text sizes."""
+
+_CAPTION = 8.6
+"""The width of the words of an island, in text sizes."""
+
+ISLAND_GAP = 1.1
+"""The distance between two islands, in text sizes."""
 
 
 @lru_cache(maxsize=64)
@@ -40,136 +55,178 @@ def layout(
     servers: tuple[int, ...],
     clients: tuple[Address, ...] = (),
     text_scale: float = 1.0,
+    groups: Groups = (),
+    *,
+    has_footer: bool = False,
 ) -> Layout:
     """Return the positions of these servers and clients in a diagram of this size.
 
-    If large labels would leave too little room for the servers, their text is smaller than ``text_scale``.
+    If large texts would leave too little room for the servers, they are smaller than ``text_scale``.
     """
-    plan = _without_clients(max(120.0, size[0]), max(100.0, size[1]), servers, text_scale)
-    # If there are more clients than corners, divide each corner into rows and columns.
-    parts = max(1, ceil(sqrt(len(clients) / len(plan.corners))))
-    wide, high = plan.client_width / parts, plan.client / parts
-    spots = {}
+    width, height = max(120.0, size[0]), max(100.0, size[1])
+    corners = 2 if len(clients) <= 2 else 4
+    plan = _ring_layout((width, height), servers, text_scale, corners, has_footer=has_footer)
+    places = _corners(plan)
+    if groups:
+        right, left = places[:2]
+        step = min(left.w + 6, (right.x - left.x) / 3)
+        inner = right.moved(-step, 0), left.moved(step, 0)
+        places = right, left, *(inner if step > left.w else ())
+        plan = _with_islands(plan, groups, left.y + left.h + 6)
+    # If there are more clients than places, divide each place into rows and columns.
+    parts, boxes = max(1, ceil(sqrt(len(clients) / len(places)))), {}
     for at, client in enumerate(clients):
-        place, corner = divmod(at, len(plan.corners))
-        row, column = divmod(place, parts)
-        box = plan.corners[corner]
-        spots[client] = Position(
-            box.x + (2 * column + 1) * wide, box.y + (2 * row + 1) * high, 0, 0
-        )
-    gap = 1.0 if parts == 1 else 0.92
-    return attrs.evolve(plan, clients=spots, client_width=gap * wide, client=gap * high)
+        part, place = divmod(at, len(places))
+        (x, y, w, h), (row, column) = places[place], divmod(part, parts)
+        box = Box(x + column * w / parts, y + row * h / parts, w / parts, h / parts)
+        boxes[client] = box if parts == 1 else box.grown(-1, -1)
+    return attrs.evolve(plan, clients=boxes)
 
 
 @lru_cache(maxsize=64)
-def _without_clients(
-    width: float, height: float, servers: tuple[int, ...], text_scale: float
+def _ring_layout(
+    size: tuple[float, float],
+    servers: tuple[int, ...],
+    text_scale: float,
+    free: int,
+    *,
+    has_footer: bool,
 ) -> Layout:
-    """Return the layout with the largest ring that leaves the corners free."""
+    """Return the layout with the largest ring that leaves the first ``free`` corners free."""
+    width, height = size
     side = min(width / 1.15, height)
-    growth = 0.6 + 0.4 * text_scale
-    # In a small ring, captions with a larger text would find no room at all.
-    most = (0.9 + 0.1 * text_scale) * max(10.0, side / 26)
-    font = min(most, max(_FONT * text_scale, growth * side / 36))
-    footer = Box(_MARGIN, height - 1.9 * font, width - 2 * _MARGIN, 1.8 * font)
-    room = Box(_MARGIN, _MARGIN, width - 2 * _MARGIN, footer.y - _MARGIN)
-    wide = round(min(WIDEST, max(1.0, 1 + 1.15 * (room.w / room.h - 1))), 2)
-    shape = _ring_shape(len(servers), wide, 0.75 + 0.25 * min(text_scale, 2.0))
-    xs, ys = [spot.x for spot in shape.servers], [spot.y for spot in shape.servers]
-    rim = 2 * (1.21 * shape.radius)
-    b = min((room.w - 12) / (max(xs) - min(xs) + rim), (room.h - 12) / (max(ys) - min(ys) + rim))
-    largest = min(b, 0.16 * room.h / shape.radius)
-    client = min(3.7 * font, 0.11 * width), min(1.45 * font, 0.06 * height)
-
-    def attempt(shrunk: int, part: float) -> tuple[Ring, list[Position], float, tuple[Box, ...]]:
-        b = largest * 0.98**shrunk
-        radius = max(5.0, shape.radius * b)
-        spare = room.h - b * (max(ys) - min(ys)) - 2 * (radius + arc_room(radius))
-        top = room.y + part * spare + radius + arc_room(radius)
-        ring = Ring(width / 2, top - b * min(ys), wide * b, b)
-        spots = [s._replace(x=ring.x + b * s.x, y=ring.y + b * s.y) for s in shape.servers]
-        return ring, spots, radius, _corners(room, ring, radius, *client)
-
-    # If a server is in a corner, first move the ring up, and then make it smaller.
-    attempts = starmap(attempt, product(range(30), (0.5, 0.0)))
-    fitting = (one for one in attempts if all(_is_outside(box, *one[:3]) for box in one[3]))
-    ring, spots, radius, corners = next(fitting, None) or attempt(30, 0.5)
-    has_labels = len(servers) <= _MOST_WITH_LABELS and radius >= _TINY_RADIUS
-    message = max(2.6, min(0.85 * font, 0.34 * radius))
-    by_id = dict(zip(servers, spots, strict=True))
-    sizes = radius, client[1], client[0], message, font
-    return Layout(width, height, ring, *sizes, by_id, {}, corners, footer, has_labels)
-
-
-def _corners(room: Box, ring: Ring, radius: float, wide: float, high: float) -> tuple[Box, ...]:
-    """Return the places of clients: top right, top left, bottom right and bottom left."""
-    across = min(room.w / 2 - wide, ring.a + radius + 2 * wide)
-    top = max(room.y + high, ring.y - ring.b - radius - 2 * high)
-    bottom = min(room.y + room.h - high, ring.y + ring.b + radius + 2 * high)
-    return tuple(
-        Box.around(ring.x + side * across, y, wide, high) for y in (top, bottom) for side in (1, -1)
+    wanted = max(_FONT * text_scale, (0.6 + 0.4 * text_scale) * side / 36)
+    font = round(min(wanted, max(10.0, side / 22)))
+    low = 1.9 * font * has_footer
+    footer = Box(_MARGIN, height - low, width - 2 * _MARGIN, max(0.0, low - 2))
+    room = Box(_MARGIN, _MARGIN, width - 2 * _MARGIN, footer.y - 2 * _MARGIN)
+    empty = Layout(width, height, Ring(0, 0, 0, 0), 0, 0, font, {}, {}, (), footer, has_labels=True)
+    corners = _corners(empty)[:free]
+    # If a server is in a corner, first move the ring up or down, and then make it smaller.
+    for shrunk, part in product(range(20), (0.5, 0.0, 1.0)):
+        lost_w, lost_h = (length * 0.02 * shrunk for length in (room.w, room.h))
+        inner = Box(room.x + lost_w / 2, room.y + part * lost_h, room.w - lost_w, room.h - lost_h)
+        radius = _largest_radius([(servers, inner)], _RADIUS * font, 0.2 + 0.004 * len(servers))
+        ring, spots = _on_ring(len(servers), inner, radius)
+        reach = radius + rim_room(radius) - 2
+        if all(hypot(*box.distances(*spot[:2])) >= reach for box in corners for spot in spots):
+            break
+    return _with_servers(
+        attrs.evolve(empty, ring=ring), dict(zip(servers, spots, strict=True)), radius
     )
 
 
-def _is_outside(box: Box, ring: Ring, servers: list[Position], radius: float) -> bool:
-    """Return whether a box is outside the ring, and covers no server."""
-    dx, dy = box.distances(ring.x, ring.y)
-    if len(servers) > 3 and hypot(dx / ring.a, dy / ring.b) < 1:
-        return False
-    reach = radius + arc_room(radius)
-    return all(hypot(*box.distances(spot.x, spot.y)) >= reach for spot in servers)
+def _with_servers(plan: Layout, servers: dict[int, Position], radius: float) -> Layout:
+    return attrs.evolve(
+        plan,
+        servers=servers,
+        radius=radius,
+        token=round(max(2.0, min(0.62 * plan.font, 0.33 * radius)), 1),
+        has_labels=len(servers) <= _MOST_WITH_LABELS and radius >= _TINY_RADIUS,
+    )
 
 
-class _RingShape(NamedTuple):
-    """The positions and the radius of the servers, on a ring with a height of 2."""
+def _corners(plan: Layout) -> tuple[Box, ...]:
+    """Return the places of clients: top right, top left, bottom right and bottom left."""
+    wide = min(_CAPTION * plan.font, 0.31 * plan.width)
+    high = min(2 * line_height(plan.font) + 5, 0.14 * plan.height)
+    xs, ys = (plan.width - _MARGIN - wide, _MARGIN), (_MARGIN, plan.footer.y - _MARGIN - high)
+    return tuple(Box(x, y, wide, high) for y in ys for x in xs)
 
-    servers: tuple[Position, ...]
-    radius: float
 
+def _largest_radius(
+    rings: Sequence[tuple[Sequence[int], Box]], radius: float, share: float
+) -> float:
+    """Return the largest radius up to ``radius`` with which the servers of each ring fit in its box.
 
-@lru_cache(maxsize=64)
-def _ring_shape(count: int, wide: float, growth: float) -> _RingShape:
-    """Return the positions of ``count`` servers at equal distances, clockwise from the top.
-
-    Two servers are at the left and the right. ``growth`` enlarges the servers for larger text.
+    The radius is at most the fraction ``share`` of the distance between two servers.
     """
-    if count == 1:
-        return _RingShape((Position(0.0, 0.0, 0.0, -1.0),), 0.4)
-    start = -pi if count == 2 else -pi / 2
-    servers = tuple(_spot(wide, 1.0, angle) for angle in _equal_steps(wide, count, start))
-    nearest = min(hypot(p.x - q.x, p.y - q.y) for p, q in pairwise((*servers, servers[0])))
-    radius = growth * _SHARE.get(count, 0.28) * nearest
-    if 2 < count <= 9:
-        # Make the servers so small that no link between two servers crosses the text of another
-        # server.
-        radius = min(radius, _inside(servers) / (1.1 if count < 8 else 0.75))
-    return _RingShape(servers, radius)
+
+    def fits(count: int, box: Box) -> bool:
+        spots = _on_ring(count, box, radius)[1]
+        nearest = min((hypot(p.x - q.x, p.y - q.y) for p, q in pairwise(spots)), default=1e9)
+        has_room = 2 * (radius + rim_room(radius)) <= min(box.w, box.h) + 6
+        return has_room and radius <= min(share, 0.32) * nearest
+
+    while radius > 5 and not all(fits(len(servers), box) for servers, box in rings):
+        radius *= 0.96
+    return round(radius, 1)
 
 
-def _spot(a: float, b: float, angle: float) -> Position:
-    nx, ny = cos(angle) / a, sin(angle) / b
-    length = hypot(nx, ny)
-    return Position(a * cos(angle), b * sin(angle), nx / length, ny / length)
+def _on_ring(count: int, box: Box, radius: float) -> tuple[Ring, list[Position]]:
+    """Return the largest ring whose servers fit in a box, and the positions of these servers."""
+    reach = radius + rim_room(radius)
+    wide, high = max(1.0, box.w - 2 * reach), max(1.0, box.h - 2 * reach)
+    ratio = round(min(_WIDEST, max(1 / _WIDEST, wide / high)), 1)
+    shape = _ring_shape(count, ratio)
+    xs, ys = [spot.x for spot in shape], [spot.y for spot in shape]
+    b = min(wide / max(0.01, max(xs) - min(xs)), high / max(0.01, max(ys) - min(ys)))
+    b = min(b, (4.5 if count < 3 else 99) * radius)
+    ring = Ring(box.x + box.w / 2, box.y + (box.h - b * (max(ys) + min(ys))) / 2, ratio * b, b)
+    return ring, [s._replace(x=round(ring.x + b * s.x), y=round(ring.y + b * s.y)) for s in shape]
 
 
 _STEPS = 360
 
 
-def _equal_steps(wide: float, count: int, start: float) -> list[float]:
-    """Return the angles that divide an ellipse into ``count`` arcs of equal length."""
+@lru_cache(maxsize=128)
+def _ring_shape(count: int, wide: float) -> tuple[Position, ...]:
+    """Return positions at equal distances on a ring with a height of 2, clockwise from the top.
+
+    In a wide ring, two servers are at the left and the right.
+    """
+    if count == 1:
+        return (Position(0.0, 0.0, 0.0, -1.0),)
+    start = -pi if count == 2 and wide > 1 else -pi / 2
     angles = [start + 2 * pi * i / _STEPS for i in range(_STEPS + 1)]
     chords = [hypot(wide * (cos(q) - cos(p)), sin(q) - sin(p)) for p, q in pairwise(angles)]
-    lengths = list(accumulate(chords, initial=0.0))
-    total, found, at = lengths[-1], [], 0
-    for i in range(count):
-        while lengths[at + 1] < total * i / count - 1e-9:
+    lengths, spots, at = [*accumulate(chords, initial=0.0)], [], 0
+    for goal in (lengths[-1] * i / count for i in range(count)):
+        while lengths[at + 1] < goal - 1e-9:
             at += 1
-        part = (total * i / count - lengths[at]) / (lengths[at + 1] - lengths[at])
-        found.append(start + 2 * pi * (at + part) / _STEPS)
-    return found
+        angle = start + 2 * pi * (at + (goal - lengths[at]) / chords[at]) / _STEPS
+        nx, ny = cos(angle) / wide, sin(angle)
+        length = hypot(nx, ny)
+        spots.append(Position(wide * cos(angle), sin(angle), nx / length, ny / length))
+    return tuple(spots)
 
 
-def _inside(spots: tuple[Position, ...]) -> float:
-    """Return the smallest distance between a server and the line that connects its neighbors."""
-    around = zip((spots[-1], *spots[:-1]), spots, (*spots[1:], spots[0]), strict=True)
-    return min(Line(p.x, p.y, q.x, q.y).distance(s.x, s.y) for p, s, q in around)
+def _with_islands(plan: Layout, groups: Groups, top: float) -> Layout:
+    """Return the layout in which each group has an island below ``top``."""
+    font, areas, rings = plan.font, [], []
+    room = Box(_MARGIN, top, plan.width - 2 * _MARGIN, plan.footer.y - _MARGIN - top)
+    for group, box in _cells(groups, room, font):
+        high = 2 * line_height(font) + 0.4 * font
+        high *= plan.has_labels and box.h > high + 3.6 * font and box.w > 0.8 * _CAPTION * font
+        wide = min(box.w, _CAPTION * font)
+        caption = Box(box.x + (box.w - wide) / 2, box.y + box.h - high, wide, high)
+        areas.append(IslandArea(group, box, caption))
+        inner = box._replace(h=box.h - high)
+        rings.append((group, inner.grown(-min(0.08 * inner.w, 1.6 * font), -0.03 * inner.h)))
+    radius, spots = _largest_radius(rings, plan.radius, 0.25), dict[int, Position]()
+    for group, inner in rings:
+        spots.update(zip(group, _on_ring(len(group), inner, radius)[1], strict=True))
+    ordered = {server: spots[server] for server in plan.servers}
+    return attrs.evolve(_with_servers(plan, ordered, radius), islands=tuple(areas))
+
+
+def _cells(groups: Groups, room: Box, font: float) -> Iterator[tuple[tuple[int, ...], Box]]:
+    """Yield the region of each group. The groups stand side by side; if they are many, small ones are stacked."""
+    gap, least = ISLAND_GAP * font, _CAPTION * font
+    most = max(2, int((room.w + gap) // (least + gap)) - (max(map(len, groups)) > 3))
+    columns = [[group] for group in groups]
+    while len(columns) > most:
+        pairs = combinations(columns, 2)
+        kept, merged = min(pairs, key=lambda pair: sum(len(g) + 1 for g in (*pair[0], *pair[1])))
+        columns.remove(merged)
+        kept += merged
+    weights = [(0.5, 0.7, 1.6, 2.2)[min(4, max(map(len, one))) - 1] + 0.2 for one in columns]
+    free = room.w - gap * (len(columns) - 1)
+    least, x = min(least, free / len(columns)), room.x
+    for column, weight in zip(columns, weights, strict=True):
+        wide, y = least + (free - least * len(columns)) * weight / sum(weights), room.y
+        share = (room.h - gap * (len(column) - 1)) / sum(len(group) + 1 for group in column)
+        for group in column:
+            yield group, Box(x, y, wide, max(1.0, share * (len(group) + 1)))
+            y += share * (len(group) + 1) + gap
+        x += wide + gap

@@ -1,5 +1,6 @@
 """The types that describe a layout of the cluster diagram."""
 
+from math import hypot
 from typing import NamedTuple
 
 from raftviz.raft.addresses import Address
@@ -7,14 +8,14 @@ from raftviz.system.immutable import value
 from raftviz.ui.base.theme.geometry import Box
 
 
-def arc_room(radius: float) -> float:
-    """Return the space that the timer and the selection ring need around a server."""
-    return 0.21 * radius + 6.0
+def rim_room(radius: float) -> float:
+    """Return the space that the votes, the halo and the selection ring need around a server."""
+    return 0.2 * radius + 5.0
 
 
 def line_height(font: float) -> float:
-    """Return the distance between two lines of a label."""
-    return round(1.32 * font)
+    """Return the distance between two lines of a text."""
+    return round(1.3 * font)
 
 
 class Position(NamedTuple):
@@ -28,7 +29,7 @@ class Position(NamedTuple):
 
 @value
 class Ring:
-    """The ellipse on which the servers are placed. It is invisible.
+    """The ellipse on which the servers stand without a partition. It is invisible.
 
     ``a`` is half its width, and ``b`` is half its height.
     """
@@ -39,51 +40,66 @@ class Ring:
     b: float
 
 
+@value
+class IslandArea:
+    """The region of an island. ``caption`` is the place of its words; it is empty if they have no room."""
+
+    servers: tuple[int, ...]
+    box: Box
+    caption: Box
+
+
 @value(eq=False)
 class Layout:
     """The positions of all objects in a diagram.
 
-    ``radius`` is the radius of a server, ``client`` and ``client_width`` are half the height and half the
-    width of a client, ``message`` is the size of a message's dot, and ``font`` is the text size of the labels.
-    ``corners`` are the places that are reserved for clients, and ``footer`` is the line for badges.
-    Large clusters and very small diagrams have no labels.
+    ``radius`` is the radius of a server, ``token`` that of a message without words, and ``font`` the size of
+    all texts. ``footer`` is the line for the badge of bugs. Large clusters and very small diagrams have no
+    labels: only their servers have names.
     """
 
     width: float
     height: float
     ring: Ring
     radius: float
-    client: float
-    client_width: float
-    message: float
+    token: float
     font: float
     servers: dict[int, Position]
-    clients: dict[Address, Position]
-    corners: tuple[Box, ...]
+    clients: dict[Address, Box]
+    islands: tuple[IslandArea, ...]
     footer: Box
     has_labels: bool
 
     @property
-    def lane(self) -> float:
-        """The distance between a message and its link.
+    def reach(self) -> float:
+        """The radius of a server with its rim."""
+        return self.radius + rim_room(self.radius) - 2
 
-        Because of this distance, messages in opposite directions can pass each other.
-        """
-        return 0.55 * self.message
-
-    @property
-    def client_boxes(self) -> list[Box]:
-        """The areas that the clients cover."""
-        if len(self.clients) > len(self.corners):
-            return [*self.corners]
-        return [*self.corners[: len(self.clients)]]
-
-    def spot(self, address: Address) -> Position:
-        """Return the position of a server or a client."""
-        return self.servers[address] if address > 0 else self.clients[address]
+    def center(self, address: Address) -> tuple[float, float]:
+        """Return the center of a server or a client."""
+        if address > 0:
+            return self.servers[address][:2]
+        x, y, w, h = self.clients[address]
+        return x + w / 2, y + h / 2
 
     def rim(self, address: Address, ux: float, uy: float) -> float:
-        """Return the distance from the center of a server or client to its outline, in a direction."""
+        """Return the distance from the center of a server or client to the ends of its lanes in a direction."""
         if address > 0:
-            return self.radius
-        return min(self.client_width / max(abs(ux), 0.01), self.client / max(abs(uy), 0.01))
+            return self.reach
+        box = self.clients[address]
+        return 3 + min(box.w / max(abs(ux), 0.01), box.h / max(abs(uy), 0.01)) / 2
+
+    def island_of(self, address: Address) -> IslandArea | None:
+        """Return the island of a server, or None for a client or without a partition."""
+        return next((one for one in self.islands if address in one.servers), None)
+
+    def is_free(self, box: Box) -> bool:
+        """Return whether a box is in the diagram, and covers no server, no client and no island's words."""
+        if box.x < 0 or box.y < 0 or box.x + box.w > self.width or box.y + box.h > self.footer.y:
+            return False
+        reach = self.reach
+        return (
+            all(hypot(*box.distances(x, y)) >= reach for x, y, _, _ in self.servers.values())
+            and not any(map(box.touches, self.clients.values()))
+            and not any(box.touches(one.caption) for one in self.islands)
+        )

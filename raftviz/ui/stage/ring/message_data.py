@@ -1,136 +1,110 @@
-"""The data of messages and their captions in the cluster diagram, without Qt.
+"""The data of messages in the cluster diagram, without Qt.
 
-Lengths are in logical pixels, and y grows downwards.
+A message is one object on its lane: a capsule with words, or a small token of the same shape.
+Lengths are in logical pixels. A ``color`` is the first term that has this color, or 0 for clients.
 """
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from raftviz.core.session import selection
 from raftviz.raft.addresses import Address
-from raftviz.raft.log import Entry
 from raftviz.system.immutable import frequent_value, value
-from raftviz.ui.base.theme.geometry import Box, Line
 from raftviz.ui.base.theme.message_symbols import Shape
+from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.symbol_data import Sign
 
-DOT, HELD_BARS = 0.4, 0.55
-"""The radius of a message's dot, and the width of each bar beside a held message, in message sizes."""
+Outline = Literal["request", "yes", "no", "lost"]
+"""The shape of a message: filled with corners, hollow and round, hollow and pointed, or a cross."""
+
+
+class Row(NamedTuple):
+    """A line of a capsule: a text, and then a tile with the commands of the entries that it carries."""
+
+    text: str
+    tile: str = ""
+    tile_color: int = 0
 
 
 @frequent_value
 class MessageFace:
-    """The appearance of a message's dot. Its width is ``2 * half_w``, and its height is ``2 * half_h``.
+    """The appearance of a message. A capsule has ``rows`` in the text size ``font``, and a token has none.
 
-    If a user holds the message, ``held`` is True, and the dot has a bar on each side. A message
-    that ``says`` something is a square, so that it differs from a heartbeat even without its caption.
+    A heartbeat or its response ``is_routine``, and its token is a dot.
     """
 
-    shape: Shape
-    term: int
-    size: float
+    outline: Outline
+    color: int
     half_w: float
     half_h: float
-    held: bool = False
-    says: bool = False
+    is_routine: bool = False
+    is_held: bool = False
+    rows: tuple[Row, ...] = ()
+    font: float = 0.0
 
-
-LOST = "lost"
-"""The shape of the caption of a lost message."""
+    @property
+    def words(self) -> str:
+        """The text of a capsule, in one line."""
+        return " ".join([part for row in self.rows for part in row[:2] if part])
 
 
 @frequent_value
-class CaptionFace:
-    """The appearance of the caption of a message.
+class Capsule:
+    """A capsule that fits on a lane. It travels between the positions ``first`` and ``last``."""
 
-    ``tiles`` are the first entries that the message carries, each with whether it is committed.
-    ``ends`` names its sender and its receiver, such as “S5→S2”, if its arrow may not be enough.
+    face: MessageFace
+    first: float
+    last: float
+
+
+@value(eq=False)
+class MessageLook:
+    """What all messages with the same words on the same lane have in common.
+
+    Of the messages that ``says`` the same, only one has words, and a lower ``rank`` comes first. ``full`` is
+    the capsule of a subject, with the values that decide.
     """
 
+    source: Address
+    target: Address
     shape: Shape
-    words: str
-    term: int
-    font: float
-    half_w: float
-    half_h: float
-    tiles: tuple[tuple[Entry, bool], ...] = ()
-    has_more: bool = False
-    ends: str = ""
-
-
-@frequent_value
-class Caption:
-    """A caption before it is placed. Captions with a lower ``rank`` are placed first.
-
-    If its center is on ``lane`` or at one of the ``spots``, the caption covers no server.
-    """
-
-    face: CaptionFace
-    rank: int
-    lane: Line
-    spots: tuple[tuple[float, float, float], ...]
-
-
-@frequent_value
-class CaptionSign:
-    """The caption of a message at its current position. The message itself is at (``dot_x``, ``dot_y``)."""
-
-    flight_id: int
-    face: CaptionFace
-    x: float
-    y: float
-    dot_x: float
-    dot_y: float
-
-    @property
-    def tie(self) -> Line:
-        """The line from the message to the nearest point on the middle line of its caption."""
-        reach = self.face.half_w - self.face.half_h
-        return Line(
-            self.dot_x, self.dot_y, min(max(self.dot_x, self.x - reach), self.x + reach), self.y
-        )
-
-    @property
-    def picked(self) -> selection.PickedMessage:
-        """The message that this caption describes."""
-        return selection.PickedMessage(self.flight_id)
-
-    @property
-    def box(self) -> Box:
-        """The rectangle that the caption covers."""
-        return Box.around(self.x, self.y, self.face.half_w, self.face.half_h)
-
-
-class Route(NamedTuple):
-    """The arrow from the sender of a message to its receiver. ``size`` is the length of its head."""
-
-    line: Line
-    term: int
-    size: float
+    lane: Lane
+    token: MessageFace
+    says: str = ""
+    rank: float = 0.0
+    short: Capsule | None = None
+    full: Capsule | None = None
 
 
 @frequent_value
 class Way:
-    """The trajectory of a message on its link.
+    """The trajectory of a message. ``event`` is the index of the event that decided to send it, or lost it.
 
-    At ``since_us``, the message has completed the fraction ``progress`` of its path. It then
-    completes the fraction ``rate`` per µs.
+    At ``since_us``, the message has completed the fraction ``progress`` of its lane. It then completes the
+    fraction ``rate`` per µs. A lost message stays where it is, and disappears at ``until_us``.
     """
 
     flight_id: int
-    source: Address
-    target: Address
-    face: MessageFace
-    line: Line
+    look: MessageLook
+    event: int
     since_us: int
     progress: float
-    rate: float
-    caption: Caption | None = None
+    rate: float = 0.0
+    until_us: float = 0.0
+
+    def part(self, time_us: float, steps: int = 0) -> float:
+        """Return the position on the lane. If ``steps`` is not 0, only this number of positions occur."""
+        part = self.progress + self.rate * (time_us - self.since_us)
+        part = 0.0 if part < 0 else 1.0 if part > 1 else part
+        return (min(int(part * steps), steps - 1) + 0.5) / steps if steps and self.rate else part
 
 
 @value
-class _MessageSymbol(Sign):
+class MessageSign(Sign):
+    """A message at its current position."""
+
     way: Way
+    face: MessageFace
     x: float
     y: float
 
@@ -140,6 +114,11 @@ class _MessageSymbol(Sign):
         return self.way.flight_id
 
     @property
+    def lane(self) -> Lane:
+        """The lane on which the message travels."""
+        return self.way.look.lane
+
+    @property
     def picked(self) -> selection.PickedMessage:
         """The message that this symbol shows."""
         return selection.PickedMessage(self.way.flight_id)
@@ -147,75 +126,30 @@ class _MessageSymbol(Sign):
     @property
     def half(self) -> tuple[float, float]:
         """Half the width and half the height of the message."""
-        return self.way.face.half_w, self.way.face.half_h
+        return self.face.half_w, self.face.half_h
 
 
 @value
-class MessageSign(_MessageSymbol):
-    """A message at its current position. ``tail`` is the length of the fading line behind it."""
-
-    tail: float
-
-
-@value
-class Messages:
-    """All messages in flight. Message ``i`` has the position (``xs[i]``, ``ys[i]``).
+class Tokens:
+    """The messages that do not have words. Message ``i`` has the position (``xs[i]``, ``ys[i]``).
 
     A ``MessageSign`` is created only when the code reads it. If each frame created thousands of
     objects, Python's garbage collector would interrupt the animation.
     """
 
-    ways: Sequence[Way]
-    xs: Sequence[float]
-    ys: Sequence[float]
-    tail: float
-
-    def __len__(self) -> int:
-        return len(self.xs)
+    ways: Sequence[Way] = ()
+    xs: Sequence[float] = ()
+    ys: Sequence[float] = ()
 
     def __iter__(self) -> Iterator[MessageSign]:
         for way, x, y in zip(self.ways, self.xs, self.ys, strict=True):
-            yield MessageSign(way, x, y, 0.0 if way.face.held else self.tail)
+            yield MessageSign(way, way.look.token, x, y)
 
 
-@value
-class LostSign(_MessageSymbol):
-    """A message that was lost at (``cross_x``, ``cross_y``).
+class LaneSign(NamedTuple):
+    """The lane of the message with the token ``face``. It is solid behind the message, and dotted ahead."""
 
-    Its symbol has fallen to (``x``, ``y``). ``left`` is the opacity of the symbol, from 1 to 0.
-    """
-
-    cross_x: float
-    cross_y: float
-    left: float
-
-    @property
-    def opacity(self) -> float:
-        """The opacity of the message. It is paler than a message in flight."""
-        return 0.75 * self.left
-
-    @property
-    def box(self) -> Box:
-        """The rectangle that contains the message, and the cross where the message was lost."""
-        (half_w, half_h), dx, dy = self.half, self.x - self.cross_x, self.y - self.cross_y
-        x, y = self.x - dx / 2, self.y - dy / 2
-        return Box.around(x, y, abs(dx) / 2 + half_w, abs(dy) / 2 + half_h)
-
-
-def marker_opacity(left: float) -> float:
-    """Return the opacity of the cross of a lost message or of a ``JumpSign``. These symbols fade late."""
-    return min(1.0, 2.2 * left)
-
-
-class JumpSign(NamedTuple):
-    """The arrow for a message that a user delivered early, from (x, y) to (end_x, end_y).
-
-    ``left`` is the opacity of the arrow, from 1 to 0.
-    """
-
-    way: Way
-    x: float
-    y: float
-    end_x: float
-    end_y: float
-    left: float
+    lane: Lane
+    face: MessageFace
+    size: float
+    has_words: bool = False

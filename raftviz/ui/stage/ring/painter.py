@@ -1,26 +1,24 @@
-"""Paints the cluster diagram.
+"""Paints the cluster diagram in the window, from stored images of its shapes.
 
-The layers from bottom to top are: links and partition lines, messages, lost messages, timers,
-clients, labels, servers and the captions of messages.
+The layers are in the order of ``shapes.whole``.
 """
 
 from array import array
-from math import ceil
+from collections.abc import Iterable
 
-from PySide6.QtCore import QLineF, QPointF, QRect, QRectF, Qt
-from PySide6.QtGui import QColor, QPainter, QPixmap, QPolygonF
+import attrs
+from PySide6.QtGui import QPainter
 
-from raftviz.core.session.selection import PickedLink
-from raftviz.ui.base.theme.chart_style import colored
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.stage.ring import glyphs as signs
-from raftviz.ui.stage.ring import message_data, shapes, symbol_data
-from raftviz.ui.stage.ring.message_data import marker_opacity
+from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.ground import GroundLayer
+from raftviz.ui.stage.ring.message_data import MessageSign
 from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.sprites import Arcs, Atlas, MessageLayer, draw_fragments, fragment
+from raftviz.ui.stage.ring.sprites import Arcs, Atlas, TokenLayer, draw_fragments, fragment
+from raftviz.ui.stage.ring.symbol_data import ServerSign
 
-_MOST_KEPT = 400
-"""The maximum number of stored images of servers. If there are more, all images are deleted."""
+_VEIL = 0.75
+"""How much of an object is hidden at its place while the user drags it."""
 
 
 class Painter:
@@ -34,209 +32,68 @@ class Painter:
         self.family = family
         self.ratio = ratio
         self.atlas = Atlas(theme, family, ratio)
-        self.ground = BackgroundLayer(theme, ratio)
-        self.swarm = MessageLayer(self.atlas)
-        self.arcs = Arcs(self.atlas)
-        # An atlas is an image that contains many small symbols. Servers are not in the atlas,
-        # because they are large and have many appearances.
-        self._faces: dict[symbol_data.ServerFace, QPixmap] = {}
-        self._servers: dict[int, tuple[tuple[object, ...], QPointF, QPixmap]] = {}
-        """For each server in the last frame: its appearance and position, and its image."""
-        self._resting: list[float] = []
-        self._resting_of: tuple[object, ...] = ()
+        self._ground = GroundLayer(theme, family, ratio)
+        self._tokens = TokenLayer(self.atlas)
+        self._arcs = Arcs(self.atlas)
+        self._kept: dict[str, tuple[object, list[float]]] = {}
+        """For each layer that seldom changes: what it shows, and its sprites."""
 
     def paint(self, p: QPainter, picture: ClusterPicture) -> None:
         """Paint the complete diagram."""
         p.setRenderHint(QPainter.RenderHint.Antialiasing)
-        self.ground.paint(p, picture)
-        # Highlights must not cover messages, so paint them first.
-        for picked in picture.highlighted:
-            colored(p, None, self.theme.accent_soft)
-            sign = picture.sign(picked)
-            if isinstance(sign, message_data.CaptionSign | symbol_data.ClientSign):
-                p.drawRoundedRect(QRectF(*sign.box.grown(7, 7)), 10, 10)
-            elif sign is not None and not isinstance(sign, symbol_data.Pip):
-                p.drawEllipse(QPointF(sign.x, sign.y), sign.reach + 10, sign.reach + 10)
-        for jump in picture.jumps:
-            p.setOpacity(marker_opacity(jump.left))
-            shapes.paint_jump(p, jump, self.theme)
-            p.setOpacity(1.0)
-        shapes.paint_ties(p, picture.captions, self.theme)
+        self._ground.paint(p, picture)
         self.atlas.make_room()
-        messages = self.swarm.lay_out(picture.messages)
-        for fragments in (messages, array("d", self._others(picture))):
-            draw_fragments(p, fragments, self.atlas.pixmap)
-        for server in picture.servers:
-            self._server(p, server)
-        captions = array("d", self._captions(picture))
-        draw_fragments(p, captions, self.atlas.pixmap)
+        below = self._sprites(shapes.halos(picture)) + self._resting(picture)
+        for sign in picture.servers:
+            if sign.timer is not None and sign.picked != picture.marks.dragged:
+                below += self._arcs.lay_out(sign, sign.timer)
+        tokens = self._tokens.lay_out(picture.tokens)
+        capsules = ((shapes.message(one.face), one.x, one.y) for one in reversed(picture.capsules))
+        words = self._layer("notes", picture.notes, map(shapes.note, picture.notes))
+        words = words + self._sprites(capsules)
+        above = self._sprites(shapes.frames(picture)) + self._dragged(picture)
+        draw_fragments(p, array("d", below), self.atlas.pixmap)
+        p.setOpacity(picture.opacity)
+        draw_fragments(p, tokens + array("d", words), self.atlas.pixmap)
+        p.setOpacity(1.0)
+        draw_fragments(p, array("d", above), self.atlas.pixmap)
 
-    def _captions(self, picture: ClusterPicture) -> list[float]:
-        """Return the sprites of the captions, in whole device pixels, so that their texts are sharp."""
+    def _sprites(self, placed: Iterable[shapes.Placed], opacity: float = 1.0) -> list[float]:
+        """Return the sprites of shapes, in whole device pixels, so that their texts are sharp."""
         ratio, values = self.ratio, list[float]()
-        for sign in picture.captions:
-            x, y = round(sign.x * ratio) / ratio, round(sign.y * ratio) / ratio
-            values += fragment(x, y, self.atlas.sprite(shapes.caption(sign.face)), ratio)
+        for shape, x, y in placed:
+            cell = self.atlas.sprite(shape)
+            values += fragment(
+                round(x * ratio) / ratio, round(y * ratio) / ratio, cell, ratio, opacity
+            )
         return values
 
-    def _others(self, picture: ClusterPicture) -> list[float]:
-        """Return the sprites of all symbols except messages in flight and servers."""
-        others: list[float] = []
-        for lost in picture.lost:
-            others += self._lost(lost)
-        for server in picture.servers:
-            if server.timer is not None:
-                others += self.arcs.lay_out(server, server.timer)
-        for sign in picture.selected_signs:
-            if isinstance(sign, message_data.CaptionSign):
-                ring = self.atlas.sprite(shapes.caption_selection(sign.face))
-            else:
-                ring = self.atlas.sprite(shapes.selection(sign.reach))
-            others += fragment(sign.x, sign.y, ring, self.ratio)
-        # The other symbols stay the same between two events.
-        marks = (picture.rules, picture.voters)
-        of = (picture.clients, picture.pips, picture.labels, *marks, self.atlas.generation)
-        if of != self._resting_of:
-            self._resting, self._resting_of = self._rest(picture), of
-        return others + self._resting
-
-    def _rest(self, picture: ClusterPicture) -> list[float]:
-        """Return the sprites of clients, votes, labels and badges.
-
-        Their positions are in whole device pixels, so that their texts are sharp.
-        """
-        ratio, rest = self.ratio, list[float]()
-        for shape, x, y in shapes.resting(picture, self.family):
-            x_px, y_px = round(x * ratio), round(y * ratio)
-            rest += fragment(x_px / ratio, y_px / ratio, self.atlas.sprite(shape), ratio)
-        return rest
-
-    def _lost(self, lost: message_data.LostSign) -> tuple[float, ...]:
-        """Return the sprites of a lost message and of the cross where it was lost."""
-        face, atlas = lost.way.face, self.atlas
-        falls = atlas.sprite(shapes.message(face))
-        cross = atlas.sprite(shapes.lost_cross(face.size))
-        return (
-            *fragment(lost.x, lost.y, falls, self.ratio, lost.opacity),
-            *fragment(lost.cross_x, lost.cross_y, cross, self.ratio, marker_opacity(lost.left)),
-        )
-
-    def _server(self, p: QPainter, server: symbol_data.ServerSign) -> None:
-        of = (server.face, server.x, server.y)
-        kept = self._servers.get(server.id)
+    def _layer(self, name: str, shown: object, placed: Iterable[shapes.Placed]) -> list[float]:
+        """Return the sprites of a layer. ``placed`` is read only if the layer has changed."""
+        of, kept = (shown, self.atlas.generation), self._kept.get(name)
         if kept is None or kept[0] != of:
-            pixmap, ratio = self._faces.get(server.face) or self._face(server.face), self.ratio
-            left, top = (round(at * ratio) - pixmap.width() // 2 for at in of[1:])
-            kept = self._servers[server.id] = of, QPointF(left / ratio, top / ratio), pixmap
-        p.drawPixmap(kept[1], kept[2])
+            kept = self._kept[name] = of, self._sprites(placed)
+        return kept[1]
 
-    def _face(self, face: symbol_data.ServerFace) -> QPixmap:
-        if len(self._faces) >= _MOST_KEPT:
-            self._faces.clear()
-        # Use an even number of device pixels. The center of the server is then between two pixels.
-        shape = shapes.server(face)
-        side = 2 * ceil(shape.wide / 2 * self.ratio)
-        pixmap = self._faces[face] = QPixmap(side, side)
-        pixmap.setDevicePixelRatio(self.ratio)
-        pixmap.fill(Qt.GlobalColor.transparent)
-        with QPainter(pixmap) as p:
-            p.setRenderHint(QPainter.RenderHint.Antialiasing)
-            p.translate(side / 2 / self.ratio, side / 2 / self.ratio)
-            shape.paint(p, self.theme, self.family)
-        return pixmap
+    def _resting(self, picture: ClusterPicture) -> list[float]:
+        dragged = picture.marks.dragged
+        servers = [one for one in picture.servers if not dragged or one.picked != dragged]
+        shown = [(one.face, one.x, one.y, one.crown) for one in servers]
+        placed = (part for sign in servers for part in _server_parts(sign))
+        clients = self._layer("clients", picture.clients, map(shapes.client, picture.clients))
+        return clients + self._layer("servers", shown, placed)
 
-
-_WIDEST = 14.0
-"""If a link is cut, a symbol marks the cut. It extends up to this many pixels from the link."""
+    def _dragged(self, picture: ClusterPicture) -> list[float]:
+        """Return the sprites of the object that the user drags: at the pointer, and faintly at its place."""
+        sign = picture.sign(picture.marks.dragged) if picture.marks.dragged else None
+        x, y = picture.marks.pointer
+        if isinstance(sign, MessageSign):
+            return self._sprites([(shapes.message(sign.face), x, y)])
+        if not isinstance(sign, ServerSign):
+            return []
+        moved = attrs.evolve(sign, x=x, y=y)
+        return self._sprites(_server_parts(sign), 1 - _VEIL) + self._sprites(_server_parts(moved))
 
 
-class BackgroundLayer:
-    """Paints the background of the diagram: the links and the partition lines.
-
-    Two pixmaps cache the result. The first pixmap contains everything except the links of clients
-    and the arrows of messages, which change often. The second pixmap contains everything.
-    """
-
-    def __init__(self, theme: Theme, ratio: float) -> None:
-        self.theme = theme
-        self.ratio = ratio
-        self._surface = QColor(theme.surface)
-        self._box = QRect()
-        self._margins: list[QRect] = []
-        self._below = self._above = QPixmap()
-        self._below_of: tuple[object, ...] = ()
-        self._above_of: tuple[object, ...] = ()
-
-    def paint(self, p: QPainter, picture: ClusterPicture) -> None:
-        """Paint the background. Update the pixmaps first if the diagram has changed."""
-        chosen = picture.selected if isinstance(picture.selected, PickedLink) else None
-        of = (picture.links, picture.walls, picture.width, picture.height, chosen, picture.routes)
-        if of != self._above_of:
-            self._renew(picture, chosen)
-            self._above_of = of
-        for margin in self._margins:
-            p.fillRect(margin, self._surface)
-        p.drawPixmap(self._box.topLeft(), self._above)
-
-    def _renew(self, picture: ClusterPicture, chosen: PickedLink | None) -> None:
-        between = tuple([link for link in picture.links if link.source > 0])
-        of = (between, picture.walls, picture.width, picture.height)
-        box = _box_of(picture)
-        if (*of, box) != self._below_of:
-            self._below_of, self._box = (*of, box), box
-            self._margins = _margins(ceil(picture.width), ceil(picture.height), box)
-            self._below = self._blank()
-            self._below.fill(self._surface)
-            with self._painter(self._below) as p:
-                shapes.paint_links(p, picture, self.theme)
-        mine = [link.line for link in picture.links if link.source < 0]
-        if not mine and chosen is None and not picture.routes:
-            self._above = self._below
-            return
-        if self._above.size() != self._below.size() or self._above is self._below:
-            self._above = self._blank()
-        with self._painter(self._above) as p:
-            p.drawPixmap(self._box.topLeft(), self._below)
-            shapes.paint_client_links(p, mine, self.theme)
-            for route in picture.routes:
-                shapes.paint_route(p, route, self.theme)
-            p.setPen(signs.pen(self.theme.text, 2.5))
-            for link in picture.links:
-                if chosen == PickedLink(link.source, link.target):
-                    p.drawLine(QLineF(*link.line))
-
-    def _blank(self) -> QPixmap:
-        pixmap = QPixmap(self._box.size() * self.ratio)
-        pixmap.setDevicePixelRatio(self.ratio)
-        return pixmap
-
-    def _painter(self, pixmap: QPixmap) -> QPainter:
-        p = QPainter(pixmap)
-        p.setRenderHint(QPainter.RenderHint.Antialiasing)
-        p.translate(-self._box.topLeft())
-        return p
-
-
-def _box_of(picture: ClusterPicture) -> QRect:
-    """Return the rectangle around the partition lines and all links."""
-    ends = [QPointF(picture.width / 2, picture.height / 2)]
-    lines = (*picture.walls, *(link.line for link in picture.links))
-    lines += tuple(route.line for route in picture.routes)
-    ends += [QPointF(*end) for line in lines for end in (line[:2], line[2:])]
-    box = QPolygonF(ends).boundingRect().adjusted(-_WIDEST, -_WIDEST, _WIDEST, _WIDEST)
-    return box.toAlignedRect().intersected(QRect(0, 0, round(picture.width), round(picture.height)))
-
-
-def _margins(width: int, height: int, box: QRect) -> list[QRect]:
-    """Return the areas of the diagram outside ``box``. They overlap ``box`` by two pixels.
-
-    Without the overlap, screens with a scale factor such as 1.5 can show gaps.
-    """
-    left, top = box.left() + 2, box.top() + 2
-    right, bottom = box.right() - 2, box.bottom() - 2
-    return [
-        QRect(0, 0, width + 1, top),
-        QRect(0, bottom, width + 1, height - bottom + 1),
-        QRect(0, top, left, bottom - top),
-        QRect(right, top, width - right + 1, bottom - top),
-    ]
+def _server_parts(sign: ServerSign) -> list[shapes.Placed]:
+    return [shapes.server(sign), *([shapes.crown(sign)] if sign.face.has_crown else [])]

@@ -1,30 +1,23 @@
 """The cluster diagram at one time, without Qt. It also finds the object at a point."""
 
-from collections.abc import Iterator
-from math import hypot
+from itertools import combinations
+from math import atan2, hypot, pi
 from operator import itemgetter
 
 from raftviz.core.session import selection
 from raftviz.system.immutable import Replaceable, frequent_value
-from raftviz.ui.base.theme.geometry import Box, Line
-from raftviz.ui.stage.ring.message_data import (
-    CaptionSign,
-    JumpSign,
-    LostSign,
-    Messages,
-    MessageSign,
-    Route,
-)
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.ring.lanes import link_of
+from raftviz.ui.stage.ring.layout_types import Layout, Ring
+from raftviz.ui.stage.ring.message_data import LaneSign, MessageSign, Tokens
 from raftviz.ui.stage.ring.symbol_data import (
-    TIMER_REACH,
     ClientSign,
-    Label,
-    LinkLine,
-    Pip,
+    IslandSign,
+    LinkSign,
+    NoteSign,
     RulesMark,
     ServerSign,
     Sign,
-    VotersKey,
 )
 
 _NEAR, _NEAR_MESSAGE = 5.0, 24.0
@@ -35,101 +28,123 @@ Messages are small and move, so they are selected from farther away.
 
 
 @frequent_value
-class ClusterPicture(Replaceable):
-    """All data that the painter needs to draw the cluster diagram at one time.
+class Marks(Replaceable):
+    """The objects that the user or another feature has marked. ``dragged`` is at the point ``pointer``."""
 
-    ``tags`` is False if there are so many messages that they have neither captions nor tails.
-    """
-
-    width: float
-    height: float
-    links: tuple[LinkLine, ...]
-    walls: tuple[Line, ...]
-    messages: Messages
-    lost: tuple[LostSign, ...]
-    servers: tuple[ServerSign, ...]
-    clients: tuple[ClientSign, ...]
-    pips: tuple[Pip, ...]
-    labels: tuple[Label, ...]
-    tags: bool = True
     selected: selection.Picked | None = None
     highlighted: frozenset[selection.Picked] = frozenset()
-    jumps: tuple[JumpSign, ...] = ()
+    hovered: selection.Picked | None = None
+    dragged: selection.Picked | None = None
+    pointer: tuple[float, float] = (0.0, 0.0)
+
+
+NO_MARKS = Marks()
+
+
+@frequent_value
+class ClusterPicture(Replaceable):
+    """All data that a painter needs to draw the cluster diagram at one time.
+
+    ``passed`` says up to which position each of the ``lanes`` is solid. ``capsules`` are the messages that
+    have words, or had them before they came too near to other words. While the servers glide to their places,
+    the ``opacity`` of islands, links, messages and notes grows.
+    """
+
+    plan: Layout
+    servers: tuple[ServerSign, ...] = ()
+    clients: tuple[ClientSign, ...] = ()
+    islands: tuple[IslandSign, ...] = ()
+    links: tuple[LinkSign, ...] = ()
+    notes: tuple[NoteSign, ...] = ()
     rules: RulesMark | None = None
-    voters: VotersKey | None = None
-    captions: tuple[CaptionSign, ...] = ()
-    routes: tuple[Route, ...] = ()
+    lanes: tuple[LaneSign, ...] = ()
+    passed: tuple[float, ...] = ()
+    tokens: Tokens = Tokens()
+    capsules: tuple[MessageSign, ...] = ()
+    halos: tuple[selection.Picked, ...] = ()
+    marks: Marks = NO_MARKS
+    opacity: float = 1.0
+
+    @property
+    def ring(self) -> Ring:
+        """The ellipse on which the servers stand without a partition."""
+        return self.plan.ring
+
+    @property
+    def selected(self) -> selection.Picked | None:
+        """The selected object."""
+        return self.marks.selected
+
+    @property
+    def messages(self) -> list[MessageSign]:
+        """The messages that are in flight or were just lost."""
+        return [*self.tokens, *self.capsules]
 
     @property
     def keep_free(self) -> list[Box]:
-        """The labels and badges, which no caption may cover."""
-        badges = [badge for badge in (self.rules, self.voters) if badge is not None]
-        return [one.box for some in (self.labels, self.pips, badges) for one in some]
+        """The boxes of the texts that are not in a server or a client."""
+        signs = (*self.notes, *self.capsules, *([self.rules] if self.rules else ()))
+        return [sign.box for sign in signs] + [one.area.caption for one in self.islands]
 
     def server(self, number: int) -> ServerSign:
         """Return the symbol of a server. Raises StopIteration if the server does not exist."""
         return next(sign for sign in self.servers if sign.id == number)
 
-    def message(self, flight_id: int) -> MessageSign | LostSign | None:
-        """Return the symbol of a message that is in flight or was just lost.
-
-        For any other message, return None.
-        """
-        every: Iterator[MessageSign | LostSign] = iter((*self.messages, *self.lost))
+    def message(self, flight_id: int) -> MessageSign | None:
+        """Return the symbol of a message that is in flight or was just lost, or else None."""
+        every = (sign for some in (self.capsules, self.tokens) for sign in some)
         return next((sign for sign in every if sign.id == flight_id), None)
 
-    def sign(self, picked: selection.Picked) -> Sign | CaptionSign | None:
+    def sign(self, picked: selection.Picked | None) -> Sign | None:
         """Return the symbol of an object, or None if the object has no symbol."""
-        if isinstance(picked, selection.PickedMessage):
-            captions = (one for one in self.captions if one.flight_id == picked.flight_id)
-            return next(captions, None) or self.message(picked.flight_id)
-        every = (*self.servers, *self.clients, *self.pips)
+        every: list[Sign] = []
+        match picked:
+            case selection.PickedMessage(flight_id=flight_id):
+                return self.message(flight_id)
+            case selection.PickedServer(id=number):
+                return next((sign for sign in self.servers if sign.id == number), None)
+            case selection.PickedClient():
+                every += self.clients
+            case selection.PickedVote():
+                every += [vote for server in self.servers for vote in server.vote_signs]
         return next((sign for sign in every if sign.picked == picked), None)
 
     @property
-    def selected_signs(self) -> list[Sign | CaptionSign]:
+    def selected_signs(self) -> list[Sign]:
         """The symbols of the selected object and of the server to which this object belongs."""
-        if self.selected is None:
-            return []
         server = selection.server_of(self.selected)
-        signs: list[Sign | CaptionSign] = [sign for sign in self.servers if sign.id == server]
-        if not isinstance(self.selected, selection.PickedServer):
-            other = self.sign(self.selected)
-            signs += [other] if other is not None else []
-        return signs
+        every = {self.selected, selection.PickedServer(server) if server else None} - {None}
+        return [sign for picked in every if (sign := self.sign(picked))]
 
     def at(self, x: float, y: float) -> selection.Picked | None:
-        """Return the object at a point, or None. A message can also be near the point."""
-        away = [(hypot(x - sign.x, y - sign.y) / sign.radius, sign.picked) for sign in self.servers]
-        share, server = min(away, key=itemgetter(0))
-        if share <= 1:
-            return server
-        boxed: list[ClientSign | CaptionSign] = [*self.clients, *self.captions]
-        for sign in boxed:
-            if sign.box.contains(x, y):
-                return sign.picked
-        found = self._text_at(x, y) or self._message_at(x, y)
-        # The timer around a server belongs to the server, but messages on the timer come first.
-        return found or (server if share <= TIMER_REACH else self._link_at(x, y))
+        """Return the object at a point, or None. A message or a link can also be near the point."""
+        away, server = min(((hypot(x - s.x, y - s.y), s) for s in self.servers), key=itemgetter(0))
+        if away <= server.radius + 1:
+            return server.picked
+        boxed: list[Sign] = [*self.clients, *self.capsules]
+        if sign := next((sign for sign in boxed if sign.box.contains(x, y)), None):
+            return sign.picked
+        if server.votes and away <= server.reach:
+            turn = atan2(x - server.x, server.y - y) / (2 * pi) % 1
+            return server.votes[int(turn * len(server.votes)) % len(server.votes)]
+        notes = (selection.PickedServer(one.server) for one in self.notes if one.box.contains(x, y))
+        rim = server.picked if away <= self.plan.reach else None
+        return next(notes, None) or self._message_at(x, y) or rim or self._link_at(x, y)
 
     def _message_at(self, x: float, y: float) -> selection.Picked | None:
-        """Return the message that is nearest to a point, or None if all messages are too far away."""
-        places = [*zip(self.messages.ways, self.messages.xs, self.messages.ys, strict=True)]
-        places += [(sign.way, sign.x, sign.y) for sign in self.lost]
-        near = [
-            (hypot(x - there_x, y - there_y), way.flight_id) for way, there_x, there_y in places
-        ]
+        tokens = self.tokens
+        places = [*zip(tokens.ways, tokens.xs, tokens.ys, strict=True)]
+        near = [(hypot(x - at_x, y - at_y), way.flight_id) for way, at_x, at_y in places]
+        near += [(hypot(*sign.box.distances(x, y)) + 8, sign.id) for sign in self.capsules]
         distance, flight_id = min(near, default=(_NEAR_MESSAGE + 1, 0))
         return selection.PickedMessage(flight_id) if distance <= _NEAR_MESSAGE else None
 
-    def _text_at(self, x: float, y: float) -> selection.Picked | None:
-        found = [label.of for label in self.labels if label.of and label.box.contains(x, y)]
-        found += [p.picked for p in self.pips if hypot(x - p.x, y - p.y) <= p.reach + 1]
-        return found[0] if found else None
-
     def _link_at(self, x: float, y: float) -> selection.Picked | None:
-        near = [(link.line.distance(x, y), link) for link in self.links]
+        plan = self.plan
+        lanes = [(link.lane, link.picked) for link in self.links]
+        for group in [one.servers for one in plan.islands] or [plan.servers]:
+            pairs = combinations(sorted(group) if plan.has_labels else (), 2)
+            lanes += [(link_of(plan, *pair), selection.PickedLink(*pair)) for pair in pairs]
+        near = [(lane.distance(x, y), link) for lane, link in lanes]
         distance, link = min(near, key=itemgetter(0), default=(_NEAR + 1, None))
-        return (
-            selection.PickedLink(link.source, link.target) if link and distance <= _NEAR else None
-        )
+        return link if distance <= _NEAR else None

@@ -1,221 +1,193 @@
-"""Calculates the positions and the appearance of everything in the cluster diagram.
+"""Calculates the cluster diagram for a frame of the stage.
 
-Between two events, only timers and messages change. All other parts are calculated once per event.
+Between two events, only timers, messages and motions change. All other parts are calculated once per event.
 """
 
-from collections.abc import Collection, Iterator, Mapping
-from functools import lru_cache
+from collections.abc import Iterator, Sequence
 
-from raftviz.core.explain.setting_text import badges_at
-from raftviz.core.session.selection import Picked, PickedMessage
-from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import Host, Status
-from raftviz.core.sim.links.partition import partition_sides, side_members
-from raftviz.core.sim.members import cluster_at, role_in_cluster
-from raftviz.core.sim.secrecy import Secrecy
-from raftviz.core.sim.units import NEVER
-from raftviz.raft.addresses import Naming
-from raftviz.system.immutable import replace
-from raftviz.system.text_rules import for_display
-from raftviz.ui.stage.ring import captions, message_layout
-from raftviz.ui.stage.ring.badges import (
-    heartbeat_key,
-    mark,
-    partition_labels,
-    voter_sets,
-    voters_key,
+from raftviz.core.session.selection import (
+    Picked,
+    PickedClient,
+    PickedLink,
+    PickedMessage,
+    PickedServer,
+    server_of,
 )
-from raftviz.ui.stage.ring.free_space import FreeSpace
-from raftviz.ui.stage.ring.layout import layout
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.server import Leader
+from raftviz.system.immutable import replace
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.ring import signs
+from raftviz.ui.stage.ring.capsules import with_words
+from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import Layout
-from raftviz.ui.stage.ring.links import links, partition_lines, rim_to_rim
-from raftviz.ui.stage.ring.message_data import Messages
-from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.planned_partition import PlannedPartition
-from raftviz.ui.stage.ring.server_labels import LabelContext, is_small, role_words, server_labels
-from raftviz.ui.stage.ring.symbol_data import ClientSign, LinkLine, ServerFace, ServerSign
+from raftviz.ui.stage.ring.message_data import Capsule, LaneSign, MessageSign, Way
+from raftviz.ui.stage.ring.message_layout import TokenPlacer, Trajectories, trajectories
+from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
+from raftviz.ui.stage.ring.symbol_data import LinkSign, NoteSign, ServerSign
 
-_TIMER_STEPS = 12
-"""If *Reduced motion* is on, the arc of a timer shrinks in this number of steps."""
+_TIMER_STEPS, _LANE_STEPS = 12, 4
+"""With *Reduced motion*, timers and messages have only this number of positions."""
 
-Broken = Mapping[int, str]
-"""For each server that violates a property of Raft, the name of this property."""
-
-_NOTHING: Broken = {}
+MOST_LANES = 24
+"""If more lanes are in use, they would hide each other. Then only the messages with words have a lane."""
 
 
 def cluster_picture(
-    moment: Moment,
-    time_us: float,
-    size: tuple[float, float],
-    *,
-    selected: Picked | None = None,
-    highlighted: frozenset[Picked] = frozenset(),
-    broken: Broken = _NOTHING,
-    reduced_motion: bool = False,
-    text_scale: float = 1.0,
-    planned: PlannedPartition | None = None,
+    frame: StageFrame, size: tuple[float, float], text_scale: float = 1.0, marks: Marks = NO_MARKS
 ) -> ClusterPicture:
-    """Return the cluster diagram at ``time_us``. ``size`` is in logical pixels.
+    """Return the cluster diagram for a single frame. ``size`` is in logical pixels."""
+    return RingScene().picture(frame, size, text_scale, marks)
 
-    ``time_us`` must be between the last event of ``moment`` and the next event. ``broken`` marks
-    servers that violate a property. ``planned`` is a partition that the diagram shows as a preview.
-    """
-    still, hosts, ways = _static_parts(
-        Moment(moment.history, moment.branch, moment.count, 0, moment.secrecy),
-        size,
-        text_scale,
-        tuple(sorted(broken.items())),
-        planned,
-        hidden_bugs=(moment.history.hidden_variants, moment.history.is_bug_hunt),
+
+def has_timer(host: Host) -> bool:
+    """Return whether the election timer of a server is running."""
+    return host.is_up and host.timer_us < NEVER and type(host.server.role) is not Leader
+
+
+class RingScene:
+    """Calculates the diagrams of successive frames, and keeps the parts that stay the same."""
+
+    def __init__(self) -> None:
+        self._of: tuple[object, ...] = ()
+        self._laid: Trajectories | None = None
+        self._losses: list[Way] | None = None
+
+    def picture(
+        self,
+        frame: StageFrame,
+        size: tuple[float, float],
+        text_scale: float = 1.0,
+        marks: Marks = NO_MARKS,
+        *,
+        reduced_motion: bool = False,
+    ) -> ClusterPicture:
+        """Return the cluster diagram for a frame."""
+        state, time_us, clock = frame.state, frame.time_us, frame.clock
+        of = (state, size, text_scale, frame.subject, frame.is_still, marks)
+        if of != self._of:
+            plan = signs.layout_of(state, size, text_scale)
+            self._laid = trajectories(plan, state, self._laid)
+            self._of, self._still, self._losses = of, still_parts(plan, frame, marks), None
+        assert self._laid is not None
+        losses = [way for way in self._laid.losses if time_us < way.until_us]
+        if losses != self._losses:
+            self._losses = losses
+            self._choose((*self._laid.flying, *losses), frame, marks)
+        steps, plan = _LANE_STEPS * reduced_motion, self._still.plan
+        capsules, parts, notes = self._capsules(time_us, steps)
+        regrouping, offsets = state.setting.regrouping, None
+        if (glide := clock.remaining(regrouping and regrouping.start)) and regrouping:
+            before = signs.layout_of(state, size, text_scale, regrouping.before)
+            offsets = [(glide * dx, glide * dy) for dx, dy in signs.glide_offsets(plan, before)]
+        return replace(
+            self._still,
+            servers=tuple(self._servers(frame, offsets, _TIMER_STEPS * reduced_motion)),
+            notes=notes,
+            lanes=self._lanes,
+            passed=(*parts, *[way.part(time_us, steps) for way in self._leading]),
+            tokens=self._tokens.at(time_us, steps),
+            capsules=capsules,
+            opacity=(1 - glide) ** 3,
+        )
+
+    def _choose(self, ways: Sequence[Way], frame: StageFrame, marks: Marks) -> None:
+        """Choose the messages that have words, and those that have a lane."""
+        selected = marks.selected.flight_id if isinstance(marks.selected, PickedMessage) else None
+        chosen = with_words(ways, frame.subject.number, selected, is_still=frame.is_still)
+        self._worded: list[tuple[Way, Capsule]] = [*chosen]
+        worded = [way for way, _ in self._worded]
+        ids = {id(way) for way in worded}
+        self._tokens = TokenPlacer([way for way in ways if id(way) not in ids])
+        # On a lane with several messages, the solid part ends at the one with words, or at the first one.
+        leading: dict[object, Way] = {}
+        for way in (*worded, *self._tokens.ways):
+            token = way.look.token
+            if frame.is_still or token.is_held or not token.is_routine or id(way) in ids:
+                key = way.look.lane, token.outline == "lost"
+                if key not in leading or (leading[key].look.token.is_routine > token.is_routine):
+                    leading[key] = way
+        others = [way for way in leading.values() if id(way) not in ids]
+        self._leading = others if len(others) <= MOST_LANES else []
+        size = self._still.plan.token
+        self._lanes = tuple(
+            [
+                LaneSign(way.look.lane, way.look.token, size, id(way) in ids)
+                for way in (*worded, *self._leading)
+            ]
+        )
+
+    def _capsules(
+        self, time_us: float, steps: int
+    ) -> tuple[tuple[MessageSign, ...], list[float], tuple[NoteSign, ...]]:
+        """Return the capsules, their positions on their lanes, and the notes. No words cover other words.
+
+        The first capsule has priority over the notes, and the notes over the other capsules.
+        """
+        capsules, parts, notes, taken = [], [], self._still.notes, list[Box]()
+        for way, capsule in self._worded:
+            first, last, part = capsule.first, capsule.last, way.part(time_us, steps)
+            part = first + (last - first) * part if way.rate else min(max(part, first), last)
+            sign = MessageSign(way, capsule.face, *way.look.lane.at(part))
+            box = sign.box.grown(1, 1)
+            if not taken:
+                notes = tuple([note for note in notes if not box.touches(note.box)])
+                taken += [note.box for note in notes]
+            elif any(map(box.touches, taken)):
+                sign = MessageSign(way, way.look.token, sign.x, sign.y)
+            taken.append(box)
+            capsules.append(sign)
+            parts.append(part)
+        return tuple(capsules), parts, notes
+
+    def _servers(
+        self, frame: StageFrame, offsets: list[signs.Offset] | None, steps: int
+    ) -> Iterator[ServerSign]:
+        state, time_us = frame.state, frame.time_us
+        every = zip(self._still.servers, state.servers, state.cluster.hosts.values(), strict=True)
+        for at, (sign, server, host) in enumerate(every):
+            timer, crown, (dx, dy) = None, sign.crown, offsets[at] if offsets else (0, 0)
+            if has_timer(host):
+                span = host.timer_us - host.timer_from_us
+                timer = max(0.0, min(1.0, (host.timer_us - time_us) / span)) if span > 0 else 0.0
+                timer = round(timer * steps) / steps if steps else timer
+            elif server.election and (rest := frame.clock.remaining(server.election.start)):
+                from_x, from_y = signs.crown_offset(self._still.plan, server, sign)
+                crown = rest * from_x, rest * from_y
+            x, y = sign.x + dx, sign.y + dy
+            yield ServerSign(sign.id, sign.face, x, y, sign.words, sign.votes, timer, crown)
+
+
+def still_parts(plan: Layout, frame: StageFrame, marks: Marks = NO_MARKS) -> ClusterPicture:
+    """Return the diagram without the parts that move between two events."""
+    state, actors = frame.state, frame.subject.actors
+    links = [*signs.link_signs(plan, state.setting.network)]
+    for link in {marks.selected, marks.hovered}:
+        if isinstance(link, PickedLink) and {link.source, link.target} <= {
+            *plan.servers,
+            *plan.clients,
+        }:
+            lane = link_of(plan, link.source, link.target)
+            links.append(LinkSign(link.source, link.target, lane, "pointed", plan.token))
+    subjects, notes = {*actors, server_of(marks.selected)}, list[NoteSign]()
+    for server in sorted(state.servers, key=lambda one: one.id not in subjects):
+        note = signs.note_sign(plan, server, is_subject=server.id in subjects)
+        if note and not any(note.box.touches(other.box) for other in notes):
+            notes.append(note)
+    halos: list[Picked] = [*marks.highlighted]
+    # If a lesson or an explanation highlights servers, these are the subject.
+    if not any(isinstance(one, PickedServer) for one in halos):
+        halos += [PickedServer(one) if one > 0 else PickedClient(one) for one in actors]
+    return ClusterPicture(
+        plan,
+        tuple([signs.server_sign(plan, state, server) for server in state.servers]),
+        signs.client_signs(plan, state),
+        signs.island_signs(plan, state),
+        tuple(links),
+        tuple(notes),
+        signs.rules_mark(plan, state.setting.bug_words),
+        halos=tuple(dict.fromkeys(halos)),
+        marks=marks,
     )
-    timers = [_timer(host, time_us, reduced_motion=reduced_motion) for host in hosts]
-    placed = zip(still.servers, timers, strict=True)
-    messages = message_layout.message_signs(ways, time_us, reduced_motion=reduced_motion)
-    lost = message_layout.lost_signs(ways, time_us, reduced_motion=reduced_motion)
-    chosen = selected.flight_id if isinstance(selected, PickedMessage) else None
-    wanted = message_layout.wanted_captions(ways, messages, lost, chosen)
-    signs = captions.placed(wanted, still.keep_free) if wanted else ()
-    return replace(
-        still,
-        messages=captions.uncovered(messages, signs) if signs else messages,
-        lost=lost,
-        captions=signs,
-        servers=tuple([ServerSign(sign.face, sign.x, sign.y, timer) for sign, timer in placed]),
-        jumps=message_layout.jump_signs(ways, time_us),
-        selected=selected,
-        highlighted=highlighted,
-    )
-
-
-def trajectories(
-    moment: Moment, size: tuple[float, float], text_scale: float
-) -> message_layout.Trajectories:
-    """Return the trajectories of the messages in the diagram, including lost messages."""
-    state = moment.state
-    plan = layout(size, tuple(state.hosts), tuple(state.clients), text_scale)
-    laid = _latest_ways["latest"] = message_layout.ways(plan, moment, _latest_ways.get("latest"))
-    return laid
-
-
-_latest_ways: dict[str, message_layout.Trajectories] = {}
-"""The trajectories of the messages in the last diagram.
-
-After the next event, most of these messages are still in flight, and keep their trajectories.
-"""
-
-
-@lru_cache(maxsize=6)
-def _static_parts(
-    moment: Moment,
-    size: tuple[float, float],
-    text_scale: float,
-    violations: tuple[tuple[int, str], ...],
-    planned: PlannedPartition | None,
-    *,
-    hidden_bugs: object,  # noqa: ARG001 - a part of the key of the cache
-) -> tuple[ClusterPicture, tuple[Host, ...], message_layout.Trajectories]:
-    """Return the diagram without the parts that move between two events.
-
-    Also return the servers with their timers, and the trajectories of the messages.
-    """
-    state = moment.state
-    network = state.network if planned is None else planned.preview(state.network)
-    laid = trajectories(moment, size, text_scale)
-    plan, broken = laid.plan, dict(violations)
-    cluster = cluster_at(moment)
-    members = side_members(state.hosts, network, cluster.configuration)
-    sides = partition_sides(state.hosts, network, cluster)
-    walls = partition_lines(plan, tuple([frozenset(side.servers) for side in sides]))
-    badge = mark(plan, state.network.all_variants, is_named=bool(moment.named_variants))
-    context = LabelContext(
-        cluster, members, broken, moment.naming, state.network, badges_at(moment)
-    )
-    space, pips, labels = server_labels(FreeSpace(plan, walls), state, context)
-    if plan.has_labels:
-        space, names = partition_labels(space, sides, moment.secrecy)
-        labels += names + heartbeat_key(plan, badge)
-    key = voters_key(space, [side.configuration for side in members.values()])
-    still = ClusterPicture(
-        plan.width,
-        plan.height,
-        (*links(plan, network), *_client_links(plan, state.clients.values())),
-        walls,
-        Messages((), [], [], 0.0),
-        (),
-        tuple(_server(host, plan, context, moment.secrecy) for host in state.hosts.values()),
-        tuple(_client(plan, client, moment.naming) for client in state.clients.values()),
-        pips,
-        labels,
-        laid.tags,
-        rules=badge,
-        voters=key,
-        routes=laid.routes,
-    )
-    return still, tuple(state.hosts.values()), laid
-
-
-def with_clients(
-    picture: ClusterPicture, plan: Layout, clients: Collection[Client], naming: Naming
-) -> ClusterPicture:
-    """Return a diagram with other states of its clients, and with their links."""
-    between = [link for link in picture.links if link.source > 0]
-    signs = tuple([_client(plan, client, naming) for client in clients])
-    return replace(picture, clients=signs, links=(*between, *_client_links(plan, clients)))
-
-
-def _client_links(plan: Layout, clients: Collection[Client]) -> Iterator[LinkLine]:
-    """Yield the links of clients.
-
-    While a client waits for a response, the diagram shows a link to the server that must respond.
-    """
-    for client in clients:
-        if client.operation is not None:
-            server = client.operation.asked
-            yield LinkLine(client.id, server, rim_to_rim(plan, client.id, server))
-
-
-_face = lru_cache(maxsize=256)(ServerFace)
-"""Equal faces are the same object, so that comparing two diagrams is fast."""
-
-
-def _server(host: Host, plan: Layout, context: LabelContext, secrecy: Secrecy) -> ServerSign:
-    members = context.members[host.id]
-    crashed = host.status is Status.CRASHED
-    on_disk = crashed and "durable" not in host.unknown
-    term = host.disk.durable.current_term if on_disk else host.server.current_term
-    number = "?" if "current_term" in host.unknown and not on_disk else str(term)
-    face = _face(
-        host.id,
-        context.naming.name(host.id),
-        term,
-        "" if secrecy.hides_terms else f"term {number}" if plan.has_labels else number,
-        "follower" if crashed else role_in_cluster(host, members.configuration),
-        host.status,
-        plan.radius,
-        is_small(plan),
-        bool(host.disk.writes),
-        context.broken.get(host.id, ""),
-        voter_sets(host.id, members.configuration),
-        context.has_lease(host),
-        role_words(host, context)[0],
-    )
-    return ServerSign(face, plan.servers[host.id].x, plan.servers[host.id].y)
-
-
-def _timer(host: Host, time_us: float, *, reduced_motion: bool) -> float | None:
-    """Return the remaining fraction of a server's timer, or None if no timer is running."""
-    if not host.is_up or host.timer_us >= NEVER:
-        return None
-    span = host.timer_us - host.timer_from_us
-    left = max(0.0, min(1.0, (host.timer_us - time_us) / span)) if span > 0 else 0.0
-    return round(left * _TIMER_STEPS) / _TIMER_STEPS if reduced_motion else left
-
-
-def _client(plan: Layout, client: Client, naming: Naming) -> ClientSign:
-    spot, operation = plan.clients[client.id], client.operation
-    command = "" if operation is None else for_display(operation.command.text)
-    command = command if len(command) <= 10 else command[:9] + "…"
-    size = plan.client_width, plan.client
-    return ClientSign(client.id, naming.name(client.id), command, spot.x, spot.y, size)

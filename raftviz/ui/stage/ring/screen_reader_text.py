@@ -79,17 +79,16 @@ def accessible_things(
     for server in picture.servers:
         lines = item_lines(moment, time_us, server.picked)
         yield thing(server.picked, lines, server.box)
-    for pip in picture.pips:
-        yield thing(
-            pip.picked, item_lines(moment, time_us, pip.picked).replace(": ", "\n", 1), pip.box
-        )
+    for vote in (vote for server in picture.servers for vote in server.vote_signs):
+        lines = item_lines(moment, time_us, vote.picked)
+        yield thing(vote.picked, lines.replace(": ", "\n", 1), vote.box)
     for client in picture.clients:
         yield thing(client.picked, item_lines(moment, time_us, client.picked), client.box)
     for sign in sorted(picture.messages, key=lambda sign: sign.id):
         flight = state.flights.get(sign.id)
         if flight is not None:
             _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
-            said = [f"“{sign.way.caption.face.words}”"] if sign.way.caption else []
+            said = [f"“{sign.way.look.says}”"] if not sign.face.is_routine else []
             words = "\n".join([_message_name(flight, moment.naming), *said, *rest])
             yield thing(sign.picked, text_without_terms(words, moment), sign.box)
 

@@ -8,17 +8,15 @@ from array import array
 from collections.abc import Hashable, Sequence
 from itertools import accumulate
 from math import ceil, cos, pi, sin
-from operator import sub
 from typing import Any, NamedTuple
 
 import shiboken6
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QPainter, QPixmap
 
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import shapes
-from raftviz.ui.stage.ring.message_data import Messages, Way
+from raftviz.ui.stage.ring.message_data import MessageFace, Tokens, Way
 from raftviz.ui.stage.ring.shapes import Shape
 from raftviz.ui.stage.ring.symbol_data import ServerSign
 
@@ -130,22 +128,8 @@ def draw_fragments(p: QPainter, values: "array[float]", pixmap: QPixmap) -> None
         p.drawPixmapFragments(head, len(values) // DOUBLES, pixmap)
 
 
-@value(eq=False)
-class _Looks:
-    """The images of a message and of the fading line behind it, relative to their final positions.
-
-    (``back_x``, ``back_y``) is the vector from the center of the line to the message.
-    """
-
-    way: Way
-    head: bytes
-    tail: bytes
-    back_x: float
-    back_y: float
-
-
-class MessageLayer:
-    """Prepares the images of all messages, so that Qt can draw them with one call.
+class TokenLayer:
+    """Prepares the images of all messages without words, so that Qt can draw them with one call.
 
     Between two events, only the x and y values of the images change. They are written through a
     memoryview, which raises an error if the number of values is wrong. Without this check, Qt could
@@ -155,62 +139,24 @@ class MessageLayer:
     def __init__(self, atlas: Atlas) -> None:
         self.atlas = atlas
         self._generation = atlas.generation
-        self._tail = 0.0
         self._ways: Sequence[Way] | None = None
-        self._looks: dict[int, _Looks] = {}
-        self._backs: tuple[list[float], list[float]] = ([], [])
+        self._images: dict[MessageFace, bytes] = {}
         self._values = array("d")
 
-    def lay_out(self, messages: Messages) -> "array[float]":
-        """Return the numbers that Qt needs to draw these messages.
-
-        The next call overwrites the result.
-        """
-        of = (messages.tail, self.atlas.generation)
-        if of != (self._tail, self._generation):
-            self._tail, self._generation = of
-            self._ways, self._looks = None, {}
-        if messages.ways is not self._ways:
-            self._renew(messages.ways)
-        xs, ys, end = messages.xs, messages.ys, 0
-        values = memoryview(self._values)
-        if self._tail:
-            end = DOUBLES * len(xs)
-            back_xs, back_ys = self._backs
-            values[:end:DOUBLES] = array("d", map(sub, xs, back_xs))
-            values[1:end:DOUBLES] = array("d", map(sub, ys, back_ys))
-        values[end::DOUBLES] = array("d", xs)
-        values[end + 1 :: DOUBLES] = array("d", ys)
+    def lay_out(self, tokens: Tokens) -> "array[float]":
+        """Return the numbers that Qt needs to draw these messages. The next call overwrites the result."""
+        if self._generation != self.atlas.generation:
+            self._generation, self._ways, self._images = self.atlas.generation, None, {}
+        if tokens.ways is not self._ways:
+            faces, images = [way.look.token for way in tokens.ways], self._images
+            for face in {*faces} - images.keys():
+                cell = self.atlas.sprite(shapes.message(face))
+                images[face] = array("d", fragment(0.0, 0.0, cell, self.atlas.ratio)).tobytes()
+            self._ways, self._values = tokens.ways, array("d", b"".join([images[f] for f in faces]))
+        if tokens.ways:
+            values = memoryview(self._values)
+            values[::DOUBLES], values[1::DOUBLES] = array("d", tokens.xs), array("d", tokens.ys)
         return self._values
-
-    def _renew(self, ways: Sequence[Way]) -> None:
-        """Update the list of messages. Messages that were already in flight keep their images."""
-        known, looks = self._looks, {}
-        for way in ways:
-            kept = known.get(way.flight_id)
-            if kept is None or kept.way is not way:
-                kept = self._looked_up(way)
-            looks[way.flight_id] = kept
-        self._ways, self._looks = ways, looks
-        order = looks.values()
-        tails = [one.tail for one in order] if self._tail else []
-        self._values = array("d")
-        self._values.frombytes(b"".join([*tails, *[one.head for one in order]]))
-        self._backs = [one.back_x for one in order], [one.back_y for one in order]
-
-    def _looked_up(self, way: Way) -> _Looks:
-        atlas, length, (ux, uy) = self.atlas, self._tail, way.line.direction
-        shown = 0.0 if way.face.held else 1.0  # A held message does not move, so it has no tail.
-        head = tail = atlas.sprite(shapes.message(way.face))
-        if length:
-            tail = atlas.sprite(shapes.tail(way, length))
-        return _Looks(
-            way,
-            array("d", fragment(0.0, 0.0, head, atlas.ratio)).tobytes(),
-            array("d", fragment(0.0, 0.0, tail, atlas.ratio, shown)).tobytes(),
-            ux * length / 2,
-            uy * length / 2,
-        )
 
 
 _QUARTERS = (
@@ -243,9 +189,9 @@ class Arcs:
         ``left`` is the remaining fraction of the timer, from 1 to 0.
         """
         face = sign.face
-        dial = self._dials.get(face.id)
+        dial = self._dials.get(sign.id)
         if dial is None or dial.of != (face, sign.x, sign.y, self.atlas.generation):
-            dial = self._dials[face.id] = _Dial(sign, self.atlas)
+            dial = self._dials[sign.id] = _Dial(sign, self.atlas)
         return dial.arc(left)
 
 

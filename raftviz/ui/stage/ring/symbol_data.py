@@ -1,9 +1,9 @@
-"""The data of servers, clients, links and labels in the cluster diagram, without Qt.
+"""The data of servers, clients, notes, islands and links in the cluster diagram, without Qt.
 
-Lengths are in logical pixels, and y grows downwards.
+Lengths are in logical pixels, and y grows downwards. A ``color`` is the first term that has this color.
 """
 
-from math import hypot
+from math import cos, hypot, pi, sin
 from typing import Literal
 
 from raftviz.core.explain.vote_states import VoteState
@@ -11,17 +11,13 @@ from raftviz.core.session import selection
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import value
-from raftviz.ui.base.theme.geometry import Box, Line
-
-Tone = Literal["text", "muted", "broken", "good", "accent"]
-"""What the color of a label means, such as "good". The theme defines a color for each meaning.
-
-A label with the tone "accent" is a badge: it says how a server differs from the other servers.
-"""
-
-BADGE_PADDING = 0.45
-"""The space at each side of a badge's text, as a multiple of the text size."""
+from raftviz.system.immutable import frequent_value, value
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.model.islands import Island
+from raftviz.ui.stage.model.servers import Words
+from raftviz.ui.stage.model.state import ClientState
+from raftviz.ui.stage.ring.lanes import Lane
+from raftviz.ui.stage.ring.layout_types import IslandArea, rim_room
 
 
 class Sign:
@@ -44,8 +40,8 @@ class Sign:
 
     @property
     def reach(self) -> float:
-        """The radius of the ring around the symbol while it is selected."""
-        return max(self.half)
+        """The radius of a circle around the symbol."""
+        return hypot(*self.half)
 
     @property
     def box(self) -> Box:
@@ -53,173 +49,170 @@ class Sign:
         return Box.around(self.x, self.y, *self.half)
 
 
-@value
-class Label:
-    """A text in a box. ``align`` is -1 for left, 0 for centered and 1 for right.
-
-    ``of`` is the object that the text describes. A click on the text selects this object.
-    """
-
-    text: str
-    box: Box
-    size: float
-    bold: bool = False
-    align: int = 0
-    tone: Tone = "text"
-    of: selection.Picked | None = None
-
-
-@value
-class Pip(Sign):
-    """The symbol of a vote or a pre-vote, beside the candidate that requested the vote."""
-
-    picked: selection.PickedVote
-    state: VoteState
-    x: float
-    y: float
-    half: tuple[float, float]
-
-
-TIMER_REACH = 1.21
-"""The radius of a server with its timer, as a multiple of the server's radius."""
-
-VoterSets = Literal["", "old", "new", "both"]
-"""Whether a server is an old voter, a new voter or both, during a membership change.
-
-At other times, the value is empty.
-"""
-
-
-@value
+@frequent_value
 class ServerFace:
-    """The appearance of a server, which stays the same between two events.
+    """The appearance of a server, without its timer and its crown.
 
-    - ``term``: the current term. For a crashed server, this is the term on its disk.
-    - ``is_small``: whether the server has no room for its role. Its term is then shown as "t3", and
-      the leader's crown moves to the outline.
-    - ``unwritten``: whether the server is still writing to its disk.
-    - ``broken``: the name of a property of Raft that the server violates, or empty.
-    - ``voters``: whether the server is an old or a new voter during a membership change.
-    - ``lease``: whether the server is a leader with a valid lease.
-    - ``role_words``: the word below the name, such as "leader" or "crashed".
+    ``lines`` are the texts below its name. ``votes`` are the segments on the rim of a candidate, clockwise
+    from the top; a mark follows the first ``needed`` of them.
     """
 
-    id: int
     name: str
-    term: int
-    term_words: str
+    color: int
     role: ClusterRole
     status: Status
     radius: float
-    is_small: bool = False
-    unwritten: bool = False
-    broken: str = ""
-    voters: VoterSets = ""
-    lease: bool = False
-    role_words: str = ""
+    font: float
+    lines: tuple[str, ...] = ()
+    votes: tuple[VoteState, ...] = ()
+    needed: int = 0
+    stripes: int = 0
+    is_broken: bool = False
+    is_writing: bool = False
 
     @property
-    def words(self) -> str:
-        """The role or the status, and the term, such as “leader, term 2”."""
-        state = self.role if self.status is Status.UP else self.status.value
-        return (
-            f"{state}, term {self.term_words.removeprefix('term ')}" if self.term_words else state
-        )
+    def has_crown(self) -> bool:
+        """Whether the server is a leader."""
+        return self.role == "leader"
+
+    @property
+    def has_crown_inside(self) -> bool:
+        """Whether the crown has room above the name. Otherwise it sits on the outline."""
+        return self.has_crown and self.radius >= (1.25 + 0.55 * len(self.lines) + 0.5) * self.font
+
+    @property
+    def crown_y(self) -> float:
+        """The vertical position of the crown's center."""
+        if self.has_crown_inside:
+            return -0.58 * (len(self.lines) + 1) * self.font - 0.3 * self.font
+        return -1.1 * self.radius
+
+    @property
+    def vote_radius(self) -> float:
+        """The radius of the rim with the votes."""
+        return self.radius + 0.52 * rim_room(self.radius)
 
 
 @value
 class ServerSign(Sign):
-    """A server in the diagram.
+    """A server in the diagram. ``words`` say its role and its term.
 
-    ``timer`` is the remaining fraction of the server's timer, from 1 to 0, or None if no timer is
-    running.
+    ``timer`` is the remaining fraction of its election timeout, from 1 to 0, or None. ``crown`` is how far
+    a crown that is still arriving is away from its place.
     """
 
+    id: int
     face: ServerFace
     x: float
     y: float
+    words: str = ""
+    votes: tuple[selection.PickedVote, ...] = ()
     timer: float | None = None
-
-    @property
-    def id(self) -> int:
-        """The server's id."""
-        return self.face.id
+    crown: tuple[float, float] = (0.0, 0.0)
 
     @property
     def radius(self) -> float:
-        """The radius of the server's outline, without the timer."""
+        """The radius of the server's disc."""
         return self.face.radius
 
     @property
     def picked(self) -> selection.PickedServer:
         """The server that this symbol shows."""
-        return selection.PickedServer(self.face.id)
+        return selection.PickedServer(self.id)
 
     @property
     def half(self) -> tuple[float, float]:
-        """The radius of the server's outline, twice."""
+        """The radius of the server's disc, twice."""
         return self.radius, self.radius
 
     @property
     def reach(self) -> float:
-        """The radius of a ring around the server and its timer."""
-        return TIMER_REACH * self.radius
+        """The radius of a circle around the server and its votes."""
+        return self.radius + (rim_room(self.radius) - 2 if self.votes else 2)
+
+    @property
+    def vote_signs(self) -> list["VoteSign"]:
+        """The middles of the segments on the rim."""
+        radius, signs = self.face.vote_radius, []
+        for at, (vote, state) in enumerate(zip(self.votes, self.face.votes, strict=True)):
+            turn = 2 * pi * (at + 0.5) / len(self.votes)
+            signs.append(
+                VoteSign(vote, state, self.x + radius * sin(turn), self.y - radius * cos(turn))
+            )
+        return signs
+
+
+@value
+class VoteSign(Sign):
+    """A vote or a pre-vote on the rim of the candidate that requested it."""
+
+    picked: selection.PickedVote
+    state: VoteState
+    x: float
+    y: float
+    half: tuple[float, float] = (6.0, 6.0)
 
 
 @value
 class ClientSign(Sign):
-    """A client in the diagram. ``command`` is the command of its current request, or empty."""
+    """A client in the diagram."""
 
-    id: Address
-    name: str
-    command: str
+    client: ClientState
     x: float
     y: float
     half: tuple[float, float]
+    font: float
 
     @property
     def picked(self) -> selection.PickedClient:
         """The client that this symbol shows."""
-        return selection.PickedClient(self.id)
+        return selection.PickedClient(self.client.id)
+
+
+@value
+class NoteSign:
+    """The lines of text beside a server."""
+
+    server: int
+    lines: tuple[Words, ...]
+    box: Box
+    font: float
+
+
+@value
+class IslandSign:
+    """An island: its region, and what its caption says."""
+
+    area: IslandArea
+    island: Island
+    font: float
 
     @property
-    def reach(self) -> float:
-        """The radius of a ring around the corners of the client."""
-        return hypot(*self.half)
+    def servers(self) -> tuple[int, ...]:
+        """The servers on the island."""
+        return self.area.servers
+
+    @property
+    def box(self) -> Box:
+        """The region of the island."""
+        return self.area.box
 
 
 @value
-class CutMark:
-    """The symbol for a cut link. (``ux``, ``uy``) is the direction in which messages are lost.
-
-    If the link is cut by a partition, ``by_partition`` is True. The symbol is then on the line that
-    shows the partition.
-    """
-
-    x: float
-    y: float
-    ux: float
-    uy: float
-    both: bool
-    by_partition: bool = False
-
-
-@value
-class LinkLine:
-    """A link between two servers, or between a client and a server.
-
-    Between two servers, ``source`` is the server with the lower id.
-    """
+class LinkSign:
+    """A link that is visible without a message. Unless it is ``one_way``, ``source`` is the lower address."""
 
     source: Address
     target: Address
-    line: Line
-    cut: CutMark | None = None
+    lane: Lane
+    kind: Literal["cut", "slow", "pointed"]
+    size: float
+    one_way: bool = False
 
     @property
-    def is_dead(self) -> bool:
-        """Whether the link is cut in both directions."""
-        return self.cut is not None and self.cut.both
+    def picked(self) -> selection.PickedLink:
+        """The link that this symbol shows."""
+        return selection.PickedLink(min(self.source, self.target), max(self.source, self.target))
 
 
 @value
@@ -227,15 +220,5 @@ class RulesMark:
     """The badge that says which deliberate bugs are enabled: its text, box and text size."""
 
     words: str
-    box: Box
-    size: float
-
-
-@value
-class VotersKey:
-    """The legend for the symbols of old and new voters: its two texts, box and text size."""
-
-    old: str
-    new: str
     box: Box
     size: float

@@ -1,14 +1,12 @@
 """The widget that shows the cluster diagram and handles mouse and keyboard input."""
 
-from collections.abc import Mapping
 from functools import partial
-from textwrap import fill
 
 from PySide6 import QtGui
 from PySide6.QtCore import QEvent, QLineF, QPoint, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtWidgets import QApplication, QWidget
 
-from raftviz.core.explain.tooltips import JOINT_CONSENSUS, item_lines, rules_lines
+from raftviz.core.explain.tooltips import item_lines, rules_lines
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
@@ -19,22 +17,21 @@ from raftviz.core.session.selection import (
 )
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.raft.addresses import Address
+from raftviz.system.immutable import replace
 from raftviz.ui.base.qt.accessibility import Thing, say_selected
 from raftviz.ui.base.qt.hover import show_clickable, show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import colored
 from raftviz.ui.base.theme.geometry import Line
 from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.ring import glyphs as signs
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
-from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
+from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
 from raftviz.ui.stage.ring.symbol_data import ServerSign
-
-_TIP_WIDTH = 60
-"""The maximum number of characters per line in a tooltip. Qt does not break long lines itself."""
 
 
 class ClusterCanvas(QWidget):
@@ -61,11 +58,11 @@ class ClusterCanvas(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self._moment: Moment | None = None
-        self._time_us = 0.0
+        self._frame: StageFrame | None = None
+        self._scene = RingScene()
+        self._marks = Marks()
         self._theme = LIGHT
-        self._selected: Picked | None = None
         self._highlights: dict[str, frozenset[Picked]] = {}
-        self._broken: dict[int, str] = {}
         self._described: tuple[object, ...] = ()
         """The state that the text for screen readers describes.
 
@@ -88,12 +85,10 @@ class ClusterCanvas(QWidget):
 
     # Update the displayed data
 
-    def show_picture(self, moment: Moment, time_us: float) -> None:
-        """Show the cluster at ``time_us``.
-
-        This time must be between the last event of ``moment`` and the next event.
-        """
-        self._moment, self._time_us = moment, time_us
+    def show_frame(self, frame: StageFrame) -> None:
+        """Show a frame of the stage."""
+        moment = frame.state.moment
+        self._frame, self._moment = frame, moment
         described = moment.branch, moment.count, moment.named_variants
         if described != self._described:
             self._described = described
@@ -112,8 +107,7 @@ class ClusterCanvas(QWidget):
         """Mark an object as selected. To select a server or a client, you can also pass its address."""
         if isinstance(selected, int):
             selected = PickedServer(selected) if selected > 0 else PickedClient(selected)
-        self._selected = selected
-        self._renew()
+        self._mark(selected=selected)
         say_selected(self, selected)
 
     def set_highlighted(self, highlighted: frozenset[Picked], by: str = "") -> None:
@@ -122,20 +116,32 @@ class ClusterCanvas(QWidget):
         This call replaces earlier highlights of the same feature, but not those of other features.
         """
         self._highlights[by] = highlighted
-        self._renew()
+        self._mark(highlighted=frozenset[Picked]().union(*self._highlights.values()))
 
     def set_pointed(self, server: int) -> None:
-        """Highlight the server at whose log the mouse points. 0 removes the highlight."""
-        self.set_highlighted(frozenset([PickedServer(server)] if server else []), by="pointer")
+        """Mark the server at whose log the mouse points. 0 removes the mark."""
+        self.set_hovered(PickedServer(server) if server else None)
 
-    def set_broken(self, broken: Mapping[int, str]) -> None:
-        """Mark the servers that violate a property of Raft.
+    def set_hovered(self, hovered: Picked | None) -> None:
+        """Show that the object under the mouse pointer can be touched."""
+        self._mark(hovered=hovered)
 
-        ``broken`` maps the ids of these servers to the names of the properties.
-        """
-        if broken != self._broken:
-            self._broken = dict(broken)
+    def set_dragged(self, dragged: Picked | None, x: float = 0.0, y: float = 0.0) -> None:
+        """Show a server or a message at a point instead of at its place."""
+        self._mark(dragged=dragged, pointer=(x, y))
+
+    def _mark(self, **changes: object) -> None:
+        if (marks := replace(self._marks, **changes)) != self._marks:
+            self._marks = marks
             self._renew()
+
+    @property
+    def _selected(self) -> Picked | None:
+        return self._marks.selected
+
+    @property
+    def _time_us(self) -> float:
+        return self._frame.time_us if self._frame else 0.0
 
     def set_reduced_motion(self, *, reduced: bool) -> None:
         """Set whether messages and timers move in steps instead of smoothly."""
@@ -164,18 +170,15 @@ class ClusterCanvas(QWidget):
 
     @property
     def picture(self) -> ClusterPicture | None:
-        """The displayed diagram, or None before the first call of ``show_picture``."""
-        if self._picture is None and self._moment is not None:
-            self._picture = cluster_picture(
-                self._moment,
-                self._time_us,
-                (self.width(), self.height() - self.planner.bar_height),
-                selected=self._selected,
-                highlighted=frozenset[Picked]().union(*self._highlights.values()),
-                broken=self._broken,
+        """The displayed diagram, or None before the first call of ``show_frame``."""
+        if self._picture is None and self._frame is not None:
+            size = self.width(), self.height() - self.planner.bar_height
+            self._picture = self._scene.picture(
+                self._frame,
+                size,
+                self._text_scale,
+                self._marks,
                 reduced_motion=self._reduced_motion,
-                text_scale=self._text_scale,
-                planned=self.planner.preview,
             )
         return self._picture
 
@@ -254,8 +257,6 @@ class ClusterCanvas(QWidget):
             return ""
         if self._is_on_rules(where):
             return "\n".join((*rules_lines(moment), "Click to choose which bugs are enabled"))
-        if picture.voters is not None and picture.voters.box.contains(where.x(), where.y()):
-            return fill(JOINT_CONSENSUS, _TIP_WIDTH)
         found = self.picked_at(where)
         return item_lines(moment, self._time_us, found) if found is not None else ""
 
@@ -277,6 +278,7 @@ class ClusterCanvas(QWidget):
             found = self.picked_at(here)
             show_clickable(self, self._is_on_rules(here) or found is not None)
             self._point_at(server_of(found) or 0)
+            self.set_hovered(found)
             return
         far = (here - pressed).manhattanLength() >= QApplication.startDragDistance()
         draws = self.planner.stroke is not None or (far and self._may_begin_at(pressed))
@@ -289,6 +291,7 @@ class ClusterCanvas(QWidget):
     def leaveEvent(self, event: QEvent) -> None:  # noqa: ARG002
         """Report that the mouse points at no server."""
         self._point_at(0)
+        self.set_hovered(None)
 
     def _point_at(self, server: int) -> None:
         if server != self._under_mouse:

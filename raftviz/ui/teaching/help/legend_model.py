@@ -8,63 +8,57 @@ from collections.abc import Iterator
 
 from raftviz.core.sim.host import Status
 from raftviz.system.immutable import value
+from raftviz.ui.stage.ring.message_data import MessageLook
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.teaching.help.legend_samples import SAMPLES, Sample
 
 _TEXT = """\
 Servers
 term | Term | Each term has a color and a number. Servers, messages, log entries and the timeline
-    use the same colors. There are six colors, so term 7 has the color of term 1 again.
-role:follower | Follower | A thin outline: the server is a follower.
-role:candidate | Candidate | A dashed outline: the server asks for votes.
-role:leader | Leader | A thick outline and a crown: the server is a leader.
-lease | Lease | A thin ring inside the outline: the leader has a lease, so it can answer read
-    requests without asking the followers.
-role:pre-candidate | Pre-candidate | An outline of dashes and dots: before the server becomes a
-    candidate, it asks whether it could win an election.
-role:learner | Learner | A double outline: the server receives all log entries, but does not vote
-    yet.
-role:not a member | Not a member | Four arcs: the server does not belong to the cluster. You can add
+    use the same colors. If two terms in the picture have the same color, the lower term has stripes.
+role:follower | Follower | A pale disc.
+role:candidate | Candidate | A server that asks for votes. Its rim has a segment for each vote, and a
+    mark after the majority.
+role:leader | Leader | A filled disc with a crown.
+role:pre-candidate | Pre-candidate | Before the server becomes a candidate, it asks whether it could win
+    an election. Its segments are hollow, because the other servers have not voted yet.
+role:learner | Learner | A dashed outline: the server receives all log entries, but does not vote yet.
+role:not a member | Not a member | An empty disc: the server does not belong to the cluster. You can add
     it.
-voters | Old and new members | During joint consensus, each member has a small circle. The left half
-    is filled for old members, and the right half for new members. Elections and commits need a
-    majority of the old members and a majority of the new members.
-timer:election | Election timeout | The arc around a server shows the time until its election
-    timeout. When the arc has disappeared, the server starts an election.
-timer:heartbeat | Heartbeat interval | The arc around the leader shows the time until the leader
-    sends the next heartbeats.
-status:crashed | Crashed | A dotted gray outline: the server has crashed. It has lost the data in
+timer:election | Election timeout | The arc shows the time until the server's election timeout. When
+    the arc has disappeared, the server starts an election.
+status:crashed | Crashed | A dotted outline: the server has crashed. It has lost the data in
     its memory, but not the data on its disk.
 status:paused | Paused | A pause symbol: the server does not run, but it keeps the data in its
     memory. Messages to the server wait until you resume it.
 unwritten | Not on disk yet | A small triangle: the server is still writing data to its disk. If the
     server crashed now, this data would be lost.
-broken, tone:broken | Violated property | A red outline and an exclamation mark: the server violates
-    a property of Raft. The text beside the server is the name of this property.
-tone:accent | Differs | A badge: the server has a setting that the other servers do not have, such as
-    a slow disk. The inspector lists all its settings.
-selected | Selected | A ring around the server: you have selected this server. The inspector shows
-    its state, and actions such as Crash apply to it.
-highlighted | Highlighted | A colored background: the current lesson step, or the event that a panel
-    explains, is about this server.
+broken | Violated property | A red outline: the server violates a property of Raft. The text beside the
+    server is the name of this property.
+note | Note | A text beside a server, such as its vote or a setting that differs from the other servers.
+    During joint consensus, it says whether the server is an old member, a new member or both.
+selected | Selected | A ring: you have selected this server. Its actions appear beside it.
+highlighted | Subject | A halo: the sentence below the stage, or the current lesson step, is about this
+    server.
 
-Votes for a candidate
-pip:granted | Granted | This server has voted for the candidate.
-pip:refused | Rejected | This server did not vote for the candidate, for example because its log is
+Votes on the rim of a candidate
+vote:granted | Granted | A segment in the color of the term: a server has voted for the candidate.
+vote:coming | Pending | A gray segment: the vote request or its response is on its way.
+vote:refused | Rejected | A cross: a server did not vote for the candidate, for example because its log is
     more up-to-date.
-pip:coming | Pending | The vote request or its response is on its way.
-pip:cannot | Unreachable | The vote of this server cannot arrive, for example because the server has
+vote:cannot | Unreachable | A dotted segment: the vote cannot arrive, for example because the server has
     crashed or a message was lost.
-pip:pre-vote | Pre-vote | An empty circle: this server would vote for the candidate, but it has not
-    voted yet.
 
 Messages between servers
-shape:vote | RequestVote request | A candidate asks for a vote.
-shape:granted | Vote granted | A server votes for the candidate.
-shape:refused | Vote rejected | A server does not vote for the candidate, and says why.
-shape:stack | AppendEntries request | The leader sends log entries. The tiles are the first of them.
-shape:dot | Heartbeat | A dot without words: an AppendEntries request without log entries. Its
-    response is a small ring.
+lane | Message | A message travels on its lane, from the solid line towards the arrowhead. At most two
+    messages have words. Select another message to read it.
+shape:vote | RequestVote request | A candidate asks for a vote. Requests are filled, and have corners.
+shape:granted | Vote granted | A server votes for the candidate. A response that says yes is round.
+shape:refused | Vote rejected | A server does not vote for the candidate, and says why. A response that
+    says no is pointed.
+shape:stack | AppendEntries request | The leader sends log entries. The tile has their commands.
+shape:dot | Heartbeat | A dot: an AppendEntries request without log entries. Its response is a small
+    ring.
 shape:accepted | AppendEntries response | The follower stores all entries up to this
     index.
 shape:rejected | AppendEntries rejected | The follower rejected the
@@ -80,17 +74,13 @@ shape:lens_answer | ReadIndex response | The index of the last committed entry. 
     this entry before it answers the client.
 shape:box | InstallSnapshot request | The leader sends a part of its snapshot.
 shape:received | InstallSnapshot response | The follower has received a part of the snapshot.
-route | Receiver | The arrow leads from the sender of a message to its receiver.
-tail | Direction | The tail of a message points back to the sender.
-lost | Lost | The message leaves its path and disappears. The cross shows where it was lost.
+lost | Lost | The lane ends in a cross: the message was lost there.
 held | Held | Two bars: the message does not move until you release it.
-jump | Delivered early | You or a scenario delivered the message early. The dashed arrow shows the
-    part of the path that the message skipped.
 
 Clients
 client | Client | A client sends one request at a time.
 client:waiting | Waiting | A command below the client's name: the client has sent this command and
-    waits for the response. A dashed line connects the client to the server.
+    waits for the response.
 shape:ask | Request | A client sends a command to a server.
 shape:done | Response | The cluster has executed the command. For a read, the response has the
     value.
@@ -98,11 +88,12 @@ shape:hint | Not the leader | A response from a server that is not the leader. I
     the leader, the response contains the name of the leader.
 
 Links
-cut:both | Cut link | All messages on this link are lost.
-cut:one way | Link cut in one direction | Messages in the direction of the arrow are lost. Messages
-    in the other direction arrive.
-wall, tone:good | Partition | The dashed line separates servers that cannot exchange messages. The
-    label of each side says how many members this side has, and whether it can commit entries.
+island | Partition | Servers on different islands cannot exchange messages. Each island says how many
+    members it has, and whether it can commit entries.
+cut:both | Cut link | A long barrier: all messages on this link are lost.
+cut:one way | Link cut in one direction | A short barrier: messages in the direction of the arrow are lost.
+    Messages in the other direction arrive.
+slow:both, slow:one way | Slow link | A wave: messages take much longer than on the other links.
 
 Bugs
 rules | Enabled bug | Servers run a version of Raft with this bug. Click this label in the
@@ -211,35 +202,24 @@ def rows_for(picture: ClusterPicture) -> tuple[str | Row, ...]:
 
 def kinds_in(picture: ClusterPicture) -> Iterator[str]:
     """Yield the ids of the symbols in a cluster diagram. Some of these ids have no row in the legend."""
-    yield "term"
-    for server in picture.servers:
-        face, leads = server.face, server.face.role == "leader"
+    yield from ("term", "timer:election", "highlighted")
+    for face in (server.face for server in picture.servers):
         yield f"status:{face.status.value}"
         if face.status is not Status.CRASHED:
             yield f"role:{face.role}"
-        if server.timer is not None:
-            yield "timer:heartbeat" if leads else "timer:election"
-        yield from (
-            kind for kind in ("unwritten", "broken", "voters", "lease") if getattr(face, kind)
-        )
-    for pip in picture.pips:
-        is_pre_vote = pip.picked.is_pre_vote and pip.state == "granted"
-        yield "pip:pre-vote" if is_pre_vote else f"pip:{pip.state}"
-    for way in picture.messages.ways:
-        yield f"shape:{way.face.shape}"
-        yield "held" if way.face.held else "tail"
-    for client in picture.clients:
-        yield "client:waiting" if client.command else "client"
-    for link in picture.links:
-        if link.cut is not None and not link.cut.by_partition:
-            yield "cut:both" if link.cut.both else "cut:one way"
-    symbols = {
-        "lost": picture.lost,
-        "jump": picture.jumps,
-        "wall": picture.walls,
-        "route": picture.routes,
-    }
-    yield from (kind for kind, signs in symbols.items() if signs)
-    yield from ("tone:accent" for label in picture.labels if label.tone == "accent")
-    if picture.rules is not None:
-        yield "rules"
+        yield from (f"vote:{vote}" for vote in face.votes)
+        yield from ["unwritten"] * face.is_writing + ["broken"] * face.is_broken
+    yield from (kind_of(sign.way.look) for sign in picture.messages)
+    for sign in picture.clients:
+        yield "client:waiting" if sign.client.command else "client"
+    yield from (f"{link.kind}:{'one way' if link.one_way else 'both'}" for link in picture.links)
+    parts = {"lane": picture.lanes, "island": picture.islands, "note": picture.notes}
+    yield from (kind for kind, signs in {**parts, "rules": picture.rules}.items() if signs)
+
+
+def kind_of(look: MessageLook) -> str:
+    """Return the id of the row that explains a message."""
+    token = look.token
+    if token.is_held or token.outline == "lost":
+        return "held" if token.is_held else "lost"
+    return "shape:dot" if token.is_routine else f"shape:{look.shape}"

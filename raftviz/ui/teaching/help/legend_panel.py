@@ -18,9 +18,10 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
 from raftviz.ui.stage.logs.painter import paint_pieces
-from raftviz.ui.stage.ring.painter import Painter
+from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.shapes import paint_diagram
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.marker_painter import paint_signs, paint_strips
 from raftviz.ui.stage.timeline.scene import TimelinePicture
@@ -42,7 +43,6 @@ class SamplePainter:
     def __init__(self, theme: Theme, font: QFont, ratio: float) -> None:
         self.of = (theme, font, ratio)
         self._theme, self._ratio = theme, ratio
-        self._cluster = Painter(theme, font.family(), ratio)
         self._style = Style.of(theme, font)
         self._kept = PixmapCache()
         self._pixmaps: dict[int, QPixmap] = {}
@@ -57,7 +57,7 @@ class SamplePainter:
             with QPainter(kept) as painter:
                 painter.setClipRect(QRectF(0, 0, WIDTH, HEIGHT))
                 if isinstance(sample, ClusterPicture):
-                    self._cluster.paint(painter, sample)
+                    paint_diagram(painter, sample, self._theme, self._style.font.family())
                 else:
                     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
                     paint_chart_sample(painter, sample, self._style, self._kept)
@@ -159,8 +159,7 @@ class LegendView(View):
         """
         if self._model.rows and session.playback.playing:
             return
-        broken = {s: v.property.title for v in session.violations for s in v.servers}
-        rows = rows_for(cluster_picture(session.moment, session.time_us, _SIZE, broken=broken))
+        rows = rows_for(cluster_picture(still_frame(session.moment, session.violations), _SIZE))
         if rows != self._model.rows:
             self._model.set_rows(rows)
 

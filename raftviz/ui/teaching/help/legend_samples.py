@@ -4,40 +4,20 @@ The pictures consist of the same objects as the cluster diagram, the log diagram
 """
 
 from functools import cache
-from typing import Any, get_args
+from typing import Any
 
 import attrs
 import numpy as np
 
-from raftviz.core.explain.message_words import Importance, MessageWords
-from raftviz.core.explain.vote_states import VoteState
-from raftviz.core.session.selection import PickedServer, PickedVote
-from raftviz.core.sim.host import Status
-from raftviz.core.sim.members import ClusterRole
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import new_history
-from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
-from raftviz.ui.base.theme.geometry import Box, Line
-from raftviz.ui.base.theme.message_symbols import SHAPES, Shape
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.logs.pieces import BandLook, BlockLook, CopiesLook, Look, Piece, SignLook
-from raftviz.ui.stage.ring import message_layout as flying
-from raftviz.ui.stage.ring.captions import caption_face
-from raftviz.ui.stage.ring.message_data import CaptionSign, JumpSign, LostSign, Messages, Route, Way
 from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.symbol_data import (
-    ClientSign,
-    CutMark,
-    Label,
-    LinkLine,
-    Pip,
-    RulesMark,
-    ServerFace,
-    ServerSign,
-)
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.scene import (
     Arrows,
@@ -49,106 +29,12 @@ from raftviz.ui.stage.timeline.scene import (
     timeline_picture,
 )
 from raftviz.ui.stage.timeline.shown_messages import Shown
-
-WIDTH, HEIGHT = 116.0, 52.0
-"""The width and the height of each picture in the legend, in logical pixels."""
-
-_X, _Y = WIDTH / 2, HEIGHT / 2
-_RADIUS, _SIZE = 19.0, 11.0
+from raftviz.ui.teaching.help.ring_samples import HEIGHT, RING_SAMPLES, WIDTH
 
 LogsSample = tuple[Piece, ...]
 Sample = ClusterPicture | LogsSample | TimelinePicture
 
-_FACE = ServerFace(3, "S3", 2, "2", "follower", Status.UP, _RADIUS, is_small=True)
-
-_FAR = ServerSign(ServerFace(1, "S1", 1, "1", "follower", Status.UP, _RADIUS), x=-4 * _RADIUS, y=_Y)
-"""A server outside the visible part of each picture.
-
-Symbols on links, such as the symbol of a cut, depend on the size of this server.
-"""
-
-
-def _cluster(**changes: Any) -> ClusterPicture:
-    """Return a picture of the cluster diagram that contains only the given symbols."""
-    messages = Messages((), [], [], 0.0)
-    empty = ClusterPicture(WIDTH, HEIGHT, (), (), messages, (), (_FAR,), (), (), ())
-    return attrs.evolve(empty, **changes)
-
-
-def _server(
-    *, timer: float | None = None, selected: bool = False, highlighted: bool = False, **face: Any
-) -> ClusterPicture:
-    """Return a picture of a server. ``face`` contains fields of ``ServerFace``."""
-    picked = PickedServer(_FACE.id)
-    return _cluster(
-        servers=(ServerSign(attrs.evolve(_FACE, **face), _X, _Y, timer),),
-        selected=picked if selected else None,
-        highlighted=frozenset({picked} if highlighted else ()),
-    )
-
-
-def _terms(*numbers: int) -> ClusterPicture:
-    """Return a picture of servers in different terms."""
-    signs = []
-    for at, term in enumerate(numbers):
-        face = ServerFace(
-            at + 1, f"S{at + 1}", term, str(term), "follower", Status.UP, 15.0, is_small=True
-        )
-        signs.append(ServerSign(face, WIDTH * (at + 0.5) / len(numbers), _Y))
-    return _cluster(servers=tuple(signs))
-
-
-def _pip(state: VoteState, *, is_pre_vote: bool = False) -> ClusterPicture:
-    """Return a picture of a vote."""
-    return _cluster(pips=(Pip(PickedVote(1, 0, 3, is_pre_vote), state, _X, _Y, (8.5, 8.5)),))
-
-
-_TEXTS: dict[Shape, str] = {
-    "vote": "vote for me?",
-    "granted": "yes",
-    "refused": "no: voted for S2",
-    "stack": "store #4",
-    "accepted": "stored #4",
-    "rejected": "no: I lack #3",
-    "pre_vote": "would you vote?",
-    "pre_granted": "yes, I would",
-    "pre_refused": "no",
-    "crown": "start an election",
-    "lens": "what is committed?",
-    "lens_answer": "#4 is committed",
-    "box": "snapshot to #20",
-    "received": "got a part",
-    "ask": "request x=1",
-    "done": "done: x=1",
-    "hint": "no: ask S2",
-}
-"""An example of the caption of each kind of message."""
-
-
-def _message(shape: Shape, *, held: bool = False, tail: float = 0.0) -> ClusterPicture:
-    return _cluster(messages=Messages((_way(shape, held=held),), [_X], [_Y], tail))
-
-
-def _caption(shape: Shape) -> ClusterPicture:
-    entries = (Entry(4, 2, Command("x=1")),) if shape == "stack" else ()
-    words = MessageWords(_TEXTS[shape], Importance.REQUEST, entries)
-    faces = (caption_face(words, shape, _way(shape).face.term, font) for font in (12, 11, 10, 9, 8))
-    face = next(face for face in faces if 2 * face.half_w <= WIDTH)
-    return _cluster(captions=(CaptionSign(1, face, _X, _Y, _X, _Y),))
-
-
-def _way(shape: Shape, *, held: bool = False) -> Way:
-    clients = shape in ("ask", "done", "hint")
-    face = flying.face(shape, 0 if clients else 2, _SIZE, held=held)
-    return Way(1, 1, 2, face, Line(0.0, _Y, WIDTH, _Y), 0, 0.5, 0.0)
-
-
-def _link(y: float = _Y, **cut: bool) -> LinkLine:
-    """Return a link between two servers. ``cut`` contains the last fields of ``CutMark``."""
-    mark = CutMark(_X, _Y, 1.0, 0.0, **cut) if cut else None
-    return LinkLine(1, 2, Line(6.0, y, WIDTH - 6.0, y), mark)
-
-
+_X, _Y = WIDTH / 2, HEIGHT / 2
 _TILE = Box(_X - 24, _Y - 20, 48, 40)
 
 
@@ -199,50 +85,7 @@ def _arrow(kind: Kind, fate: Fate = Fate.ARRIVED, *, held: bool = False) -> Time
 
 
 SAMPLES: dict[str, Sample] = {
-    # Servers. Some are smaller, so that there is room for the ring around them.
-    "term": _terms(1, 2, 3),
-    **{f"role:{role}": _server(role=role) for role in get_args(ClusterRole)},
-    "lease": _server(role="leader", lease=True),
-    "voters": _server(voters="old"),
-    "timer:election": _server(timer=0.7),
-    "timer:heartbeat": _server(role="leader", timer=0.4),
-    **{f"status:{status.value}": _server(status=status) for status in Status},
-    "unwritten": _server(unwritten=True, term_words="term 2", radius=1.3 * _RADIUS),
-    "broken": _server(broken="Log Matching"),
-    "tone:accent": _cluster(
-        labels=(Label("disk 500 ms", Box(0, _Y - 8, WIDTH, 16), 11, bold=True, tone="accent"),)
-    ),
-    "selected": _server(selected=True, radius=0.85 * _RADIUS),
-    "highlighted": _server(highlighted=True, radius=0.55 * _RADIUS),
-    # Votes, messages and clients
-    **{f"pip:{state}": _pip(state) for state in get_args(VoteState)},
-    "pip:pre-vote": _pip("granted", is_pre_vote=True),
-    **{
-        f"shape:{shape}": _caption(shape) if shape in _TEXTS else _message(shape)
-        for shape in SHAPES
-    },
-    "tail": _message("stack", tail=20.0),
-    "route": _cluster(routes=(Route(Line(10.0, _Y, WIDTH - 10.0, _Y), 2, _SIZE),)),
-    "held": _message("stack", held=True),
-    "lost": _cluster(links=(_link(18.0),), lost=(LostSign(_way("dot"), _X, 38.0, _X, 18.0, 0.85),)),
-    "jump": _cluster(jumps=(JumpSign(_way("stack"), 24.0, _Y, WIDTH - 14.0, _Y, 1.0),)),
-    "client": _cluster(clients=(ClientSign(-1, "C1", "", _X, _Y, (22.0, 15.0)),)),
-    "client:waiting": _cluster(
-        clients=(ClientSign(-1, "C1", "x=1", 44.0, _Y, (42.0, 17.0)),),
-        links=(LinkLine(-1, 1, Line(88.0, _Y, WIDTH - 6.0, _Y)),),
-    ),
-    # Links and bugs
-    "cut:both": _cluster(links=(_link(both=True, by_partition=False),)),
-    "cut:one way": _cluster(links=(_link(both=False, by_partition=False),)),
-    "wall": _cluster(
-        links=(_link(both=True, by_partition=True),),
-        walls=(Line(14.0, HEIGHT - 6.0, WIDTH - 14.0, 6.0),),
-        labels=(
-            Label("cannot commit", Box(2, 3, 80, 12), 9, bold=True, align=-1, tone="broken"),
-            Label("can commit", Box(34, HEIGHT - 15, 80, 12), 9, bold=True, align=1, tone="good"),
-        ),
-    ),
-    "rules": _cluster(rules=RulesMark("Bug: name", Box(4.0, _Y - 11.0, WIDTH - 8.0, 22.0), 11.0)),
+    **RING_SAMPLES,
     # Logs
     "cell:committed": (
         Piece(BandLook(((WIDTH - 4, 0), (WIDTH - 4, HEIGHT)), 0), Box(2, 0, WIDTH - 4, HEIGHT)),

@@ -1,145 +1,127 @@
 """Lists which symbols the cluster diagram of a shared page shows after each event, and where.
 
-The positions come from ``cluster_picture``.
+Everything derives from the ``StageState``: a layer gets a new list of symbols when its part of the state differs.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable
-from operator import attrgetter
+from collections.abc import Callable, Hashable, Iterable
 
-import attrs
-
-from raftviz.core.sim.clients.client import Client
+from raftviz.core.explain.subject import SentenceSubject
+from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.units import NEVER
-from raftviz.ui.stage.ring.layout import layout
-from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.scene import cluster_picture, with_clients
-from raftviz.ui.stage.ring.symbol_data import ServerSign
+from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.model.motion import Start
+from raftviz.ui.stage.model.servers import ServerState
+from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.stage.ring import shapes, signs
+from raftviz.ui.stage.ring.layout_types import Layout
+from raftviz.ui.stage.ring.scene import has_timer, still_parts
 from raftviz.ui.teaching.help.legend_model import kinds_in
-from raftviz.ui.teaching.share.diagram_symbols import DiagramSymbols, Spot
 from raftviz.ui.teaching.share.drawings import Table, Track
 from raftviz.ui.teaching.share.message_tracks import MessageTracks
-from raftviz.ui.teaching.share.ring_changes import RingChanges
-
-_LAYERS: dict[str, Callable[[ClusterPicture], object]] = {
-    "links": attrgetter("links", "walls"),
-    "clients": attrgetter("clients"),
-    "resting": attrgetter("pips", "labels", "rules", "voters"),
-}
-"""The methods of ``DiagramSymbols`` that return a layer, and the parts of a picture that they read."""
+from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 
 class DiagramTracks:
     """Collects what the diagram shows. Call ``note`` for each moment, in order."""
 
     def __init__(
-        self, symbols: DiagramSymbols, start_us: int, size: tuple[float, float], text_scale: float
+        self, symbols: ShapeSymbols, start: Moment, size: tuple[float, float], text_scale: float
     ) -> None:
-        self._symbols, self._start_us = symbols, start_us
+        self._symbols, self._start = symbols, start
         self._size, self._text_scale = size, text_scale
         self.kinds: set[str] = set()
         """The ids of the rows of the legend that explain the symbols so far."""
         self._lists = Table()
-        self._layers = {layer: Track() for layer in _LAYERS}
-        self._picture: ClusterPicture | None = None
-        self._clients: dict[int, Client] = {}
-        self._changes = RingChanges()
-        self._servers = Track()
-        self._faces: dict[Hashable, int] = {}
-        """The list of the servers' symbols, by the ``writers`` of ``RingChanges``."""
-        self._writers: frozenset[int] = frozenset()
-        self._signs: dict[int, ServerSign] = {}
-        self._spots: dict[int, dict[bool, Spot]] = {}
-        """The symbol of each server, by whether the server is writing to its disk."""
-        self._rings: dict[int, int] = {}
-        """The list with the symbols of each server's timer."""
+        self._layers: dict[str, Track] = defaultdict(Track)
+        self._shown: dict[str, Hashable] = {}
+        self._known: dict[Hashable, int] = {}
         self._timers: dict[int, Track] = defaultdict(Track)
-        self._taken = Track()
-        self._messages = MessageTracks(symbols, start_us, self.kinds)
+        self._hosts: dict[int, Host] = {}
+        self._messages = MessageTracks(symbols, start, self.kinds)
 
     @property
     def data(self) -> dict[str, object]:
         """The tracks, as the script of the page reads them."""
         return {
             **self._layers,
-            "servers": self._servers,
             "size": self._size,
+            "motion": motion_us(self._start.history.settings),
             "lists": self._lists.rows,
             "timers": [*self._timers.values()],
-            "taken": self._taken,
             **self._messages.data,
         }
 
-    @property
-    def lacks_leader(self) -> bool:
-        """Whether no running server is a leader."""
-        return self._changes.lacks_leader
+    def note(self, count: int, state: StageState, subject: SentenceSubject) -> None:
+        """Add the diagram after the first ``count`` events of the page. ``subject`` is that of the last one."""
+        plan = signs.layout_of(state, self._size, self._text_scale)
+        self._note("ground", count, (plan, state.setting, state.islands), self._ground, state)
+        self._note("glides", count, (plan, state.setting), self._glide, state)
+        self._note("clients", count, (plan, state.clients), self._clients, state)
+        self._note("servers", count, (plan, state.servers, state.stripes), self._servers, state)
+        self._layers["subjects"].note(count, subject.actors)
+        for server, host in state.cluster.hosts.items():
+            if self._hosts.get(server) is not host:
+                self._hosts[server], since_us = host, host.timer_from_us
+                timer = since_us - self._start.time_us, host.timer_us - since_us
+                self._timers[server].note(count, timer if has_timer(host) else None)
+        self._messages.note(count, plan, state, subject)
 
-    def note(self, count: int, moment: Moment, broken: dict[int, str]) -> None:
-        """Add the diagram after the first ``count`` events of the page."""
-        changes, last = self._changes, moment.last
-        if changes.follow(moment, last, broken):
-            self._arrange(count, moment, broken)
-        elif self._picture and last and isinstance(last.after, Client):
-            self._clients[last.part] = last.after
-            clients = self._clients.values()
-            self._note_layers(
-                count, with_clients(self._picture, self._plan, clients, moment.naming)
-            )
-        elif last and isinstance(last.after, Host) and last.after is not last.before:
-            self._note_timer(count, last.after)
-        if changes.writers is not self._writers:
-            self._note_servers(count)
-        self._messages.note(count, moment, last, self._plan)
+    def _note(
+        self,
+        layer: str,
+        count: int,
+        shown: tuple[Layout, *tuple[Hashable, ...]],
+        rows: Callable[[Layout, StageState], Iterable[Hashable]],
+        state: StageState,
+    ) -> None:
+        if shown != self._shown.get(layer):
+            self._shown[layer], key = shown, (layer, shown)
+            if (number := self._known.get(key)) is None:
+                number = self._known[key] = self._lists.number(tuple(rows(shown[0], state)))
+            self._layers[layer].note(count, number)
 
-    def _arrange(self, count: int, moment: Moment, broken: dict[int, str]) -> None:
-        state, size, scale = moment.state, self._size, self._text_scale
-        self._clients = {**state.clients}
-        self._plan = layout(size, tuple(state.hosts), tuple(state.clients), scale)
-        picture = cluster_picture(moment, moment.time_us, size, broken=broken, text_scale=scale)
-        self._note_layers(count, picture)
+    def _ground(self, plan: Layout, state: StageState) -> Iterable[Hashable]:
+        picture = still_parts(plan, StageFrame(state, state.moment.time_us))
         self.kinds.update(kinds_in(picture))
-        self._faces.clear()
-        for sign in picture.servers:
-            shown = self._signs.get(sign.id)
-            if shown is None or (shown.face, shown.x, shown.y) != (sign.face, sign.x, sign.y):
-                self._signs[sign.id], self._spots[sign.id] = sign, {}
-                self._rings[sign.id] = self._lists.number(self._symbols.timer(sign))
-            self._note_timer(count, state.hosts[sign.id])
-        self._note_servers(count)
+        return map(self._symbols.spot, shapes.ground(picture))
 
-    def _note_layers(self, count: int, picture: ClusterPicture) -> None:
-        known, number = len(self._lists), self._lists.number
-        for layer, source in _LAYERS.items():
-            if self._picture is None or source(picture) != source(self._picture):
-                self._layers[layer].note(
-                    count, number(tuple(getattr(self._symbols, layer)(picture)))
-                )
-                if layer == "resting":
-                    boxes = (tuple(round(at, 2) for at in box) for box in picture.keep_free)
-                    self._taken.note(count, number(tuple(boxes)))
-        if len(self._lists) > known:
-            self.kinds.update(kinds_in(picture))
-        self._picture = picture
+    def _glide(self, plan: Layout, state: StageState) -> Iterable[Hashable]:
+        """Return the start of the last glide, and then from where each server has come."""
+        if (regrouping := state.setting.regrouping) is None:
+            return ()
+        before = signs.layout_of(state, self._size, self._text_scale, regrouping.before)
+        return self._start_of(regrouping.start), *signs.glide_offsets(plan, before)
 
-    def _note_servers(self, count: int) -> None:
-        writers = self._writers = self._changes.writers
-        if writers not in self._faces:
-            for server, spots in self._spots.items():
-                if (writes := server in writers) not in spots:
-                    sign = self._signs[server]
-                    face = attrs.evolve(sign.face, unwritten=writes)
-                    spots[writes] = self._symbols.server(face, sign.x, sign.y)
-            shown = [spots[server in writers] for server, spots in self._spots.items()]
-            self._faces[writers] = self._lists.number(tuple(shown))
-            self.kinds.update(["unwritten"] if writers else ())
-        self._servers.note(count, self._faces[writers])
+    def _start_of(self, start: Start) -> tuple[int, int]:
+        return start.number + 1 - self._start.count, start.time_us - self._start.time_us
 
-    def _note_timer(self, count: int, host: Host) -> None:
-        timer = None
-        if host.is_up and host.timer_us < NEVER:
-            since_us = host.timer_from_us
-            timer = self._rings[host.id], since_us - self._start_us, host.timer_us - since_us
-        self._timers[host.id].note(count, timer)
+    def _clients(self, plan: Layout, state: StageState) -> Iterable[Hashable]:
+        """Yield the address, the symbol and the halo of each client."""
+        for sign in signs.client_signs(plan, state):
+            self.kinds.add("client:waiting" if sign.client.command else "client")
+            spot = self._symbols.spot
+            yield sign.client.id, spot(shapes.client(sign)), spot(shapes.halo(sign))
+
+    def _servers(self, plan: Layout, state: StageState) -> Iterable[Hashable]:
+        self.kinds.update(kinds_in(still_parts(plan, StageFrame(state, state.moment.time_us))))
+        return (self._server(plan, state, server) for server in state.servers)
+
+    def _server(self, plan: Layout, state: StageState, server: ServerState) -> Hashable:
+        """Return a server's address, disc, halo, timer, crown, usual note, and its note as the subject."""
+        sign, symbols, crown = signs.server_sign(plan, state, server), self._symbols, None
+        (disc, x, y), (radius, ring, knob) = shapes.server(sign), shapes.timer(sign.face)
+        about = f"{server.name}: {server.words}"
+        if sign.face.has_crown:
+            start = server.election and self._start_of(server.election.start)
+            crown = symbols.spot(shapes.crown(sign)), start, signs.crown_offset(plan, server, sign)
+        notes = (signs.note_sign(plan, server, is_subject=one) for one in (False, True))
+        return (
+            server.id,
+            symbols.spot((disc._replace(key=(disc.key, about), about=about), x, y)),
+            symbols.spot(shapes.halo(sign)),
+            (*symbols.spot((ring, x, y)), symbols.number(knob), radius),
+            crown,
+            *(note and symbols.spot(shapes.note(note)) for note in notes),
+        )

@@ -5,7 +5,7 @@ stores equal parts only once. So a page needs no images, which its security poli
 """
 
 import re
-from collections.abc import Callable, Hashable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterator
 from functools import cache
 from html import unescape
 from operator import attrgetter
@@ -166,22 +166,6 @@ class Drawings:
                 sample = self._samples[pattern] = self._painted(paint, numbers, pattern, box)
             self._symbols.append((*sample.box, about, *sample.looks, changes))
         return number
-
-    def moved(self, key: Hashable, box: Box, symbol: int, matrix: tuple[float, ...]) -> int:
-        """Return the number of a copy of a symbol. The symbol's paths get this matrix of a canvas."""
-        number = self._by_key.setdefault(key, len(self._symbols))
-        if number == len(self._symbols):
-            change = {"matrix": tuple([round(at, 4) for at in matrix])}
-            looks = [
-                [self._restyled(self._parts.rows[part], change) for part in parts]
-                for parts in self._symbols[symbol][5:7]
-            ]
-            self._symbols.append((*[round(at, 2) for at in box], "", *looks, None))
-        return number
-
-    def _restyled(self, part: tuple[Any, ...], change: Mapping[str, object]) -> int:
-        style = {**dict(self._styles.rows[part[0]]), **change}
-        return self._parts.number((self._styles.number(tuple(style.items())), *part[1:]))
 
     def _painted(self, paint: Paint, numbers: list[str], pattern: object, box: Box) -> _Sample:
         light = self._parts_of(_svg(paint, LIGHT))

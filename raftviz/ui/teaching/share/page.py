@@ -18,6 +18,7 @@ from markdown_it.tree import SyntaxTreeNode
 from PySide6.QtGui import QFont
 
 from raftviz.core.explain.pages.page_builder import violation_page
+from raftviz.core.explain.subject import milestone_subject, subject_of
 from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.properties.properties import FIGURE_3, Violation
 from raftviz.core.reference.variant_pages import story_of
@@ -32,6 +33,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import UP
 from raftviz.core.sim.secrecy import UNNAMED_VIOLATION, Secrecy
 from raftviz.files import page_file
 from raftviz.files.session_writer import UnwritableError
@@ -44,17 +46,18 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help import legend_samples
 from raftviz.ui.teaching.help.legend_model import LEGEND, Row
 from raftviz.ui.teaching.help.legend_panel import paint_chart_sample
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
-from raftviz.ui.teaching.share.diagram_symbols import DiagramSymbols
 from raftviz.ui.teaching.share.diagram_tracks import DiagramTracks
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings, Table
 from raftviz.ui.teaching.share.log_tracks import LogTracks
 from raftviz.ui.teaching.share.sentence_tracks import SentenceTracks
+from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 MAX_SYMBOLS = 100_000
 """The maximum number of different symbols in a page. Each command needs about fifteen."""
@@ -95,7 +98,7 @@ class PageExport:
         font.setPixelSize(12)
         self._drawings, self._texts, self._kinds = Drawings(), Table(""), set[str]()
         self._family = font.family()
-        self._diagram = DiagramSymbols(self._drawings, self._family)
+        self._diagram = ShapeSymbols(self._drawings, self._family)
         self._charts = ChartSymbols(self._drawings, font)
 
     def working(self) -> Generator[None, None, None]:
@@ -171,10 +174,10 @@ class PageExport:
     ) -> Generator[None, None, dict[str, object]]:
         """Return everything that the page shows about one branch."""
         start = stretch.start
-        start_us, violations = int(start.time_us), stretch.violations
+        violations = stretch.violations
         size, text_scale = (STAGE, TEXT_SCALE) if len(run.stretches) == 1 else (COMPARED_STAGE, 1.0)
         stage = stage_layout(size)
-        diagram = DiagramTracks(self._diagram, start_us, stage.ring[2:], text_scale)
+        diagram = DiagramTracks(self._diagram, start, stage.ring[2:], text_scale)
         logs = LogTracks(self._drawings, self._family, stretch, stage.logs[2:])
         sentences, broken = SentenceTracks(self._texts, stretch), dict[int, str]()
         chapters: list[tuple[Any, ...]] = [
@@ -185,22 +188,26 @@ class PageExport:
             by_count.setdefault(max(start.count, one.event + 1), []).append(one)
         moments, state = enumerate(run.moments(stretch)), None
         while batch := [*islice(moments, _AT_A_TIME)]:
-            leaderless = set()
+            states = []
             for count, moment in batch:
                 for one in by_count.get(moment.count, ()):
                     title = UNNAMED_VIOLATION if run.secrecy.hides_terms else one.property.title
-                    broken |= dict.fromkeys(one.servers, title)
-                diagram.note(count, moment, broken)
-                if diagram.lacks_leader:
-                    leaderless.add(count)
+                    broken = broken | dict.fromkeys(one.servers, title)
+                state, violated = stage_state(moment, broken, state), by_count.get(moment.count, ())
+                if count:
+                    diagram.note(count, state, milestone_subject(moment, None, violated))
+                else:
+                    told = stretch.cursor.milestones.told_moment(moment)
+                    diagram.note(count, state, subject_of(told, violated))
+                states.append(state)
             yield
-            for count, moment in batch:
-                state = stage_state(moment, previous=state)
-                logs.note(count, state, by_count.get(moment.count, ()))
+            for (count, moment), shown in zip(batch, states, strict=True):
+                logs.note(count, shown, by_count.get(moment.count, ()))
             yield
-            for count, moment in batch:
+            for (count, moment), shown in zip(batch, states, strict=True):
                 violated = by_count.get(moment.count, ())
-                sentences.note(count, moment, violated, lacks_leader=count in leaderless)
+                leads = any(one.role == "leader" and one.status is UP for one in shown.servers)
+                sentences.note(count, moment, violated, lacks_leader=not leads)
             self._check_size()
             self.progress = min(0.9, self.progress + len(batch) * self._share)
             yield
@@ -242,7 +249,7 @@ class PageExport:
                 yield from [group] if group else []
                 group, sample = None, row.sample
                 if isinstance(sample, ClusterPicture):
-                    spots = [*self._diagram.still(sample)]
+                    spots = [*map(self._diagram.spot, shapes.whole(sample))]
                 else:
                     spots = [(self._chart_sample(sample, box), 0, 0)]
                 yield row.title, row.words, spots, box[2:]

@@ -6,6 +6,13 @@ import attrs
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from raftviz.ui.stage.ring.server_labels import (
+    AWAITS_APPLY,
+    AWAITS_MAJORITY,
+    AWAITS_READ_INDEX,
+    DAMAGED_DISK,
+    READ_INDEX,
+)
 
 from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.properties.properties import PROPERTIES
@@ -23,13 +30,6 @@ from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
-from raftviz.ui.stage.ring.server_labels import (
-    AWAITS_APPLY,
-    AWAITS_MAJORITY,
-    AWAITS_READ_INDEX,
-    DAMAGED_DISK,
-    READ_INDEX,
-)
 from raftviz.ui.stage.ring.symbol_data import ServerSign
 from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, played
 from tests.ui.worlds import (

@@ -5,6 +5,7 @@ from bisect import bisect_right
 
 import attrs
 import pytest
+from raftviz.ui.teaching.share.diagram_symbols import DiagramSymbols
 
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.subject import subject_of
@@ -19,7 +20,6 @@ from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring.scene import cluster_picture, trajectories
 from raftviz.ui.teaching.share import diagram_tracks, sentence_tracks
-from raftviz.ui.teaching.share.diagram_symbols import DiagramSymbols
 from raftviz.ui.teaching.share.diagram_tracks import DiagramTracks
 from raftviz.ui.teaching.share.drawings import Drawings, Table
 from raftviz.ui.teaching.share.log_tracks import LogTracks

@@ -1,0 +1,153 @@
+"""Calculates how a message looks, and chooses the few messages that have words.
+
+The script of shared pages repeats ``with_words``, because there the reader decides what the subject is.
+"""
+
+from collections.abc import Iterable, Iterator
+from functools import lru_cache, partial
+from math import ceil
+
+from raftviz.core.explain.message_words import Importance, MessageWords
+from raftviz.raft.addresses import Address
+from raftviz.system.text_rules import for_display
+from raftviz.ui.base.theme.geometry import text_width
+from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS, Shape
+from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.theme import first_with_color
+from raftviz.ui.stage.ring.lanes import Lane, free_stretch, lane_of
+from raftviz.ui.stage.ring.layout_types import Layout, line_height
+from raftviz.ui.stage.ring.message_data import Capsule, MessageFace, MessageLook, Outline, Row, Way
+from raftviz.ui.stage.ring.notes import halves, note_places
+
+MOST_CAPSULES = 2
+"""The maximum number of messages with words."""
+
+PADDING, MARK, TILE_PADDING = 0.55, 1.15, 0.35
+"""The space beside the words, the width of a mark such as ✓, and the space in a tile, in text sizes."""
+
+_LONGEST_TILE = 12
+
+
+def token_face(
+    shape: Shape, term: int, size: float, *, is_routine: bool = False, fate: str = ""
+) -> MessageFace:
+    """Return the appearance of a message without words. ``fate`` is "held", "lost" or empty."""
+    outline: Outline = "request" if shape in REQUESTS else "no" if shape in REFUSALS else "yes"
+    is_held = fate == "held"
+    half = size * (0.55 if is_routine and not is_held else 1.0)
+    outline = "lost" if fate == "lost" else outline
+    wide = 1.25 * half if outline == "no" else half
+    return MessageFace(outline, first_with_color(term), wide, half, is_routine, is_held)
+
+
+@lru_cache(maxsize=4096)
+def message_look(
+    plan: Layout,
+    link: tuple[Address, Address],
+    shape: Shape,
+    term: int,
+    words: MessageWords | None,
+    fate: str = "",
+    *,
+    is_cut: bool = False,
+) -> MessageLook:
+    """Return the token and the capsules of a message. In a diagram without labels, it has no ``words``."""
+    lane = lane_of(plan, *link, is_cut=is_cut)
+    is_routine = words.importance >= Importance.ROUTINE if words else shape in {"dot", "accepted"}
+    token = token_face(shape, term, plan.token, is_routine=is_routine, fate=fate)
+    if words is None:
+        return MessageLook(*link, shape, lane, token)
+    prefix = fate or (f"term {words.term}" if words.term else "")
+    text, rank = short_terms(f"{prefix}: {words.text}" if prefix else words.text), words.importance
+    if fate == "held" or (fate and not is_routine):
+        rank = Importance.REFUSAL if token.is_held else Importance.LOSS
+    tile, (*upper, lower) = _tile(words) if fate != "lost" else Row(""), halves(text)
+    one, two = [tile._replace(text=text)], [*map(Row, upper), tile._replace(text=lower)]
+    two = [Row(text), tile] if tile.tile and not prefix else two
+    fit = partial(_fitted, plan, link, lane, token, is_cut=is_cut)
+    full = short = fit((one, two, *[[Row(fate)]] * bool(fate)))
+    if (values := words.values) and fate != "lost":
+        brief = Row(values.replace(" of term ", ", t"))
+        full = fit(([*one, Row(values)], [*one, brief], [*two, brief])) or short
+    # Of a broadcast, the message on the longest lane with room for the values has the words.
+    place = 3 * rank + bool(values and full is short) + round(1 / (1 + lane.length / 500), 2)
+    return MessageLook(*link, shape, lane, token, text, place, short, full)
+
+
+def _tile(words: MessageWords) -> Row:
+    if not words.entries:
+        return Row("")
+    texts = ["config" if one.configuration else for_display(one.text) for one in words.entries[:3]]
+    text = ", ".join(texts)
+    if len(text) > _LONGEST_TILE:
+        text = f"{texts[0][: _LONGEST_TILE - 2]}{', ' * (len(texts) > 1)}…"
+    return Row("", text, first_with_color(words.entries[-1].term))
+
+
+def row_width(row: Row, font: float) -> float:
+    """Return the width of a line of a capsule."""
+    tile = text_width(row.tile, font) + 2 * TILE_PADDING * font if row.tile else 0.0
+    return tile + (text_width(row.text, font) + 0.3 * font * bool(tile) if row.text else 0.0)
+
+
+def row_height(row: Row, font: float) -> float:
+    """Return the height of a line of a capsule."""
+    return line_height(font) + (2 if row.tile else -1)
+
+
+def capsule_face(token: MessageFace, rows: Iterable[Row], font: float) -> MessageFace:
+    """Return the capsule with these lines for a token."""
+    rows = tuple(rows)
+    has_mark = token.outline != "request" or token.is_held
+    sides = 2 * PADDING + MARK * has_mark + 0.5 * (token.outline == "no")
+    wide = ceil(max(row_width(row, font) for row in rows) / 2 + sides * font / 2)
+    high = ceil(sum(row_height(row, font) for row in rows) / 2 + 0.27 * font)
+    outline, color = token.outline, token.color
+    return MessageFace(outline, color, wide, high, token.is_routine, token.is_held, rows, font)
+
+
+def _fitted(
+    plan: Layout,
+    link: tuple[Address, Address],
+    lane: Lane,
+    token: MessageFace,
+    choices: Iterable[list[Row]],
+    *,
+    is_cut: bool,
+) -> Capsule | None:
+    """Return the first of these capsules that fits on a lane. On a cut lane, it stays off other islands."""
+    places, own = note_places(plan), plan.island_of(link[0])
+    notes = tuple([places[end] for end in link if end in places])
+    barred = tuple([one.box for one in plan.islands if one is not own]) if is_cut else ()
+    for rows in choices:
+        face = capsule_face(token, rows, plan.font)
+        half = 2 * ceil(face.half_w / 2), ceil(face.half_h)
+        if stretch := free_stretch(plan, lane, half, notes, barred):
+            return Capsule(face, *stretch)
+    return None
+
+
+def with_words(
+    ways: Iterable[Way], subject: int, selected: int | None, *, is_still: bool
+) -> Iterator[tuple[Way, Capsule]]:
+    """Yield the messages that have words, the most important first. ``subject`` is the index of an event.
+
+    A routine message has words only if no other message has, and if there is time to read them.
+    """
+    ranked = [
+        (way.flight_id != selected, way.event != subject, way.look.rank, way.flight_id, at, way)
+        for at, way in enumerate(ways)
+        if way.look.short
+    ]
+    said: list[str] = []
+    for is_unselected, is_other, *_, way in sorted(ranked):
+        look, is_chosen = way.look, not (is_unselected and is_other)
+        is_routine = look.token.is_routine and not look.token.is_held
+        if look.says in said or (is_routine and not is_chosen and (said or not is_still)):
+            continue
+        capsule = look.full if is_chosen else look.short
+        assert capsule is not None
+        yield way, capsule
+        said.append(look.says)
+        if len(said) == MOST_CAPSULES:
+            return

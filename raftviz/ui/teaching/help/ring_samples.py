@@ -1,0 +1,134 @@
+"""Creates the pictures of the ring's symbols that the legend shows."""
+
+from typing import Any, Literal, get_args
+
+import attrs
+
+from raftviz.core.explain.vote_states import VoteState
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.sim.host import Status
+from raftviz.core.sim.members import ClusterRole
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.message_symbols import SHAPES, Shape
+from raftviz.ui.stage.model.islands import Island
+from raftviz.ui.stage.model.servers import Words
+from raftviz.ui.stage.model.state import ClientState
+from raftviz.ui.stage.ring import symbol_data as symbols
+from raftviz.ui.stage.ring.capsules import capsule_face, token_face
+from raftviz.ui.stage.ring.lanes import Lane
+from raftviz.ui.stage.ring.layout import layout
+from raftviz.ui.stage.ring.layout_types import IslandArea
+from raftviz.ui.stage.ring.message_data import LaneSign, MessageLook, MessageSign, Row, Way
+from raftviz.ui.stage.ring.notes import halves
+from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
+
+WIDTH, HEIGHT = 116.0, 52.0
+"""The width and the height of each picture in the legend, in logical pixels."""
+
+_X, _Y = WIDTH / 2, HEIGHT / 2
+_FONT, _TOKEN = 11, 7.5
+
+_FACE = symbols.ServerFace("S3", 2, "follower", Status.UP, 17.0, _FONT, ("t2",))
+_LANE = Lane(6.0, _Y + 5, _X, _Y - 5, WIDTH - 6.0, _Y + 5)
+
+
+def _cluster(**parts: Any) -> ClusterPicture:
+    """Return a picture of the cluster diagram that contains only the given symbols."""
+    return ClusterPicture(layout((WIDTH, HEIGHT), (1,)), **parts)
+
+
+def _server(x: float = _X, timer: float | None = None, **face: Any) -> symbols.ServerSign:
+    """Return a server. ``face`` contains fields of ``ServerFace``."""
+    return symbols.ServerSign(3, attrs.evolve(_FACE, **face), x, _Y + 1, timer=timer)
+
+
+def _alone(**face: Any) -> ClusterPicture:
+    return _cluster(servers=(_server(**face),))
+
+
+def _with_role(role: ClusterRole) -> ClusterPicture:
+    if "candidate" not in role:
+        return _alone(role=role)
+    return _alone(role=role, votes=("granted", "granted", *["coming"] * 3), needed=3)
+
+
+_TEXTS: dict[Shape, str] = {
+    "vote": "vote for me?",
+    "granted": "yes",
+    "refused": "no: voted for S2",
+    "stack": "store",
+    "accepted": "stored #4",
+    "rejected": "no: I lack #3",
+    "pre_vote": "would you vote?",
+    "pre_granted": "yes, I would",
+    "pre_refused": "no",
+    "crown": "start an election",
+    "lens": "commit index?",
+    "lens_answer": "#4 is committed",
+    "box": "snapshot to #20",
+    "received": "got a part",
+    "ask": "request x=1",
+    "done": "done: x=1",
+    "hint": "no: ask S2",
+}
+"""An example of the words of each kind of message."""
+
+
+def _message(shape: Shape, fate: str = "", *, has_lane: bool = False) -> ClusterPicture:
+    """Return a picture of a message: a token on its lane, or a capsule."""
+    term = 0 if shape in {"ask", "done", "hint"} else 2
+    face = token_face(shape, term, _TOKEN, is_routine=shape not in _TEXTS, fate=fate)
+    way = Way(1, MessageLook(1, 2, shape, _LANE, face), 0, 0, 0.5)
+    if has_lane or face.is_routine:
+        sign, lanes = MessageSign(way, face, _X, _Y), (LaneSign(_LANE, face, _TOKEN),)
+        return _cluster(capsules=(sign,), lanes=lanes, passed=(0.5,))
+    choices = [Row(_TEXTS[shape], "x=1" * (shape == "stack"), 2)], map(Row, halves(_TEXTS[shape]))
+    faces = (capsule_face(face, rows, _FONT) for rows in choices)
+    fitting = next(one for one in faces if 2 * one.half_w <= WIDTH)
+    return _cluster(capsules=(MessageSign(way, fitting, _X, _Y),))
+
+
+def _client(command: str) -> ClusterPicture:
+    sign = symbols.ClientSign(ClientState(-1, "C1", command), _X, _Y, (46.0, 17.0), _FONT)
+    return _cluster(clients=(sign,))
+
+
+def _link(kind: Literal["cut", "slow"], *, one_way: bool = False) -> ClusterPicture:
+    return _cluster(links=(symbols.LinkSign(1, 2, _LANE, kind, _TOKEN, one_way),))
+
+
+_ISLAND = IslandArea((), Box(4, 3, WIDTH - 8, HEIGHT - 6), Box(4, 12, WIDTH - 8, HEIGHT - 15))
+_NOTE = symbols.NoteSign(3, (Words("voted"), Words("for S2")), Box(62, _Y - 14, 44, 28), _FONT)
+
+RING_SAMPLES: dict[str, ClusterPicture] = {
+    "term": _cluster(
+        servers=tuple(
+            _server(WIDTH * (term - 0.5) / 3, name=f"S{term}", color=term, lines=(f"t{term}",))
+            for term in (1, 2, 3)
+        )
+    ),
+    **{f"role:{role}": _with_role(role) for role in get_args(ClusterRole)},
+    "timer:election": _alone(timer=0.7),
+    **{f"status:{status.value}": _alone(status=status) for status in Status},
+    "unwritten": _alone(is_writing=True),
+    "broken": _alone(is_broken=True),
+    "note": _cluster(servers=(_server(36.0),), notes=(_NOTE,)),
+    "selected": _cluster(servers=(_server(),), marks=Marks(PickedServer(3))),
+    "highlighted": _cluster(servers=(_server(radius=14.0),), halos=(PickedServer(3),)),
+    **{f"vote:{vote}": _alone(role="candidate", votes=(vote,) * 5) for vote in get_args(VoteState)},
+    **{f"shape:{shape}": _message(shape) for shape in SHAPES},
+    "lane": _message("stack", has_lane=True),
+    "held": _message("stack", "held", has_lane=True),
+    "lost": _message("stack", "lost", has_lane=True),
+    "client": _client(""),
+    "client:waiting": _client("x=1"),
+    "island": _cluster(
+        islands=(symbols.IslandSign(_ISLAND, Island((), "3 of 5 servers", can_commit=True), _FONT),)
+    ),
+    "cut:both": _link("cut"),
+    "cut:one way": _link("cut", one_way=True),
+    "slow:both": _link("slow"),
+    "slow:one way": _link("slow", one_way=True),
+    "rules": _cluster(rules=symbols.RulesMark("Bug: name", Box(4, _Y - 11, WIDTH - 8, 22), _FONT)),
+}
+"""The picture of each symbol of the ring, by its id in the legend."""
