@@ -7,7 +7,7 @@ part of a lane has grown.
 from math import ceil
 
 from PySide6.QtCore import QPointF, QRect, QRectF
-from PySide6.QtGui import QColor, QPainter, QPixmap, QRegion
+from PySide6.QtGui import QColor, QPainter, QPixmap
 
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import message_glyphs, shapes
@@ -87,7 +87,7 @@ class GroundLayer:
                 used |= _area(*sign.lane.box.grown(sign.size, sign.size))
         self._used, self._lanes = used & whole, lanes
         # The margins overlap the used part. Otherwise, a scale factor such as 1.5 can leave gaps.
-        self._margins = [*QRegion(whole).subtracted(QRegion(self._used.adjusted(2, 2, -2, -2)))]
+        self._margins = _around(self._used.adjusted(2, 2, -2, -2), whole) if used else [whole]
         self._steps = [ceil(sign.lane.length / _STEP) + 1 for sign in lanes]
         self._pens = [message_glyphs.lane_pens(sign, self._theme)[0] for sign in lanes]
         self._reached = [0] * len(lanes)
@@ -110,6 +110,16 @@ def _area(x: float, y: float, wide: float, high: float) -> QRect:
     """Return a rectangle around an area, whose edges are whole device pixels for the usual scale factors."""
     left, top = 4 * int(x // 4) - 4, 4 * int(y // 4) - 4
     return QRect(left, top, 4 * ceil(wide / 4) + 12, 4 * ceil(high / 4) + 12)
+
+
+def _around(inner: QRect, whole: QRect) -> list[QRect]:
+    left, top, wide, high = inner.x(), inner.y(), inner.width(), inner.height()
+    return [
+        QRect(0, 0, whole.width(), top),
+        QRect(0, top + high, whole.width(), whole.height() - top - high),
+        QRect(0, top, left, high),
+        QRect(left + wide, top, whole.width() - left - wide, high),
+    ]
 
 
 def _painter(pixmap: QPixmap) -> QPainter:

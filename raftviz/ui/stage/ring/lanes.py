@@ -149,7 +149,8 @@ def _bend(plan: Layout, low: Address, high: Address) -> float:
             # A strong bend would cross the lanes to other servers.
             yield abs(bend) > _MOST_FOR_CAPSULES * length or not all(map(plan.is_free, boxes))
 
-    best, fewest = 0.0, (float("inf"),)
+    best = 0.0
+    fewest: tuple[float, ...] = (float("inf"),)
     for bend in (turn * part * length for part in _BENDS):
         if (found := (*faults(bend),)) < fewest:
             best, fewest = bend, found

@@ -7,7 +7,7 @@ room for two of them from the start.
 
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from itertools import accumulate, combinations, pairwise, product
+from itertools import accumulate, combinations, pairwise, product, starmap
 from math import ceil, cos, hypot, pi, sin, sqrt
 
 import attrs
@@ -102,18 +102,25 @@ def _ring_layout(
     room = Box(_MARGIN, _MARGIN, width - 2 * _MARGIN, footer.y - 2 * _MARGIN)
     empty = Layout(width, height, Ring(0, 0, 0, 0), 0, 0, font, {}, {}, (), footer, has_labels=True)
     corners = _corners(empty)[:free]
-    # If a server is in a corner, first move the ring up or down, and then make it smaller.
-    for shrunk, part in product(range(20), (0.5, 0.0, 1.0)):
+
+    def attempt(shrunk: int, part: float) -> Layout:
         lost_w, lost_h = (length * 0.02 * shrunk for length in (room.w, room.h))
         inner = Box(room.x + lost_w / 2, room.y + part * lost_h, room.w - lost_w, room.h - lost_h)
         radius = _largest_radius([(servers, inner)], _RADIUS * font, 0.2 + 0.004 * len(servers))
         ring, spots = _on_ring(len(servers), inner, radius)
-        reach = radius + rim_room(radius) - 2
-        if all(hypot(*box.distances(*spot[:2])) >= reach for box in corners for spot in spots):
-            break
-    return _with_servers(
-        attrs.evolve(empty, ring=ring), dict(zip(servers, spots, strict=True)), radius
-    )
+        return _with_servers(
+            attrs.evolve(empty, ring=ring), dict(zip(servers, spots, strict=True)), radius
+        )
+
+    def is_clear(plan: Layout) -> bool:
+        spots = plan.servers.values()
+        return all(
+            hypot(*box.distances(*spot[:2])) >= plan.reach for box in corners for spot in spots
+        )
+
+    # If a server is in a corner, first move the ring up or down, and then make it smaller.
+    attempts = starmap(attempt, product(range(20), (0.5, 0.0, 1.0)))
+    return next(filter(is_clear, attempts), None) or attempt(20, 0.5)
 
 
 def _with_servers(plan: Layout, servers: dict[int, Position], radius: float) -> Layout:

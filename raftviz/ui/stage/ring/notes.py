@@ -23,7 +23,7 @@ def note_of(plan: Layout, server: int, lines: tuple[Words, ...]) -> NoteSign | N
     if not lines or not plan.has_labels:
         return None
     others = [box for other, box in note_places(plan).items() if other != server]
-    choices = [*_lane_boxes(plan, server), *others], others, []
+    choices = [*_lane_boxes(plan, server), *others], others, list[Box]()
     for avoided, widest in product(choices, (_WIDEST, 6.0)):
         shown = tuple(part for line in lines for part in _wrapped(line, widest))
         wide = max(text_width(text, plan.font, bold=tone == "broken") for text, tone in shown)

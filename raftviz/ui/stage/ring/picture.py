@@ -83,8 +83,9 @@ class ClusterPicture(Replaceable):
     @property
     def keep_free(self) -> list[Box]:
         """The boxes of the texts that are not in a server or a client."""
-        signs = (*self.notes, *self.capsules, *([self.rules] if self.rules else ()))
-        return [sign.box for sign in signs] + [one.area.caption for one in self.islands]
+        boxes = [sign.box for some in (self.notes, self.capsules) for sign in some]
+        boxes += [one.area.caption for one in self.islands]
+        return [*boxes, self.rules.box] if self.rules else boxes
 
     def server(self, number: int) -> ServerSign:
         """Return the symbol of a server. Raises StopIteration if the server does not exist."""
@@ -142,7 +143,7 @@ class ClusterPicture(Replaceable):
     def _link_at(self, x: float, y: float) -> selection.Picked | None:
         plan = self.plan
         lanes = [(link.lane, link.picked) for link in self.links]
-        for group in [one.servers for one in plan.islands] or [plan.servers]:
+        for group in [one.servers for one in plan.islands] or [tuple(plan.servers)]:
             pairs = combinations(sorted(group) if plan.has_labels else (), 2)
             lanes += [(link_of(plan, *pair), selection.PickedLink(*pair)) for pair in pairs]
         near = [(lane.distance(x, y), link) for lane, link in lanes]

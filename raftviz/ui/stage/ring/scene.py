@@ -79,7 +79,7 @@ class RingScene:
         steps, plan = _LANE_STEPS * reduced_motion, self._still.plan
         capsules, parts, notes = self._capsules(time_us, steps)
         regrouping, offsets = state.setting.regrouping, None
-        if (glide := clock.remaining(regrouping and regrouping.start)) and regrouping:
+        if (glide := clock.remaining(regrouping.start if regrouping else None)) and regrouping:
             before = signs.layout_of(state, size, text_scale, regrouping.before)
             offsets = [(glide * dx, glide * dy) for dx, dy in signs.glide_offsets(plan, before)]
         return replace(
