@@ -196,7 +196,8 @@ def _text_sizes(room: LogsRoom, names: tuple[str, ...]) -> tuple[int, int, int]:
     size = max(room.least, floor(min(max(room.size, roomy), most)))
     small = max(room.least, min(room.size, size), round(0.86 * size))
     longest = max([text_width(name, size, bold=True) for name in names])
-    return size, small, round(min(longest, room.width / 5) + 1.4 * size + 12)
+    # Below the names and one no-op, the word on the band must have room.
+    return size, small, round(max(min(longest, room.width / 5) + 1.4 * size + 12, 4.4 * small))
 
 
 @lru_cache(maxsize=16)

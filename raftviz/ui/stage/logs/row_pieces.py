@@ -95,7 +95,7 @@ def _snapshot(body: RowBody, shape: RowShape, details: Details, start: Start | N
     texts: tuple[str, ...] = f"{word} up to {index}", word, word[:4] + ".", ""
     if "snapshots" in details and "terms" in details and word == "snapshot":
         last = f"{index}, {short_terms(f't{body.log.snapshot_term}')}"
-        texts = f"snapshot up to {last}", f"up to {last}", *texts
+        texts = f"snapshot up to {last}", f"snapshot {last}", f"up to {last}", *texts
     lines: tuple[str, ...] = (fitting(texts, size, box.w - 6),)
     if body.state:
         lines = (*lines, body.state) if box.h >= 2.3 * size else (f"{lines[0]}: {body.state}",)

@@ -184,21 +184,26 @@ def _band(grid: LogGrid, commit: Commit, ends: tuple[tuple[int, float], ...]) ->
     if not commit.index:
         return
     shape, places = grid.shape, grid.places
-    right, top = shape.end_of(commit.index), places.top - places.line
-    wide = 0.92 * text_width(COMMITTED, shape.small, bold=True) + 6
+
+    def edge(index: int) -> float:
+        x = shape.end_of(index)
+        return x + _BAND_MARGIN * (x == shape.right)
+
+    right, top = edge(commit.index), places.top - places.line
+    wide = 0.92 * text_width(COMMITTED, shape.small, bold=True) + 10
     left = max(0, round(min(shape.left - _BAND_MARGIN, right - wide)))
     # Between two lines, the longer part of the band keeps only a margin around its tiles.
     margin = min(_BAND_MARGIN + 1, (places.pitch - shape.high) / 2)
     steps, lower, before = [], places.top, right
     for end, y in (
-        *[(shape.end_of(index), y) for index, y in ends],
+        *[(edge(index), y) for index, y in ends],
         (right, places.bottom + margin),
     ):
         if end != before:
             steps.append((before - left, (lower if end < before else y - margin) - top))
         before, lower = end, y + shape.high + margin
     steps += (right - left, places.bottom - top), (right - left, places.bottom + places.line - top)
-    grown = right - shape.end_of(commit.before)
+    grown = right - edge(commit.before)
     motion = Motion("grow", commit.start, grown) if commit.start and grown else None
     box = Box(left, top, right - left, steps[-1][1])
     yield Piece(BandLook(tuple(steps), shape.left - _BAND_MARGIN - left), box, motion)
