@@ -35,7 +35,7 @@ class ColumnRoom(NamedTuple):
     tight: float
 
     @property
-    def count(self) -> int:
+    def capacity(self) -> int:
         """The number of columns with commands that fit beside the first fold."""
         return max(1, floor((self.width - self.fold) / self.tight))
 
@@ -51,7 +51,8 @@ def columns_for(
 
     ``span`` is the index up to which all logs have a snapshot, and the last index.
     """
-    (compacted, last), parts, before = span, [], 0
+    (compacted, last), before = span, 0
+    parts: list[tuple[int, int, float, bool]] = []
     for index in (*shown, last + 1):
         if index > before + 1:
             parts.append((before + 1, index - 1, _FOLD * room.size if parts else room.fold, True))
@@ -102,7 +103,7 @@ def shown_indexes(
 
     If there is no room for all of these, the first ones stay.
     """
-    size, count = room.size, room.count
+    size, count = room.size, room.capacity
     narrow, tight, everything = _THINNEST * size, room.tight, range(1, last + 1)
     if last * narrow <= room.width:
         needed = sum([min(_wanted(logs, index, size), tight) for index in everything])

@@ -170,13 +170,13 @@ def grid_for(
             last = max(last, expected[-1].index)
         for name, _ in row.body.pointers:
             signs.add(name)
-    fold = (9.5 if "snapshots" in details else 5.6) if extent.has_snapshot else 3.3
+    fold = (9.5 if "snapshots" in details else 6.4) if extent.has_snapshot else 3.3
     fold, tight = min(fold * size, room.width / 3), tight_width(logs[0], size)
     across = ColumnRoom(names, room.width - names - size, size, fold, tight)
     if scroll[0] is None:
         shown = shown_indexes(across, logs, last, extent.conflicts, important)
     else:
-        shown = range(scroll[0] + 1, min(last, scroll[0] + across.count) + 1)
+        shown = range(scroll[0] + 1, min(last, scroll[0] + across.capacity) + 1)
     columns = columns_for(across, logs, (extent.compacted, last), shown)
     shift = 0
     if room.is_centered and columns:
@@ -184,7 +184,7 @@ def grid_for(
         columns = tuple([one._replace(x=one.x + shift) for one in columns])
     places = _places(room, small, len(rows), table.groups, deleted_at, frozenset(signs), scroll[1])
     shape = RowShape(columns, names + shift, _tile_height(places.pitch, small), size, small)
-    return LogGrid(room, shape, places, 3 + shift, across.count)
+    return LogGrid(room, shape, places, 3 + shift, across.capacity)
 
 
 @lru_cache(maxsize=16)

@@ -92,14 +92,14 @@ def _snapshot(body: RowBody, shape: RowShape, details: Details, start: Start | N
         right -= _stub(shape)
     box = Box(shape.left + 2, 0, right - shape.left - 4, shape.high)
     word = "unknown" if "entries" in body.unknown else "snapshot"
-    texts: tuple[str, ...] = f"{word} up to {index}", word, word[:4] + ".", ""
+    texts: tuple[str, ...] = f"{word} up to {index}", f"{word} {index}", word, word[:4] + ".", ""
     if "snapshots" in details and "terms" in details and word == "snapshot":
         last = f"{index}, {short_terms(f't{body.log.snapshot_term}')}"
         texts = f"snapshot up to {last}", f"snapshot {last}", f"up to {last}", *texts
     lines: tuple[str, ...] = (fitting(texts, size, box.w - 6),)
     if body.state:
         lines = (*lines, body.state) if box.h >= 2.3 * size else (f"{lines[0]}: {body.state}",)
-    return Piece(BlockLook(lines, size), box, start and Motion("grow", start, box.w))
+    return Piece(BlockLook(lines, size), box, Motion("grow", start, box.w) if start else None)
 
 
 def _stub(shape: RowShape) -> int:

@@ -191,7 +191,9 @@ def _band(grid: LogGrid, commit: Commit, ends: tuple[tuple[int, float], ...]) ->
 
     right, top = edge(commit.index), places.top - places.line
     wide = 0.92 * text_width(COMMITTED, shape.small, bold=True) + 10
-    left = max(0, round(min(shape.left - _BAND_MARGIN, right - wide)))
+    left = shape.left - _BAND_MARGIN
+    if right - left < wide - 6:
+        left = max(0, round(right - wide))
     # Between two lines, the longer part of the band keeps only a margin around its tiles.
     margin = min(_BAND_MARGIN + 1, (places.pitch - shape.high) / 2)
     steps, lower, before = [], places.top, right
@@ -228,7 +230,7 @@ def _surroundings(grid: LogGrid, groups: Groups, is_empty: bool) -> Iterator[Pie
         at += len(group)
         if at - 1 in places.visible and at in places.visible:
             above = max(places.tops[at - 1] + shape.high, places.tops[at] - 0.6 * places.pitch)
-            y = round((above + places.tops[at]) / 2)
+            y = (above + places.tops[at]) // 2
             yield Piece(
                 SignLook("border"), Box(grid.names_x, y - 1, shape.right - grid.names_x + 6, 2)
             )
@@ -294,7 +296,7 @@ def _copies(grid: LogGrid, index: int, dots: CopiesLook | None) -> Iterator[Piec
         return
     needed = [count for _, count in dots.groups] if dots else []
     text = f"{' + '.join(map(str, needed))} needed" if dots else OLD_TERM
-    x, y, wide = column.x + 5, places.bottom, round(0.95 * text_width(text, size))
+    x, y, wide = column.x + 5, places.bottom, round(text_width(text, size)) + 2
     if dots:
         box = Box(x, y, round(0.95 * size) * (sum(needed) + len(needed) - 1), places.line)
         box = box._replace(w=min(box.w, room.width - x - 2))

@@ -66,7 +66,7 @@ STOPS = (
     ),
     Stop(
         "The logs",
-        "Each row is the log of one server. Committed entries have a solid border. Uncommitted "
+        "Each row is the log of one server. Committed entries lie on the gray band. Uncommitted "
         "entries have a dashed border.",
         "logs",
     ),
