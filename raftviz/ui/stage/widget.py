@@ -104,10 +104,10 @@ class Stage(QWidget):
         if moment is None:
             return
         planned, history = self.canvas.planner.preview, moment.history
-        of = (moment.branch, moment.count, moment.secrecy, self._broken, planned)
-        of += history.hidden_variants, history.is_bug_hunt
+        secrets = moment.secrecy, history.hidden_variants, history.is_bug_hunt
+        of = moment.branch, moment.count, secrets, self._broken, planned
         if self._state is None or of != self._state_of:
-            preview = planned and planned.preview(moment.network)
+            preview = planned.preview(moment.network) if planned else None
             self._state = stage_state(moment, self._broken, self._state, preview)
             self._state_of = of
         clock = AT_REST

@@ -24,7 +24,7 @@ from raftviz.ui.stage.ring.layout_types import (
     rim_room,
 )
 
-_MARGIN = 3.0
+_MARGIN = 5.0
 """The minimum distance in pixels between the edge of the diagram and its contents."""
 
 _WIDEST = 1.55

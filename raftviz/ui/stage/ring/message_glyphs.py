@@ -46,6 +46,8 @@ def message(p: QPainter, face: MessageFace, theme: Theme, family: str = "") -> N
         corner = min(high, 1.1 * (face.font or high)) if is_round else 0.45 * (face.font or high)
         body.addRoundedRect(box, corner, corner)
     if outline != "lost":
+        # A thin gap separates the message from others that it passes.
+        colored(p, pen(theme.surface, width + 2)).drawPath(body)
         colored(p, pen(line, width), fill).drawPath(body)
     elif face.rows:
         colored(p, None, theme.broken_soft).drawPath(body)

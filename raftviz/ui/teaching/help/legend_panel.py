@@ -26,7 +26,8 @@ from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.marker_painter import paint_signs, paint_strips
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help.legend_model import Row, rows_for
-from raftviz.ui.teaching.help.legend_samples import HEIGHT, WIDTH, LogsSample, Sample
+from raftviz.ui.teaching.help.legend_samples import LogsSample, Sample
+from raftviz.ui.teaching.help.ring_samples import HEIGHT, WIDTH
 
 _GAP = 12
 

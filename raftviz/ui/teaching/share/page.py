@@ -49,7 +49,7 @@ from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.scene import TimelinePicture
-from raftviz.ui.teaching.help import legend_samples
+from raftviz.ui.teaching.help import legend_samples, ring_samples
 from raftviz.ui.teaching.help.legend_model import LEGEND, Row
 from raftviz.ui.teaching.help.legend_panel import paint_chart_sample
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
@@ -177,7 +177,9 @@ class PageExport:
         violations = stretch.violations
         size, text_scale = (STAGE, TEXT_SCALE) if len(run.stretches) == 1 else (COMPARED_STAGE, 1.0)
         stage = stage_layout(size)
-        diagram = DiagramTracks(self._diagram, start, stage.ring[2:], text_scale)
+        diagram = DiagramTracks(
+            self._diagram, next(run.moments(stretch)), stage.ring[2:], text_scale
+        )
         logs = LogTracks(self._drawings, self._family, stretch, stage.logs[2:])
         sentences, broken = SentenceTracks(self._texts, stretch), dict[int, str]()
         chapters: list[tuple[Any, ...]] = [
@@ -240,7 +242,7 @@ class PageExport:
 
     def _legend(self) -> Iterator[object]:
         """Yield the titles of groups, and the rows with their symbols."""
-        box = Box(0, 0, legend_samples.WIDTH, legend_samples.HEIGHT)
+        box = Box(0, 0, ring_samples.WIDTH, ring_samples.HEIGHT)
         group = None
         for row in LEGEND:
             if not isinstance(row, Row):
