@@ -2,6 +2,9 @@
 
 from collections.abc import Callable
 
+import attrs
+
+from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.events import Lost
@@ -11,8 +14,11 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.server import Candidate, Leader
-from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.model.motion import AT_REST, MotionClock
+from raftviz.ui.stage.model.state import NOTHING_BROKEN, Broken, stage_state
+from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
+from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.timeline.index import TimelineIndex
 
 SIZE = (1000.0, 700.0)
@@ -48,10 +54,33 @@ def now(seen: World) -> Moment:
     return Moment(seen.history, seen.branch, len(seen.branch), seen.time_us)
 
 
-def picture(seen: World, time_us: float | None = None, **looks: object) -> ClusterPicture:
-    """Return the cluster diagram for the latest moment."""
-    at_us = seen.time_us if time_us is None else time_us
-    return cluster_picture(now(seen), at_us, SIZE, **looks)
+def frame_at(
+    moment: Moment,
+    broken: Broken = NOTHING_BROKEN,
+    *,
+    subject: SentenceSubject = NO_SUBJECT,
+    clock: MotionClock = AT_REST,
+    is_still: bool = True,
+) -> StageFrame:
+    """Return the frame of the stage for a moment."""
+    return StageFrame(stage_state(moment, broken), moment.time_us, subject, clock, is_still)
+
+
+def picture(
+    seen: World | Moment,
+    time_us: float | None = None,
+    *,
+    size: tuple[float, float] = SIZE,
+    text_scale: float = 1.0,
+    marks: Marks = NO_MARKS,
+    reduced_motion: bool = False,
+    **looks: object,
+) -> ClusterPicture:
+    """Return the cluster diagram for a moment, or for the latest one. ``looks`` go to ``frame_at``."""
+    frame = frame_at(now(seen) if isinstance(seen, World) else seen, **looks)
+    if time_us is not None:
+        frame = attrs.evolve(frame, time_us=time_us)
+    return RingScene().picture(frame, size, text_scale, marks, reduced_motion=reduced_motion)
 
 
 def leader(seen: World) -> int:
