@@ -91,6 +91,8 @@ QLabel[tone="broken"] { color: $broken; font-weight: 600; }
 QLabel#note { background: $raised; border: 1px solid $edge; border-radius: 8px; padding: 12px; }
 QLabel#hint { background: $accent_soft; border: 1px solid $accent; border-radius: 8px;
     padding: 5px 12px; }
+QLabel#hint[ready="false"] { background: $surface; border-color: $faint; }
+QLabel#hint[ready="true"] { background: $accent; color: $on_accent; }
 QDockWidget::title { background: $raised; padding: 2px 10px; }
 QPushButton, QToolButton { background: $raised; color: $text; border: 1px solid $edge;
     border-radius: 8px; padding: 6px 12px; }

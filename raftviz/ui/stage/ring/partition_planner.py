@@ -8,17 +8,12 @@ from PySide6.QtWidgets import QBoxLayout, QFrame, QWidget
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.ui.base.theme.geometry import Line
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.planned_partition import Direction, PlannedPartition, groups_split_by
+from raftviz.ui.stage.ring.planned_partition import Direction, PlannedPartition
 
-_INSTRUCTION = (
-    "Click a server to move it to the other side, or draw a line between the sides. Clients can "
-    "reach both sides."
-)
+_INSTRUCTION = "Click or drag a server to move it to the other side. Clients can reach both sides."
 
 
 class PartitionBar(QFrame):
@@ -73,7 +68,7 @@ class PartitionPlanner(QObject):
     """
 
     toggled = Signal()
-    """Emitted when the user starts or stops planning a partition, or finishes drawing a line."""
+    """Emitted when the user starts or stops planning a partition."""
     changed = Signal()
     """Emitted when the preview of the partition has changed."""
     accepted = Signal(object)
@@ -85,18 +80,15 @@ class PartitionPlanner(QObject):
         self._moment: Moment | None = None
         self._plan: PlannedPartition | None = None
         self._bar = PartitionBar(canvas)
-        """The bar below the diagram. It is hidden while the user draws the first line."""
         self._bar.hide()
         self._bar.cut.clicked.connect(self.accept)
         self._bar.cancel.clicked.connect(self.stop)
         self._bar.direction.clicked.connect(self.turn)
-        self.stroke: Line | None = None
-        """The line that the user is drawing."""
 
     @property
     def is_active(self) -> bool:
-        """Whether the user is planning a partition or drawing a line."""
-        return self._plan is not None or self.stroke is not None
+        """Whether the user is planning a partition."""
+        return self._plan is not None
 
     @property
     def preview(self) -> PlannedPartition | None:
@@ -124,14 +116,14 @@ class PartitionPlanner(QObject):
             host = leader_of(state.hosts)
             leader = 0 if host is None else host.id
             plan = PlannedPartition.of_network(state.network, tuple(state.hosts), leader)
-            self._set_plan(attrs.evolve(plan, direction=direction), opens_bar=True)
+            self._set_plan(attrs.evolve(plan, direction=direction))
             self._canvas.setFocus()
             self.toggled.emit()
 
     def stop(self) -> None:
-        """Cancel the planned partition, and remove the line that the user is drawing."""
+        """Cancel the planned partition."""
         if self.is_active:
-            self.stroke = self._plan = None
+            self._plan = None
             self._bar.hide()
             self._canvas.setFocus()
             self.changed.emit()
@@ -154,29 +146,16 @@ class PartitionPlanner(QObject):
         if self._plan is not None:
             self._set_plan(self._plan.with_server_moved(server))
 
-    def draw(self, picture: ClusterPicture, stroke: Line) -> None:
-        """Update the line that the user is drawing.
-
-        If the line separates servers, it determines the two sides of the partition.
-        """
-        begins = not self.is_active
-        self.stroke = stroke
-        sides = groups_split_by(picture, stroke)
+    def divide(self, sides: tuple[tuple[int, ...], ...]) -> None:
+        """Plan a partition with the two sides of a line that the user has drawn, if it has sides."""
         if sides:
-            plan = self._plan or PlannedPartition(frozenset(), frozenset())
+            begins, plan = (
+                not self.is_active,
+                self._plan or PlannedPartition(frozenset(), frozenset()),
+            )
             self._set_plan(plan.with_sides(*sides))
-        if begins:
-            self.toggled.emit()
-
-    def end_line(self) -> None:
-        """Finish the line that the user is drawing.
-
-        If the line has separated servers, show the buttons for the planned partition.
-        """
-        self.stroke = None
-        if self._plan is not None:
-            self._set_plan(self._plan, opens_bar=True)
-        self.toggled.emit()
+            if begins:
+                self.toggled.emit()
 
     # Handle keyboard input
 
@@ -225,9 +204,9 @@ class PartitionPlanner(QObject):
         height = self._bar.fit(room.width())
         self._bar.setGeometry(0, room.height() - height, room.width(), height)
 
-    def _set_plan(self, plan: PlannedPartition, *, opens_bar: bool = False) -> None:
+    def _set_plan(self, plan: PlannedPartition) -> None:
         self._plan = plan
-        self._bar.setVisible(opens_bar or not self._bar.isHidden())
+        self._bar.show()
         self._bar.show_plan(plan)
         self.place_bar()
         self.changed.emit()

@@ -4,14 +4,12 @@ from functools import partial
 
 from PySide6 import QtGui
 from PySide6.QtCore import QEvent, QLineF, QPoint, QPointF, QRectF, QSize, Qt, Signal
-from PySide6.QtWidgets import QApplication, QWidget
+from PySide6.QtWidgets import QWidget
 
 from raftviz.core.explain.tooltips import item_lines, rules_lines
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
-    PickedLink,
-    PickedMessage,
     PickedServer,
     server_of,
 )
@@ -19,7 +17,7 @@ from raftviz.core.sim.history import Branch, Moment
 from raftviz.raft.addresses import Address
 from raftviz.system.immutable import replace
 from raftviz.ui.base.qt.accessibility import Thing, say_selected
-from raftviz.ui.base.qt.hover import show_clickable, show_tooltip
+from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import colored
 from raftviz.ui.base.theme.geometry import Line
@@ -32,6 +30,7 @@ from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
 from raftviz.ui.stage.ring.symbol_data import ServerSign
+from raftviz.ui.stage.ring.touch.pointer import PointerInput
 
 
 class ClusterCanvas(QWidget):
@@ -72,9 +71,9 @@ class ClusterCanvas(QWidget):
         self._text_scale = 1.0
         self._picture: ClusterPicture | None = None
         self._painter: Painter | None = None
-        self._pressed: QPointF | None = None
         self._by_keys = False
-        self._under_mouse = 0
+        self.pointer = PointerInput(self)
+        self.pointer.clicked.connect(self._click)
         self.planner = PartitionPlanner(self)
         self.planner.changed.connect(self._renew)
         self.planner.accepted.connect(self.acted)
@@ -160,8 +159,13 @@ class ClusterCanvas(QWidget):
 
     @property
     def is_busy(self) -> bool:
-        """Whether the user is planning a partition."""
-        return self.planner.is_active
+        """Whether the user is planning a partition or dragging."""
+        return self.planner.is_active or self.pointer.is_dragging
+
+    @property
+    def moment(self) -> Moment | None:
+        """The displayed moment, or None."""
+        return self._moment
 
     @property
     def branch(self) -> Branch | None:
@@ -195,8 +199,8 @@ class ClusterCanvas(QWidget):
                 return
             # If the widget is painted into an image, this is not the pixel ratio of the screen.
             self._painter_for(p.deviceTransform().m11()).paint(p, picture)
-            if self.planner.stroke is not None:
-                paint_stroke(p, self.planner.stroke, self._theme)
+            if self.pointer.stroke is not None:
+                paint_stroke(p, self.pointer.stroke, self._theme)
             if self._by_keys and self.hasFocus():
                 paint_focus(p, self.size(), self._theme)
 
@@ -241,11 +245,13 @@ class ClusterCanvas(QWidget):
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:
-        """Show tooltips, and receive the number keys while the user plans a partition."""
+        """Show tooltips. Keep all keys of a drag, and the number keys of a plan, from the window."""
         is_shortcut = event.type() is QEvent.Type.ShortcutOverride
-        if is_shortcut and isinstance(event, QtGui.QKeyEvent) and self.planner.server_of(event):
-            # The user is choosing servers for a partition with the number keys. Accept the key
-            # here. Otherwise, the window would select the server with this number.
+        if (
+            is_shortcut
+            and isinstance(event, QtGui.QKeyEvent)
+            and (self.pointer.is_pressed or self.planner.server_of(event))
+        ):
             event.accept()
             return True
         return show_tooltip(self, event, self.tip_at) or super().event(event)
@@ -262,45 +268,25 @@ class ClusterCanvas(QWidget):
 
     @guarded
     def mousePressEvent(self, event: QtGui.QMouseEvent) -> None:
-        """Store the mouse position, because the user may begin to draw a partition line here."""
+        """Begin a click, a drag or a line. Any other button cancels it."""
+        self.pointer.cancel()
         if event.button() is Qt.MouseButton.LeftButton:
-            self._pressed, self._by_keys = event.position(), False
+            self._by_keys = False
+            self.pointer.press(event.position())
             self.update()
 
     @guarded
     def mouseMoveEvent(self, event: QtGui.QMouseEvent) -> None:
-        """If the user is drawing a partition line, extend it.
-
-        Otherwise, update the mouse pointer.
-        """
-        here, pressed = event.position(), self._pressed
-        if pressed is None:
-            found = self.picked_at(here)
-            show_clickable(self, self._is_on_rules(here) or found is not None)
-            self._point_at(server_of(found) or 0)
-            self.set_hovered(found)
-            return
-        far = (here - pressed).manhattanLength() >= QApplication.startDragDistance()
-        draws = self.planner.stroke is not None or (far and self._may_begin_at(pressed))
-        if draws and self.picture is not None:
-            self.planner.draw(self.picture, Line(pressed.x(), pressed.y(), here.x(), here.y()))
-            self.setCursor(Qt.CursorShape.CrossCursor)
-            self.update()
+        here = event.position()
+        if self.pointer.is_pressed:
+            self.pointer.move(here)
+        else:
+            self.pointer.point_at(here, is_clickable=self._is_on_rules(here))
 
     @guarded
     def leaveEvent(self, event: QEvent) -> None:  # noqa: ARG002
-        """Report that the mouse points at no server."""
-        self._point_at(0)
-        self.set_hovered(None)
-
-    def _point_at(self, server: int) -> None:
-        if server != self._under_mouse:
-            self._under_mouse = server
-            self.pointed.emit(server)
-
-    def _may_begin_at(self, where: QPointF) -> bool:
-        found = self.picked_at(where)
-        return found is None or isinstance(found, PickedLink | PickedMessage)
+        if not self.pointer.is_pressed:
+            self.pointer.point_at(None)
 
     def _is_on_rules(self, where: QPointF) -> bool:
         """Return whether a point is on the badge that shows the enabled bugs."""
@@ -309,19 +295,10 @@ class ClusterCanvas(QWidget):
 
     @guarded
     def mouseReleaseEvent(self, event: QtGui.QMouseEvent) -> None:
-        """Finish the partition line that the user is drawing, or handle a click."""
-        if event.button() is not Qt.MouseButton.LeftButton or self._pressed is None:
-            return
-        pressed, self._pressed = self._pressed, None
-        self.unsetCursor()
-        self.update()
-        if self.planner.stroke is not None:
-            self.planner.end_line()
-        elif (event.position() - pressed).manhattanLength() < QApplication.startDragDistance():
-            self._click(event.position())
+        if event.button() is Qt.MouseButton.LeftButton:
+            self.pointer.release(event.position())
 
-    def _click(self, where: QPointF) -> None:
-        found = self.picked_at(where)
+    def _click(self, where: QPointF, found: Picked | None) -> None:
         if self.planner.is_active:
             if isinstance(found, PickedServer):
                 self.planner.move_server(found.id)
@@ -373,9 +350,12 @@ class ClusterCanvas(QWidget):
 
     @guarded
     def keyPressEvent(self, event: QtGui.QKeyEvent) -> None:
-        """Handle the arrow keys, which select servers, the keys for a planned partition, and Enter."""
+        """Handle the arrow keys, which select servers, the keys for a planned partition, Esc and Enter."""
         step = _STEPS.get(Qt.Key(event.key()))
-        if step is not None:
+        if self.pointer.is_pressed:
+            if event.key() == Qt.Key.Key_Escape:
+                self.pointer.cancel()
+        elif step is not None:
             self._select_neighbor(step, wrap=True)
         elif self.planner.press_key(event):
             return
@@ -403,11 +383,9 @@ class ClusterCanvas(QWidget):
 
     @guarded
     def focusOutEvent(self, event: QtGui.QFocusEvent) -> None:
-        """Hide the focus frame and cancel the line that the user is drawing."""
+        """Hide the focus frame and cancel a drag."""
         self._by_keys = False
-        self._pressed = None
-        if self.planner.stroke is not None:
-            self.planner.stop()
+        self.pointer.cancel()
         super().focusOutEvent(event)
 
 

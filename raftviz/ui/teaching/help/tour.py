@@ -34,15 +34,15 @@ class Stop:
 STOPS = (
     Stop(
         "The cluster",
-        "Each circle is a server. The symbols between the servers are messages. The colors show "
-        "the terms. Click a server or a message to see its details.",
+        "Each circle is a server, and messages travel between them. Click a server or a message to see "
+        "its actions. Drag a server out of the ring to isolate it, and back to heal the network. Drag a "
+        "message off its lane to drop it.",
         "cluster",
     ),
     Stop(
         "Requests, crashes and partitions",
         "Click Request to send your own command, such as x=5, and watch it until it is committed. The "
-        "other buttons crash the leader or the selected server, and divide the network. Right-click a "
-        "server or a message to see more actions.",
+        "other buttons crash the leader, divide the network into islands, and heal it.",
         "actions",
     ),
     Stop(

@@ -119,7 +119,7 @@ def test_escape_cancels_a_line_that_is_being_drawn(person: Person) -> None:
     start, end = QPoint(4, canvas.height() // 2), QPoint(canvas.width() - 4, canvas.height() // 2)
     QTest.mousePress(canvas, Qt.MouseButton.LeftButton, pos=start)
     QTest.mouseMove(canvas, end)
-    assert canvas.planner.is_active
+    assert canvas.pointer.stroke is not None
     press(Qt.Key.Key_Escape)
     QTest.mouseRelease(canvas, Qt.MouseButton.LeftButton, pos=end)
     assert not canvas.planner.is_active

@@ -255,10 +255,10 @@ def test_an_empty_position_has_no_tooltip(canvas: ClusterCanvas) -> None:
     assert canvas.tip_at(QPointF(4, 4)) == ""
 
 
-def test_the_mouse_cursor_is_a_pointing_hand_over_a_server(canvas: ClusterCanvas) -> None:
+def test_the_mouse_cursor_is_an_open_hand_over_a_server(canvas: ClusterCanvas) -> None:
     QTest.mouseMove(canvas, QPoint(4, 4))
     QTest.mouseMove(canvas, server_at(canvas, 3))
-    assert canvas.cursor().shape() is Qt.CursorShape.PointingHandCursor
+    assert canvas.cursor().shape() is Qt.CursorShape.OpenHandCursor
 
 
 # Drawing a partition

@@ -87,12 +87,12 @@ class SelectionButtons(QWidget):
     def _place(self, picked: Picked) -> bool:
         """Move the buttons beside an object. Return False if the diagram does not show it."""
         picture = self._canvas.picture
-        sign = picture and picture.sign(picked)
+        sign = picture.sign(picked) if picture else None
         if picture is None or sign is None:
             return False
-        anchor = sign.box
+        anchor = sign.box.grown(3, 3)  # The ring of the selection stays visible.
         if isinstance(picked, PickedServer):
-            reach = picture.server(picked.id).reach
+            reach = picture.server(picked.id).reach + 3
             anchor = Box.around(sign.x, sign.y, reach, reach)
         self.adjustSize()
         size = self.width(), self.height()

@@ -1,5 +1,7 @@
 """Connects a cluster diagram with the session, so that the user can act on servers and messages."""
 
+from math import inf
+
 from PySide6.QtCore import QObject
 
 from raftviz.core.session.selection import Picked, PickedMessage
@@ -19,6 +21,8 @@ class TouchController(QObject):
         """Whether playback has paused only because the user has clicked a message."""
         canvas.acted.connect(session.dispatch)
         canvas.picked.connect(self._select)
+        canvas.pointer.can_perform = lambda kind: not session.session.obstacle(kind)
+        canvas.pointer.held.connect(lambda is_held: session.hold(inf if is_held else 0))
         session.edited.connect(self._continue)
         session.selection_changed.connect(self._follow_selection)
         session.playback_changed.connect(self._forget_pause)

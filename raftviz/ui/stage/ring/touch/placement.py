@@ -17,9 +17,9 @@ _GAP = 6
 
 def beside(anchor: Box, side: Side, size: tuple[float, float], room: Box) -> Box:
     """Return a box of this size on one side of ``anchor``. If it would leave ``room``, move it back."""
-    (w, h), nearness = size, 0.85 if all(side) else 1.0
-    x = anchor.x + (anchor.w - w) / 2 + side[0] * (nearness * anchor.w / 2 + w / 2 + _GAP)
-    y = anchor.y + (anchor.h - h) / 2 + side[1] * (nearness * anchor.h / 2 + h / 2 + _GAP)
+    w, h = size
+    x = anchor.x + (anchor.w - w) / 2 + side[0] * ((anchor.w + w) / 2 + _GAP)
+    y = anchor.y + (anchor.h - h) / 2 + side[1] * ((anchor.h + h) / 2 + _GAP)
     x = max(room.x + _GAP, min(x, room.x + room.w - w - _GAP))
     return Box(x, max(room.y + _GAP, min(y, room.y + room.h - h - _GAP)), w, h)
 
@@ -33,6 +33,8 @@ def best_side(
     Among equal sides, the outermost one wins, because messages cross the middle.
     """
     solid = [anchor, *(sign.box for sign in picture.servers)]
+    if before and not _covered(beside(anchor, before, size, room), solid):
+        return before
     texts = [*picture.keep_free, *(sign.box for sign in (*picture.clients, *picture.messages))]
 
     def cost(side: Side) -> tuple[float, ...]:

@@ -1,0 +1,105 @@
+"""Says what the mouse takes hold of in the ring, and what happens when the user releases it."""
+
+from math import hypot
+from operator import itemgetter
+
+from raftviz.core.session.selection import Picked, PickedLink, PickedMessage, PickedServer
+from raftviz.core.sim.actions.targets import selector_of
+from raftviz.core.sim.actions.types import Action, Drop, Heal
+from raftviz.core.sim.history import Moment
+from raftviz.system.immutable import value
+from raftviz.ui.base.theme.geometry import Line
+from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.planned_partition import groups_split_by
+from raftviz.ui.stage.ring.touch.island_moves import isolate, move_to
+
+Draggable = PickedServer | PickedMessage
+
+_NEAR_START = 30.0
+"""Releasing at most this many pixels from the start, or from the lane of a message, changes nothing."""
+
+_NEAR_LANE, _ALONG_LANE = 12.0, 80.0
+"""A press on the lane of a message takes the message, if both are at most this many pixels away."""
+
+
+@value
+class DragEffect:
+    """A short hint, and the action that releasing the mouse button performs."""
+
+    hint: str
+    action: Action | None = None
+
+
+def target_at(picture: ClusterPicture, x: float, y: float) -> Picked | None:
+    """Return the object at a point. A user who aims at a moving message often hits only its lane."""
+    found = picture.at(x, y)
+    if found is not None and not isinstance(found, PickedLink):
+        return found
+    near = [
+        (away, PickedMessage(sign.id))
+        for sign in picture.messages
+        if (away := hypot(x - sign.x, y - sign.y)) <= _ALONG_LANE
+        and sign.lane.distance(x, y) <= _NEAR_LANE
+    ]
+    return min(near, key=itemgetter(0))[1] if near else found
+
+
+def drag_effect(
+    moment: Moment, picture: ClusterPicture, dragged: Draggable, path: Line
+) -> DragEffect:
+    """Return the effect of dragging an object from the start of ``path`` to its end."""
+    if isinstance(dragged, PickedServer):
+        return _of_server(moment, picture, dragged.id, path)
+    flight, sign = moment.state.flights.get(dragged.flight_id), picture.message(dragged.flight_id)
+    if flight and sign and _is_far(path) and sign.lane.distance(path.x2, path.y2) > _NEAR_START:
+        return DragEffect("Release to drop the message", Drop(selector_of(flight)))
+    return DragEffect("Drag it off its lane to drop it")
+
+
+def _is_far(path: Line) -> bool:
+    return hypot(path.x2 - path.x1, path.y2 - path.y1) > _NEAR_START
+
+
+def _of_server(moment: Moment, picture: ClusterPicture, server: int, path: Line) -> DragEffect:
+    """Return the effect of dragging a server.
+
+    The ring fills the diagram. So without islands, a server leaves the ring in any direction.
+    """
+    state, name = moment.state, moment.naming.name(server)
+    alone = isolate(state, server)
+    # A server that is already alone goes to the nearest island.
+    island = _island_at(picture, path, is_nearest_enough=alone is None)
+    if not leaves_island(picture, server, path) or server in island or not (island or alone):
+        way = "onto another island" if picture.islands else "out of the ring"
+        return DragEffect(f"Drag {name} {way}")
+    if not island:
+        return DragEffect(f"Release to isolate {name}", alone)
+    act = move_to(state, server, island)
+    if act is None:
+        return DragEffect("The links to this island are cut")
+    if isinstance(act, Heal):
+        return DragEffect("Release to heal the network", act)
+    return DragEffect(f"Release to join {moment.naming.names(island)}", act)
+
+
+def _island_at(
+    picture: ClusterPicture, path: Line, *, is_nearest_enough: bool = False
+) -> tuple[int, ...]:
+    """Return the servers of the island at the end of ``path``, or an empty tuple."""
+    away = [(hypot(*one.box.distances(path.x2, path.y2)), one.servers) for one in picture.islands]
+    distance, servers = min(away, default=(0.0, ()))
+    return servers if is_nearest_enough or not distance else ()
+
+
+def leaves_island(picture: ClusterPicture, server: int, path: Line) -> bool:
+    """Return whether a dragged server has left its island, or its place on the ring."""
+    return _is_far(path) and server not in _island_at(picture, path)
+
+
+def line_hint(moment: Moment, picture: ClusterPicture, line: Line) -> str:
+    """Return what releasing does while the user draws a line between the sides of a partition."""
+    sides = groups_split_by(picture, line)
+    if not sides:
+        return "Draw a line between servers"
+    smaller = min(sides, key=len)
+    return f"Release to separate {moment.naming.names(smaller)}"
