@@ -1,7 +1,5 @@
 """The playback toolbar: buttons for playback, speed, time, branch and frequent actions."""
 
-from operator import itemgetter
-
 from PySide6.QtCore import QEvent, QPoint, QRect, QSize, Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QSizePolicy, QToolButton, QWidget
@@ -35,7 +33,7 @@ _ACTS = {
 
 _ICON_SIZE = QSize(20, 20)
 
-_SPACING, _ACTS_SPACING = 8, 6
+_SPACING, _ACTS_SPACING = 8, 4
 """The space in pixels between two parts of the toolbar, and between two buttons such as *Crash*."""
 
 _BEFORE_WORDS = 4
@@ -130,11 +128,12 @@ class PlaybackToolbar(QFrame):
 class ActionButtons(QWidget):
     """A row of buttons with icons and text.
 
-    If the toolbar is too narrow for all texts, the buttons with long texts show only their icons.
+    If the toolbar is too narrow for all texts, the last buttons show only their icons.
     """
 
     def __init__(self, buttons: list[QToolButton]) -> None:
         super().__init__()
+        self.setObjectName("acts")
         self._buttons = buttons
         row = row_layout(self, None, *self._buttons, margins=0, spacing=_ACTS_SPACING)
         row.setSizeConstraint(QHBoxLayout.SizeConstraint.SetNoConstraint)
@@ -174,10 +173,10 @@ class ActionButtons(QWidget):
         return super().event(event)
 
     def _show_words(self) -> None:
-        """Show the text of as many buttons as possible, beginning with the shortest text."""
+        """Show the text of as many buttons as possible, beginning with the first button."""
         bare, words = self._widths()
         styles, room = Qt.ToolButtonStyle, self.width() - bare
-        for button, text in sorted(zip(self._buttons, words, strict=True), key=itemgetter(1)):
+        for button, text in zip(self._buttons, words, strict=True):
             room -= text
             button.setToolButtonStyle(
                 styles.ToolButtonTextBesideIcon if room >= 0 else styles.ToolButtonIconOnly

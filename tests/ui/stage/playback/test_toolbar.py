@@ -15,7 +15,7 @@ def person(shared_window: SharedWindow) -> Person:
 
 
 def has_button_texts(person: Person, last: str = "load") -> bool:
-    """Return whether the buttons have texts, up to the length of the text of ``last``."""
+    """Return whether the buttons have texts, up to the one that runs the command ``last``."""
     button = person.window.transport.button(last)
     return button.toolButtonStyle() is Qt.ToolButtonStyle.ToolButtonTextBesideIcon
 
@@ -67,9 +67,9 @@ def test_the_buttons_stay_where_they_are(person: Person) -> None:
 
 
 @pytest.mark.parametrize("scale", [1.0, 1.5])
-def test_the_heal_button_keeps_its_text_in_a_narrow_window(person: Person, scale: float) -> None:
+def test_the_first_button_keeps_its_text_in_a_narrow_window(person: Person, scale: float) -> None:
     person.window.looks.choose_text_scale(scale)
     resize(person, 1024)
     person.click_server(1)
     QApplication.processEvents()
-    assert has_button_texts(person, "heal")
+    assert has_button_texts(person, "crash-leader")

@@ -37,6 +37,9 @@ def best_side(
         return before
     texts = [*picture.keep_free, *(sign.box for sign in (*picture.clients, *picture.messages))]
 
+    # Close to another server, the buttons would seem to belong to that server.
+    texts += [sign.box.grown(20, 20) for sign in picture.servers if not sign.box.touches(anchor)]
+
     def cost(side: Side) -> tuple[float, ...]:
         box = beside(anchor, side, size, room)
         outwards = hypot(2 * box.x + box.w - room.w, 2 * box.y + box.h - room.h)
