@@ -30,6 +30,7 @@ from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
 from raftviz.ui.stage.ring.symbol_data import ServerSign
+from raftviz.ui.stage.ring.touch.drag_effects import target_at
 from raftviz.ui.stage.ring.touch.pointer import PointerInput
 
 
@@ -241,7 +242,7 @@ class ClusterCanvas(QWidget):
     def picked_at(self, where: QPointF) -> Picked | None:
         """Return the object at a point of the widget, or None."""
         picture = self.picture
-        return picture.at(where.x(), where.y()) if picture is not None else None
+        return target_at(picture, where.x(), where.y()) if picture is not None else None
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:

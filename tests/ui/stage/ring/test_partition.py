@@ -21,13 +21,6 @@ def bar(person: Person) -> PartitionBar:
     return next(one for one in person.window.findChildren(PartitionBar) if one.isVisible())
 
 
-def labels(person: Person) -> set[str]:
-    """Return all texts in the diagram."""
-    picture = person.window.canvas.picture
-    assert picture is not None
-    return {label.text for label in picture.labels}
-
-
 def groups(person: Person) -> list[set[int]]:
     return [set(group) for group in person.state.network.groups]
 
@@ -47,7 +40,7 @@ def click(widget: QWidget) -> None:
 def test_a_partition_can_be_created_with_only_the_mouse(person: Person) -> None:
     person.click_button("partition")
     person.click_server(3)
-    assert {"3 of 5 servers", "can commit", "2 of 5 servers", "cannot commit"} <= labels(person)
+    assert {one.servers for one in person.window.canvas.picture.islands} == {(1, 2, 3), (4, 5)}
     assert not groups(person)
     click(bar(person).cut)
     assert groups(person) == [{1, 2, 3}, {4, 5}]

@@ -68,10 +68,6 @@ class PointerInput(QObject):
         """Whether the user holds the mouse button down."""
         return self._press is not None
 
-    def _target_at(self, at: QPointF) -> Picked | None:
-        picture = self._canvas.picture
-        return effects.target_at(picture, at.x(), at.y()) if picture else None
-
     def _draggable(self, found: Picked | None) -> effects.Draggable | None:
         """Return the object that moves if the user drags ``found``. A vote moves its candidate."""
         moment = self._canvas.moment
@@ -88,7 +84,7 @@ class PointerInput(QObject):
 
     def point_at(self, at: QPointF | None, *, is_clickable: bool = False) -> None:
         """Show that the object at a point can be touched. None means that the mouse has left."""
-        canvas, found = self._canvas, None if at is None else self._target_at(at)
+        canvas, found = self._canvas, None if at is None else self._canvas.picked_at(at)
         if self._draggable(found):
             canvas.setCursor(Qt.CursorShape.OpenHandCursor)
         else:
@@ -103,7 +99,7 @@ class PointerInput(QObject):
 
     def press(self, at: QPointF) -> None:
         """Take hold of the object at a point, or of the marked message that has moved on from there."""
-        found = self._target_at(at)
+        found = self._canvas.picked_at(at)
         is_missed = found is None or isinstance(found, PickedLink | PickedMessage)
         if is_missed and isinstance(self._draggable(self._hovered), PickedMessage):
             found = self._hovered
