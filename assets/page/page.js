@@ -334,7 +334,7 @@
       const cursor = this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
-      const parts = this.motions.map(([motion]) => this.remaining(motion));
+      const parts = this.motions.map(([motion]) => this.wayLeft(motion));
       if ((isBlank || parts.some(Boolean) || isDue(0)) && this.changes("logs", count, this.scroll, this.told, parts)) {
         // Between two events, only the pieces that move need to be painted again.
         const isSame = !this.changes("entries", count, this.scroll, this.told) && playing && this.scroll === null;
@@ -419,18 +419,18 @@
     }
 
     /** Return the part of its way that a piece of the logs still has to go, as `Motion.remaining` does. */
-    remaining([kind, since, , duration = this.logs.motion]) {
-      const part = playing && !stillness.matches ? (time - since) / duration : 1;
-      return part < 0 || part >= 1 ? 0 : 1 - (kind === "fly" ? part : part * part * (3 - 2 * part));
+    wayLeft([kind, start, , duration]) {
+      if (kind !== "fly") return this.remaining(start);
+      return playing && !stillness.matches && time >= start[1] ? Math.max(0, 1 - (time - start[1]) / duration) : 0;
     }
 
     /** Place a piece of the logs, as `paint_pieces` in raftviz/ui/stage/logs/painter.py does. */
     putPiece(symbol, x, y, motion, prefix) {
       const { context, scale } = this.boards.logs;
-      const [kind, since, distance] = motion ?? [];
-      const rest = motion ? this.remaining(motion) : 0;
+      const [kind, start, distance] = motion ?? [];
+      const rest = motion ? this.wayLeft(motion) : 0;
       const [left, top, right, bottom] = edgesOf(symbol, x, y);
-      if (motion && (kind === "fly" || time < since + this.logs.motion)) this.motions.push([motion, [0, kind === "grow" ? 0 : distance].map((dy) => edgesOf(symbol, x, y + dy))]);
+      if (motion && (kind === "fly" || time < start[1] + this.diagram.motion)) this.motions.push([motion, [0, kind === "grow" ? 0 : distance].map((dy) => edgesOf(symbol, x, y + dy))]);
       if (!rest) return kind === "fly" || this.boards.logs.put(symbol, x, y, prefix);
       context.save();
       if (kind === "grow") {
@@ -457,7 +457,7 @@
       const [, pitch, [halo, haloX, haloY], ...columns] = lists[now(logs.views)];
       if (this.scroll === null) {
         for (const track of below) layer(track);
-        const [actors, first, last] = valueAt(logs.subjects, this.told);
+        const [actors, [first, last]] = [valueAt(this.diagram.subjects, this.told), logs.named[this.told] ?? []];
         for (const [server, y, glide] of now(logs.places).filter(([server]) => actors.includes(server))) {
           const tiles = lists[now(rows[server].body)].map((spot) => spot[3]);
           this.putPiece(halo, haloX, y + haloY, glide);

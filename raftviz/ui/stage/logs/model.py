@@ -107,6 +107,7 @@ class _Inputs:
 
     shared: tuple[object, ...]
     hosts: Mapping[int, Host]
+    leaders: list[Host]
     flights: Mapping[int, list[Flight]]
     subject: SentenceSubject
     pointers: Mapping[int, Pointers]
@@ -161,19 +162,25 @@ def logs_table(
     elif old.hosts is hosts and old.flights == flights and old.subject is subject:
         return previous
     leaders = leaders_of(hosts)
-    inputs = _Inputs(shared, hosts, flights, subject, _pointers(hosts, leaders, details, selected))
+    inputs = _Inputs(
+        shared, hosts, leaders, flights, subject, _pointers(hosts, leaders, details, selected)
+    )
     rows = _rows(state, committed, inputs, previous)
     if previous and (rows == previous.rows or _logs(rows) == _logs(previous.rows)):
         extent = previous.extent
     else:
         extent = extent_of(_logs(rows))
-    counted = leaders if "commits" in details else ()
+    if previous and old and [*map(id, leaders)] == [*map(id, old.leaders)]:
+        tallies = previous.tallies
+    else:
+        counted = leaders if "commits" in details else ()
+        tallies = tuple([tally for one in counted if (tally := tally_of(moment, committed, one))])
     has_same_subject = old and old.subject is subject
     return LogsTable(
         rows,
         extent,
         previous.commit if previous else _commit(state, committed),
-        tuple([tally for one in counted if (tally := tally_of(moment, committed, one))]),
+        tallies,
         previous.focus if previous and has_same_subject else focus_of(moment, subject),
         details,
         state.stripes,

@@ -12,7 +12,6 @@ from PySide6.QtCore import QRectF
 
 from raftviz.core.explain.subject import SentenceSubject, milestone_subject, subject_of
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.stretch import Stretch
 from raftviz.raft.log import Entry, Log
 from raftviz.system.immutable import replace
@@ -46,6 +45,7 @@ class LogTracks:
     ) -> None:
         self._drawings, self._family, self._stretch = drawings, family, stretch
         servers, self._start_us = stretch.history.start.hosts, int(stretch.start.time_us)
+        self._first_count = stretch.start.count
         self._room = LogsRoom(size[0], max(size[1], 20 * len(servers) + 60))
         milestones = stretch.cursor.milestones
         period = stretch.branch, stretch.start.count, stretch.end.count
@@ -55,6 +55,8 @@ class LogTracks:
         self._table: LogsTable | None = None
         self._grid: LogGrid | None = None
         self._first = 0
+        self._named: dict[int, tuple[int, int]] = {}
+        """The first and the last index of the entries that the sentence about an event names."""
         self._lists = Table(())
         self._parts: dict[object, ScenePart] = {}
         self._tracks: dict[object, Track] = defaultdict(Track)
@@ -75,14 +77,14 @@ class LogTracks:
             "grid": (grid.shape.left, _COLUMN * size, grid.shape.small, HALO),
             "bands": [band_color(theme) for theme in THEMES],
             "first": self._first,
-            "motion": motion_us(self._stretch.history.settings),
+            "named": self._named,
             "snapshot": self._symbol(
                 BlockLook(("snap.",), 12), _COLUMN * size - 4, grid.shape.high
             ),
             "lists": self._lists.rows,
             "below": [tracks["below", at] for at in range(2)],
             "above": [tracks["above", at] for at in range(2)],
-            **{name: tracks[name] for name in ("places", "views", "subjects")},
+            **{name: tracks[name] for name in ("places", "views")},
             "rows": {
                 server: {
                     "name": naming.name(server),
@@ -96,12 +98,13 @@ class LogTracks:
     def note(self, count: int, state: StageState, violated: Iterable[Violation] = ()) -> None:
         """Add the logs after the first ``count`` events of the page. The last one ``violated`` properties."""
         moment, before, tracks = state.moment, self._table, self._tracks
-        subject = self._subject
-        if count:
-            subject = milestone_subject(moment, self._milestones.get(moment.count), violated)
+        if not count:
+            self._note_named(count, self._subject, state)
+        elif milestone := self._milestones.get(moment.count):
+            subject = milestone_subject(moment, milestone, violated)
+            self._note_named(count, subject, state)
             if moment.count in self._told:
                 self._subject = subject
-        tracks["subjects"].note(count, _halos(subject, state))
         table = self._table = logs_table(state, self._subject, 0, before)
         if table is before or table == before:
             return
@@ -133,6 +136,13 @@ class LogTracks:
                 if log is not self._logs[server]:
                     self._note_cells(count, server, log)
         tracks["places"].note(count, places)
+
+    def _note_named(self, count: int, subject: SentenceSubject, state: StageState) -> None:
+        actors, entries = subject.actors, subject.entries
+        host = state.cluster.hosts.get(actors[0]) if actors and entries else None
+        # The entries that have replaced deleted ones get no halo.
+        if host and host.server.log.term_at(entries[0].index) in (None, entries[0].term):
+            self._named[count] = entries[0].index, entries[-1].index
 
     def _changes(self, key: object, part: ScenePart) -> bool:
         before, self._parts[key] = self._parts.get(key), part
@@ -197,7 +207,8 @@ class LogTracks:
     def _motion(self, motion: Motion) -> tuple[object, ...]:
         """Return the kind, the start, the distance, and the duration of a flight."""
         since_us = motion.start.time_us
-        told = motion.kind, since_us - self._start_us, round(motion.distance, 1)
+        start = motion.start.number + 1 - self._first_count, since_us - self._start_us
+        told = motion.kind, start, round(motion.distance, 1)
         return (*told, motion.end_us - since_us) if motion.kind == "fly" else told
 
     def _symbol(self, look: Look, wide: float, high: float, about: str = "") -> int:
@@ -212,12 +223,3 @@ class LogTracks:
             if type(look) is TileLook
             else look,
         )
-
-
-def _halos(subject: SentenceSubject, state: StageState) -> tuple[object, ...]:
-    """Return the actors of a subject, and the first and the last index of its entries, unless they are deleted."""
-    actors, entries = subject.actors, subject.entries
-    host = state.cluster.hosts.get(actors[0]) if actors and entries else None
-    if host is None or host.server.log.term_at(entries[0].index) not in (None, entries[0].term):
-        return (actors,)
-    return actors, entries[0].index, entries[-1].index
