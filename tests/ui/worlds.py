@@ -17,6 +17,7 @@ from raftviz.raft.server import Candidate, Leader
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import AT_REST, MotionClock
 from raftviz.ui.stage.model.state import NOTHING_BROKEN, Broken, stage_state
+from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.timeline.index import TimelineIndex
@@ -81,6 +82,12 @@ def picture(
     if time_us is not None:
         frame = attrs.evolve(frame, time_us=time_us)
     return RingScene().picture(frame, size, text_scale, marks, reduced_motion=reduced_motion)
+
+
+def texts_of(shown: ClusterPicture) -> list[str]:
+    """Return the notes of the servers and the words of the islands."""
+    placed = (*map(shapes.note, shown.notes), *shapes.ground(shown))
+    return [shape.about for shape, _, _ in placed if shape.about]
 
 
 def leader(seen: World) -> int:

@@ -40,6 +40,7 @@ from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.panels.clients.model import Operations, verdict_words
 from raftviz.ui.panels.inspector.model import inspect
 from raftviz.ui.panels.state_machines.model import applications, machines_table, standing_words
+from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
 from raftviz.ui.stage.timeline.hit_test import band_words, leg_words
@@ -126,7 +127,7 @@ def build_all_pages(moment: Moment, violations: list[Violation]) -> None:
 def show_moment(moment: Moment) -> None:
     """Show one moment in all views."""
     state = moment.state
-    picture = cluster_picture(moment, moment.time_us + 0.5, (900.0, 700.0))
+    picture = cluster_picture(still_frame(moment), (900.0, 700.0))
     things = accessible_things(moment, moment.time_us, picture, print, print)
     assert all(thing.name for thing in things)
     assert all(all_words(moment))

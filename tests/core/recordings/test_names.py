@@ -18,6 +18,7 @@ from raftviz.core.session import selection
 from raftviz.core.sim.history import Moment, Recording
 from raftviz.core.sim.host import Host
 from raftviz.ui.panels.inspector.model import inspect
+from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.core.recordings.recording_builder import ParsedRecording, read_bytes, write_recording
@@ -68,12 +69,12 @@ def descriptions(found: ParsedRecording) -> Iterator[str]:
             ]
             picked += [selection.PickedVote(server.id, 1, server.current_term)]
             yield host_line(record.after, moment.naming)
-        picture = cluster_picture(moment, record.time_us, (900.0, 700.0))
+        picture = cluster_picture(still_frame(moment), (900.0, 700.0))
         shown = [
             event_sentence(record, moment.naming),
             headline(record, moment.naming),
             summary(moment),
-            [(picture.servers, picture.labels)],
+            [(picture.servers, picture.notes, [one.way.look.says for one in picture.messages])],
             all_words(moment),
             build_page(causality, moment, selection.PickedEvent(number), []),
         ]

@@ -26,7 +26,7 @@ from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.rules import RULES
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.catalog import all_lessons
-from raftviz.ui.stage.ring.badges import mark
+from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.core.sim.worlds import a_world, do
@@ -103,15 +103,14 @@ def test_an_unknown_variant_of_a_recording_is_shown_by_name() -> None:
 
 def test_without_bugs_the_diagram_has_no_label() -> None:
     world = a_world()
-    assert cluster_picture(moment(world), 0.0, SIZE).rules is None
-    assert mark(None, ()) is None
+    assert cluster_picture(still_frame(moment(world)), SIZE).rules is None
 
 
 def test_the_bug_label_shows_the_title_of_a_single_bug_or_the_number_of_bugs() -> None:
     world = a_world(variants=("no_sessions",))
-    one = cluster_picture(moment(world), 0.0, (1_100.0, 420.0)).rules
+    one = cluster_picture(still_frame(moment(world)), (1_100.0, 420.0)).rules
     do(world, "variant-on commit_any_term")
-    two = cluster_picture(moment(world), 0.0, SIZE).rules
+    two = cluster_picture(still_frame(moment(world)), SIZE).rules
 
     assert one is not None
     assert two is not None
@@ -122,7 +121,9 @@ def test_the_bug_label_shows_the_title_of_a_single_bug_or_the_number_of_bugs() -
 def test_the_diagram_has_no_label_before_a_bug_is_enabled() -> None:
     world = a_world()
     do(world, "variant-on commit_any_term")
-    assert cluster_picture(Moment(world.history, world.branch, 0, 0), 0.0, SIZE).rules is None
+    assert (
+        cluster_picture(still_frame(Moment(world.history, world.branch, 0, 0)), SIZE).rules is None
+    )
 
 
 @pytest.mark.parametrize("servers", [1, 2, 3, 4, 5, 7, 9, 12])
@@ -131,11 +132,11 @@ def test_the_bug_label_covers_no_server_and_no_text(
     servers: int, size: tuple[float, float]
 ) -> None:
     world = a_world(servers, variants=("conflict_term_of_leader",))
-    picture = cluster_picture(moment(world), 0.0, size)
+    picture = cluster_picture(still_frame(moment(world)), size)
 
     assert picture.rules is not None
     box = picture.rules.box
-    assert not any(box.touches(label.box) for label in picture.labels)
+    assert not any(box.touches(note.box) for note in picture.notes)
     assert not any(box.grown(s.radius, s.radius).contains(s.x, s.y) for s in picture.servers)
 
 

@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Iterator
 from itertools import combinations
-from math import hypot
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtWidgets import (
@@ -18,7 +17,6 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.shell.main_window import MainWindow
 
@@ -117,18 +115,11 @@ def _room_for_text(box: QComboBox) -> int:
 def _misfits_of_diagram(window: MainWindow) -> Iterator[str]:
     picture = window.canvas.picture
     assert picture is not None
-    frame = Box(0, 0, picture.width, picture.height)
-    for label in picture.labels:
-        box = label.box
-        if not (frame.contains(box.x, box.y) and frame.contains(box.x + box.w, box.y + box.h)):
-            yield f"“{label.text}” leaves the diagram"
-        if any(box.touches(message.box) for message in picture.messages):
-            yield f"a message covers “{label.text}”"
-        for server in picture.servers:
-            near_x = min(max(server.x, box.x), box.x + box.w)
-            near_y = min(max(server.y, box.y), box.y + box.h)
-            if hypot(server.x - near_x, server.y - near_y) < server.radius:
-                yield f"S{server.id} covers “{label.text}”"
-    for one, other in combinations(picture.labels, 2):
-        if one.box.touches(other.box):
-            yield f"“{one.text}” overlaps “{other.text}”"
+    texts = [(" ".join(line.text for line in one.lines), one.box) for one in picture.notes]
+    texts += [(one.face.words, one.box) for one in picture.capsules if one.face.rows]
+    for text, box in texts:
+        if not picture.plan.is_free(box):
+            yield f"“{text}” leaves the diagram, or covers a server or a client"
+    for (one, box), (other, other_box) in combinations(texts, 2):
+        if box.touches(other_box):
+            yield f"“{one}” overlaps “{other}”"

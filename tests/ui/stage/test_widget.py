@@ -56,9 +56,9 @@ def test_pointing_at_a_server_marks_its_log(person: Person) -> None:
 def test_pointing_at_a_log_marks_its_server(person: Person) -> None:
     logs, canvas = person.window.logs, person.window.canvas
     QTest.mouseMove(logs.viewport(), QPoint(20, round(logs.grid.places.tops[2]) + 5))
-    assert canvas.picture.highlighted == {PickedServer(3)}
+    assert canvas.picture.marks.hovered == PickedServer(3)
     QApplication.sendEvent(logs, QEvent(QEvent.Type.Leave))
-    assert not canvas.picture.highlighted
+    assert canvas.picture.marks.hovered is None
 
 
 def test_the_shortcut_and_the_id_of_the_logs_focus_them(person: Person) -> None:

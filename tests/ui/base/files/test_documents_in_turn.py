@@ -8,6 +8,7 @@ from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.session_file import SessionFile
+from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from tests.tools.log_files.sample_logs import IDS, write_etcd_logs
 from tests.ui.user import quiet_session
@@ -51,7 +52,7 @@ def test_each_kind_of_document_opens_after_each_other_kind(shared_window, qtbot,
         qtbot.waitUntil(lambda before=before: person.session is not before or bool(person.status))
 
         session = person.session
-        picture = cluster_picture(session.moment, session.time_us, (900.0, 700.0))
+        picture = cluster_picture(still_frame(session.moment), (900.0, 700.0))
         shown = {sign.face.name for sign in picture.servers}
         assert session is not before, f"{kind} after {previous}: {person.status}"
         assert names <= shown, f"{kind} after {previous}"

@@ -248,9 +248,9 @@ def test_a_disk_can_be_backed_up_wiped_and_restored(person):
 
 def test_a_server_that_differs_has_a_badge_and_a_row_in_the_inspector(person):
     person.window.controller.dispatch(acts.SetDisk((ms(500), ms(500)), 2))
-    (badge,) = (label for label in person.window.canvas.picture.labels if label.tone == "accent")
-    assert badge.of == PickedServer(2)
-    assert "500" in badge.text
+    (note,) = person.window.canvas.picture.notes
+    assert note.server == 2
+    assert any("500" in line.text for line in note.lines)
     assert any("500" in row.text for row in inspect_server(person.session.moment, 2).rows)
 
 

@@ -412,12 +412,12 @@ def test_pointing_at_a_row_highlights_it_in_the_diagram(instant: Person) -> None
     picture = instant.window.canvas.picture
     assert picture is not None
     message = next(f.id for f in instant.state.flights.values() if f.target == 2)
-    assert picture.highlighted == {PickedMessage(message), PickedServer(2)}
+    assert picture.marks.highlighted == {PickedMessage(message), PickedServer(2)}
     QTest.mouseMove(instant.window.canvas, QPoint(5, 5))
     QApplication.sendEvent(view, QEvent(QEvent.Type.Leave))
     picture = instant.window.canvas.picture
     assert picture is not None
-    assert picture.highlighted == frozenset()
+    assert picture.marks.highlighted == frozenset()
 
 
 def test_running_an_event_can_be_undone(instant: Person) -> None:

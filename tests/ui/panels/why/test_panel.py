@@ -432,7 +432,10 @@ class TestWaysToOpen:
             person.press("Right")
         picture = person.window.canvas.picture
         assert picture is not None
-        pip = picture.pips[-1]
+        pip = max(
+            (one for sign in picture.servers for one in sign.vote_signs),
+            key=lambda one: one.picked.voter,
+        )
         QTest.mouseClick(person.window.canvas, LEFT, pos=QPoint(round(pip.x), round(pip.y)))
         assert person.window.controller.selected == pip.picked
         assert f"S{pip.picked.candidate}" in person.window.canvas.tip_at(QPointF(pip.x, pip.y))
@@ -533,7 +536,7 @@ class TestDisplay:
         person.press("Q")
         lit = {
             one.id
-            for one in person.window.canvas.picture.highlighted
+            for one in person.window.canvas.picture.marks.highlighted
             if isinstance(one, PickedServer)
         }
         assert person.leader().id in lit
@@ -541,7 +544,7 @@ class TestDisplay:
         person.press("Alt+Home")
         picture = person.window.canvas.picture
         assert picture is not None
-        assert not picture.highlighted
+        assert not picture.marks.highlighted
         assert not person.window.timeline._lit
 
     @pytest.mark.slow

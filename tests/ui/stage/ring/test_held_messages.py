@@ -14,13 +14,11 @@ from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.panels.inspector.model import inspect
 from raftviz.ui.stage.ring.message_data import MessageSign
-from raftviz.ui.stage.ring.message_layout import FALL_US
-from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.timeline.hit_test import leg_words, mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.scene import legs_in, timeline_picture
 from tests.core.sim.worlds import a_world, do, run
-from tests.ui.worlds import SIZE, now, picture, timeline_index
+from tests.ui.worlds import now, picture, timeline_index
 
 
 def world_with_vote_requests() -> World:
@@ -36,9 +34,9 @@ def request_to_s2(world: World) -> Flight:
 
 
 def symbol_of_request(world: World, time_us: int | None = None) -> MessageSign:
-    found = picture(world, time_us).message(request_to_s2(world).id)
-    assert isinstance(found, MessageSign)
-    return found
+    """Return the request as a token, because a capsule keeps its distance from the servers."""
+    way = picture(world, time_us).message(request_to_s2(world).id).way
+    return MessageSign(way, way.look.token, *way.look.lane.at(way.part(time_us or world.time_us)))
 
 
 # Cluster diagram
@@ -86,22 +84,18 @@ def test_a_released_message_continues_from_its_position() -> None:
     assert (later.x, later.y) != pytest.approx((held.x, held.y))
 
 
-def test_a_held_message_has_bars_and_no_tail() -> None:
+def test_a_held_message_has_bars() -> None:
     world = world_with_vote_requests()
-    moving = symbol_of_request(world)
+    assert not symbol_of_request(world).face.is_held
     do(world, "hold RequestVote S1 -> S2")
-    held = symbol_of_request(world)
-    assert (moving.way.face.held, held.way.face.held) == (False, True)
-    assert held.way.face.half_w > moving.way.face.half_w
-    assert moving.tail > 0
-    assert held.tail == 0
+    assert symbol_of_request(world).face.is_held
 
 
 def test_the_hit_test_finds_a_held_message() -> None:
     world = world_with_vote_requests()
     do(world, "hold RequestVote S1 -> S2")
     later = world.time_us + ms(50)
-    sign = symbol_of_request(world, later)
+    sign = picture(world, later).message(request_to_s2(world).id)
     assert picture(world, later).at(sign.x, sign.y) == PickedMessage(sign.id)
 
 
@@ -211,43 +205,6 @@ def test_the_timeline_names_hold_and_release_actions_with_their_message() -> Non
 
 
 # Immediate delivery
-
-
-def test_an_immediate_delivery_shows_the_skipped_part_of_the_link() -> None:
-    world = world_with_vote_requests()
-    before = symbol_of_request(world)
-    do(world, "deliver RequestVote S1 -> S2")
-    (jump,) = picture(world).jumps
-    assert (jump.x, jump.y) == pytest.approx((before.x, before.y))
-    assert (jump.end_x, jump.end_y) == pytest.approx((before.way.line.x2, before.way.line.y2))
-    assert jump.left == 1.0
-
-
-def test_the_skipped_part_of_a_held_message_begins_at_its_position() -> None:
-    world = world_with_vote_requests()
-    do(world, "hold RequestVote S1 -> S2")
-    run(world, 3)
-    held = symbol_of_request(world)
-    do(world, "deliver RequestVote S1 -> S2")
-    (jump,) = picture(world).jumps
-    assert (jump.x, jump.y) == pytest.approx((held.x, held.y))
-
-
-def test_the_symbol_of_an_immediate_delivery_fades() -> None:
-    world = world_with_vote_requests()
-    do(world, "deliver RequestVote S1 -> S2")
-    then = now(world)
-    half = cluster_picture(then, then.time_us + FALL_US // 2, SIZE)
-    gone = cluster_picture(then, then.time_us + FALL_US, SIZE)
-    assert [jump.left for jump in half.jumps] == [pytest.approx(0.5)]
-    assert gone.jumps == ()
-
-
-def test_a_message_that_arrives_normally_has_no_symbol_of_immediate_delivery() -> None:
-    world = world_with_vote_requests()
-    run(world, 6)
-    assert {flight.target for flight in world.flights.values()} == {1}  # vote responses
-    assert picture(world).jumps == ()
 
 
 def test_an_immediate_delivery_is_a_vertical_line_in_the_timeline() -> None:

@@ -1,7 +1,7 @@
 """Members and pre-votes in the cluster diagram, and the commands that change the members."""
 
 import pytest
-from PySide6.QtCore import QPointF, Qt
+from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 
 from raftviz.core.session.session import Session
@@ -16,6 +16,7 @@ from raftviz.raft.server import Leader, PreCandidate
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.ui.user import Person, SharedWindow
+from tests.ui.worlds import texts_of
 
 
 def session_of_three(**options: object) -> Session:
@@ -57,7 +58,7 @@ def choose_in_inspector(person: Person) -> None:
 def test_a_server_outside_the_cluster_is_marked_as_not_a_member(person: Person) -> None:
     shown = picture(person)
     assert [server.face.role for server in shown.servers][3:] == ["not a member"] * 2
-    assert [server.face.role_words for server in shown.servers].count("not a member") == 2
+    assert [server.words.startswith("not a member") for server in shown.servers].count(True) == 2
 
 
 @pytest.mark.slow
@@ -149,26 +150,18 @@ def test_commands_that_change_members_are_enabled_according_to_the_selected_serv
 def test_during_joint_consensus_each_server_shows_whether_it_is_an_old_or_new_voter(
     person: Person,
 ) -> None:
-    assert picture(person).voters is None
+    assert not picture(person).notes
     person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
     step_until_voters_change(person)
-    shown = picture(person)
-    assert [server.face.voters for server in shown.servers] == ["both"] * 3 + ["new"] * 2
-    assert shown.voters is not None
-    assert "2 of 3" in shown.voters.old
-    assert "3 of 5" in shown.voters.new
+    assert texts_of(picture(person)) == ["old and new"] * 3 + ["new"] * 2
     assert "S1, S2, S3, S4 and S5" in summary(person.session.moment)
-    middle = QPointF(*shown.voters.box[:2]) + QPointF(5, 5)
-    assert person.window.canvas.tip_at(middle)
 
 
 def test_adding_a_single_server_shows_no_joint_consensus(person: Person) -> None:
     """Dissertation §4.1: each server needs only a majority of the members in its own log."""
     add(person, 4)
     step_until_voters_change(person)
-    shown = picture(person)
-    assert shown.voters is None
-    assert {server.face.voters for server in shown.servers} == {""}
+    assert not picture(person).notes
 
 
 def is_asking(record: Record) -> bool:
@@ -181,12 +174,14 @@ def test_a_pre_candidate_shows_one_symbol_for_each_member(shared_window: SharedW
     assert person.session.step_to(is_asking)
     shown = picture(person)
     (asking,) = (server for server in shown.servers if server.face.role == "pre-candidate")
-    assert [pip.picked.voter for pip in shown.pips] == [1, 2, 3]
-    assert all(pip.picked.is_pre_vote for pip in shown.pips)
-    assert {"pre_vote"} == {sign.way.face.shape for sign in shown.messages}
-    assert any("1 of 2" in label.text for label in shown.labels if label.of is not None)
-    own = next(pip for pip in shown.pips if pip.picked.voter == asking.id)
-    assert own.state == "granted"
+    assert sorted(vote.voter for vote in asking.votes) == [1, 2, 3]
+    assert all(vote.is_pre_vote for vote in asking.votes)
+    assert {"pre_vote"} == {sign.way.look.shape for sign in shown.messages}
+    assert (asking.votes[0].voter, asking.face.votes[0], asking.face.needed) == (
+        asking.id,
+        "granted",
+        2,
+    )
 
 
 @pytest.mark.slow
@@ -199,8 +194,7 @@ def test_a_candidate_counts_the_votes_of_both_sets_of_members(person: Person) ->
     person.press("K")
     person.click_server(next(server for server in (2, 3) if person.state.hosts[server].is_up))
     person.press("T")
-    texts = [label.text for label in picture(person).labels]
-    assert "old 1/2, new 1/3" in texts
+    assert "old 1/2, new 1/3" in " ".join(texts_of(picture(person)))
 
 
 def _knows_joint(person: Person, server: int) -> bool:
@@ -217,18 +211,17 @@ def test_a_leader_that_removes_itself_is_still_shown_as_leader(person: Person) -
 
 
 def test_a_leader_with_a_lease_is_marked(person: Person) -> None:
-    assert not any(server.face.lease for server in picture(person).servers)
+    assert not picture(person).notes
     person.window.controller.dispatch(SetOption("reads", "lease"))
     person.session.advance_to(person.session.time_us + ms(200))
-    shown = picture(person)
-    assert [server.id for server in shown.servers if server.face.lease] == [person.leader().id]
-    assert "has a lease" in {label.text for label in shown.labels}
+    assert [note.server for note in picture(person).notes] == [person.leader().id]
 
 
 def test_the_sides_of_a_partition_count_only_members(person: Person) -> None:
     person.window.controller.dispatch(Partition(((1, 4, 5),)))
-    texts = {label.text for label in picture(person).labels}
-    assert {"1 of 3 members", "cannot commit", "2 of 3 members", "can commit"} <= texts
+    assert {"1 of 3 members, cannot commit", "2 of 3 members, can commit"} <= {
+        *texts_of(picture(person))
+    }
 
 
 def test_a_side_without_an_old_majority_shows_its_number_of_old_members(person: Person) -> None:
@@ -236,8 +229,7 @@ def test_a_side_without_an_old_majority_shows_its_number_of_old_members(person: 
     person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
     step_until_voters_change(person)
     person.window.controller.dispatch(Partition(((leader, 4, 5),)))
-    texts = {label.text for label in picture(person).labels}
-    assert {"1 of 3 old members", "cannot commit"} <= texts
+    assert "1 of 3 old members, cannot commit" in texts_of(picture(person))
 
 
 def test_the_logs_and_the_diagram_show_the_same_roles_on_both_sides_of_a_partition(

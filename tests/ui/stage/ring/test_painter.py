@@ -7,7 +7,6 @@ import attrs
 import numpy as np
 import numpy.typing as npt
 import pytest
-from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QColor, QImage, QPainter, QPixmap
 from pytestqt.qtbot import QtBot
 
@@ -17,13 +16,13 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring import sprites as atlas
-from raftviz.ui.stage.ring.glyphs import pen
 from raftviz.ui.stage.ring.painter import Painter
-from raftviz.ui.stage.ring.scene import cluster_picture
-from raftviz.ui.stage.ring.sprites import Arcs, Atlas, MessageLayer, draw_fragments
+from raftviz.ui.stage.ring.picture import Marks
+from raftviz.ui.stage.ring.sprites import Arcs, Atlas, TokenLayer, draw_fragments
 from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign
-from tests.ui.worlds import candidate, election_world, now, quiet_world, step_until, world
+from tests.ui.worlds import candidate, election_world, picture, quiet_world, step_until, world
 
 UNUSED_COLOR = QColor("#FF00FF")
 """A colour that no theme uses."""
@@ -49,14 +48,14 @@ def test_the_background_covers_every_pixel(size: tuple[int, int], ratio: float) 
     seen = quiet_world()
     image = new_image(*size, ratio)
     with QPainter(image) as p:
-        Painter(LIGHT, "", ratio).paint(p, cluster_picture(now(seen), seen.time_us, size))
+        Painter(LIGHT, "", ratio).paint(p, picture(seen, size=size))
     assert not (np.frombuffer(image.constBits(), np.uint32) == UNUSED_COLOR.rgb()).any()
 
 
 def painted(painter: Painter, seen: World) -> QImage:
     image = new_image(900, 700, 1.0)
     with QPainter(image) as p:
-        painter.paint(p, cluster_picture(now(seen), seen.time_us, (900.0, 700.0)))
+        painter.paint(p, picture(seen, size=(900.0, 700.0)))
     return image
 
 
@@ -92,17 +91,28 @@ def test_a_reused_painter_paints_the_same_as_a_new_painter() -> None:
     assert largest_difference(painted(used, seen), painted(Painter(LIGHT, "", 1.0), seen)) < 8
 
 
+def test_the_solid_part_of_a_lane_shrinks_when_the_time_goes_back() -> None:
+    seen, used = election_world(), Painter(LIGHT, "", 1.0)
+    seen.run_until(seen.time_us + 4_000)
+    fresh = painted(used, seen)
+    image = new_image(900, 700, 1.0)
+    with QPainter(image) as p:
+        used.paint(p, picture(seen, seen.time_us + 5_000, size=(900.0, 700.0)))
+    assert largest_difference(image, fresh) > 50
+    assert largest_difference(painted(used, seen), fresh) < 8
+
+
 def test_the_highlight_of_a_server_does_not_cover_messages() -> None:
     seen = step_until(election_world(), lambda it: len(it.flights) >= 3)
     images = []
     for highlighted in (frozenset(), frozenset({PickedServer(candidate(seen))})):
         image = new_image(900, 700, 1.0)
-        picture = cluster_picture(now(seen), seen.time_us, (900, 700), highlighted=highlighted)
+        shown = picture(seen, size=(900, 700), marks=Marks(highlighted=highlighted))
         with QPainter(image) as p:
-            Painter(LIGHT, "", 1.0).paint(p, picture)
+            Painter(LIGHT, "", 1.0).paint(p, shown)
         images.append(image)
-    server = picture.server(candidate(seen))
-    for sign in picture.messages:
+    server = shown.server(candidate(seen))
+    for sign in shown.messages:
         # The message has just left the server. Compare its side that is inside the highlight.
         x, y = (round(0.95 * a + 0.05 * b) for a, b in ((sign.x, server.x), (sign.y, server.y)))
         assert images[0].pixelColor(x, y) == images[1].pixelColor(x, y)
@@ -117,16 +127,14 @@ def test_clearing_a_full_atlas_does_not_change_the_diagram() -> None:
 
 
 def test_a_diagram_without_messages_has_no_fragments_of_earlier_messages() -> None:
-    swarm, many, none = MessageLayer(Atlas(LIGHT, "", 1.0)), quiet_world(), world()
-    before = cluster_picture(now(many), many.time_us, (900.0, 700.0))
-    after = cluster_picture(now(none), none.time_us, (400.0, 300.0))
-    assert swarm.lay_out(before.messages)
-    assert not swarm.lay_out(after.messages)
+    swarm, many, none = TokenLayer(Atlas(LIGHT, "", 1.0)), quiet_world(), world()
+    assert swarm.lay_out(picture(many).tokens)
+    assert not swarm.lay_out(picture(none).tokens)
 
 
 def test_messages_without_positions_are_rejected() -> None:
-    layer, seen = MessageLayer(Atlas(LIGHT, "", 1.0)), quiet_world()
-    messages = cluster_picture(now(seen), seen.time_us, (900.0, 700.0)).messages
+    layer, seen = TokenLayer(Atlas(LIGHT, "", 1.0)), quiet_world()
+    messages = picture(seen).tokens
     assert layer.lay_out(messages)
     with pytest.raises(ValueError, match="different structures"):
         layer.lay_out(attrs.evolve(messages, xs=[], ys=[]))
@@ -150,8 +158,7 @@ def test_an_array_with_an_incomplete_fragment_is_rejected() -> None:
         draw_fragments(p, array("d", [0.0] * 19), QPixmap(1, 1))
 
 
-ARC_RADIUS = 50 + 0.115 * 50
-THICK = 0.062 * 50
+ARC_RADIUS, THICK = 50, 3.3
 
 
 @pytest.mark.parametrize("ratio", [1.0, 2.0])
@@ -159,18 +166,18 @@ THICK = 0.062 * 50
     "left", [0.0, 0.02, 0.12, 0.13, 0.25, 0.3, 0.4, 0.5, 0.63, 0.75, 0.88, 1.0]
 )
 def test_a_timer_arc_made_of_sprites_equals_an_arc_drawn_by_qt(left: float, ratio: float) -> None:
-    face = ServerFace(1, "S1", 1, "term 1", "follower", Status.UP, 50)
+    face = ServerFace("S1", 1, "follower", Status.UP, ARC_RADIUS, 13)
     used, sprites, drawn = (
         Atlas(LIGHT, "", ratio),
         new_image(160, 160, ratio),
         new_image(160, 160, ratio),
     )
-    values = Arcs(used).lay_out(ServerSign(face, 80, 80), left)
+    values = Arcs(used).lay_out(ServerSign(1, face, 80, 80), left)
     with QPainter(sprites) as p:
         draw_fragments(p, array("d", values), used.pixmap)
     with QPainter(drawn) as p:
         p.setRenderHint(QPainter.RenderHint.Antialiasing)
-        draw_arc(p, left)
+        shapes.paint_placed(p, (shapes.timer(face, left)[1], 80, 80), LIGHT, "")
     # Ignore both ends of the arc: the start is round, and a disc covers the end.
     turn = 2 * pi * left
     ends = [(80 + ARC_RADIUS * sin(turn), 80 - ARC_RADIUS * cos(turn)), (80, 80 - ARC_RADIUS)]
@@ -178,14 +185,3 @@ def test_a_timer_arc_made_of_sprites_equals_an_arc_drawn_by_qt(left: float, rati
     far = np.min([np.hypot(x - a, y - b) for a, b in ends], axis=0) > 1.45 * THICK + 2
     # Qt draws arcs only approximately.
     assert not (far & (red_green_difference(sprites, drawn) >= 70)).any()
-
-
-def draw_arc(p: QPainter, left: float) -> None:
-    p.setPen(pen(LIGHT.timer, THICK))
-    box = QRectF(80 - ARC_RADIUS, 80 - ARC_RADIUS, 2 * ARC_RADIUS, 2 * ARC_RADIUS)
-    p.drawArc(box, 90 * 16, -round(left * 360 * 16))
-    p.setPen(Qt.PenStyle.NoPen)
-    p.setBrush(QColor(LIGHT.timer))
-    turn = 2 * pi * left
-    knob = QPointF(80 + ARC_RADIUS * sin(turn), 80 - ARC_RADIUS * cos(turn))
-    p.drawEllipse(knob, 1.45 * THICK, 1.45 * THICK)

@@ -1,5 +1,6 @@
 """Tests of the cluster diagram with the mouse and the keyboard."""
 
+import attrs
 import numpy as np
 import pytest
 from PySide6.QtCore import QEvent, QPoint, QPointF, QSize, Qt
@@ -20,10 +21,10 @@ from raftviz.ui.stage.ring.partition_planner import PartitionBar
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from tests.ui.worlds import (
     election_world,
+    frame_at,
     leader,
     now,
     quiet_world,
-    step_until,
     world,
     world_with_lost_message,
 )
@@ -47,7 +48,7 @@ def shown(qtbot: QtBot, seen: World) -> ClusterCanvas:
     canvas = ClusterCanvas()
     qtbot.addWidget(canvas)
     canvas.resize(780, 640)
-    canvas.show_picture(now(seen), seen.time_us)
+    canvas.show_frame(frame_at(now(seen)))
     with qtbot.waitExposed(canvas):
         canvas.show()
     return canvas
@@ -102,7 +103,7 @@ def test_a_diagram_with_faults_and_a_violated_property_can_be_painted(qtbot: QtB
     perform(seen, acts.Partition(((1, 2), (3, 4, 5))))
     perform(seen, acts.Cut(1, 2))
     canvas = shown(qtbot, seen)
-    canvas.set_broken({1: "Leader Completeness"})
+    canvas.show_frame(frame_at(now(seen), {1: "Leader Completeness"}))
     canvas.set_highlighted(frozenset({PickedServer(2)}))
     assert len(colors(image_of(canvas))) > 20
 
@@ -110,13 +111,13 @@ def test_a_diagram_with_faults_and_a_violated_property_can_be_painted(qtbot: QtB
 def test_lost_messages_can_be_painted(qtbot: QtBot) -> None:
     seen, _ = world_with_lost_message()
     canvas = shown(qtbot, seen)
-    canvas.show_picture(now(seen), seen.time_us + 5_000.0)
+    canvas.show_frame(attrs.evolve(frame_at(now(seen)), time_us=seen.time_us + 5_000.0))
     assert len(colors(image_of(canvas))) > 20
 
 
 def test_the_diagram_changes_when_the_time_advances(canvas: ClusterCanvas, seen: World) -> None:
     before = image_of(canvas)
-    canvas.show_picture(now(seen), seen.time_us + 400.0)
+    canvas.show_frame(attrs.evolve(frame_at(now(seen)), time_us=seen.time_us + 400.0))
     assert image_of(canvas) != before
 
 
@@ -124,7 +125,7 @@ def test_the_diagram_looks_the_same_when_the_same_time_is_shown_again(
     canvas: ClusterCanvas, seen: World
 ) -> None:
     before = image_of(canvas)
-    canvas.show_picture(now(seen), float(seen.time_us))
+    canvas.show_frame(frame_at(now(seen)))
     assert image_of(canvas) == before
 
 
@@ -146,7 +147,7 @@ def test_changing_the_font_creates_a_new_painter(canvas: ClusterCanvas) -> None:
 
 @pytest.mark.parametrize("bold", [False, True])
 @pytest.mark.parametrize(
-    "words", ["candidate · 2 of 3 votes", "follower", "disk: 99 entries", "x=17 · try 2", "leader"]
+    "words", ["2 votes, needs 3", "candidate", "after #9 of term 4", "request x=17", "yes"]
 )
 def test_the_estimated_width_of_a_label_is_large_enough(
     canvas: ClusterCanvas, words: str, bold: bool
@@ -370,7 +371,7 @@ def window_with_diagram(qtbot: QtBot, seen: World) -> tuple[QWidget, ClusterCanv
         widget.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         column.addWidget(widget)
     window.resize(QSize(700, 700))
-    canvas.show_picture(now(seen), seen.time_us)
+    canvas.show_frame(frame_at(now(seen)))
     with qtbot.waitActive(window):
         window.show()
     first.setFocus()
@@ -416,7 +417,7 @@ def test_150_events_can_be_painted_in_sequence(qtbot: QtBot) -> None:
     canvas = shown(qtbot, seen)
     for _ in range(150):
         seen.step()
-        canvas.show_picture(now(seen), float(seen.time_us))
+        canvas.show_frame(frame_at(now(seen)))
         image_of(canvas)
     assert canvas.picture is not None
     assert len(canvas.picture.servers) == 5
@@ -426,15 +427,7 @@ def test_the_diagram_fills_the_widget_after_resizing(canvas: ClusterCanvas) -> N
     canvas.resize(500, 420)
     QApplication.sendPostedEvents(canvas, QEvent.Type.Resize.value)
     assert canvas.picture is not None
-    assert (canvas.picture.width, canvas.picture.height) == (500, 420)
-
-
-def test_messages_have_no_tails_with_reduced_motion(canvas: ClusterCanvas, seen: World) -> None:
-    canvas.set_reduced_motion(reduced=True)
-    step_until(seen, lambda it: len(it.flights) > 2)
-    canvas.show_picture(now(seen), float(seen.time_us))
-    assert canvas.picture is not None
-    assert not canvas.picture.messages.tail
+    assert (canvas.picture.plan.width, canvas.picture.plan.height) == (500, 420)
 
 
 def test_clearing_the_highlights_of_a_panel_keeps_those_of_other_panels(
@@ -445,4 +438,4 @@ def test_clearing_the_highlights_of_a_panel_keeps_those_of_other_panels(
     canvas.set_highlighted(frozenset(), by="walk")
     picture = canvas.picture
     assert picture is not None
-    assert picture.highlighted == {PickedServer(2)}
+    assert picture.marks.highlighted == {PickedServer(2)}

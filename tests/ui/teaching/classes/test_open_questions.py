@@ -76,7 +76,7 @@ def reveal(person: Person) -> None:
 
 
 def says_who_commits(person: Person) -> bool:
-    return any("commit" in label.text for label in person.window.canvas.picture.labels)
+    return any(one.island.can_commit is not None for one in person.window.canvas.picture.islands)
 
 
 def test_an_experiment_of_the_teacher_reveals_nothing(person: Person) -> None:

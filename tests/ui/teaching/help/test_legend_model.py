@@ -13,7 +13,7 @@ from raftviz.ui.base.theme.message_symbols import SHAPES
 from raftviz.ui.stage.logs.model import Pointer
 from raftviz.ui.stage.ring.message_data import MessageFace
 from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.symbol_data import ClientSign, ServerFace, ServerSign, Tone
+from raftviz.ui.stage.ring.symbol_data import ClientSign, ServerFace, ServerSign
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help.legend_model import LEGEND, Row, rows_for
 from tests.ui.worlds import election_world, picture
@@ -23,15 +23,12 @@ KINDS = {kind for row in ROWS for kind in row.kinds}
 
 # Fields that are not symbols: ids, positions and texts.
 PLAIN = {
-    ServerFace: {"id", "name", "term_words", "radius", "is_small", "role_words"},
-    ServerSign: {"face", "x", "y"},
-    ClientSign: {"id", "name", "x", "y", "half"},
-    MessageFace: {"term", "size", "half_w", "half_h"},
+    ServerFace: {"name", "radius", "font", "lines"},
+    ServerSign: {"id", "face", "x", "y", "words", "votes"},
+    ClientSign: {"x", "y", "half", "font"},
+    MessageFace: {"half_w", "half_h", "rows", "font"},
     TileLook: {"term", "text", "sizes", "has_term", "stripes"},
-    ClusterPicture: {
-        *("width", "height", "messages", "servers", "clients", "pips", "labels"),
-        *("tags", "captions"),
-    },
+    ClusterPicture: {"plan", "servers", "clients", "tokens", "capsules", "opacity"},
     TimelinePicture: {
         *("scale", "lanes", "head_x", "shown", "ticks", "arrows", "bands", "known_count"),
         *("tracks", "flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
@@ -41,22 +38,22 @@ PLAIN = {
 # The legend rows that explain each of the other fields.
 SHOWN = {
     ServerFace: {
-        "term": {"term"},
+        "color": {"term"},
+        "stripes": {"term"},
         "role": {f"role:{role}" for role in get_args(ClusterRole)},
         "status": {f"status:{status.value}" for status in Status if status is not Status.UP},
-        "unwritten": {"unwritten"},
-        "broken": {"broken"},
-        "voters": {"voters"},
-        "lease": {"lease"},
+        "votes": {f"vote:{state}" for state in get_args(VoteState)},
+        "needed": {"role:candidate"},
+        "is_writing": {"unwritten"},
+        "is_broken": {"broken"},
     },
-    ServerSign: {
-        "timer": {"timer:election", "timer:heartbeat"},
-    },
-    ClientSign: {"command": {"client:waiting"}},
+    ServerSign: {"timer": {"timer:election"}, "crown": {"role:leader"}},
+    ClientSign: {"client": {"client", "client:waiting"}},
     MessageFace: {
-        "shape": {f"shape:{shape}" for shape in SHAPES},
-        "held": {"held"},
-        "says": {"shape:dot"},
+        "outline": {"lost", *(f"shape:{shape}" for shape in SHAPES)},
+        "color": {"term"},
+        "is_held": {"held"},
+        "is_routine": {"shape:dot"},
     },
     TileLook: {
         "members": {"cell:members"},
@@ -67,15 +64,14 @@ SHOWN = {
         "is_in_memory": {"cell:memory"},
     },
     ClusterPicture: {
-        "links": {"cut:both", "cut:one way", "client:waiting"},
-        "walls": {"wall"},
-        "lost": {"lost"},
-        "jumps": {"jump"},
-        "routes": {"route"},
+        "links": {"cut:both", "cut:one way", "slow:both", "slow:one way"},
+        "islands": {"island"},
+        "notes": {"note"},
+        "lanes": {"lane"},
+        "passed": {"lane"},
         "rules": {"rules"},
-        "voters": {"voters"},
-        "selected": {"selected"},
-        "highlighted": {"highlighted"},
+        "marks": {"selected"},
+        "halos": {"highlighted"},
     },
     TimelinePicture: {
         "marks": {"act"},
@@ -91,12 +87,6 @@ def test_the_legend_covers_all_fields_of_symbols() -> None:
         assert fields == PLAIN[kind] | set(shown), f"a new field of {kind.__name__}"
         for field, kinds in shown.items():
             assert kinds <= KINDS, f"{kind.__name__}.{field}"
-
-
-def test_votes_messages_and_tones_are_explained() -> None:
-    assert {f"pip:{state}" for state in get_args(VoteState)} <= KINDS
-    assert {f"shape:{shape}" for shape in SHAPES} <= KINDS
-    assert {f"tone:{tone}" for tone in set(get_args(Tone)) - {"text", "muted"}} <= KINDS
 
 
 def test_rows_of_the_logs_are_explained() -> None:
@@ -122,8 +112,8 @@ def test_the_legend_begins_with_the_symbols_in_the_diagram() -> None:
     rows = rows_for(picture(election_world()))
     first = rows[1 : rows.index("Servers")]
     kinds = {kind for row in first if isinstance(row, Row) for kind in row.kinds}
-    assert {"term", "status:crashed", "role:candidate", "pip:coming", "timer:election"} <= kinds
-    assert not {"role:leader", "wall", "cell:committed"} & kinds
+    assert {"term", "status:crashed", "role:candidate", "vote:coming", "timer:election"} <= kinds
+    assert not {"role:leader", "island", "cell:committed"} & kinds
 
 
 def test_the_legend_always_has_each_row_once() -> None:

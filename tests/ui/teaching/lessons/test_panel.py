@@ -823,13 +823,13 @@ def test_a_new_cluster_does_not_inherit_the_settings_and_highlights_of_a_lesson(
     window = person.window
     assert window.lessons.open("old-entries")
     assert not person.session.history.settings.options.no_op
-    assert window.canvas.picture.highlighted
+    assert window.canvas.picture.marks.highlighted
     person.press("Ctrl+N")
     dialog = window.findChild(NewCluster)
     click(dialog.presets[5])
 
     assert person.session.history.settings.options == Options()
-    assert not window.canvas.picture.highlighted
+    assert not window.canvas.picture.marks.highlighted
 
 
 def test_the_page_changes_with_the_step_even_if_python_reuses_an_id(
@@ -860,8 +860,8 @@ def test_a_lesson_that_opens_before_the_window_shows_the_panel_of_its_step(
 def test_the_diagram_does_not_say_which_side_can_commit_while_a_question_is_open(
     qtbot: QtBot,
 ) -> None:
-    def labels() -> str:
-        return " ".join(label.text for label in person.window.canvas.picture.labels)
+    def verdicts() -> set[bool | None]:
+        return {sign.island.can_commit for sign in person.window.canvas.picture.islands}
 
     with open_window(qtbot, Session.of_settings(Settings())) as person:
         lessons = person.window.lessons
@@ -869,9 +869,9 @@ def test_the_diagram_does_not_say_which_side_can_commit_while_a_question_is_open
         lessons.steps.answer(0)
         while not lessons.run.current.is_done:
             person.wait(1)
-        assert "can commit" in labels()
+        assert True in verdicts()
         lessons.steps.next()
-        assert "commit" not in labels()
+        assert verdicts() == {None}
 
 
 def test_a_long_step_begins_with_its_answers_in_view(

@@ -16,6 +16,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.experiments.failover import Measurement
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.panels.bugs.panel import VariantsView
+from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.teaching.lessons.panel import LessonPanel
 from raftviz.ui.teaching.lessons.question_card import PredictCard
@@ -386,10 +387,10 @@ def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Per
     while person.state.hosts[2].server.log.last_index < 2:
         person.press("Right")
     moment = person.session.moment
-    ring = cluster_picture(moment, moment.time_us, (500.0, 400.0))
+    ring = cluster_picture(still_frame(moment), (500.0, 400.0))
     table = table_at(moment, selected=2)
-    assert {server.face.term_words for server in ring.servers} == {""}
-    assert {caption.face.term for caption in ring.captions} == {0}
+    assert not any(server.face.lines for server in ring.servers)
+    assert not any("term" in capsule.face.words for capsule in ring.capsules)
     assert "terms" not in table.details
     assert not any(row.body.pointers for row in table.rows)
     assert not table.replication.checks

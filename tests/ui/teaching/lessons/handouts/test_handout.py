@@ -217,12 +217,10 @@ class TestPictures:
     def test_the_diagram_does_not_say_which_side_can_commit(
         self, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        labels = []
-        monkeypatch.setattr(drawing, "paint_diagram", lambda _, it, *__: labels.extend(it.labels))
+        signs = []
+        monkeypatch.setattr(drawing, "paint_diagram", lambda _, it, *__: signs.extend(it.islands))
         handout(shipped("partitions"))
-        texts = " ".join(label.text for label in labels)
-        assert "3 of 5 servers" in texts
-        assert "commit" not in texts
+        assert {sign.island.can_commit for sign in signs} == {None}
 
 
 class TestAClassPlan:
