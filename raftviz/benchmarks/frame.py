@@ -80,6 +80,7 @@ def _stage(world: World) -> Figures:
     """
     stage = Stage()
     stage.resize(_SIZE)
+    stage.set_playing(playing=True)
     stage.show_moment(_now(world))
     stage.show()
     bare = BareSprites(stage)

@@ -4,6 +4,7 @@ The color shows the term of a message. Requests are filled and have corners. Res
 they say yes, and pointed if they say no.
 """
 
+from functools import lru_cache
 from math import pi, sin
 
 from PySide6.QtCore import QLineF, QPointF, QRectF
@@ -97,6 +98,7 @@ def _rows(
         top += high
 
 
+@lru_cache(maxsize=256)
 def lane_pens(sign: LaneSign, theme: Theme) -> tuple[QPen, QPen]:
     """Return the pens for a lane behind and ahead of its message. The first line covers the second."""
     face, color = sign.face, _line_color(sign.face, theme)

@@ -44,8 +44,9 @@ class Painter:
         self._ground.paint(p, picture)
         self.atlas.make_room()
         below = self._sprites(shapes.halos(picture)) + self._resting(picture)
+        dragged = picture.marks.dragged
         for sign in picture.servers:
-            if sign.timer is not None and sign.picked != picture.marks.dragged:
+            if sign.timer is not None and not (dragged and sign.picked == dragged):
                 below += self._arcs.lay_out(sign, sign.timer)
         tokens = self._tokens.lay_out(picture.tokens)
         capsules = ((shapes.message(one.face), one.x, one.y) for one in reversed(picture.capsules))
@@ -54,7 +55,8 @@ class Painter:
         above = self._sprites(shapes.frames(picture)) + self._dragged(picture)
         draw_fragments(p, array("d", below), self.atlas.pixmap)
         p.setOpacity(picture.opacity)
-        draw_fragments(p, tokens + array("d", words), self.atlas.pixmap)
+        for values in (tokens, array("d", words)):
+            draw_fragments(p, values, self.atlas.pixmap)
         p.setOpacity(1.0)
         draw_fragments(p, array("d", above), self.atlas.pixmap)
 
