@@ -84,9 +84,14 @@ def _lines(plan: Layout, server: ServerState) -> tuple[str, ...]:
 def note_sign(plan: Layout, server: ServerState, *, is_subject: bool) -> NoteSign | None:
     """Return the note beside a server, or None if it has none."""
     lines = server.notes + server.remarks if is_subject else server.notes
-    if server.word and server.word not in _lines(plan, server):
-        lines = Words(server.word, "text"), *lines
-    return note_of(plan, server.id, lines)
+    has_word = server.word and server.word not in _lines(plan, server)
+    word = (Words(server.word, "text"),) if has_word else ()
+    if note := note_of(plan, server.id, word + lines):
+        return note
+    # Many lanes end at a candidate, and its rim says the same as its word and its number of votes.
+    if server.votes and len(server.notes) == 1:
+        return note_of(plan, server.id, lines)
+    return note_of(plan, server.id, word + server.notes, may_cover_lanes=True)
 
 
 def crown_offset(plan: Layout, server: ServerState, sign: ServerSign) -> Offset:
