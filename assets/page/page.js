@@ -420,8 +420,10 @@
 
     /** Return the part of its way that a piece of the logs still has to go, as `Motion.remaining` does. */
     wayLeft([kind, start, , duration]) {
+      // In a paused picture, the band and the rows must be at their places.
+      if (!playing) return 0;
       if (kind !== "fly") return this.remaining(start);
-      return playing && !stillness.matches && time >= start[1] ? Math.max(0, 1 - (time - start[1]) / duration) : 0;
+      return !stillness.matches && time >= start[1] ? Math.max(0, 1 - (time - start[1]) / duration) : 0;
     }
 
     /** Place a piece of the logs, as `paint_pieces` in raftviz/ui/stage/logs/painter.py does. */

@@ -1,5 +1,7 @@
 """Paints a log entry as a tile. A text that does not fit is shortened, but never made smaller."""
 
+from functools import lru_cache
+
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QFont, QFontMetricsF, QPainter, QPainterPath
 
@@ -50,7 +52,12 @@ def tile_text(entry: Entry) -> str:
     """Return the text on the tile of an entry. A no-op has none."""
     if entry.configuration is not None:
         return "joint" if entry.configuration.outgoing else "config"
-    return for_display(entry.command.text[:_LONGEST_TEXT]) if entry.command else ""
+    return _shown(entry.command.text) if entry.command else ""
+
+
+@lru_cache(maxsize=64)
+def _shown(command: str) -> str:
+    return for_display(command[:_LONGEST_TEXT])
 
 
 def paint_tile(painter: QPainter, box: QRectF, look: TileLook, theme: Theme, family: str) -> None:

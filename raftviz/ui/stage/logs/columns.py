@@ -6,6 +6,7 @@ from math import floor
 from typing import NamedTuple
 
 from raftviz.raft.log import Log
+from raftviz.system.immutable import frequent_value
 from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.base.theme.geometry import text_width
 
@@ -25,7 +26,8 @@ class Column(NamedTuple):
     is_fold: bool = False
 
 
-class ColumnRoom(NamedTuple):
+@frequent_value
+class ColumnRoom:
     """The room for all columns, the text size, and the widths of the first fold and of a command, in pixels."""
 
     left: float

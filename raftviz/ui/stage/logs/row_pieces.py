@@ -21,16 +21,14 @@ def fitting(texts: tuple[str, ...], size: int, width: float) -> str:
     return next((one for one in texts if 0.9 * text_width(one, size) <= width), texts[-1])
 
 
-def head_pieces(head: RowHead, box: Box, size: int) -> Iterator[Piece]:
+def head_pieces(head: RowHead, x: float, wide: float, high: float, size: int) -> Iterator[Piece]:
     """Yield the name of a server, and the sign before it."""
     ink: Ink = "broken" if head.is_broken else "muted" if head.sign == "crashed" else "text"
-    name = Box(box.x + 1.4 * size + 2, 0, box.w - 1.4 * size - 2, box.h)
+    name = Box(x + 1.4 * size + 2, 0, wide - 1.4 * size - 2, high)
     yield Piece(TextLook(head.name, size, ink, -1, head.sign != "crashed"), name)
     if head.sign:
         half = (size // 2, size // 2 - 1) if head.sign == "crown" else (size // 2 - 1,) * 2
-        yield Piece(
-            SignLook(head.sign, head.term), Box.around(box.x + 0.75 * size, box.h / 2, *half)
-        )
+        yield Piece(SignLook(head.sign, head.term), Box.around(x + 0.75 * size, high / 2, *half))
 
 
 def body_pieces(

@@ -5,12 +5,11 @@ one need not be arranged again.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
-from typing import NamedTuple
 
 from raftviz.core.session.selection import Picked, PickedEntry
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.units import NEVER
-from raftviz.system.immutable import replace
+from raftviz.system.immutable import frequent_value, replace
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.theme import Stripes
@@ -39,14 +38,16 @@ HALO = 4
 _BAND_MARGIN = 3
 
 
-class ScenePart(NamedTuple):
+@frequent_value
+class ScenePart:
     """The pieces that ``arrange`` yields for these ``arguments``."""
 
     arrange: Callable[..., Iterable[Piece]]
     arguments: tuple[object, ...]
 
 
-class SceneRow(NamedTuple):
+@frequent_value
+class SceneRow:
     """The name and the entries of a row, which are moved down to ``y``."""
 
     server: int
@@ -56,7 +57,8 @@ class SceneRow(NamedTuple):
     glide: Motion | None
 
 
-class LogsScene(NamedTuple):
+@frequent_value
+class LogsScene:
     """The parts below the halos, the rows, and the parts above the rows."""
 
     below: tuple[ScenePart, ...]
@@ -69,7 +71,7 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     shape, places, focus = grid.shape, grid.places, table.focus
     style, glides = (shape, table.details, table.stripes), _glides(table, grid)
     snapshot_of, snapshot = focus.new_snapshot or (0, None)
-    head, rows, ends, flights = grid.head(0)._replace(y=0), [], [], []
+    head, rows, ends, flights = grid.head(0), [], [], []
     deleted: tuple[object, ...] = ()
     for at in places.visible:
         row, y = table.rows[at], places.tops[at]
@@ -77,17 +79,18 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
         body = ScenePart(
             body_pieces, (row.body, *style, snapshot if server == snapshot_of else None)
         )
-        name = ScenePart(head_pieces, (row.head, head, shape.size))
+        name = ScenePart(head_pieces, (row.head, head.x, head.w, shape.high, shape.size))
         rows.append(SceneRow(server, name, body, y, glides.get(server)))
         ends.append((row.band_end, y))
         if (deletion := focus.deletion) and deletion.server == server and places.has_deleted_line:
             ends.append((min(row.band_end, deletion.first - 1), y + places.pitch))
             deleted = deletion, y + places.pitch, places.pitch
-        flights += [(one, places.tops[table.place_of(one.leader)], y) for one in row.arrivals]
+        if row.arrivals:
+            flights += [(one, places.tops[table.place_of(one.leader)], y) for one in row.arrivals]
     is_empty = not shape.columns and not any("log" in row.body.unknown for row in table.rows)
     return LogsScene(
         (
-            ScenePart(_band, (grid, table.commit, tuple(ends))),
+            ScenePart(_band, (grid, _growth(table, ends), tuple(ends))),
             ScenePart(_surroundings, (grid, table.groups, is_empty)),
         ),
         rows,
@@ -177,6 +180,14 @@ def _glides(table: LogsTable, grid: LogGrid) -> dict[int, Motion]:
         server: Motion("glide", regrouping.start, distance)
         for server, distance in zip(servers, distances, strict=True)
     }
+
+
+def _growth(table: LogsTable, ends: list[tuple[int, float]]) -> Commit:
+    """Return how the band grows: after a commit, or after it has made way for uncommitted entries that glide."""
+    commit, regrouping = table.commit, table.regrouping
+    if regrouping and (commit.start is None or commit.start.number < regrouping.start.number):
+        return Commit(commit.index, min(ends)[0], regrouping.start)
+    return commit
 
 
 def _band(grid: LogGrid, commit: Commit, ends: tuple[tuple[int, float], ...]) -> Iterator[Piece]:

@@ -123,7 +123,8 @@ class LogTracks:
 
     def _note_rows(self, count: int, scene: LogsScene, table: LogsTable) -> None:
         tracks, places = self._tracks, []
-        for (server, head, body, y, glide), row in zip(scene.rows, table.rows, strict=True):
+        for part, row in zip(scene.rows, table.rows, strict=True):
+            server, head, body, y, glide = part.server, part.head, part.body, part.y, part.glide
             places.append((server, y, self._motion(glide)) if glide else (server, y))
             if self._changes(("head", server), head):
                 tracks["head", server].note(count, self._row_list(head))
