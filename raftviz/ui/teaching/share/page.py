@@ -77,7 +77,6 @@ Each of them reads many events in a row, so that its code and its data stay in t
 _IN_EACH_LEGEND = (
     "cell:",
     "mark:",
-    "line:",
     "band:follower",
     "band:candidate",
     "band:leader",

@@ -393,7 +393,7 @@ def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Per
     assert not any("term" in capsule.face.words for capsule in ring.capsules)
     assert "terms" not in table.details
     assert not any(row.body.pointers for row in table.rows)
-    assert not table.replication.checks
+    assert table.focus.check is None
 
 
 def test_playback_pauses_at_an_answer_although_a_task_follows(person: Person) -> None:
