@@ -6,10 +6,10 @@ The window, comparisons, animations, handouts and pages all use this division.
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.geometry import Box
 
-_LOGS_WIDTH = 400
-"""The width in pixels of the names and six entries, at normal text size."""
+_LOGS_WIDTH = 360
+"""The width in pixels of the names and five entries, at normal text size."""
 
-_LEAST_SHARE, _MOST_SHARE = 0.42, 0.5
+_LEAST_SHARE, _MOST_SHARE = 0.39, 0.5
 """The limits for the width of the logs, as fractions of the stage's width."""
 
 _NARROW = 600

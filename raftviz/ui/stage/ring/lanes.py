@@ -138,13 +138,16 @@ def _bend(plan: Layout, low: Address, high: Address) -> float:
     turn = 1 if line.side(*(inside.at(0.5) if inside else (plan.ring.x, plan.ring.y))) >= 0 else -1
     others = [spot for server, spot in plan.servers.items() if server not in (low, high)]
 
+    ring = [*(island.servers if island else plan.servers)]
+    are_neighbors = low in ring and ring.index(high) - ring.index(low) in {1, len(ring) - 1}
+
     def faults(bend: float) -> Iterator[float]:
         arcs = [_arc(plan, low, high, bend + side * _spread(plan)) for side in (1, -1)]
         points = [point for arc in arcs for point in arc.points(16)]
         nearest = min((hypot(x - o.x, y - o.y) for x, y in points for o in others), default=1e9)
         is_outside = any(not (0 < x < plan.width and 0 < y < plan.footer.y) for x, y in points)
         yield 1e9 if is_outside else max(0.0, plan.reach + 2 - nearest)
-        for wide, tall in () if low < 0 else reversed(_CAPSULES):
+        for wide, tall in reversed(_CAPSULES) if are_neighbors else ():
             boxes = (Box.around(*arc.at(0.5), wide * plan.font, tall * plan.font) for arc in arcs)
             # A strong bend would cross the lanes to other servers.
             yield abs(bend) > _MOST_FOR_CAPSULES * length or not all(map(plan.is_free, boxes))

@@ -27,8 +27,8 @@ from raftviz.ui.stage.ring.layout_types import (
 _MARGIN = 5.0
 """The minimum distance in pixels between the edge of the diagram and its contents."""
 
-_WIDEST = 1.55
-"""The largest ratio of a ring's width to its height, and of its height to its width."""
+_TALLEST, _WIDEST = 0.4, 1.55
+"""The limits for the ratio of a ring's width to its height."""
 
 _MOST_WITH_LABELS = 12
 """The maximum number of servers in a diagram with labels."""
@@ -164,7 +164,7 @@ def _on_ring(count: int, box: Box, radius: float) -> tuple[Ring, list[Position]]
     """Return the largest ring whose servers fit in a box, and the positions of these servers."""
     reach = radius + rim_room(radius)
     wide, high = max(1.0, box.w - 2 * reach), max(1.0, box.h - 2 * reach)
-    ratio = round(min(_WIDEST, max(1 / _WIDEST, wide / high)), 1)
+    ratio = round(min(_WIDEST, max(_TALLEST, wide / high)), 1)
     shape = _ring_shape(count, ratio)
     xs, ys = [spot.x for spot in shape], [spot.y for spot in shape]
     b = min(wide / max(0.01, max(xs) - min(xs)), high / max(0.01, max(ys) - min(ys)))
