@@ -23,7 +23,7 @@ class ContextMenu:
 
 
 _OF_SERVER = ContextMenu(
-    ("why", "crash", "pause-server", "timeout", "isolate", "move-server"),
+    ("why", "crash", "pause-server", "timeout", "isolate"),
     (
         (
             "Settings",

@@ -149,10 +149,8 @@ class PartitionPlanner(QObject):
     def divide(self, sides: tuple[tuple[int, ...], ...]) -> None:
         """Plan a partition with the two sides of a line that the user has drawn, if it has sides."""
         if sides:
-            begins, plan = (
-                not self.is_active,
-                self._plan or PlannedPartition(frozenset(), frozenset()),
-            )
+            begins = not self.is_active
+            plan = self._plan or PlannedPartition(frozenset(), frozenset())
             self._set_plan(plan.with_sides(*sides))
             if begins:
                 self.toggled.emit()

@@ -110,7 +110,7 @@ def test_playback_pauses_while_the_field_is_open(person: Person) -> None:
 
 def test_the_window_plays_to_the_response_and_says_why_it_paused(person: Person) -> None:
     enter(open_field(person), "x=5")
-    assert PickedClient(-1) in person.window.canvas.picture.highlighted
+    assert PickedClient(-1) in person.window.canvas.picture.marks.highlighted
     watch(person)
     assert person.state.clients[-1].answered == 1
     assert person.session.followed.reason_to_pause() in person.window.mode_hint.text()
