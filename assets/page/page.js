@@ -62,14 +62,9 @@
 
   function brush(context, fill) {
     if (typeof fill === "string") return fill;
-    if (fill[0] === "pattern") {
-      const tile = Object.assign(newCanvas(8, 8), { fillStyle: fill[1] });
-      tile.fill(new Path2D(fill[2]));
-      return context.createPattern(tile.canvas, "repeat");
-    }
-    const gradient = context.createLinearGradient(...fill[1]);
-    for (const stop of fill[2]) gradient.addColorStop(...stop);
-    return gradient;
+    const tile = Object.assign(newCanvas(8, 8), { fillStyle: fill[0] });
+    tile.fill(new Path2D(fill[1]));
+    return context.createPattern(tile.canvas, "repeat");
   }
 
   function paintPart(context, [style, shape, x, y, width], numbers) {
@@ -155,11 +150,11 @@
       Object.assign(this, { area: null, named });
     }
 
-    /** Place a symbol. If `width` is not 0, stretch the symbol to this width. */
-    put(symbol, x = 0, y = 0, prefix = "", width = 0) {
+    /** Place a symbol. `prefix` is the beginning of its description. */
+    put(symbol, x = 0, y = 0, prefix = "") {
       if (!symbol || (this.area && !overlap(this.area, edgesOf(symbol, x, y)))) return;
       const { image, left, top } = this.sprites.get(symbol) ?? this.sprite(symbol);
-      this.context.drawImage(image, Math.round(x * this.scale) + left, Math.round(y * this.scale) + top, width * this.scale || image.width, image.height);
+      this.context.drawImage(image, Math.round(x * this.scale) + left, Math.round(y * this.scale) + top);
       if (data.symbols[symbol][4]) this.named.push([symbol, x, y, prefix]);
     }
 
@@ -173,9 +168,8 @@
       context.stroke();
     }
 
-    /** Place a symbol. If it is a timer, show only the fraction `left` of its ring. */
-    place([symbol, x, y, knob, radius, fraction], left = fraction) {
-      if (!knob) return this.put(symbol, x, y);
+    /** Place a timer, and show only the fraction `left` of its ring. */
+    putTimer([symbol, x, y, knob, radius], left) {
       // Copy a rectangle from each quarter of the ring, because painting or clipping an arc is slow.
       const ring = this.sprites.get(symbol) ?? this.sprite(symbol);
       const [atX, atY, r] = [x, y, radius].map((value) => Math.round(value * this.scale));
@@ -235,7 +229,7 @@
 
   class Pane {
     constructor(pane) {
-      Object.assign(this, pane, { count: 0, told: 0, settled: 0, scroll: null, motions: [] });
+      Object.assign(this, pane, { count: 0, told: 0, settled: 0, scroll: null, motions: [], logParts: [] });
       let sum = 0;
       [this.times, this.levels, this.sentences, this.sections, this.details, this.decisions] = pane.events;
       this.times = this.times.map((step) => (sum += step));
@@ -327,35 +321,46 @@
         this.flying = [];
         for (let i = 0; i < sent; i++) if (all[i][1] > count) this.flying.push(all[i]);
       }
-      // A step ends all motions, so that the picture is clear. They do not repeat when playback goes on.
-      if (!playing || count < this.settled) this.settled = isOnEvent || time === this.times[count] ? count : 0;
+      this.settle(now);
       this.chooseSentence(now);
       this.showDiagram();
       const cursor = this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
-      const parts = this.motions.map(([motion]) => this.wayLeft(motion));
+      const [before, parts] = [this.logParts, this.motions.map(([motion]) => this.remainingOf(motion))];
       if ((isBlank || parts.some(Boolean) || isDue(0)) && this.changes("logs", count, this.scroll, this.told, parts)) {
         // Between two events, only the pieces that move need to be painted again.
         const isSame = !this.changes("entries", count, this.scroll, this.told) && playing && this.scroll === null;
-        if (isSame && this.motions.length) this.boards.logs.repaint(around(this.motions.flatMap((motion) => motion[1])), () => this.showLogs());
-        else this.showLogs();
+        const areas = this.motions.flatMap(([, edges], i) => (parts[i] || before[i] ? edges : []));
+        if (!isSame) this.showLogs();
+        else if (areas.length) this.boards.logs.repaint(around(areas), () => this.showLogs());
       }
+      if (!playing && !this.isMoving) this.settled = count;
+      this.parts.cluster.ariaBusy = this.isMoving && !playing;
       if ((isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
       if (isDue(2) && this.changes("texts", count, this.scroll, this.told, stage(), playing || time)) this.showTexts();
     }
 
+    /** While the time stands still, let the motions come to rest. `Stage` in raftviz/ui/stage/widget.py does the same. */
+    settle(now) {
+      this.settled = time < this.lastTime ? 0 : Math.min(this.settled, this.count);
+      if (this.changes("moment", this.count, time, playing)) this.stillSince = now;
+      Object.assign(this, { lastTime: time, isMoving: false, rest: playing ? 0 : (now - this.stillSince) / data.rest });
+      if (this.rest >= 1 || stillness.matches) this.settled = this.count;
+    }
+
     /** Return the part of its way that a motion still has to go, as `MotionClock.remaining` in raftviz does. */
     remaining(start) {
-      if (!start || start[0] <= this.settled || stillness.matches) return 0;
-      const part = clamp((time - start[1]) / this.diagram.motion, 0, 1);
+      if (!start || start[0] <= this.settled) return 0;
+      const part = clamp((time - start[1]) / this.motion + this.rest, 0, 1);
+      this.isMoving ||= part < 1;
       return 1 - part * part * (3 - 2 * part);
     }
 
     showDiagram() {
       const [board, { diagram, count }] = [this.boards.diagram, this];
       const [ground, clients, servers, [start, ...offsets]] = [diagram.ground, diagram.clients, diagram.servers, diagram.glides].map((track) => diagram.lists[valueAt(track, count)]);
-      const [actors, glide] = [valueAt(diagram.subjects, this.told), this.remaining(start)];
+      const [[actors], glide] = [valueAt(this.subjects, this.told), this.remaining(start)];
       const moved = ([symbol, x, y, ...rest], [dx, dy] = [0, 0], part = glide) => [symbol, x + dx * part, y + dy * part, ...rest];
       const notes = servers.map(([id, , , , , usual, asSubject]) => (actors.includes(id) ? [0, asSubject] : [1, usual]));
       const { lanes, tokens, words } = this.messages(notes.sort((a, b) => a[0] - b[0]).flatMap(([, note]) => (note ? [note] : [])));
@@ -374,7 +379,7 @@
         const [since, duration] = valueAt(diagram.timers[i], count) ?? [];
         if (actors.includes(id)) board.put(...moved(halo, offsets[i]));
         board.put(...moved(disc, offsets[i]));
-        if (duration) board.place(moved(timer, offsets[i]), clamp(1 - (time - since) / duration, 0, 1));
+        if (duration) board.putTimer(moved(timer, offsets[i]), clamp(1 - (time - since) / duration, 0, 1));
         if (crown) board.put(...moved(moved(crown[0], offsets[i]), crown[2], this.remaining(crown[1])));
       });
       fading(() => [...tokens, ...words.reverse()].forEach((spot) => board.put(...spot)));
@@ -419,20 +424,22 @@
     }
 
     /** Return the part of its way that a piece of the logs still has to go, as `Motion.remaining` does. */
-    wayLeft([kind, start, , duration]) {
-      // In a paused picture, the band and the rows must be at their places.
-      if (!playing) return 0;
+    remainingOf([kind, start, , duration]) {
       if (kind !== "fly") return this.remaining(start);
-      return !stillness.matches && time >= start[1] ? Math.max(0, 1 - (time - start[1]) / duration) : 0;
+      const part = (time - start[1]) / duration;
+      // In a picture at rest, a flying copy would hide the entries that it passes.
+      if (part <= 0 || part >= 1 || stillness.matches || (!playing && this.settled >= this.count)) return 0;
+      this.isMoving = true;
+      return 1 - part;
     }
 
     /** Place a piece of the logs, as `paint_pieces` in raftviz/ui/stage/logs/painter.py does. */
     putPiece(symbol, x, y, motion, prefix) {
       const { context, scale } = this.boards.logs;
-      const [kind, start, distance] = motion ?? [];
-      const rest = motion ? this.wayLeft(motion) : 0;
+      const [kind, , distance] = motion ?? [];
+      const rest = motion ? this.remainingOf(motion) : 0;
       const [left, top, right, bottom] = edgesOf(symbol, x, y);
-      if (motion && (kind === "fly" || time < start[1] + this.diagram.motion)) this.motions.push([motion, [0, kind === "grow" ? 0 : distance].map((dy) => edgesOf(symbol, x, y + dy))]);
+      if (motion) this.logParts.push(rest), this.motions.push([motion, [0, kind === "grow" ? 0 : distance].map((dy) => edgesOf(symbol, x, y + dy))]);
       if (!rest) return kind === "fly" || this.boards.logs.put(symbol, x, y, prefix);
       context.save();
       if (kind === "grow") {
@@ -454,12 +461,12 @@
       const layer = (track, name, top = 0, glide = null) => {
         for (const [symbol, x, y, index, motion] of lists[now(track)]) this.putPiece(symbol, x, top + y, glide ?? motion, `${name}, entry ${index}: `);
       };
-      this.motions = [];
+      Object.assign(this, { motions: [], logParts: [] });
       this.boards.logs.clear();
       const [, pitch, [halo, haloX, haloY], ...columns] = lists[now(logs.views)];
       if (this.scroll === null) {
         for (const track of below) layer(track);
-        const [actors, [first, last]] = [valueAt(this.diagram.subjects, this.told), logs.named[this.told] ?? []];
+        const [actors, first, last] = valueAt(this.subjects, this.told);
         for (const [server, y, glide] of now(logs.places).filter(([server]) => actors.includes(server))) {
           const tiles = lists[now(rows[server].body)].map((spot) => spot[3]);
           this.putPiece(halo, haloX, y + haloY, glide);
@@ -555,7 +562,7 @@
 
   // Texts and questions
 
-  let slide, panes, story, time, playing, frameAt, request;
+  let slide, panes, story, time, playing, frameAt, request, restRequest;
   /** Whether the reader came here for the last event itself, such as by a step, and not by time. */
   let isOnEvent = false;
 
@@ -770,6 +777,8 @@
   function show() {
     const now = performance.now();
     for (const pane of panes) pane.show(now);
+    cancelAnimationFrame(restRequest);
+    if (!playing && panes.some((pane) => pane.isMoving)) restRequest = requestAnimationFrame(show);
     if (!isDue(3)) return;
     showChooser();
     write($("time"), timeText(time, true));
@@ -796,7 +805,7 @@
       board.resize(...size, size[0]);
       board.canvas.style.width = `${size[0]}px`;
       board.clear();
-      for (const spot of spots) board.place(spot);
+      for (const spot of spots) board.put(...spot);
       return element("p", board.canvas, element("span", element("b", title), words));
     });
     $("legend").lastElementChild.replaceChildren(...rows);

@@ -16,12 +16,9 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.model.frame import StageFrame
-from raftviz.ui.stage.model.motion import AT_REST, MotionClock
+from raftviz.ui.stage.model.motion import AT_REST, REST_MS, MotionClock
 from raftviz.ui.stage.model.state import NOTHING_BROKEN, StageState, stage_state, violation_labels
 from raftviz.ui.stage.ring.widget import ClusterCanvas
-
-_REST_MS = 900
-"""The real time in which a motion comes to rest when the simulated time stands still."""
 
 
 class Stage(QWidget):
@@ -39,7 +36,7 @@ class Stage(QWidget):
         self._is_playing = self._has_reduced_motion = False
         self._settled = 0
         """The number of events whose motions have ended."""
-        self._rest = QVariantAnimation(self, startValue=0.0, endValue=1.0, duration=_REST_MS)
+        self._rest = QVariantAnimation(self, startValue=0.0, endValue=1.0, duration=REST_MS)
         self._rest.valueChanged.connect(self._show_frame)
         self._rest.finished.connect(self._settle)
         self.canvas, self.logs = ClusterCanvas(), LogsView()
@@ -113,7 +110,7 @@ class Stage(QWidget):
         clock = AT_REST
         if not self._has_reduced_motion:
             is_resting = self._rest.state() is QVariantAnimation.State.Running
-            rest = self._rest.currentTime() / _REST_MS if is_resting else 0.0
+            rest = self._rest.currentTime() / REST_MS if is_resting else 0.0
             clock = MotionClock(moment.time_us, motion_us(history.settings), self._settled, rest)
         frame = StageFrame(self._state, moment.time_us, self._subject, clock, not self._is_playing)
         self.canvas.show_frame(frame)

@@ -7,6 +7,9 @@ in the middle of a motion. So when time stands still, the running motions come t
 from raftviz.core.sim.units import NEVER
 from raftviz.system.immutable import frequent_value
 
+REST_MS = 900
+"""The real time in which a motion comes to rest when the simulated time stands still."""
+
 
 @frequent_value
 class Start:

@@ -38,9 +38,10 @@ class Shown(Enum):
     ALL = auto()
 
 
-def shown_at(scale: TimeScale, legs: int) -> Shown:
+def shown_at(scale: TimeScale, legs: int, *, can_zoom: bool = True) -> Shown:
     """Return which messages to show in a time range that has this number of messages."""
-    if scale.us_per_px <= _ALL_BELOW_US_PER_PX and legs * _PX_PER_MESSAGE <= scale.width:
+    is_near = scale.us_per_px <= _ALL_BELOW_US_PER_PX or not can_zoom
+    if is_near and legs * _PX_PER_MESSAGE <= scale.width:
         return Shown.ALL
     return Shown.DECISIVE if legs <= _MOST_SEARCHED else Shown.NONE
 

@@ -21,7 +21,8 @@ from raftviz.ui.stage.timeline.branches_and_bookmarks import TimelineContext
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
-from raftviz.ui.stage.timeline.scene import arrows
+from raftviz.ui.stage.timeline.scene import arrows, legs_in
+from raftviz.ui.stage.timeline.shown_messages import shown_at, shown_rows
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings
 
 _WIDTHS = (350, 620, 1200)
@@ -88,11 +89,13 @@ def _timeline(
         index, scale, lanes, end_us, style, TimelineContext(marked=tuple(bookmarks))
     )
     asked = [one.asked.count for one in run.passages if isinstance(one, Prediction)]
+    rows = legs_in(index, start_us, end_us, end_us)
+    shown = shown_at(scale, len(rows), can_zoom=False)
+    rows = rows_without_hints(index, shown_rows(index, rows, shown, NEVER), asked)
     picture = attrs.evolve(
         picture,
-        arrows=arrows(
-            index, rows_without_hints(index, picture.arrows.rows, asked), scale, lanes, end_us
-        ),
+        shown=shown,
+        arrows=arrows(index, rows, scale, lanes, end_us),
         marks=tuple(mark for mark in picture.marks if mark.event >= stretch.start.count),
     )
     violations = [

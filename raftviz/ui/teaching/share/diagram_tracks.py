@@ -7,7 +7,6 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
 
 from raftviz.core.explain.subject import SentenceSubject
-from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.ui.stage.model.frame import StageFrame
@@ -21,6 +20,11 @@ from raftviz.ui.teaching.help.legend_model import kinds_in
 from raftviz.ui.teaching.share.drawings import Table, Track
 from raftviz.ui.teaching.share.message_tracks import MessageTracks
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
+
+
+def start_on_page(start: Start, first: Moment) -> tuple[int, int]:
+    """Return the number of events and the time from the ``first`` moment of a page to the start of a motion."""
+    return start.number + 1 - first.count, start.time_us - first.time_us
 
 
 class DiagramTracks:
@@ -47,7 +51,6 @@ class DiagramTracks:
         return {
             **self._layers,
             "size": self._size,
-            "motion": motion_us(self._start.history.settings),
             "lists": self._lists.rows,
             "timers": [*self._timers.values()],
             **self._messages.data,
@@ -60,7 +63,6 @@ class DiagramTracks:
         self._note("glides", count, (plan, state.setting), self._glide, state)
         self._note("clients", count, (plan, state.clients), self._clients, state)
         self._note("servers", count, (plan, state.servers, state.stripes), self._servers, state)
-        self._layers["subjects"].note(count, subject.actors)
         for server, host in state.cluster.hosts.items():
             if self._hosts.get(server) is not host:
                 self._hosts[server], since_us = host, host.timer_from_us
@@ -92,10 +94,7 @@ class DiagramTracks:
         if (regrouping := state.setting.regrouping) is None:
             return ()
         before = signs.layout_of(state, self._size, self._text_scale, regrouping.before)
-        return self._start_of(regrouping.start), *signs.glide_offsets(plan, before)
-
-    def _start_of(self, start: Start) -> tuple[int, int]:
-        return start.number + 1 - self._start.count, start.time_us - self._start.time_us
+        return start_on_page(regrouping.start, self._start), *signs.glide_offsets(plan, before)
 
     def _clients(self, plan: Layout, state: StageState) -> Iterable[Hashable]:
         """Yield the address, the symbol and the halo of each client."""
@@ -114,7 +113,7 @@ class DiagramTracks:
         (disc, x, y), (radius, ring, knob) = shapes.server(sign), shapes.timer(sign.face)
         about = f"{server.name}: {server.words}"
         if sign.face.has_crown:
-            start = server.election and self._start_of(server.election.start)
+            start = server.election and start_on_page(server.election.start, self._start)
             crown = symbols.spot(shapes.crown(sign)), start, signs.crown_offset(plan, server, sign)
         notes = (signs.note_sign(plan, server, is_subject=one) for one in (False, True))
         return (

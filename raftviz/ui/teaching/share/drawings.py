@@ -28,7 +28,7 @@ Part = tuple[object, ...]
 
 _ELEMENT = re.compile(r"<(\w+) ([^>]*)>([^<]*)")
 _ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
-_DEFINITION = re.compile(r"<(mask|pattern|linearGradient) ([^>]*)>(.*?)</\1>", re.DOTALL)
+_DEFINITION = re.compile(r"<(mask|pattern) ([^>]*)>(.*?)</\1>", re.DOTALL)
 
 _NUMBER = re.compile(r"([0-9]+)")
 _ZEROS = str.maketrans("123456789", "0" * 9)
@@ -272,27 +272,18 @@ def _style(look: dict[str, str], definitions: str) -> tuple[tuple[str, object], 
 
 
 def _brush(color: str, opacity: str, definitions: str) -> object:
-    """Return None, a color, a gradient with its line and its colors, or a pattern with its color and path."""
+    """Return None, a color, or the color and the path of a pattern."""
     if not color.startswith("url"):
         return None if color == "none" else f"{color}{round(255 * float(opacity)):02x}"
 
-    def definition(link: str) -> tuple[dict[str, str], list[dict[str, str]]]:
+    def parts_of(link: str) -> list[dict[str, str]]:
         for _, attributes, inner in _DEFINITION.findall(definitions):
-            told = dict(_ATTRIBUTE.findall(attributes))
-            if f"url(#{told['id']})" == link:
-                return told, [
-                    dict(_ATTRIBUTE.findall(one)) for _, one, _ in _ELEMENT.findall(inner)
-                ]
-        raise KeyError(link)
+            if f"url(#{dict(_ATTRIBUTE.findall(attributes))['id']})" == link:
+                return [dict(_ATTRIBUTE.findall(one)) for _, one, _ in _ELEMENT.findall(inner)]
+        raise NotImplementedError(f"a page cannot show the brush {link}")
 
-    told, parts = definition(color)
-    if "x1" not in told:
-        _, dots = definition(parts[0]["mask"])
-        return "pattern", parts[0]["fill"], "".join(_path("rect", dot) for dot in dots)
-    # Qt adds many colors between those of a transparent gradient. A few of them look the same.
-    stops = [*parts[:-1][:: max(1, len(parts) // 4)], parts[-1]]
-    colors = ((float(s["offset"]), _brush(s["stop-color"], s["stop-opacity"], "")) for s in stops)
-    return "gradient", tuple(float(told[key]) for key in ("x1", "y1", "x2", "y2")), tuple(colors)
+    tile = parts_of(color)[0]
+    return tile["fill"], "".join(_path("rect", dot) for dot in parts_of(tile["mask"]))
 
 
 def _numbers(text: str) -> tuple[float, ...]:

@@ -5,13 +5,11 @@ after the previous event, and rows with equal entries are arranged only once.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable
 from functools import lru_cache
 
 from PySide6.QtCore import QRectF
 
-from raftviz.core.explain.subject import SentenceSubject, milestone_subject, subject_of
-from raftviz.core.properties.properties import Violation
+from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.raft.log import Entry, Log
 from raftviz.system.immutable import replace
@@ -25,6 +23,7 @@ from raftviz.ui.stage.logs.pieces import BlockLook, Look, Motion, Piece, SignLoo
 from raftviz.ui.stage.logs.scene import HALO, LogsScene, ScenePart, logs_scene, name_halo
 from raftviz.ui.stage.logs.words import entry_words
 from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.teaching.share.diagram_tracks import start_on_page
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings, Table, Track
 
 EARLIER_ENTRIES = 200
@@ -44,19 +43,11 @@ class LogTracks:
         self, drawings: Drawings, family: str, stretch: Stretch, size: tuple[float, float]
     ) -> None:
         self._drawings, self._family, self._stretch = drawings, family, stretch
-        servers, self._start_us = stretch.history.start.hosts, int(stretch.start.time_us)
-        self._first_count = stretch.start.count
+        servers, self._start = stretch.history.start.hosts, stretch.moment(stretch.start.count)
         self._room = LogsRoom(size[0], max(size[1], 20 * len(servers) + 60))
-        milestones = stretch.cursor.milestones
-        period = stretch.branch, stretch.start.count, stretch.end.count
-        self._milestones = {one.number + 1: one for one in milestones.between(*period)}
-        self._told = {one.number + 1 for one in milestones.told_between(*period)}
-        self._subject = subject_of(milestones.told_moment(stretch.moment(stretch.start.count)))
         self._table: LogsTable | None = None
         self._grid: LogGrid | None = None
         self._first = 0
-        self._named: dict[int, tuple[int, int]] = {}
-        """The first and the last index of the entries that the sentence about an event names."""
         self._lists = Table(())
         self._parts: dict[object, ScenePart] = {}
         self._tracks: dict[object, Track] = defaultdict(Track)
@@ -77,7 +68,6 @@ class LogTracks:
             "grid": (grid.shape.left, _COLUMN * size, grid.shape.small, HALO),
             "bands": [band_color(theme) for theme in THEMES],
             "first": self._first,
-            "named": self._named,
             "snapshot": self._symbol(
                 BlockLook(("snap.",), 12), _COLUMN * size - 4, grid.shape.high
             ),
@@ -95,17 +85,10 @@ class LogTracks:
             },
         }
 
-    def note(self, count: int, state: StageState, violated: Iterable[Violation] = ()) -> None:
-        """Add the logs after the first ``count`` events of the page. The last one ``violated`` properties."""
-        moment, before, tracks = state.moment, self._table, self._tracks
-        if not count:
-            self._note_named(count, self._subject, state)
-        elif milestone := self._milestones.get(moment.count):
-            subject = milestone_subject(moment, milestone, violated)
-            self._note_named(count, subject, state)
-            if moment.count in self._told:
-                self._subject = subject
-        table = self._table = logs_table(state, self._subject, 0, before)
+    def note(self, count: int, state: StageState, subject: SentenceSubject) -> None:
+        """Add the logs after the first ``count`` events of the page."""
+        before, tracks = self._table, self._tracks
+        table = self._table = logs_table(state, subject, 0, before)
         if table is before or table == before:
             return
         grid = grid_for(table, self._room)
@@ -137,13 +120,6 @@ class LogTracks:
                 if log is not self._logs[server]:
                     self._note_cells(count, server, log)
         tracks["places"].note(count, places)
-
-    def _note_named(self, count: int, subject: SentenceSubject, state: StageState) -> None:
-        actors, entries = subject.actors, subject.entries
-        host = state.cluster.hosts.get(actors[0]) if actors and entries else None
-        # The entries that have replaced deleted ones get no halo.
-        if host and host.server.log.term_at(entries[0].index) in (None, entries[0].term):
-            self._named[count] = entries[0].index, entries[-1].index
 
     def _changes(self, key: object, part: ScenePart) -> bool:
         before, self._parts[key] = self._parts.get(key), part
@@ -207,10 +183,9 @@ class LogTracks:
 
     def _motion(self, motion: Motion) -> tuple[object, ...]:
         """Return the kind, the start, the distance, and the duration of a flight."""
-        since_us = motion.start.time_us
-        start = motion.start.number + 1 - self._first_count, since_us - self._start_us
-        told = motion.kind, start, round(motion.distance, 1)
-        return (*told, motion.end_us - since_us) if motion.kind == "fly" else told
+        start = motion.start
+        told = motion.kind, start_on_page(start, self._start), round(motion.distance, 1)
+        return (*told, motion.end_us - start.time_us) if motion.kind == "fly" else told
 
     def _symbol(self, look: Look, wide: float, high: float, about: str = "") -> int:
         key = look, wide, high, about

@@ -18,7 +18,6 @@ from markdown_it.tree import SyntaxTreeNode
 from PySide6.QtGui import QFont
 
 from raftviz.core.explain.pages.page_builder import violation_page
-from raftviz.core.explain.subject import milestone_subject, subject_of
 from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.properties.properties import FIGURE_3, Violation
 from raftviz.core.reference.variant_pages import story_of
@@ -34,7 +33,7 @@ from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import UP
-from raftviz.core.sim.secrecy import UNNAMED_VIOLATION, Secrecy
+from raftviz.core.sim.secrecy import Secrecy
 from raftviz.files import page_file
 from raftviz.files.session_writer import UnwritableError
 from raftviz.raft.variants import VARIANTS
@@ -45,7 +44,7 @@ from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, S
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.layout import stage_layout
-from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.model.motion import REST_MS
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.scene import TimelinePicture
@@ -53,11 +52,10 @@ from raftviz.ui.teaching.help import legend_samples, ring_samples
 from raftviz.ui.teaching.help.legend_model import LEGEND, Row
 from raftviz.ui.teaching.help.legend_panel import paint_chart_sample
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
-from raftviz.ui.teaching.share.diagram_tracks import DiagramTracks
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings, Table
-from raftviz.ui.teaching.share.log_tracks import LogTracks
 from raftviz.ui.teaching.share.sentence_tracks import SentenceTracks
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
+from raftviz.ui.teaching.share.stage_tracks import StageTracks
 
 MAX_SYMBOLS = 100_000
 """The maximum number of different symbols in a page. Each command needs about fifteen."""
@@ -68,7 +66,7 @@ STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 TEXT_SCALE = 1.2
 """The text size in the ring of one run. With it, the labels are still readable on a phone."""
 
-_AT_A_TIME = 100
+_AT_A_TIME = 50
 """The number of events that the ring, the logs or the sentences read before the window can respond again.
 
 Each of them reads many events in a row, so that its code and its data stay in the processor's cache.
@@ -121,6 +119,7 @@ class PageExport:
             "speeds": [(speed_text(speed), float(speed)) for speed in SPEEDS],
             "levels": {level.name: level.value for level in Notability},
             "hold": HOLD_S,
+            "rest": REST_MS,
             "plainWeight": Weight.DETAIL,
             **self._drawings.data,
         }
@@ -175,44 +174,26 @@ class PageExport:
         start = stretch.start
         violations = stretch.violations
         size, text_scale = (STAGE, TEXT_SCALE) if len(run.stretches) == 1 else (COMPARED_STAGE, 1.0)
-        stage = stage_layout(size)
-        diagram = DiagramTracks(
-            self._diagram, next(run.moments(stretch)), stage.ring[2:], text_scale
-        )
-        logs = LogTracks(self._drawings, self._family, stretch, stage.logs[2:])
-        sentences, broken = SentenceTracks(self._texts, stretch), dict[int, str]()
+        stage = StageTracks(self._drawings, self._family, stretch, stage_layout(size), text_scale)
+        sentences = SentenceTracks(self._texts, stretch)
         chapters: list[tuple[Any, ...]] = [
             (*_place(stretch, one), one.name, one.note, "bookmark") for one in marks
         ]
         by_count: dict[int, list[Violation]] = {}
         for one in violations:
             by_count.setdefault(max(start.count, one.event + 1), []).append(one)
-        moments, state = enumerate(run.moments(stretch)), None
+        moments = run.moments(stretch)
         while batch := [*islice(moments, _AT_A_TIME)]:
-            states = []
-            for count, moment in batch:
-                for one in by_count.get(moment.count, ()):
-                    title = UNNAMED_VIOLATION if run.secrecy.hides_terms else one.property.title
-                    broken = broken | dict.fromkeys(one.servers, title)
-                state, violated = stage_state(moment, broken, state), by_count.get(moment.count, ())
-                if count:
-                    diagram.note(count, state, milestone_subject(moment, None, violated))
-                else:
-                    told = stretch.cursor.milestones.told_moment(moment)
-                    diagram.note(count, state, subject_of(told, violated))
-                states.append(state)
+            states = stage.note(batch, by_count)
             yield
-            for (count, moment), shown in zip(batch, states, strict=True):
-                logs.note(count, shown, by_count.get(moment.count, ()))
-            yield
-            for (count, moment), shown in zip(batch, states, strict=True):
+            for moment, shown in zip(batch, states, strict=True):
                 violated = by_count.get(moment.count, ())
                 leads = any(one.role == "leader" and one.status is UP for one in shown.servers)
-                sentences.note(count, moment, violated, lacks_leader=not leads)
+                sentences.note(moment.count - start.count, moment, violated, lacks_leader=not leads)
             self._check_size()
             self.progress = min(0.9, self.progress + len(batch) * self._share)
             yield
-        self._kinds |= diagram.kinds
+        self._kinds |= stage.diagram.kinds
         for line in sentences.story(run.secrecy):
             place = _place(stretch, stretch.moment(line.number + 1))
             chapters.append((*place, line.text, line.note, "term" if line.is_heading else "event"))
@@ -225,8 +206,7 @@ class PageExport:
         ]
         return {
             **sentences.data,
-            "diagram": diagram.data,
-            "logs": logs.data,
+            **stage.data,
             "timelines": (yield from timelines(self._charts, stretch, marks, run)),
             "chapters": sorted(chapters, key=lambda chapter: chapter[:2]),
             "violations": cards,

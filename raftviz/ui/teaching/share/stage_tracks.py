@@ -1,0 +1,89 @@
+"""Lists what the stage of a shared page shows after each event: its subject, its ring and its logs."""
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from raftviz.core.explain.subject import SentenceSubject, milestone_subject, subject_of
+from raftviz.core.properties.properties import Violation
+from raftviz.core.session.auto_speed import motion_us
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.sim.history import Moment
+from raftviz.ui.stage.layout import StageLayout
+from raftviz.ui.stage.model.state import NOTHING_BROKEN, StageState, stage_state, violation_labels
+from raftviz.ui.teaching.share.diagram_tracks import DiagramTracks
+from raftviz.ui.teaching.share.drawings import Drawings, Track
+from raftviz.ui.teaching.share.log_tracks import LogTracks
+from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
+
+
+class StageTracks:
+    """Collects what the stage shows. Pass all moments of the stretch to ``note``, in order.
+
+    The reader decides which event the sentence is about, so the script adds the halos of its subject. All
+    other remarks in the logs are about the last milestone that has a sentence.
+    """
+
+    def __init__(
+        self,
+        drawings: Drawings,
+        family: str,
+        stretch: Stretch,
+        areas: StageLayout,
+        text_scale: float,
+    ) -> None:
+        self._stretch, symbols = stretch, ShapeSymbols(drawings, family)
+        self.diagram = DiagramTracks(
+            symbols, stretch.moment(stretch.start.count), areas.ring[2:], text_scale
+        )
+        self._logs = LogTracks(drawings, family, stretch, areas.logs[2:])
+        milestones = stretch.cursor.milestones
+        period = stretch.branch, stretch.start.count, stretch.end.count
+        self._milestones = {one.number + 1: one for one in milestones.between(*period)}
+        self._told = {one.number + 1 for one in milestones.told_between(*period)}
+        self._subjects, self._broken = Track(), NOTHING_BROKEN
+        self._state: StageState | None = None
+        self._told_subject: SentenceSubject | None = None
+
+    @property
+    def data(self) -> dict[str, object]:
+        """The tracks, as the script of the page reads them."""
+        return {
+            "subjects": self._subjects,
+            "motion": motion_us(self._stretch.history.settings),
+            "diagram": self.diagram.data,
+            "logs": self._logs.data,
+        }
+
+    def note(
+        self, moments: Iterable[Moment], violations: Mapping[int, Sequence[Violation]]
+    ) -> list[StageState]:
+        """Add the next moments, and return their states. ``violations`` has those of each moment's count."""
+        start, steps = self._stretch.start.count, []
+        for moment in moments:
+            count = moment.count
+            if violated := violations.get(count, ()):
+                labels = violation_labels(violated, named=not moment.secrecy.hides_terms)
+                self._broken = {**self._broken, **labels}
+            self._state = state = stage_state(moment, self._broken, self._state)
+            if self._told_subject is None:
+                told = self._stretch.cursor.milestones.told_moment(moment)
+                self._told_subject = subject = subject_of(told, violated)
+            else:
+                subject = milestone_subject(moment, self._milestones.get(count), violated)
+                if violated or count in self._told:
+                    self._told_subject = subject
+            self._subjects.note(count - start, _halos(subject, state))
+            steps.append((count - start, state, subject, self._told_subject))
+        for count, state, subject, _ in steps:
+            self.diagram.note(count, state, subject)
+        for count, state, _, subject in steps:
+            self._logs.note(count, state, subject)
+        return [step[1] for step in steps]
+
+
+def _halos(subject: SentenceSubject, state: StageState) -> tuple[object, ...]:
+    """Return the actors of a subject, and the first and the last index of its entries, unless they are deleted."""
+    actors, entries = subject.actors, subject.entries
+    host = state.cluster.hosts.get(actors[0]) if actors and entries else None
+    if host is None or host.server.log.term_at(entries[0].index) not in (None, entries[0].term):
+        return (actors,)
+    return actors, entries[0].index, entries[-1].index
