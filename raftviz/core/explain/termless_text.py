@@ -91,6 +91,8 @@ def _event_without_terms(sentence: str, record: Record, moment: Moment) -> str:
     shorter = _TERM_NUMBER.sub("", sentence)
     if not _TERM.search(shorter):
         return shorter
+    if not _TERM.search(result := shorter.partition(", because ")[0]):
+        return f"{result}."
     for because in record.because:
         if because.reason in _PLAIN:
             return because.format(_PLAIN[because.reason])

@@ -89,6 +89,14 @@ def test_the_sentence_of_the_first_level_names_no_term():
     assert not re.search(r"term \d", shown_page(session)[0].sentence)
 
 
+def test_the_first_level_tells_a_commit_without_its_reason():
+    session = open_session("new-leader")
+    session.seek(612_000)
+    happened, _, _ = shown_page(session)[0].sentence.partition(",")
+    session.spoilers.level = BASIC
+    assert shown_page(session)[0].sentence == f"{happened}."
+
+
 def test_a_slide_changes_the_details_of_its_window_and_its_page():
     slide = slide_with("show: disks\nhide: votes")
     (shared,) = slide.shared_runs("")
