@@ -27,8 +27,7 @@ _MARGIN, _SIDE = 6, 16
 _SENTENCE_PX, _SMALLEST_PX = 18, 13
 _BAND = 60
 """The height below the stage: two lines of the largest text, or three of the smallest."""
-_LEFT = Qt.TextFlag.TextWordWrap | Qt.AlignmentFlag.AlignTop
-_CENTERED = _LEFT | Qt.AlignmentFlag.AlignHCenter
+_CENTERED = Qt.TextFlag.TextWordWrap | Qt.AlignmentFlag.AlignTop | Qt.AlignmentFlag.AlignHCenter
 _SHARPNESS, _MOST_PIXELS = 2, 8_000
 """An image has this many pixels for each pixel of its layout, unless a side would exceed the maximum."""
 
@@ -75,15 +74,15 @@ class PicturePainter:
         painter.translate(-area.topLeft())
         painter.fillRect(area, QColor(self.theme.surface))
         for side, (font, _) in zip(page, fitted, strict=True):
-            areas, align = stage_layout((width, top), self.theme.text_scale), _CENTERED
+            areas = stage_layout((width, top), self.theme.text_scale)
             if side.is_logs_only:
-                areas, align = StageLayout(Box(0, 0, 0, 0), Box(0, 0, width, top)), _LEFT
+                areas = StageLayout(Box(0, 0, 0, 0), Box(0, 0, width, top))
             frame = still_frame(side.moment, side.violations, side.subject)
             paint_stage(painter, frame, areas, self.theme)
             painter.setFont(font)
             painter.setPen(QColor(self.theme.broken if side.is_violation else self.theme.text))
             box = QRectF(_SIDE, top + _MARGIN, width - 2 * _SIDE, height - top)
-            painter.drawText(box, align | Qt.TextFlag.TextDontClip, side.sentence)
+            painter.drawText(box, _CENTERED | Qt.TextFlag.TextDontClip, side.sentence)
             painter.translate(width, 0)
         painter.restore()
 
@@ -95,7 +94,9 @@ class PicturePainter:
         needed = band
         for pixels in range(round(_SENTENCE_PX * scale), round(_SMALLEST_PX * scale) - 1, -1):
             font.setPixelSize(pixels)
-            needed = ceil(QFontMetricsF(font).boundingRect(box, _LEFT, sentence).height()) + _MARGIN
+            needed = (
+                ceil(QFontMetricsF(font).boundingRect(box, _CENTERED, sentence).height()) + _MARGIN
+            )
             if needed <= band:
                 break
         return font, min(max(band, needed), self.size[1] // 2)
