@@ -176,7 +176,7 @@ def _detail_notes(moment: Moment, host: Host, details: Details) -> list[Words]:
         notes.append(Words(_vote_words(moment, server.id, server.voted_for)))
     if "indexes" in details:
         notes += map(Words, read_words(server))
-    if "disks" in details and "durable" not in host.unknown:
+    if details >= {"disks", "voted_for"} and "durable" not in host.unknown:
         stored = host.disk.durable
         vote = f"vote {moment.naming.name(stored.voted_for)}" if stored.voted_for else "no vote"
         notes.append(Words(f"disk: t{stored.current_term}, {vote}"))

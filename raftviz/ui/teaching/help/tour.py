@@ -67,7 +67,7 @@ STOPS = (
     Stop(
         "The logs",
         "Each row is the log of one server. Committed entries lie on the gray band. Uncommitted "
-        "entries have a dashed border.",
+        "entries have a dashed border. To see more, such as indexes and disks, click Detail below the logs.",
         "logs",
     ),
 )
