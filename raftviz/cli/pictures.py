@@ -225,21 +225,12 @@ def export(
     or .png). Without --from and --to, a page contains the whole session, so that raftviz can open and continue
     it. The page of a lesson or a class plan has a slide for each step.
     """
-    kind = _EXPORTS.get(out.suffix.lower())
-    if kind is None:
-        exit_with_error(
-            f"the name of the new file must end in .html, .gif, .pdf, .svg or .png, not “{out.name}”"
-        )
-    is_page = kind is OutputKind.PAGE
-    _check_picture_options(kind, at_ms, stops=stops, has_range=(from_ms, to_ms) != (None, None))
+    kind = _kind_of(out)
+    is_page, has_range = kind is OutputKind.PAGE, (from_ms, to_ms) != (None, None)
+    _check_picture_options(kind, at_ms, stops=stops, has_range=has_range)
     if logs_only and kind not in _PICTURES.values():
         exit_with_error("--logs-only is for pictures, whose names end in .pdf, .svg or .png")
-    if not is_page and title:
-        exit_with_error("--title is for pages, whose names end in .html")
-    if is_page and step and (from_ms, to_ms) != (None, None):
-        exit_with_error(
-            "the page of a step shows the whole step; remove --from and --to, or --step"
-        )
+    _check_page_options(title, step, is_page=is_page, has_range=has_range)
     source = attrs.evolve(RunSource.of(run, pattern, step), level=level)
     if choices_ms is not None and (not is_page or source.kind in LESSONS):
         exit_with_error("--choices-at is for the page (.html) of a scenario or a session")
@@ -258,7 +249,7 @@ def export(
             )
         elif not is_page:
             length = _save_animation(source.session(), from_ms, to_ms, path, theme, size)
-        elif source.kind in LESSONS and (from_ms, to_ms) == (None, None):
+        elif source.kind in LESSONS and not has_range:
             own_title, runs = source.shared_steps()
             _save_page(runs, title or own_title, path)
         else:
@@ -266,6 +257,26 @@ def export(
             _save_page([shared], title or shared.title, path)
         written = path.stat().st_size
     print_saved(file, f"Saved {out}: {length}{written:,} bytes.")
+
+
+def _kind_of(out: Path) -> OutputKind:
+    kind = _EXPORTS.get(out.suffix.lower())
+    if kind is None:
+        exit_with_error(
+            f"the name of the new file must end in .html, .gif, .pdf, .svg or .png, not “{out.name}”"
+        )
+    return kind
+
+
+def _check_page_options(
+    title: str | None, step: int | None, *, is_page: bool, has_range: bool
+) -> None:
+    if not is_page and title:
+        exit_with_error("--title is for pages, whose names end in .html")
+    if is_page and step and has_range:
+        exit_with_error(
+            "the page of a step shows the whole step; remove --from and --to, or --step"
+        )
 
 
 def _check_picture_options(
