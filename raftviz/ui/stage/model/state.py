@@ -115,11 +115,14 @@ def stage_state(
         previous, setting = None, _setting(moment, network, broken, inputs)
     else:
         setting = previous.setting
-    members = side_members(hosts, network, history.settings.cluster.configuration)
-    if previous is not None and members != previous.members:
-        previous = None
-    servers = _servers(moment, cluster, members, setting.around, previous)
     has_same_hosts = previous is not None and previous.cluster.hosts is hosts
+    if previous is not None and has_same_hosts:
+        members = previous.members
+    else:
+        members = side_members(hosts, network, history.settings.configuration)
+        if previous is not None and members != previous.members:
+            previous = None
+    servers = _servers(moment, cluster, members, setting.around, previous)
     has_same_clients = previous is not None and previous.cluster.clients is cluster.clients
     return StageState(
         moment,

@@ -4,7 +4,7 @@ The script of shared pages repeats ``with_words``, because there the reader deci
 """
 
 from collections.abc import Iterable, Iterator
-from functools import lru_cache, partial
+from functools import lru_cache
 from math import ceil
 
 from raftviz.core.explain.message_words import Importance, MessageWords
@@ -14,7 +14,7 @@ from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS, Shape
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
-from raftviz.ui.stage.ring.lanes import Lane, free_stretch, lane_of
+from raftviz.ui.stage.ring.lanes import free_stretch, lane_of
 from raftviz.ui.stage.ring.layout_types import Layout, line_height
 from raftviz.ui.stage.ring.message_data import Capsule, MessageFace, MessageLook, Outline, Row, Way
 from raftviz.ui.stage.ring.notes import halves, note_places
@@ -27,7 +27,11 @@ PADDING, MARK, TILE_PADDING = 0.55, 1.15, 0.35
 
 _LONGEST_TILE = 12
 
+_Choices = tuple[tuple[Row, ...], ...]
+"""The lines of several capsules for the same message, the best first."""
 
+
+@lru_cache(maxsize=256)
 def token_face(
     shape: Shape, term: int, size: float, *, is_routine: bool = False, fate: str = ""
 ) -> MessageFace:
@@ -57,21 +61,31 @@ def message_look(
     token = token_face(shape, term, plan.token, is_routine=is_routine, fate=fate)
     if words is None:
         return MessageLook(*link, shape, lane, token)
-    prefix = fate or (f"term {words.term}" if words.term else "")
-    text, rank = short_terms(f"{prefix}: {words.text}" if prefix else words.text), words.importance
+    text, short_rows, full_rows = _wordings(words, fate)
+    rank = words.importance
     if fate == "held" or (fate and not is_routine):
         rank = Importance.REFUSAL if token.is_held else Importance.LOSS
-    tile, (*upper, lower) = _tile(words) if fate != "lost" else Row(""), halves(text)
-    one, two = [tile._replace(text=text)], [*map(Row, upper), tile._replace(text=lower)]
-    two = [Row(text), tile] if tile.tile and not prefix else two
-    fit = partial(_fitted, plan, link, lane, token, is_cut=is_cut)
-    full = short = fit((one, two, *[[Row(fate)]] * bool(fate)))
-    if (values := words.values) and fate != "lost":
-        brief = Row(values.replace(" of term ", ", t"))
-        full = fit(([*one, Row(values)], [*one, brief], [*two, brief])) or short
+    short = _fitted(plan, link, token, short_rows, is_cut=is_cut)
+    full = _fitted(plan, link, token, full_rows, is_cut=is_cut) or short
     # Of a broadcast, the message on the longest lane with room for the values has the words.
-    place = 3 * rank + bool(values and full is short) + round(1 / (1 + lane.length / 500), 2)
+    lacks_values = bool(words.values) and full is short
+    place = 3 * rank + lacks_values + round(1 / (1 + lane.length / 500), 2)
     return MessageLook(*link, shape, lane, token, text, place, short, full)
+
+
+@lru_cache(maxsize=256)
+def _wordings(words: MessageWords, fate: str) -> tuple[str, _Choices, _Choices]:
+    """Return what a message says, and the possible lines of its capsule without and with its values."""
+    prefix = fate or (f"term {words.term}" if words.term else "")
+    text = short_terms(f"{prefix}: {words.text}" if prefix else words.text)
+    tile, (*upper, lower) = _tile(words) if fate != "lost" else Row(""), halves(text)
+    one, two = (Row(text, *tile[1:]),), (*map(Row, upper), Row(lower, *tile[1:]))
+    two = (Row(text), tile) if tile.tile and not prefix else two
+    short = one, two, *[(Row(fate),)] * bool(fate)
+    if not words.values or fate == "lost":
+        return text, short, ()
+    brief = Row(words.values.replace(" of term ", ", t"))
+    return text, short, ((*one, Row(words.values)), (*one, brief), (*two, brief))
 
 
 def _tile(words: MessageWords) -> Row:
@@ -95,9 +109,9 @@ def row_height(row: Row, font: float) -> float:
     return line_height(font) + (2 if row.tile else -1)
 
 
-def capsule_face(token: MessageFace, rows: Iterable[Row], font: float) -> MessageFace:
+@lru_cache(maxsize=256)
+def capsule_face(token: MessageFace, rows: tuple[Row, ...], font: float) -> MessageFace:
     """Return the capsule with these lines for a token."""
-    rows = tuple(rows)
     has_mark = token.outline != "request" or token.is_held
     sides = 2 * PADDING + MARK * has_mark + 0.5 * (token.outline == "no")
     wide = ceil(max(row_width(row, font) for row in rows) / 2 + sides * font / 2)
@@ -109,22 +123,29 @@ def capsule_face(token: MessageFace, rows: Iterable[Row], font: float) -> Messag
 def _fitted(
     plan: Layout,
     link: tuple[Address, Address],
-    lane: Lane,
     token: MessageFace,
-    choices: Iterable[list[Row]],
+    choices: _Choices,
     *,
     is_cut: bool,
 ) -> Capsule | None:
-    """Return the first of these capsules that fits on a lane. On a cut lane, it stays off other islands."""
-    places, own = note_places(plan), plan.island_of(link[0])
-    notes = tuple([places[end] for end in link if end in places])
-    barred = tuple([one.box for one in plan.islands if one is not own]) if is_cut else ()
+    """Return the first of these capsules that fits on the lane of a link."""
     for rows in choices:
         face = capsule_face(token, rows, plan.font)
         half = 2 * ceil(face.half_w / 2), ceil(face.half_h)
-        if stretch := free_stretch(plan, lane, half, notes, barred):
+        if stretch := _stretch(plan, link, half, is_cut=is_cut):
             return Capsule(face, *stretch)
     return None
+
+
+@lru_cache(maxsize=4096)
+def _stretch(
+    plan: Layout, link: tuple[Address, Address], half: tuple[int, int], *, is_cut: bool
+) -> tuple[float, float] | None:
+    """Return where a capsule can travel. On a cut lane, it stays off other islands."""
+    places, own = note_places(plan), plan.island_of(link[0])
+    notes = tuple([places[end] for end in link if end in places])
+    barred = tuple([one.box for one in plan.islands if one is not own]) if is_cut else ()
+    return free_stretch(plan, lane_of(plan, *link, is_cut=is_cut), half, notes, barred)
 
 
 def with_words(

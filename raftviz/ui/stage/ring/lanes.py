@@ -165,7 +165,6 @@ def _bend(plan: Layout, low: Address, high: Address) -> float:
 _STEPS = 24
 
 
-@lru_cache(maxsize=4096)
 def free_stretch(
     plan: Layout, lane: Lane, half: tuple[int, int], notes: tuple[Box, ...], barred: tuple[Box, ...]
 ) -> tuple[float, float] | None:
