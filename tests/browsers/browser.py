@@ -110,6 +110,10 @@ class Browser:
         script = "const s = document.getElementById('position'); s.value = arguments[0]; s.dispatchEvent(new Event('input'))"
         self.run(script, time_us)
 
+    def rest(self) -> None:
+        """Wait until the motions of a paused page have come to rest."""
+        self.wait_until(lambda: not self.texts("[aria-busy=true]"))
+
     @property
     def time_ms(self) -> float:
         return float(self.text("#time").removesuffix(" ms").replace(",", ""))

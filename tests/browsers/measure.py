@@ -59,9 +59,7 @@ def played(page: Path, from_us: int) -> str:
         browser.wait_until(lambda: browser.run("return window.first"))
         start_ms = browser.run("return window.first")
         browser.go_to(from_us)
-        messages = sum(
-            not line.startswith(("S", "Lost", "Logs")) for line in browser.texts(".unseen li")
-        )
+        symbols = len(browser.texts(".unseen li"))
         browser.click("#play")
         browser.run(_COUNT_FRAMES)
         time.sleep(10)
@@ -70,7 +68,7 @@ def played(page: Path, from_us: int) -> str:
         browser.close()
     median, slow = np.percentile(costs, (50, 95))
     frame = f"{median:.1f} ms for each frame, {slow:.1f} ms at the 95th percentile"
-    return f"plays after {start_ms:.0f} ms; {messages} messages; {frame}"
+    return f"plays after {start_ms:.0f} ms; {symbols} symbols; {frame}"
 
 
 def main() -> None:

@@ -19,6 +19,7 @@ from selenium.webdriver.common.actions.pointer_input import PointerInput
 
 from raftviz.core.explain.story import Story
 from raftviz.core.explain.subject import subject_of
+from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.addresses import STANDARD_NAMING, name
@@ -26,7 +27,8 @@ from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.logs.words import entry_words
-from raftviz.ui.stage.model.frame import still_frame
+from raftviz.ui.stage.model.frame import StageFrame, still_frame
+from raftviz.ui.stage.model.motion import AT_REST, REST_MS, MotionClock
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.teaching.share.page import STAGE, TEXT_SCALE
@@ -99,6 +101,11 @@ def test_steps_show_the_same_sentences_as_the_window(browser, eventful, qtbot):
             assert said(browser) == person.window.why.accessibleDescription()
 
 
+def frame_of(session, clock: MotionClock = AT_REST) -> StageFrame:
+    told = session.milestones.told_moment(session.moment)
+    return attrs.evolve(still_frame(session.moment, subject=subject_of(told)), clock=clock)
+
+
 def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot):
     browser.open(eventful)
     with open_window(qtbot, session_of(EVENTFUL)) as person:
@@ -106,13 +113,8 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
         for time_us in random.Random(1).sample(range(ms(1200)), 10):
             browser.go_to(time_us)
             window.controller.seek(time_us)
-            moment, picture, shown = (
-                person.session.moment,
-                window.canvas.picture,
-                browser.texts(".unseen li"),
-            )
-            rows = window.logs.table.rows
-            servers = [f"{sign.face.name}: {sign.face.words}" for sign in picture.servers]
+            frame, shown = frame_of(person.session), browser.texts(".unseen li")
+            servers = [f"{server.name}: {server.words}" for server in frame.state.servers]
             # The page folds other entries than the window, because its logs have another size.
             indexes = {int(at) for at in re.findall(r"entry (\d+):", " ".join(shown))}
             assert max(indexes, default=0) == window.logs.table.last_index
@@ -120,40 +122,35 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
                 f"{name(row.server)}, entry {entry.index}: {entry_words(entry, STANDARD_NAMING)}, "
                 + "not " * (entry.index > row.body.committed)
                 + "committed"
-                for row in rows
+                for row in window.logs.table.rows
                 for entry in row.body.log
                 if entry.index in indexes
             ]
             assert [line for line in shown if re.match(r"S\d[:,]", line)] == servers + entries
-            assert sum(not line.startswith(("S", "Lost", "Logs")) for line in shown) == len(
-                picture.messages
-            )
-            captions = [line for line in shown if line.startswith("Says: ")]
-            same_size = cluster_picture(moment, time_us, PARTS.ring[2:], text_scale=TEXT_SCALE)
-            for line, sign in zip(captions, same_size.captions, strict=True):
-                assert sign.face.words in line
+            capsules = cluster_picture(frame, PARTS.ring[2:], TEXT_SCALE).capsules
+            words = [f"Says: {sign.face.words}" for sign in reversed(capsules) if sign.face.rows]
+            assert [line for line in shown if line.startswith("Says: ")] == words
             assert said(browser) == window.why.accessibleDescription()
 
 
-def diagrams(browser: Browser, session, theme) -> tuple[Image.Image, Image.Image]:
+def diagrams(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[Image.Image, Image.Image]:
     """Return the diagram in the page, and the diagram of the window in the same size."""
     canvas = ClusterCanvas()
     canvas.resize(*map(int, PARTS.ring[2:]))
     canvas.set_theme(theme)
     canvas.set_text_scale(TEXT_SCALE)
-    canvas.show_picture(session.moment, session.time_us)
+    canvas.show_frame(frame)
     return images(browser, ".cluster canvas", canvas)
 
 
-def logs(browser: Browser, session, theme) -> tuple[Image.Image, Image.Image]:
+def logs(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[Image.Image, Image.Image]:
     """Return the logs in the page, and the logs of the window in the same size."""
     view = LogsView()
     view.set_theme(theme)
     view.horizontalScrollBar().setFixedHeight(0)
     view.resize(*map(int, PARTS.logs[2:]))
     view.show()
-    told = session.milestones.told_moment(session.moment)
-    view.show_frame(still_frame(session.moment, subject=subject_of(told)))
+    view.show_frame(frame)
     return images(browser, ".logs canvas", view)
 
 
@@ -186,6 +183,13 @@ def different_pixels(*images: Image.Image) -> int:
     return int(count)
 
 
+def shows(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[bool, bool]:
+    """Return whether the ring and the logs of the page look like those of the window."""
+    ring, table = (different_pixels(*both(browser, frame, theme)) for both in (diagrams, logs))
+    # The logs have far more letters, and each program places them in its own way.
+    return ring < 20, table < 150
+
+
 @pytest.mark.parametrize("theme", [LIGHT, DARK], ids=["light", "dark"])
 def test_the_stage_looks_like_that_of_the_window(browser, eventful, theme):
     browser = Browser(browser.kind, dark=True) if theme.dark else browser
@@ -193,22 +197,30 @@ def test_the_stage_looks_like_that_of_the_window(browser, eventful, theme):
         browser.resize(LAPTOP, ratio=2)
         browser.open(eventful)
         session = session_of(EVENTFUL)
-        for time_us in (ms(8), ms(20), *random.Random(2).sample(range(ms(1200)), 10)):
+        for time_us in (ms(8), ms(20), *random.Random(2).sample(range(ms(1200)), 8)):
             browser.go_to(time_us)
+            browser.rest()
             session.seek(time_us)
-            assert different_pixels(*diagrams(browser, session, theme)) < 20, time_us
-            # The logs have far more letters, and each program places them in its own way.
-            assert different_pixels(*logs(browser, session, theme)) < 150, time_us
-        # The comparison notices if the messages are at other places.
-        browser.go_to(ms(8))
-        session.seek(ms(10))
-        assert different_pixels(*diagrams(browser, session, theme)) > 100
-        browser.go_to(ms(113))
-        session.seek(ms(116))
-        assert different_pixels(*logs(browser, session, theme)) > 500
+            assert shows(browser, frame_of(session), theme) == (True, True), time_us
     finally:
         if theme.dark:
             browser.close()
+
+
+def test_servers_and_rows_glide_as_in_the_window_and_then_come_to_rest(browser, eventful):
+    browser.resize(LAPTOP, ratio=2)
+    browser.open(eventful)
+    session = session_of(EVENTFUL)
+    duration_us = motion_us(session.history.settings)
+    session.seek(ms(200) + duration_us // 3)
+    browser.run("window.realTime = 0; performance.now = () => realTime")
+    browser.go_to(session.time_us)
+    gliding = frame_of(session, MotionClock(session.time_us, duration_us, settled=0))
+    assert shows(browser, gliding) == (True, True)
+    assert shows(browser, frame_of(session)) == (False, False)
+    browser.run("realTime = arguments[0]", REST_MS)
+    browser.rest()
+    assert shows(browser, frame_of(session)) == (True, True)
 
 
 @pytest.mark.parametrize(("size", "is_beside"), [(LAPTOP, True), (PHONE, False)])

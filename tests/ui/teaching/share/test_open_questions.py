@@ -7,17 +7,13 @@ import attrs
 import pytest
 
 from raftviz.teaching.lessons.sharing.shared_run import predicted, suggested_questions
-from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.teaching.share.diagram_tracks import DiagramSymbols
 from tests.ui.teaching.share.pages import block_of, session_of, step_of, whole, write_page
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.mark.usefixtures("qapp")
-def test_a_side_says_whether_it_can_commit_only_after_the_answer(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_an_island_says_whether_it_can_commit_only_after_the_answer(tmp_path: Path) -> None:
     session = session_of(
         "cluster 3\nat 0ms timeout S1\nat 100ms partition S1 | S2 S3\nat 120ms timeout S3\nat 200ms"
     )
@@ -25,17 +21,14 @@ def test_a_side_says_whether_it_can_commit_only_after_the_answer(
     question = next(suggested_questions(session.moment))
     passages = (predicted(session, session.cursor, question),)
     run = attrs.evolve(whole(session, 101_000, 200_000), passages=passages)
-    said, resting = [], DiagramSymbols.resting
-
-    def note(symbols: DiagramSymbols, picture: ClusterPicture) -> object:
-        if len(picture.servers) == 3 and picture.walls:
-            said.append(any("commit" in label.text for label in picture.labels))
-        return resting(symbols, picture)
-
-    monkeypatch.setattr(DiagramSymbols, "resting", note)
-    write_page(tmp_path / "page.html", run)
-    assert not said[0]
-    assert said[-1]
+    data = block_of(write_page(tmp_path / "page.html", run), "data")
+    ring = data["slides"][0]["panes"][0]["diagram"]
+    first, *_, last = (
+        [data["symbols"][symbol][4] for symbol, *_ in ring["lists"][number]]
+        for number in ring["ground"][1::2]
+    )
+    assert ["commit" in words for words in first] == [False, False]
+    assert ["commit" in words for words in last] == [True, True]
 
 
 @pytest.mark.parametrize("step", [1, 3, 4])

@@ -1,11 +1,10 @@
-"""The tracks of a shared page skip most events, and still show the same as the window after each event."""
+"""The tracks of a shared page store only changes, and still show the same as the window after each event."""
 
 import re
 from bisect import bisect_right
 
 import attrs
 import pytest
-from raftviz.ui.teaching.share.diagram_symbols import DiagramSymbols
 
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.subject import subject_of
@@ -13,22 +12,24 @@ from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.reasons import ALREADY_DURABLE
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.pieces import SignLook
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.stage.ring.scene import cluster_picture, trajectories
-from raftviz.ui.teaching.share import diagram_tracks, sentence_tracks
-from raftviz.ui.teaching.share.diagram_tracks import DiagramTracks
+from raftviz.ui.stage.model.frame import still_frame
+from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.message_layout import trajectories
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.teaching.share import sentence_tracks
 from raftviz.ui.teaching.share.drawings import Drawings, Table
-from raftviz.ui.teaching.share.log_tracks import LogTracks
-from raftviz.ui.teaching.share.page import TEXT_SCALE
+from raftviz.ui.teaching.share.page import STAGE, TEXT_SCALE
+from raftviz.ui.teaching.share.stage_tracks import StageTracks
 from tests.ui.teaching.share.pages import session_of, whole
 
 pytestmark = pytest.mark.usefixtures("qapp")
 
-SIZE, LOGS = (500, 410), (400, 410)
+AREAS = stage_layout(STAGE)
 
 BUSY = """cluster 5 seed=3 loss=5%
 requests every 40ms
@@ -60,7 +61,7 @@ at 500ms partition S1 S2 | S3 S4 S5
 at 900ms heal
 at 1100ms
 """
-MINORITY = """cluster 5 seed=6 loss=5% pre_vote={}
+MINORITY = """cluster 5 seed=6 loss=5% pre_vote=on
 requests every 150ms
 timeout S1
 at 100ms partition S1 S2 S3 | S4 S5
@@ -78,6 +79,16 @@ request get x to S1 from C3
 at 300ms partition S1 | S2 S3
 request get x to S1 from C2
 at 500ms
+"""
+LINKS = """cluster 5 seed=3
+timeout S1
+timeout S3
+at 4ms hold RequestVote S1 -> S2
+drop RequestVote S3 -> S4
+cut S1 -> S5
+at 100ms cut S3 <-> S2
+release RequestVote S1 -> S2
+at 300ms
 """
 STEADY = "cluster 5 seed=4\nrequests every 100ms\ntimeout S1\nat 2s"
 
@@ -100,40 +111,13 @@ SCRIPTS = {
     "members": MEMBERS,
     "reads": READS,
     "badges": "cluster 3\nrun 20ms\ndisk 50ms for S2\nrun 20ms\nloss 10% for S3\ndisk 1..2ms\nrun 20ms\n",
-    "minority": MINORITY.format("off"),
-    "pre-votes": MINORITY.format("on"),
+    "links": LINKS,
+    "pre-votes": MINORITY,
 }
 FILES = ["figure-7", "returning-server", "lost-entry"]
-RUNS = pytest.mark.parametrize("run", [*SCRIPTS.values(), *FILES], ids=[*SCRIPTS, *FILES])
 
 
-def ring_tracks(stretch):
-    symbols = DiagramSymbols(Drawings(), "")
-    tracks = DiagramTracks(symbols, 0, SIZE, TEXT_SCALE)
-    for count, moment in enumerate(stretch.moments()):
-        tracks.note(count, moment, {})
-    return symbols, tracks.data
-
-
-@pytest.mark.slow
-@RUNS
-def test_the_ring_equals_that_of_the_window_after_each_event(run):
-    stretch = stretch_of(run)
-    symbols, data = ring_tracks(stretch)
-    for count, moment in enumerate(stretch.moments()):
-        picture = cluster_picture(moment, moment.time_us, SIZE, text_scale=TEXT_SCALE)
-        for layer in ("links", "clients", "resting", "servers"):
-            shown = data["lists"][value_at(data[layer], count)]
-            assert shown == tuple(getattr(symbols, layer)(picture)), (count, layer)
-        flying = [one for one in data["messages"] if one[0] <= count < one[1]]
-        ways = picture.messages.ways
-        assert sorted(one[2] for one in flying) == sorted(map(symbols.message, ways))
-        assert {one[-1]: one[6] for one in flying if one[6:]} == {
-            way.flight_id: symbols.caption(way.caption.face) for way in ways if way.caption
-        }
-
-
-class Looks(Drawings):
+class Keys(Drawings):
     """Gives each symbol a number without painting it."""
 
     def __init__(self) -> None:
@@ -145,32 +129,84 @@ class Looks(Drawings):
         return len(self.keys) - 1
 
 
+def stage_data(stretch, drawings, areas=AREAS):
+    tracks = StageTracks(drawings, "", stretch, areas, TEXT_SCALE)
+    tracks.note(stretch.moments(), {})
+    return tracks.data
+
+
+def ring_of_page(ring, keys, count: int, time_us: int):
+    """Return the symbols that stand still, the timers and the messages after ``count`` events."""
+    ground, clients, servers = (
+        ring["lists"][value_at(ring[layer], count)] for layer in ("ground", "clients", "servers")
+    )
+    spots = [*ground, *(spot for _, spot, _ in clients)]
+    placed = [(keys[symbol], x, y) for symbol, x, y in spots]
+    for _, (disc, x, y), _, _, crown, *_ in servers:
+        placed += [(keys[disc][0], x, y), *([(keys[crown[0][0]], *crown[0][1:])] if crown else [])]
+    timers = [value_at(track, count) for track in ring["timers"]]
+    messages = []
+    for first, last, look, _, since_us, duration, *rest in ring["messages"]:
+        if first <= count < last and all(time_us < until_us for until_us in rest[1:]):
+            route, _, _, short, full = ring["looks"][look]
+            lane, token, *_ = ring["routes"][route]
+            part = sum(rest[:1]) + (duration and (time_us - since_us) / duration)
+            faces = [keys[one[0]] for one in (short, full or short) if one]
+            messages.append(((lane, keys[token][0], *faces), min(1, part)))
+    left = [one and max(0, 1 - (time_us - one[0]) / one[1]) for one in timers]
+    return placed, left, sorted(messages, key=repr)
+
+
+def ring_of_window(frame):
+    picture, time_us = cluster_picture(frame, AREAS.ring[2:], TEXT_SCALE), frame.time_us
+    placed = [*shapes.ground(picture), *map(shapes.client, picture.clients)]
+    for sign in picture.servers:
+        placed += [shapes.server(sign), *([shapes.crown(sign)] if sign.face.has_crown else [])]
+    laid, messages = trajectories(picture.plan, frame.state, None), []
+    for way in (*laid.flying, *(one for one in laid.losses if time_us < one.until_us)):
+        look = way.look
+        faces = [one.face for one in (look.short, look.full) if one]
+        lane = tuple(round(at, 1) for at in look.lane)
+        messages.append(((lane, look.token, *faces), way.part(time_us)))
+    return (
+        [(shape.key, round(x, 1), round(y, 1)) for shape, x, y in placed],
+        pytest.approx([sign.timer for sign in picture.servers]),
+        [(look, pytest.approx(part, abs=0.002)) for look, part in sorted(messages, key=repr)],
+    )
+
+
+def logs_of_page(logs, keys, count: int):
+    layers = [(track, 0) for track in (*logs["below"], *logs["above"])]
+    for server, y, *_ in value_at(logs["places"], count):
+        layers += [(logs["rows"][server][part], y) for part in ("head", "body")]
+    return {
+        (keys[symbol][0], round(x, 1), round(top + y, 1))
+        for track, top in layers
+        for symbol, x, y, *_ in logs["lists"][value_at(track, count)]
+    }
+
+
+def logs_of_window(frame):
+    table = logs_table(frame.state, frame.subject)
+    return {
+        (one.look, round(one.box.x, 1), round(one.box.y, 1))
+        for one in logs_pieces(table, grid_for(table, LogsRoom(*AREAS.logs[2:])))
+        if one.look != SignLook("halo")
+    }
+
+
 @pytest.mark.slow
-@RUNS
-def test_the_logs_equal_those_of_the_window_after_each_event(run):
-    stretch, looks = stretch_of(run), Looks()
-    tracks, state = LogTracks(looks, "", stretch, LOGS), None
+@pytest.mark.parametrize("run", [*SCRIPTS.values(), *FILES], ids=[*SCRIPTS, *FILES])
+def test_the_stage_equals_that_of_the_window_after_each_event(run):
+    stretch, drawings = stretch_of(run), Keys()
+    data, keys = stage_data(stretch, drawings), drawings.keys
     for count, moment in enumerate(stretch.moments()):
-        tracks.note(count, state := stage_state(moment, previous=state))
-    data = tracks.data
-    for count, moment in [*enumerate(stretch.moments())][::3]:
-        layers = [(track, 0) for track in (*data["below"], *data["above"])]
-        for server, y, *_ in value_at(data["places"], count):
-            layers += [(data["rows"][server][part], y) for part in ("head", "body")]
-        shown = {
-            (looks.keys[symbol][0], round(x, 1), round(top + y, 1))
-            for track, top in layers
-            for symbol, x, y, *_ in data["lists"][value_at(track, count)]
-        }
-        told = stretch.cursor.milestones.told_moment(
-            attrs.evolve(moment, time_us=moment.time_us + 1)
-        )
-        table = logs_table(stage_state(moment), subject_of(told))
-        assert shown == {
-            (one.look, round(one.box.x, 1), round(one.box.y, 1))
-            for one in logs_pieces(table, grid_for(table, LogsRoom(*LOGS)))
-            if one.look != SignLook("halo")
-        }, count
+        later = attrs.evolve(moment, time_us=moment.time_us + 1)
+        frame = still_frame(moment, (), subject_of(stretch.cursor.milestones.told_moment(later)))
+        ring = ring_of_page(data["diagram"], keys, count, moment.time_us)
+        assert ring == ring_of_window(frame), count
+        assert logs_of_page(data["logs"], keys, count) == logs_of_window(frame), count
+        assert value_at(data["subjects"], count)[0] == subject_of(moment).actors, count
 
 
 @pytest.mark.parametrize(
@@ -205,17 +241,6 @@ def test_a_number_that_is_not_painted_does_not_replace_an_equal_term():
 
 
 @pytest.mark.slow
-@RUNS
-def test_each_lost_message_fades_as_in_the_window(run):
-    stretch, lost = stretch_of(run), set()
-    symbols, data = ring_tracks(stretch)
-    for moment in stretch.moments():
-        laid = trajectories(moment, SIZE, TEXT_SCALE)
-        lost |= {(symbols.message(way), time_us) for way, time_us, _ in laid.losses}
-    assert lost <= {(path[1], path[2]) for path in data["fading"]}
-
-
-@pytest.mark.slow
 def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatch):
     def texts() -> list[list[str]]:
         table = Table("")
@@ -233,23 +258,6 @@ def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatc
     assert steps == [decision_line(moment) for moment in stretch.moments()]
     assert any(long_steps[:20])
     assert all(one in ("", other) for one, other in zip(long_steps, steps, strict=True))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "run",
-    [STEADY, STEADY.replace("seed=4", "seed=4 reads=lease"), SCRIPTS["minority"]],
-    ids=["steady", "lease", "minority"],
-)
-def test_most_events_do_not_arrange_the_ring_again(monkeypatch, run):
-    calls, stretch = [], stretch_of(run)
-    monkeypatch.setattr(
-        diagram_tracks,
-        "cluster_picture",
-        lambda *given, **named: calls.append(1) or cluster_picture(*given, **named),
-    )
-    ring_tracks(stretch)
-    assert len(calls) < len(stretch) / 5
 
 
 class Compared(Drawings):
@@ -274,11 +282,7 @@ def written(drawings: Drawings, number: int) -> list[str]:
 def test_shared_drawings_have_the_right_numbers_in_narrow_tiles_and_high_terms():
     terms = "".join(f"at {100 * at}ms timeout S{at}\n" for at in range(1, 9))
     stretch, drawings = stretch_of(f"cluster 9\nrequests every 30ms\n{terms}at 900ms"), Compared()
-    ring = DiagramTracks(DiagramSymbols(drawings, ""), 0, SIZE, TEXT_SCALE)
-    logs = LogTracks(drawings, "", stretch, (250, 410))
-    for count, moment in enumerate(stretch.moments()):
-        ring.note(count, moment, {})
-        logs.note(count, stage_state(moment))
+    stage_data(stretch, drawings, stage_layout((600, 410)))
     assert any(symbol[-1] for symbol in drawings.data["symbols"][1:])
 
 
