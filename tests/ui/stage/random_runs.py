@@ -1,0 +1,53 @@
+"""Short random runs with what a class tries on the stage: elections, requests and faults."""
+
+from collections.abc import Iterator
+from random import Random
+
+import attrs
+
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.world import World
+from raftviz.raft.cluster import Options
+from tests.core.sim.worlds import a_world, do, run
+from tests.ui.worlds import now
+
+_OPTIONS = ({}, {}, {"reads": "index"}, {"pre_vote": True}, {"snapshot_every": 3})
+
+
+def random_run(servers: int, random: Random, actions: int = 8) -> World:
+    """Return a cluster after an election and some random actions."""
+    options, loss = Options(**random.choice(_OPTIONS)), random.choice((0.0, 0.0, 0.1))
+    world = a_world(servers, seed=random.randrange(1, 10_000), options=options, loss=loss)
+    do(world, f"timeout S{random.randint(1, servers)}")
+    for _ in range(actions):
+        run(world, random.randint(5, 70))
+        do(world, *_actions(world, random))
+    run(world, 40)
+    return world
+
+
+def _actions(world: World, random: Random) -> list[str]:
+    one, other, *rest = names = random.sample([f"S{at}" for at in world.hosts], len(world.hosts))
+    down = [f"S{host.id}" for host in world.hosts.values() if not host.is_up]
+    write = [f"request {random.choice('xyz')}={random.randint(1, 20)}"]
+    return random.choice(
+        (
+            write,
+            write,
+            [f"{write[0]} to {one}"],
+            [f'request "get x" to {one}'],
+            [f"timeout {one}", f"timeout {other}"],
+            [f"partition {' '.join(names[: random.randint(1, len(names) // 2)])}"],
+            [f"partition {one} | {other} | {' '.join(rest)}"],
+            [f"cut {one} -> {other}"],
+            ["heal"],
+            [f"{random.choice(('crash', 'crash', 'pause'))} {one}"],
+            [f"{verb} {name}" for name in down for verb in ("restart", "resume")] or write,
+        )
+    )
+
+
+def every_moment(world: World) -> Iterator[Moment]:
+    """Yield the moment after each event of a run, beginning with its start."""
+    for count in range(len(world.branch) + 1):
+        yield attrs.evolve(now(world), count=count, time_us=world.branch.time_at(count))
