@@ -210,7 +210,7 @@ def _decision(moment: Moment, flight: Flight) -> Record | None:
 
 
 def decision_of(moment: Moment, flight: Flight) -> int:
-    """Return the index of the event in which the sender decided to send a message, or -1 if it is unknown.
+    """Return the index of the event in which the sender decided to send a message, or else -1.
 
     If the message had to wait for the disk, this event is earlier than the event that sent it.
     """

@@ -28,7 +28,7 @@ class Column(NamedTuple):
 
 @frequent_value
 class ColumnRoom:
-    """The room for all columns, the text size, and the widths of the first fold and of a command, in pixels."""
+    """In pixels: the total room, the text size, and the widths of the first fold and a command."""
 
     left: float
     width: float

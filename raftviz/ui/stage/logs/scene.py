@@ -323,7 +323,7 @@ def _copies(grid: LogGrid, index: int, dots: CopiesLook | None) -> Iterator[Piec
 
 
 def _flights(shape: RowShape, flights: tuple[tuple[Arrival, float, float], ...]) -> Iterator[Piece]:
-    """Yield a copy of each entry that is on its way from the row at one y to the row at another."""
+    """Yield a copy of each entry that is on its way between two rows."""
     for arrival, source, target in flights:
         if arrival.arrives_us < NEVER:
             motion = Motion("fly", Start(0, arrival.since_us), source - target, arrival.arrives_us)

@@ -32,7 +32,7 @@ class MotionClock:
     rest: float = 0.0
 
     def remaining(self, start: Start | None) -> float:
-        """Return the part of its way that a motion still has to go: from 1 at its start to 0 at its end."""
+        """Return how much of a motion remains: 1 at its start, and 0 at its end."""
         if start is None or start.number < self.settled:
             return 0.0
         part = (self.time_us - start.time_us) / self.duration_us + self.rest

@@ -178,10 +178,17 @@ def _servers(
         if is_candidate(host):
             votes = votes or Votes.of(cluster)
         elif previous is not None and previous.cluster.hosts[number] is host:
-            servers.append(previous.servers[at])
-            continue
+            # Whether an election was a moment ago also depends on the time.
+            kept = previous.servers[at]
+            if kept.role != "leader" or (kept.election is None and _follows(moment, previous)):
+                servers.append(kept)
+                continue
         servers.append(server_state(moment, host, members[number].configuration, around, votes))
     return tuple(servers)
+
+
+def _follows(moment: Moment, previous: StageState) -> bool:
+    return moment.branch is previous.moment.branch and moment.count >= previous.moment.count
 
 
 def _client(moment: Moment, client: Client) -> ClientState:

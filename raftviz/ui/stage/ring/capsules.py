@@ -14,7 +14,7 @@ from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS, Shape
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
-from raftviz.ui.stage.ring.lanes import free_stretch, lane_of
+from raftviz.ui.stage.ring.lanes import NEAR_THE_CUT, free_stretch, lane_of
 from raftviz.ui.stage.ring.layout_types import Layout, line_height
 from raftviz.ui.stage.ring.message_data import Capsule, MessageFace, MessageLook, Outline, Row, Way
 from raftviz.ui.stage.ring.notes import halves, note_places
@@ -129,10 +129,11 @@ def _fitted(
     is_cut: bool,
 ) -> Capsule | None:
     """Return the first of these capsules that fits on the lane of a link."""
+    least = NEAR_THE_CUT if is_cut and token.outline == "lost" else 0.0
     for rows in choices:
         face = capsule_face(token, rows, plan.font)
         half = 2 * ceil(face.half_w / 2), ceil(face.half_h)
-        if stretch := _stretch(plan, link, half, is_cut=is_cut):
+        if (stretch := _stretch(plan, link, half, is_cut=is_cut)) and stretch[1] >= least:
             return Capsule(face, *stretch)
     return None
 

@@ -228,7 +228,7 @@ def client(p: QPainter, sign: symbol_data.ClientSign, theme: Theme, family: str)
     colored(p, pen(theme.faint, 1.1 * theme.stroke), theme.surface)
     p.drawRoundedRect(QRectF(-wide, -high, 2 * wide, 2 * high), 0.4 * high, 0.4 * high)
     # Many clients share a corner. Each of them then has room only for its name.
-    font, most = font_of(family, min(sign.font, 1.4 * high)), 2 * wide - 4
+    font, most = font_of(family, min(sign.font, 1.6 * high)), 2 * wide - 4
     y = -0.6 * sign.font if command and high >= 1.2 * sign.font else 0.0
     text = f"client {name}" if wide > 2.6 * sign.font else name
     words(p, text, 0, y, font, theme.muted if y else theme.text, most=most)

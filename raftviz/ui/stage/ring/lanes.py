@@ -5,7 +5,7 @@ A lane is a flat arc. It bends further if it would touch another server, or if a
 
 from collections.abc import Iterator
 from functools import lru_cache
-from itertools import pairwise
+from itertools import pairwise, starmap
 from math import hypot
 from typing import NamedTuple
 
@@ -21,6 +21,9 @@ _BENDS = (0.0, 0.06, -0.06, 0.12, -0.12, 0.18, -0.18, 0.24, -0.24, 0.32, -0.32)
 """How far the middle of a link can move to the inside, as fractions of its length."""
 
 _MOST_FOR_CAPSULES = 0.13
+
+NEAR_THE_CUT = 0.65
+"""The capsule of a message that was lost at a cut is at least at this position. Otherwise it has only a cross."""
 
 
 class Lane(NamedTuple):
@@ -80,25 +83,50 @@ def lane_of(plan: Layout, source: Address, target: Address, *, is_cut: bool = Fa
     return lane.until(0.47) if is_cut else lane
 
 
+@lru_cache(maxsize=256)
 def _to_shore(plan: Layout, source: int, own: Box, other: Box) -> Lane:
-    """Return the one lane of all messages to another island. It passes the servers of its own island."""
+    """Return the one lane of all messages to another island.
+
+    It passes the servers of its own island. If a straight lane has no room for a capsule, it makes a turn.
+    """
     (x, y), shore = plan.center(source), own.grown(*[ISLAND_GAP * plan.font / 2] * 2)
-    others = [spot for server, spot in plan.servers.items() if server != source]
     left, right, top, bottom = shore.x, shore.x + shore.w, shore.y, shore.y + shore.h
     shifts = [plan.radius * step for step in (0, -1, 1, -2, 2, -3, 3, -4, 4)]
     if other.x > own.x + own.w or own.x > other.x + other.w:
         ends = [
             (right if other.x > own.x else left, min(max(y + by, top), bottom)) for by in shifts
         ]
+        turns = [(x, end[1], *end) for end in ends if abs(end[1] - y) > 1.5 * plan.reach]
     else:
         ends = [
             (min(max(x + by, left), right), bottom if other.y > own.y else top) for by in shifts
         ]
-    lines = [Line(x, y, *end) for end in ends]
-    free = (one for one in lines if all(one.distance(*spot[:2]) > plan.reach for spot in others))
-    line = next(free, lines[0])
-    start = min(0.9, plan.reach / max(1.0, hypot(line.x2 - x, line.y2 - y)))
-    return Lane(*line.at(start), *line.at((1 + start) / 2), *line[2:])
+        turns = [(end[0], y, *end) for end in ends if abs(end[0] - x) > 1.5 * plan.reach]
+
+    def from_rim(cx: float, cy: float, x2: float, y2: float) -> Lane:
+        away = max(1.0, hypot(cx - x, cy - y))
+        return Lane(*Line(x, y, cx, cy).at(min(0.9, plan.reach / away)), cx, cy, x2, y2)
+
+    straight = [from_rim(*end, *end) for end in ends]
+    lanes = [Lane(*one[:2], *Line(*one[:4]).at(0.5), *one[4:]) for one in straight]
+    lanes += starmap(from_rim, turns)
+    return _roomiest(plan, source, lanes)
+
+
+def _roomiest(plan: Layout, source: int, lanes: list[Lane]) -> Lane:
+    """Return the first lane that passes the other servers, and has room for a capsule near the cut."""
+    island, reach = plan.island_of(source), plan.reach
+    others = [plan.center(one) for one in (island.servers if island else ()) if one != source]
+    barred = tuple([one.box for one in plan.islands if one is not island])
+    half = round(_CAPSULES[1][0] * plan.font), round(_CAPSULES[1][1] * plan.font)
+    best, most = lanes[0], -1
+    for lane in (one for one in lanes if all(one.distance(*spot) > reach for spot in others)):
+        stretch = free_stretch(plan, lane, half, (), barred)
+        if stretch and stretch[1] >= NEAR_THE_CUT:
+            return lane
+        if bool(stretch) > most:
+            best, most = lane, bool(stretch)
+    return best
 
 
 @lru_cache(maxsize=256)
@@ -114,12 +142,12 @@ def _spread(plan: Layout) -> float:
 
 def _arc(plan: Layout, source: Address, target: Address, bend: float) -> Lane:
     """Return an arc from rim to rim, whose middle is about ``bend`` pixels beside the straight line."""
-    line = Line(*plan.center(source), *plan.center(target))
+    line = Line(*plan.anchor(source), *plan.anchor(target))
     (ux, uy), (x, y) = line.direction, line.at(0.5)
     cx, cy = x - 2 * uy * bend, y + 2 * ux * bend
 
     def end(address: Address) -> tuple[float, float]:
-        x, y = plan.center(address)
+        x, y = plan.anchor(address)
         ux, uy = Line(x, y, cx, cy).direction
         away = min(plan.rim(address, ux, uy), 0.9 * hypot(cx - x, cy - y))
         return x + ux * away, y + uy * away
@@ -132,7 +160,7 @@ def _bend(plan: Layout, low: Address, high: Address) -> float:
     """Return how far a link bends. Prefer links that touch nothing, then those with room for a capsule."""
     if not plan.has_labels:
         return 0.0
-    line = Line(*plan.center(low), *plan.center(high))
+    line = Line(*plan.anchor(low), *plan.anchor(high))
     island, length = plan.island_of(high), hypot(line.x2 - line.x1, line.y2 - line.y1)
     inside = Line(*island.box[:2], *island.box.moved(*island.box[2:])[:2]) if island else None
     turn = 1 if line.side(*(inside.at(0.5) if inside else (plan.ring.x, plan.ring.y))) >= 0 else -1
@@ -146,8 +174,9 @@ def _bend(plan: Layout, low: Address, high: Address) -> float:
         points = [point for arc in arcs for point in arc.points(16)]
         nearest = min((hypot(x - o.x, y - o.y) for x, y in points for o in others), default=1e9)
         is_outside = any(not (0 < x < plan.width and 0 < y < plan.footer.y) for x, y in points)
-        yield 1e9 if is_outside else max(0.0, plan.reach + 2 - nearest)
-        for wide, tall in reversed(_CAPSULES) if are_neighbors else ():
+        is_hidden = any(box.contains(*point) for box in plan.clients.values() for point in points)
+        yield 1e9 if is_outside or is_hidden else max(0.0, plan.reach + 2 - nearest)
+        for wide, tall in reversed(_CAPSULES) if are_neighbors or low < 0 else ():
             boxes = (Box.around(*arc.at(0.5), wide * plan.font, tall * plan.font) for arc in arcs)
             # A strong bend would cross the lanes to other servers.
             yield abs(bend) > _MOST_FOR_CAPSULES * length or not all(map(plan.is_free, boxes))

@@ -69,9 +69,7 @@ def layout(
     places = _corners(plan)
     if groups:
         right, left = places[:2]
-        step = min(left.w + 6, (right.x - left.x) / 3)
-        inner = right.moved(-step, 0), left.moved(step, 0)
-        places = right, left, *(inner if step > left.w else ())
+        places = _in_a_row(right, left, max(2, len(clients)), plan.font)
         plan = _with_islands(plan, groups, left.y + left.h + 6)
     # If there are more clients than places, divide each place into rows and columns.
     parts, boxes = max(1, ceil(sqrt(len(clients) / len(places)))), {}
@@ -96,7 +94,7 @@ def _ring_layout(
     width, height = size
     side = min(width / 1.15, height)
     wanted = max(_FONT * text_scale, (0.6 + 0.4 * text_scale) * side / 36)
-    font = round(min(wanted, max(10.0, side / 22)))
+    font = round(min(wanted, max(10.0, side / 22) * (1 + text_scale) / 2))
     low = 1.9 * font * has_footer
     footer = Box(_MARGIN, height - low, width - 2 * _MARGIN, max(0.0, low - 2))
     room = Box(_MARGIN, _MARGIN, width - 2 * _MARGIN, footer.y - 2 * _MARGIN)
@@ -139,6 +137,16 @@ def _corners(plan: Layout) -> tuple[Box, ...]:
     high = min(2 * line_height(plan.font) + 5, 0.14 * plan.height)
     xs, ys = (plan.width - _MARGIN - wide, _MARGIN), (_MARGIN, plan.footer.y - _MARGIN - high)
     return tuple(Box(x, y, wide, high) for y in ys for x in xs)
+
+
+def _in_a_row(right: Box, left: Box, count: int, font: float) -> tuple[Box, ...]:
+    """Return up to ``count`` places for clients above the islands, from both corners towards the middle."""
+    room = right.x + right.w - left.x + _MARGIN
+    count = max(2, min(count, int(room / (3.2 * font))))
+    step = min(left.w + _MARGIN, room / count)
+    ends = ((left.x + room - step, -step), (left.x, step))
+    xs = [x + at * by for at in range(count) for x, by in ends][:count]
+    return tuple([left._replace(x=x, w=step - _MARGIN) for x in xs])
 
 
 def _largest_radius(
@@ -220,7 +228,7 @@ def _with_islands(plan: Layout, groups: Groups, top: float) -> Layout:
 def _cells(groups: Groups, room: Box, font: float) -> Iterator[tuple[tuple[int, ...], Box]]:
     """Yield the region of each group. The groups stand side by side; if they are many, small ones are stacked."""
     gap, least = ISLAND_GAP * font, _CAPTION * font
-    most = max(2, int((room.w + gap) // (least + gap)) - (max(map(len, groups)) > 3))
+    most = max(2, int((room.w + gap) // (0.96 * least + gap)) - (max(map(len, groups)) > 3))
     columns = [[group] for group in groups]
     while len(columns) > most:
         pairs = combinations(columns, 2)

@@ -82,10 +82,20 @@ class Layout:
         x, y, w, h = self.clients[address]
         return x + w / 2, y + h / 2
 
+    def anchor(self, address: Address) -> tuple[float, float]:
+        """Return the point at which the lanes of a server or a client aim.
+
+        Above islands, clients stand in a row. Their lanes begin below them, and so pass no other client.
+        """
+        x, y = self.center(address)
+        return (x, y + self.clients[address].h / 2) if address < 0 and self.islands else (x, y)
+
     def rim(self, address: Address, ux: float, uy: float) -> float:
-        """Return the distance from the center of a server or client to the ends of its lanes in a direction."""
+        """Return the distance from the anchor of a server or client to the ends of its lanes in a direction."""
         if address > 0:
             return self.reach
+        if self.islands:
+            return 3.0
         box = self.clients[address]
         return 3 + min(box.w / max(abs(ux), 0.01), box.h / max(abs(uy), 0.01)) / 2
 

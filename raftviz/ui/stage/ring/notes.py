@@ -19,9 +19,14 @@ _DIRECTIONS = [(cos(pi * turn / 12), sin(pi * turn / 12)) for turn in range(24)]
 
 @lru_cache(maxsize=512)
 def note_of(
-    plan: Layout, server: int, lines: tuple[Words, ...], *, may_cover_lanes: bool = False
+    plan: Layout,
+    server: int,
+    lines: tuple[Words, ...],
+    taken: tuple[Box, ...] = (),
+    *,
+    may_cover_lanes: bool = False,
 ) -> NoteSign | None:
-    """Return the note with these lines beside a server, or None if it has no room."""
+    """Return the note with these lines beside a server, or None if it has no room outside ``taken``."""
     if not lines or not plan.has_labels:
         return None
     others = [box for other, box in note_places(plan).items() if other != server]
@@ -29,7 +34,8 @@ def note_of(
     for avoided, widest in product(([*lanes, *others], lanes), (_WIDEST, 5.0)):
         shown = tuple(part for line in lines for part in _wrapped(line, widest))
         wide = max(text_width(text, plan.font, bold=tone == "broken") for text, tone in shown)
-        if box := _place(plan, server, wide, len(shown) * line_height(plan.font), avoided):
+        high = len(shown) * line_height(plan.font)
+        if box := _place(plan, server, wide, high, [*taken, *avoided]):
             return NoteSign(server, shown, box, plan.font)
     return None
 

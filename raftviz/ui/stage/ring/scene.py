@@ -4,6 +4,7 @@ Between two events, only timers, messages and motions change. All other parts ar
 """
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 from raftviz.core.session.selection import (
     Picked,
@@ -172,10 +173,14 @@ def still_parts(plan: Layout, frame: StageFrame, marks: Marks = NO_MARKS) -> Clu
             lane = link_of(plan, link.source, link.target)
             links.append(LinkSign(link.source, link.target, lane, "pointed", plan.token))
     subjects, notes = {*actors, server_of(marks.selected)}, list[NoteSign]()
-    for server in sorted(state.servers, key=lambda one: one.id not in subjects):
-        note = signs.note_sign(plan, server, is_subject=server.id in subjects)
-        if note and not any(note.box.touches(other.box) for other in notes):
-            notes.append(note)
+    for server in sorted(
+        state.servers, key=lambda one: (not one.is_broken, one.id not in subjects)
+    ):
+        note_at = partial(signs.note_sign, plan, server, is_subject=server.id in subjects)
+        note, taken = note_at(), tuple([other.box for other in notes])
+        if note and any(map(note.box.touches, taken)):
+            note = note_at(taken=taken)
+        notes += [note] if note else []
     halos: list[Picked] = [*marks.highlighted]
     # If a lesson or an explanation highlights servers, these are the subject.
     if not any(isinstance(one, PickedServer) for one in halos):

@@ -88,7 +88,8 @@ def accessible_things(
         flight = state.flights.get(sign.id)
         if flight is not None:
             _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
-            said = [f"“{sign.way.look.says}”"] if not sign.face.is_routine else []
+            says = sign.way.look.says
+            said = [f"“{says}”"] if says and not sign.face.is_routine else []
             words = "\n".join([_message_name(flight, moment.naming), *said, *rest])
             yield thing(sign.picked, text_without_terms(words, moment), sign.box)
 

@@ -5,7 +5,7 @@ from itertools import permutations
 
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import Network
-from raftviz.ui.base.theme.geometry import text_width
+from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.model.islands import Groups
@@ -81,17 +81,22 @@ def _lines(plan: Layout, server: ServerState) -> tuple[str, ...]:
     return (word,) if server.status is Status.CRASHED or not term else (term,)
 
 
-def note_sign(plan: Layout, server: ServerState, *, is_subject: bool) -> NoteSign | None:
-    """Return the note beside a server, or None if it has none."""
+def note_sign(
+    plan: Layout, server: ServerState, *, is_subject: bool, taken: tuple[Box, ...] = ()
+) -> NoteSign | None:
+    """Return the note beside a server, or None. If it has too little room, its last lines are omitted."""
     lines = server.notes + server.remarks if is_subject else server.notes
     has_word = server.word and server.word not in _lines(plan, server)
     word = (Words(server.word, "text"),) if has_word else ()
-    if note := note_of(plan, server.id, word + lines):
+    if note := note_of(plan, server.id, word + lines, taken):
         return note
     # Many lanes end at a candidate, and its rim says the same as its word and its number of votes.
     if server.votes and len(server.notes) == 1:
-        return note_of(plan, server.id, lines)
-    return note_of(plan, server.id, word + server.notes, may_cover_lanes=True)
+        return note_of(plan, server.id, lines, taken)
+    lines = word + server.notes
+    while lines and not (note := note_of(plan, server.id, lines, taken, may_cover_lanes=True)):
+        lines = lines[:-1]
+    return note
 
 
 def crown_offset(plan: Layout, server: ServerState, sign: ServerSign) -> Offset:
