@@ -33,7 +33,7 @@ WITHOUT_RECORDINGS = (
         "ui/teaching/lessons/",
         "ui/panels/next_events/",
         "ui/teaching/help/first_election.py",
-        "ui/stage/ring/links.py",
+        "ui/stage/ring/planned_partition.py",
     ),
 )
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from itertools import combinations, product
-from math import hypot
+from math import dist, hypot
 from random import Random
 from statistics import median
 from typing import NamedTuple
@@ -52,7 +52,7 @@ class Recorder(QPainter):
         self.image = QImage(1, 1, QImage.Format.Format_RGB32)
         super().__init__(self.image)
         self.texts, self.tiles, self.owner = list[Text](), list[Box](), None
-        side = PictureSide(moment, (), "A sentence.", False, subject_of(moment))  # noqa: FBT003
+        side = PictureSide(moment, (), "A sentence.", False, subject_of(moment))
         paint_look, paint_placed = logs_painter.paint_look, shapes.paint_placed
 
         def look(p, look, box, *rest):
@@ -123,7 +123,11 @@ def misplaced_capsules(diagram: ClusterPicture) -> Iterator[str]:
         look, lane = sign.way.look, sign.lane
         start = min((*plan.servers, *plan.clients), key=lambda one: gap(plan, one, *lane[:2]))
         is_drawn = any(one.lane == lane for one in diagram.lanes)
-        if lane.distance(sign.x, sign.y) > 1 or start != look.source or not is_drawn:
+        if (
+            min(dist(point, (sign.x, sign.y)) for point in lane.points(400)) > 2
+            or start != look.source
+            or not is_drawn
+        ):
             yield f"“{look.says}” is not on its lane"
         if sign.face.rows and any(covers(sign.box, server) for server in diagram.servers):
             yield f"“{look.says}” covers a server"
@@ -149,7 +153,9 @@ def test_no_text_covers_anything_and_each_capsule_lies_on_its_lane(servers: int)
             assert [*overlaps(seen), *misplaced_capsules(seen.diagram)] == [], (seed, moment.count)
 
 
-@pytest.mark.parametrize(("theme", "least_px"), [(LIGHT, 12), (PROJECTOR, 18)], ids=["light", "projector"])
+@pytest.mark.parametrize(
+    ("theme", "least_px"), [(LIGHT, 12), (PROJECTOR, 18)], ids=["light", "projector"]
+)
 def test_a_picture_has_few_texts_and_no_small_ones(theme: Theme, least_px: int) -> None:
     every = (one for servers in range(3, 8) for one in random_moments(servers, 3, 6, USUAL_DETAILS))
     pictures = [Recorder(moment, theme).texts for moment in every if has_short_logs(moment)]

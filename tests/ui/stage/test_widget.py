@@ -1,16 +1,21 @@
 """Tests of the stage in the main window."""
 
+import attrs
 import pytest
 from PySide6.QtCore import QEvent, QPoint
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.ring.partition_planner import PartitionBar
+from raftviz.ui.stage.widget import Stage
+from tests.core.sim.worlds import a_world, do
 from tests.ui.user import Person
+from tests.ui.worlds import now
 
 
 @pytest.fixture
@@ -102,3 +107,65 @@ def test_a_tab_that_covers_the_timeline_gets_more_height(person: Person) -> None
             QApplication.processEvents()
         heights.append(window.docks[panel].height())
     assert heights[0] == heights[2] < heights[1]
+
+
+# Motions
+
+
+@pytest.fixture
+def stage(qtbot) -> Stage:
+    made = Stage()
+    qtbot.addWidget(made)
+    made.canvas.resize(580, 460)
+    return made
+
+
+def show_partition(stage: Stage):
+    """Show a cluster, and then the moment in which it is partitioned. Return this moment."""
+    world = a_world()
+    stage.show_moment(now(world))
+    do(world, "partition S1 S3")
+    stage.show_moment(now(world))
+    return now(world)
+
+
+def arrived(stage: Stage) -> float:
+    """Return how far the servers have come on their way to the islands, from 0 to 1."""
+    return stage.canvas.picture.opacity
+
+
+def test_while_time_passes_a_motion_follows_it_forwards_and_backwards(stage: Stage) -> None:
+    stage.set_playing(playing=True)
+    moment, seen = show_partition(stage), []
+    for part in (0, 0.5, 1, 0.5):
+        time_us = round(part * motion_us(moment.history.settings))
+        stage.show_moment(attrs.evolve(moment, time_us=time_us))
+        seen.append(arrived(stage))
+    assert 0 == seen[0] < seen[1] == seen[3] < seen[2] == 1
+
+
+def test_a_paused_stage_comes_to_rest(stage: Stage) -> None:
+    stage.rests_slowly = True
+    show_partition(stage)
+    seen = []
+    for part in (0, 0.5, 1):
+        stage._rest.setCurrentTime(round(part * stage._rest.duration()))
+        seen.append(arrived(stage))
+    assert 0 == seen[0] < seen[1] < seen[2] == 1
+
+
+def test_a_motion_that_has_come_to_rest_does_not_start_again_with_the_playback(
+    stage: Stage,
+) -> None:
+    show_partition(stage)
+    stage.set_playing(playing=True)
+    assert arrived(stage) == 1
+
+
+@pytest.mark.parametrize("playing", [False, True])
+def test_with_reduced_motion_servers_are_on_their_islands_at_once(stage: Stage, playing) -> None:
+    stage.rests_slowly = True
+    stage.set_reduced_motion(reduced=True)
+    stage.set_playing(playing=playing)
+    show_partition(stage)
+    assert arrived(stage) == 1

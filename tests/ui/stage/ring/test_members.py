@@ -150,7 +150,7 @@ def test_commands_that_change_members_are_enabled_according_to_the_selected_serv
 def test_during_joint_consensus_each_server_shows_whether_it_is_an_old_or_new_voter(
     person: Person,
 ) -> None:
-    assert not picture(person).notes
+    assert not {"old", "new", "old and new"} & {*texts_of(picture(person))}
     person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
     step_until_voters_change(person)
     assert texts_of(picture(person)) == ["old and new"] * 3 + ["new"] * 2
@@ -161,7 +161,7 @@ def test_adding_a_single_server_shows_no_joint_consensus(person: Person) -> None
     """Dissertation §4.1: each server needs only a majority of the members in its own log."""
     add(person, 4)
     step_until_voters_change(person)
-    assert not picture(person).notes
+    assert not {"old", "new", "old and new"} & {*texts_of(picture(person))}
 
 
 def is_asking(record: Record) -> bool:
@@ -211,10 +211,10 @@ def test_a_leader_that_removes_itself_is_still_shown_as_leader(person: Person) -
 
 
 def test_a_leader_with_a_lease_is_marked(person: Person) -> None:
-    assert not picture(person).notes
+    assert person.leader().id not in [note.server for note in picture(person).notes]
     person.window.controller.dispatch(SetOption("reads", "lease"))
     person.session.advance_to(person.session.time_us + ms(200))
-    assert [note.server for note in picture(person).notes] == [person.leader().id]
+    assert person.leader().id in [note.server for note in picture(person).notes]
 
 
 def test_the_sides_of_a_partition_count_only_members(person: Person) -> None:

@@ -1,46 +1,50 @@
 """Tests of the cluster diagram as data, without a window."""
 
-from itertools import combinations
+from itertools import combinations, product
+from math import dist, hypot
 
 import attrs
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
-from raftviz.ui.stage.ring.server_labels import (
-    AWAITS_APPLY,
-    AWAITS_MAJORITY,
-    AWAITS_READ_INDEX,
-    DAMAGED_DISK,
-    READ_INDEX,
-)
 
+from raftviz.core.explain.subject import subject_of
 from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.properties.properties import PROPERTIES
+from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.selection import PickedClient, PickedLink, PickedMessage, PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
-from raftviz.ui.base.theme.geometry import Box, Line, text_width
+from raftviz.ui.base.theme.geometry import Line, text_width
+from raftviz.ui.stage.model.motion import MotionClock
+from raftviz.ui.stage.model.servers import (
+    AWAITS_APPLY,
+    AWAITS_MAJORITY,
+    AWAITS_READ_INDEX,
+    DAMAGED_DISK,
+    READ_INDEX,
+)
+from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import layout as ring
-from raftviz.ui.stage.ring.message_data import Messages
-from raftviz.ui.stage.ring.message_layout import FALL_US, MOST_WITH_TAGS
-from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.lanes import lane_of, link_of
+from raftviz.ui.stage.ring.message_data import Tokens
+from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
-from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.scene import MOST_LANES, RingScene
 from raftviz.ui.stage.ring.screen_reader_text import summary
-from raftviz.ui.stage.ring.symbol_data import ServerSign
-from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, played
+from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, led_by, played
 from tests.ui.worlds import (
     SIZE,
     candidate,
     election_world,
+    frame_at,
     leader,
     now,
     picture,
     quiet_world,
     step_until,
+    texts_of,
     world,
     world_with_lost_message,
 )
@@ -54,36 +58,27 @@ def _in_flight(seen: World) -> tuple[int, int, int]:
     return flight.id, flight.sent_us, flight.arrives_us
 
 
-def test_a_message_is_in_the_middle_of_its_link_after_half_its_latency() -> None:
+def test_a_token_is_in_the_middle_of_its_lane_after_half_its_latency() -> None:
     seen = step_until(world(until_ms=1_000), lambda it: len(it.flights) >= 4)
     number, sent, arrives = _in_flight(seen)
-    half = picture(seen, (sent + arrives) / 2).message(number)
-    assert half is not None
-    assert (half.x, half.y) == pytest.approx(half.way.line.at(0.5))
+    half = picture(seen, (sent + arrives) / 2, is_still=False).message(number)
+    assert (half.x, half.y) == pytest.approx(half.lane.at(0.5))
 
 
-def test_a_message_starts_outside_its_sender() -> None:
-    seen = quiet_world()
-    number, sent, _ = _in_flight(seen)
-    shown = picture(seen, sent)
-    sign = shown.message(number)
-    assert sign is not None
-    sender = shown.server(sign.way.source)
-    assert _distance(sign.x, sign.y, sender.x, sender.y) >= sender.radius
+@pytest.mark.parametrize("servers", [2, 5, 9])
+def test_a_lane_leads_from_the_rim_of_its_sender_to_the_rim_of_its_receiver(servers: int) -> None:
+    plan = picture(world(servers)).plan
+    for target in range(2, servers + 1):
+        lane = lane_of(plan, 1, target)
+        gaps = dist(lane[:2], plan.center(1)), dist(lane[4:], plan.center(target))
+        assert gaps == pytest.approx((plan.reach, plan.reach))
 
 
-def test_a_message_ends_outside_its_receiver() -> None:
-    seen = quiet_world()
-    number, _, arrives = _in_flight(seen)
-    shown = picture(seen, arrives)
-    sign = shown.message(number)
-    assert sign is not None
-    receiver = shown.server(sign.way.target)
-    assert _distance(sign.x, sign.y, receiver.x, receiver.y) >= receiver.radius
-
-
-def _distance(x1: float, y1: float, x2: float, y2: float) -> float:
-    return float(((x1 - x2) ** 2 + (y1 - y2) ** 2) ** 0.5)
+def test_each_direction_of_a_link_has_its_own_lane() -> None:
+    plan = picture(world()).plan
+    for one, other in combinations(plan.servers, 2):
+        middles = lane_of(plan, one, other).at(0.5), lane_of(plan, other, one).at(0.5)
+        assert dist(*middles) > 2 * plan.token
 
 
 def test_each_message_in_flight_has_a_symbol_with_its_id() -> None:
@@ -91,100 +86,78 @@ def test_each_message_in_flight_has_a_symbol_with_its_id() -> None:
     assert {sign.id for sign in picture(seen).messages} == set(seen.flights)
 
 
-def test_the_path_of_a_message_is_reused_after_another_event() -> None:
-    seen = quiet_world()
-    before = {sign.id: sign.way for sign in picture(seen).messages}
+def test_the_way_of_a_message_is_reused_after_another_event() -> None:
+    seen, scene = quiet_world(), RingScene()
+    frame = frame_at(now(seen))
+    before = {sign.id: sign.way for sign in scene.picture(frame, SIZE).messages}
     seen.step()
-    after = {sign.id: sign.way for sign in picture(seen).messages}
+    frame = attrs.evolve(frame, state=stage_state(now(seen), previous=frame.state))
+    after = {sign.id: sign.way for sign in scene.picture(frame, SIZE).messages}
     assert all(after[number] is before[number] for number in before.keys() & after.keys())
 
 
 def test_an_earlier_moment_has_the_same_message_positions_again() -> None:
-    seen = quiet_world()
-    moment, then = now(seen), picture(seen)
-    seen.run_until(seen.time_us + ms(500))
-    picture(seen)
-    again = cluster_picture(moment, moment.time_us, SIZE)
+    seen, scene = quiet_world(), RingScene()
+    frame = frame_at(now(seen))
+    then = scene.picture(frame, SIZE)
+    seen.run_until(seen.time_us + ms(100))
+    scene.picture(frame_at(now(seen)), SIZE)
+    again = scene.picture(frame, SIZE)
     assert [(s.id, s.x, s.y) for s in again.messages] == [(s.id, s.x, s.y) for s in then.messages]
 
 
-def test_two_messages_that_meet_on_a_link_do_not_overlap() -> None:
+def test_while_time_passes_heartbeats_are_dots_without_lanes() -> None:
+    seen = step_until(world(until_ms=1_000), lambda it: len(it.flights) >= 4)
+    shown = picture(seen, is_still=False)
+    assert {sign.face.is_routine for sign in shown.tokens} == {True}
+    assert not shown.lanes
+
+
+def test_in_a_still_picture_each_heartbeat_has_a_lane() -> None:
+    shown = picture(step_until(world(until_ms=1_000), lambda it: len(it.flights) >= 4))
+    assert {sign.lane for sign in shown.lanes} == {sign.lane for sign in shown.messages}
+
+
+def test_if_too_many_lanes_are_in_use_only_capsules_have_one() -> None:
+    seen = a_world(9, disk_us=(0, 0))
+    do(seen, *(f"timeout S{server}" for server in range(1, 6)))
+    shown = picture(seen)
+    assert len(shown.messages) > MOST_LANES
+    assert [sign.lane for sign in shown.lanes] == [sign.lane for sign in shown.capsules]
+
+
+def test_a_message_among_thousands_has_the_same_position_as_among_few() -> None:
     seen = quiet_world()
-    flight = next(f for f in seen.flights.values() if f.source > 0 < f.target)
-    back = attrs.evolve(flight, id=1 << 40, source=flight.target, target=flight.source)
-    seen.schedule_flight(back)
+    token = next(iter(picture(seen).tokens))
+    for i in range(1_000):
+        seen.schedule_flight(attrs.evolve(seen.flights[token.id], id=(1 << 40) + i))
     perform(seen, acts.SetLoss(0.0))
-    shown = picture(seen, (flight.sent_us + flight.arrives_us) / 2)
-    one, other = shown.message(flight.id), shown.message(back.id)
-    assert one is not None
-    assert other is not None
-    assert _distance(one.x, one.y, other.x, other.y) > 0.5 * one.way.face.size
+    many = picture(seen).message(token.id)
+    assert (many.x, many.y) == pytest.approx((token.x, token.y))
 
 
-def test_a_heartbeat_is_drawn_as_a_dot() -> None:
-    seen = world(until_ms=1_000)
-    seen = step_until(seen, lambda it: len(it.flights) >= 4)
-    shapes = {sign.way.face.shape for sign in picture(seen).messages}
-    assert shapes <= {"dot", "accepted"}
-
-
-def test_messages_have_no_captions_if_there_are_too_many() -> None:
+def test_with_reduced_motion_a_message_has_few_positions() -> None:
     seen = quiet_world()
-    flight = next(iter(seen.flights.values()))
-    for i in range(MOST_WITH_TAGS + 1):
-        seen.schedule_flight(attrs.evolve(flight, id=(1 << 40) + i))
-    perform(seen, acts.SetLoss(0.0))
-    assert not picture(seen).tags
-    assert not picture(seen).captions
-
-
-def test_a_message_among_very_many_has_the_same_position_as_among_few() -> None:
-    seen = quiet_world()
-    flight = next(iter(seen.flights.values()))
-    perform(seen, acts.SetLoss(0.0))
-    few = picture(seen).message(flight.id)
-    for i in range(MOST_WITH_TAGS):
-        seen.schedule_flight(attrs.evolve(flight, id=(1 << 40) + i))
-    perform(seen, acts.SetLoss(0.0))
-    many = picture(seen).message(flight.id)
-    assert (many.x, many.y) == pytest.approx((few.x, few.y))
+    number, sent, arrives = _in_flight(seen)
+    times = range(sent, arrives, (arrives - sent) // 12)
+    signs = [picture(seen, time_us, reduced_motion=True).message(number) for time_us in times]
+    assert len({(sign.x, sign.y) for sign in signs}) == 4
 
 
 # Lost messages
 
 
-def test_a_cross_marks_the_position_where_a_message_was_lost() -> None:
+def test_a_lost_message_stays_where_it_was_lost() -> None:
     seen, flight = world_with_lost_message()
-    sign = next(sign for sign in picture(seen).lost if sign.id == flight.id)
-    place = sign.way.line.at(flight.position(seen.time_us))
-    assert (sign.cross_x, sign.cross_y) == pytest.approx(place)
+    for later_us in (0, 2_000):
+        way = picture(seen, seen.time_us + later_us).message(flight.id).way
+        assert way.look.token.outline == "lost"
+        assert way.part(seen.time_us + later_us) == pytest.approx(flight.position(seen.time_us))
 
 
-def test_a_lost_message_moves_away_from_its_link() -> None:
+def test_a_lost_message_disappears_after_the_time_of_a_motion() -> None:
     seen, flight = world_with_lost_message()
-    later = picture(seen, seen.time_us + FALL_US / 2)
-    sign = next(sign for sign in later.lost if sign.id == flight.id)
-    link = sign.way.line
-    assert link.distance(sign.x, sign.y) > link.distance(sign.cross_x, sign.cross_y) + 1
-
-
-def test_a_lost_message_fades() -> None:
-    seen, flight = world_with_lost_message()
-    early = picture(seen, seen.time_us + FALL_US * 0.2).message(flight.id)
-    late = picture(seen, seen.time_us + FALL_US * 0.9).message(flight.id)
-    assert early.left > late.left
-
-
-def test_a_lost_message_disappears_after_its_animation() -> None:
-    seen, flight = world_with_lost_message()
-    assert picture(seen, seen.time_us + FALL_US).message(flight.id) is None
-
-
-def test_with_reduced_motion_a_lost_message_stays_at_its_cross() -> None:
-    seen, flight = world_with_lost_message()
-    shown = picture(seen, seen.time_us + FALL_US * 0.9, reduced_motion=True)
-    sign = next(sign for sign in shown.lost if sign.id == flight.id)
-    assert (sign.x, sign.y) == (sign.cross_x, sign.cross_y)
+    assert picture(seen, seen.time_us + motion_us(seen.settings)).message(flight.id) is None
 
 
 # Servers
@@ -206,27 +179,45 @@ def test_the_leader_is_marked_as_leader() -> None:
     assert picture(seen).server(leader(seen)).face.role == "leader"
 
 
-def test_a_crashed_server_shows_the_number_of_entries_on_its_disk() -> None:
-    seen = quiet_world()
-    down = leader(seen)
-    perform(seen, acts.Crash(down))
-    count = seen.hosts[down].disk.durable.log.last_index
-    words = " ".join(label.text for label in picture(seen).labels if label.of == PickedServer(down))
-    assert f"disk: {count} entries" in words
+@pytest.mark.parametrize("size", [SIZE, (480.0, 340.0)])
+@pytest.mark.parametrize("servers", [3, 5, 9])
+def test_a_crashed_server_has_its_word(servers: int, size: tuple[float, float]) -> None:
+    seen = a_world(servers)
+    do(seen, "crash S2")
+    shown = picture(seen, size=size)
+    assert seen.hosts[2].status_word in (*shown.server(2).face.lines, *texts_of(shown))
+
+
+@pytest.mark.parametrize("term", [7, 123_456, 10**15])
+def test_a_high_term_fits_into_its_server(term: int) -> None:
+    face = picture(played(f"cluster 3\nserver S1 term={term}").world).server(1).face
+    assert text_width(face.lines[0], face.font) < 2 * face.radius
+
+
+def test_the_subject_has_a_halo() -> None:
+    seen = a_world()
+    do(seen, "timeout S2")
+    assert picture(seen, subject=subject_of(now(seen))).halos == (PickedServer(2),)
+
+
+def test_highlighted_servers_replace_the_halo_of_the_subject() -> None:
+    seen, marks = a_world(), Marks(highlighted=frozenset({PickedServer(4)}))
+    do(seen, "timeout S2")
+    assert picture(seen, subject=subject_of(now(seen)), marks=marks).halos == (PickedServer(4),)
 
 
 @pytest.mark.parametrize("then", [(), ("pause S2",), ("timeout S2",), ("crash S2", "restart S2")])
-def test_a_server_with_a_damaged_disk_has_a_label(then: tuple[str, ...]) -> None:
+def test_a_server_with_a_damaged_disk_has_a_note(then: tuple[str, ...]) -> None:
     seen = a_world()
     do(seen, "damage S2", *then)
-    marked = [label.of for label in picture(seen).labels if label.text == DAMAGED_DISK]
-    assert marked == [PickedServer(2)]
+    marked = [note.server for note in picture(seen).notes if DAMAGED_DISK in note.lines[0].text]
+    assert marked == [2]
 
 
-def test_a_server_that_has_replaced_its_damaged_data_has_no_label() -> None:
+def test_a_server_that_has_replaced_its_damaged_data_has_no_note() -> None:
     seen = a_world()
     do(seen, "variant-on corrupt_state_ignored", "damage S2", "crash S2", "restart S2")
-    assert DAMAGED_DISK not in [label.text for label in picture(seen).labels]
+    assert DAMAGED_DISK not in texts_of(picture(seen))
 
 
 @pytest.mark.parametrize(
@@ -242,11 +233,12 @@ def test_a_server_that_has_replaced_its_damaged_data_has_no_label() -> None:
         ),
     ],
 )
-def test_a_server_says_what_its_read_waits_for(before, server, lines) -> None:
+def test_only_the_subject_says_what_its_read_waits_for(before, server, lines) -> None:
     read = f"request get x to S{server} from C2", f"deliver ClientRequest C2 -> S{server}"
     start = "cluster 3 reads=index", "timeout S1", "until any_leader and logs_agree"
     seen = played("\n".join((*start, *before, *read))).world
-    assert [one.text for one in picture(seen).labels if one.of == PickedServer(server)] == lines
+    assert " ".join(texts_of(picture(seen, subject=subject_of(now(seen))))) == " ".join(lines)
+    assert not picture(seen).notes
 
 
 def test_a_crashed_server_has_no_timer() -> None:
@@ -261,98 +253,92 @@ def test_a_paused_server_is_marked_as_paused() -> None:
     assert picture(seen).server(2).face.status is Status.PAUSED
 
 
-def test_servers_with_unfinished_disk_writes_are_marked() -> None:
-    seen = step_until(quiet_world(), lambda it: any(h.disk.writes for h in it.hosts.values()))
-    writing = {host.id for host in seen.hosts.values() if host.disk.writes}
-    assert {sign.id for sign in picture(seen).servers if sign.face.unwritten} == writing
-
-
 def test_a_violated_property_is_named_beside_its_server() -> None:
-    shown = picture(quiet_world(), broken={3: "Election Safety"})
-    words = [label.text for label in shown.labels if label.tone == "broken"]
-    assert " ".join(words) == "Election Safety"
+    (note,) = picture(led_by(), broken={3: "Election Safety"}).notes
+    assert (note.server, note.lines) == (3, (("Election Safety", "broken"),))
 
 
 # Votes
 
 
-def test_a_candidate_has_a_vote_symbol_for_each_voter() -> None:
-    shown = picture(election_world())
-    assert [pip.picked.voter for pip in shown.pips] == [1, 2, 3, 4, 5]
+def _votes(seen: World) -> dict[int, str]:
+    signs = picture(seen).server(candidate(seen)).vote_signs
+    return {sign.picked.voter: sign.state for sign in signs}
 
 
-def test_a_candidate_votes_for_itself() -> None:
+def test_a_candidate_has_a_segment_for_each_voter_and_its_own_vote_comes_first() -> None:
     seen = election_world()
-    own = next(pip for pip in picture(seen).pips if pip.picked.voter == candidate(seen))
-    assert own.state == "granted"
+    assert sorted(_votes(seen)) == [1, 2, 3, 4, 5]
+    assert next(iter(_votes(seen).items())) == (candidate(seen), "granted")
 
 
-def test_the_vote_symbol_of_a_crashed_server_shows_that_it_cannot_vote() -> None:
+def test_the_segment_of_a_crashed_server_shows_that_it_cannot_vote() -> None:
     seen = election_world()
-    down = next(host.id for host in seen.hosts.values() if not host.is_up)
-    assert next(pip for pip in picture(seen).pips if pip.picked.voter == down).state == "cannot"
+    assert _votes(seen)[next(host.id for host in seen.hosts.values() if not host.is_up)] == "cannot"
 
 
 def test_votes_are_shown_as_coming_while_their_requests_are_in_flight() -> None:
     seen = election_world()
     seen.run_until(seen.time_us + ms(5))
-    states = [pip.state for pip in picture(seen).pips]
-    assert states.count("coming") == 3
+    assert [*_votes(seen).values()].count("coming") == 3
 
 
-def test_the_label_of_a_candidate_counts_its_votes() -> None:
-    texts = {label.text for label in picture(election_world()).labels}
-    assert texts & {"candidate · 1 of 3 votes", "1 of 3 votes"}
-
-
-def test_a_single_server_needs_one_vote() -> None:
-    alone = a_world(1, variants=("single_node_no_win",))
-    do(alone, "timeout S1")
-    assert any(label.text.endswith("1 of 1 vote") for label in picture(alone).labels)
+@pytest.mark.parametrize(("servers", "needed"), [(1, 1), (4, 3), (5, 3), (9, 5)])
+def test_the_rim_of_a_candidate_marks_the_majority(servers: int, needed: int) -> None:
+    seen = a_world(servers, variants=("single_node_no_win",))
+    do(seen, "timeout S1")
+    assert picture(seen).server(1).face.needed == needed
 
 
 # Partitions and cut links
 
 
-def test_a_partition_cuts_every_link_between_its_groups() -> None:
-    seen = quiet_world()
-    perform(seen, acts.Partition(((1, 2), (3, 4, 5))))
-    cut = {(link.source, link.target) for link in picture(seen).links if link.cut}
-    assert cut == {(1, 3), (1, 4), (1, 5), (2, 3), (2, 4), (2, 5)}
+def test_without_faults_there_are_no_links() -> None:
+    assert picture(quiet_world()).links == ()
 
 
-@pytest.mark.slow
-@given(st.lists(st.integers(0, 2), min_size=3, max_size=9))
-def test_cut_links_are_marked_at_the_boundary_of_the_partition(home: list[int]) -> None:
-    seen = world(len(home))
-    groups = tuple(tuple(i + 1 for i, g in enumerate(home) if g == k) for k in sorted(set(home)))
-    perform(seen, acts.Partition(groups))
-    shown = picture(seen)
-    for link in shown.links:
-        if link.cut is not None:
-            assert min(wall.distance(link.cut.x, link.cut.y) for wall in shown.walls) < 0.01
+def test_a_link_appears_when_the_mouse_points_at_it() -> None:
+    (link,) = picture(world(), marks=Marks(hovered=PickedLink(1, 3))).links
+    assert link.picked == PickedLink(1, 3)
 
 
-def test_a_message_to_the_other_side_is_lost_at_the_boundary_of_the_partition() -> None:
-    seen = quiet_world()
-    leader_id = leader(seen)
-    perform(seen, acts.Partition(((leader_id,), tuple(i for i in seen.hosts if i != leader_id))))
-    since = seen.time_us
-    seen = step_until(seen, lambda it: any(s.way.since_us > since for s in picture(it).lost))
-    shown = picture(seen)
-    sign = next(sign for sign in shown.lost if sign.way.since_us > since)
-    near = min(wall.distance(sign.cross_x, sign.cross_y) for wall in shown.walls)
-    assert near < 3 * sign.way.face.size
-
-
-def test_a_link_that_is_cut_in_one_direction_shows_this_direction() -> None:
-    seen = quiet_world()
+def test_a_link_that_is_cut_in_one_direction_has_a_barrier_on_this_lane() -> None:
+    seen = world()
     perform(seen, acts.Cut(3, 1))
-    link = next(link for link in picture(seen).links if link.cut)
-    assert link.cut is not None
-    assert not link.cut.both
-    to_first = (link.line.x1 - link.line.x2, link.line.y1 - link.line.y2)
-    assert link.cut.ux * to_first[0] + link.cut.uy * to_first[1] > 0
+    shown = picture(seen)
+    assert [(link.kind, link.lane) for link in shown.links] == [("cut", lane_of(shown.plan, 3, 1))]
+
+
+@pytest.mark.parametrize("size", [SIZE, (780.0, 267.0), (460.0, 320.0)])
+@pytest.mark.parametrize("groups", ["S1 | S2 S3", "S1 S3 | S2 S4 S5", "S2 | S4 S7 | S1 S3 S5 S6"])
+def test_each_server_is_on_its_island_and_no_barriers_are_needed(groups: str, size) -> None:
+    seen = a_world(groups.count("S"))
+    do(seen, f"partition {groups}")
+    shown = picture(seen, size=size)
+    assert len(shown.islands) == groups.count("|") + 1
+    for island in shown.islands:
+        inner = island.box.grown(-shown.plan.radius, -shown.plan.radius)
+        assert {s.id for s in shown.servers if inner.contains(s.x, s.y)} == {*island.servers}
+    assert not any(one.box.touches(other.box) for one, other in combinations(shown.islands, 2))
+    assert not shown.links
+
+
+@pytest.mark.parametrize("size", [SIZE, (780.0, 267.0), (460.0, 320.0)])
+@pytest.mark.parametrize("servers", [3, 5, 7, 9])
+def test_both_islands_of_a_partition_have_room_for_their_words(servers: int, size) -> None:
+    seen, ids = world(servers), tuple(range(1, servers + 1))
+    perform(seen, acts.Partition((ids[: servers // 2],)))
+    assert [bool(one.area.caption.h) for one in picture(seen, size=size).islands] == [True, True]
+
+
+@pytest.mark.parametrize("size", [SIZE, (580.0, 460.0)])
+def test_a_message_to_another_island_is_lost_between_the_islands(size) -> None:
+    seen = played("cluster 5 seed=1\npartition S1\ntimeout S1\nrun 15ms").world
+    shown = picture(seen, size=size)
+    assert {sign.face.outline for sign in shown.messages} == {"lost"}
+    for sign in shown.messages:
+        end = sign.lane.at(sign.way.part(seen.time_us))
+        assert all(0 < hypot(*one.box.distances(*end)) < 20 for one in shown.islands)
 
 
 def test_a_drawn_line_divides_the_servers_into_two_groups() -> None:
@@ -366,43 +352,11 @@ def test_a_line_that_separates_no_servers_creates_no_partition() -> None:
     assert groups_split_by(picture(quiet_world()), Line(5, 5, 12, 9)) == ()
 
 
-def partition_labels(shown: ClusterPicture) -> list[str]:
-    return [label.text for label in shown.labels if label.of is None and label.bold]
-
-
-@pytest.mark.parametrize("size", [SIZE, (1230.0, 430.0), (780.0, 267.0), (460.0, 320.0)])
-@pytest.mark.parametrize("servers", [3, 5, 7, 9])
-def test_each_side_of_a_partition_shows_whether_it_can_commit(
-    servers: int, size: tuple[float, float]
-) -> None:
-    seen, few = world(servers), servers // 2
-    ids = tuple(range(1, servers + 1))
-    perform(seen, acts.Partition((ids[:few], ids[few:])))
-    shown = cluster_picture(now(seen), seen.time_us, size)
-    less, more = f"{few} of {servers} servers", f"{servers - few} of {servers} servers"
-    assert partition_labels(shown) == [less, "cannot commit", more, "can commit"]
-
-
-def test_cutting_all_outgoing_links_of_a_server_creates_a_partition() -> None:
-    seen = world(3)
-    perform(seen, acts.Cut(1, 2))
-    assert not picture(seen).walls
-    perform(seen, acts.Cut(1, 3))
-    shown = picture(seen)
-    assert shown.walls
-    assert partition_labels(shown) == [
-        "1 of 3 servers",
-        "cannot commit",
-        "2 of 3 servers",
-        "can commit",
-    ]
-
-
 def test_each_side_of_a_partition_shows_the_members_in_its_own_logs() -> None:
     """S1 leads the latest term. In its log, S4 and S5 are learners, but they vote for S3."""
     seen = played(SEPARATE_MAJORITIES).world
     shown = picture(seen)
-    assert partition_labels(shown)[::2] == ["2 of 3 members", "3 of 5 members"]
+    assert {one.island.size_words for one in shown.islands} == {"2 of 3 members", "3 of 5 members"}
     assert [server.face.role for server in shown.servers[3:]] == ["follower", "follower"]
     assert "learner" not in item_lines(now(seen), seen.time_us, PickedServer(4))
     assert "learner" not in summary(now(seen))
@@ -412,10 +366,45 @@ def test_only_the_side_that_uses_joint_consensus_marks_old_and_new_voters() -> N
     text = SEPARATE_MAJORITIES.replace("variant-on direct_switch\n", "")
     seen = played(text.replace("S3.commit_index == 3", "True")).world
     assert seen.hosts[3].server.commit_index < 3
-    shown = picture(seen)
-    assert [server.face.voters for server in shown.servers] == ["", "", "both", "new", "new"]
-    assert shown.voters is not None
-    assert "3 of 5" in shown.voters.new
+    assert {note.server for note in picture(seen).notes} == {3, 4, 5}
+
+
+# Motions
+
+
+def _in_motion(seen: World, parts: tuple[float, ...]) -> list[ClusterPicture]:
+    """Return the diagrams of one scene, after these parts of a motion that the last event has started."""
+    scene, frame, span_us = RingScene(), frame_at(now(seen)), motion_us(seen.settings)
+    clocks = (MotionClock(seen.time_us + part * span_us, span_us, 0) for part in parts)
+    return [scene.picture(attrs.evolve(frame, clock=clock), SIZE) for clock in clocks]
+
+
+def _places(shown: ClusterPicture) -> list[tuple[float, float]]:
+    return [(sign.x, sign.y) for sign in shown.servers]
+
+
+@pytest.mark.parametrize("actions", [("partition S1 S3",), ("partition S1 S3", "heal")])
+def test_servers_glide_to_their_new_places_and_back_when_time_goes_back(actions) -> None:
+    seen = a_world()
+    for action in actions:
+        before = _places(picture(seen))
+        do(seen, action)
+    start, half, end, half_again = map(_places, _in_motion(seen, (0, 0.5, 1, 0.5)))
+    assert (start, end) == (before, _places(picture(seen)))
+    assert start != half == half_again != end
+
+
+def test_the_crown_comes_with_the_deciding_vote_and_leaves_when_time_goes_back() -> None:
+    seen = a_world()
+    do(seen, "timeout S1")
+    step_until(seen, lambda it: picture(it).server(1).face.has_crown)
+    start, half, end, half_again = (one.server(1) for one in _in_motion(seen, (0, 0.5, 1, 0.5)))
+    lane = lane_of(picture(seen).plan, now(seen).last.event.flight.source, 1)
+    assert (
+        lane.distance(start.x + start.crown[0], start.y + start.face.crown_y + start.crown[1]) < 1
+    )
+    assert hypot(*start.crown) > hypot(*half.crown) > hypot(*end.crown) == 0
+    assert half_again.crown == half.crown
 
 
 # Hit tests
@@ -441,7 +430,7 @@ def _with_messages(*places: tuple[float, float]) -> ClusterPicture:
     way = next(iter(shown.messages)).way
     ways = [attrs.evolve(way, flight_id=i + 1) for i in range(len(places))]
     xs, ys = ([*column] for column in zip(*places, strict=True))
-    return attrs.evolve(shown, messages=Messages(ways, xs, ys, 0.0), lost=(), links=(), captions=())
+    return attrs.evolve(shown, tokens=Tokens(ways, xs, ys), capsules=())
 
 
 def test_the_nearest_message_within_24_px_is_hit() -> None:
@@ -450,7 +439,7 @@ def test_the_nearest_message_within_24_px_is_hit() -> None:
     assert shown.at(x - 23, y) == PickedMessage(1)
     assert shown.at(x + 14, y) == PickedMessage(1)
     assert shown.at(x + 16, y) == PickedMessage(2)
-    assert shown.at(x - 25, y) is None
+    assert shown.at(x - 25, y) != PickedMessage(1)
 
 
 def test_a_server_is_hit_even_if_a_message_is_nearer() -> None:
@@ -463,8 +452,7 @@ def test_a_server_is_hit_even_if_a_message_is_nearer() -> None:
 
 def test_the_hit_test_finds_a_link() -> None:
     shown = picture(world())
-    link = next(link for link in shown.links if (link.source, link.target) == (1, 2))
-    assert shown.at(*link.line.at(0.5)) == PickedLink(1, 2)
+    assert shown.at(*link_of(shown.plan, 1, 2).at(0.5)) == PickedLink(1, 2)
 
 
 def test_the_hit_test_finds_a_client() -> None:
@@ -472,12 +460,16 @@ def test_the_hit_test_finds_a_client() -> None:
     assert shown.at(shown.clients[0].x, shown.clients[0].y) == PickedClient(-1)
 
 
-def test_the_hit_test_finds_the_server_of_a_label() -> None:
-    seen = quiet_world()
-    perform(seen, acts.Crash(2))
+def test_the_hit_test_finds_the_server_of_a_note() -> None:
+    shown = picture(world(), broken={2: "Election Safety"})
+    assert shown.at(shown.notes[0].box.x + 3, shown.notes[0].box.y + 3) == PickedServer(2)
+
+
+def test_the_hit_test_finds_each_vote() -> None:
+    seen = election_world()
     shown = picture(seen)
-    label = next(label for label in shown.labels if label.of == PickedServer(2))
-    assert shown.at(label.box.x + 3, label.box.y + 3) == PickedServer(2)
+    for vote in shown.server(candidate(seen)).vote_signs:
+        assert shown.at(vote.x, vote.y) == vote.picked
 
 
 def test_the_tooltip_of_a_message_shows_when_it_arrives() -> None:
@@ -502,36 +494,28 @@ def test_the_text_for_screen_readers_names_the_leader_and_its_term() -> None:
 # Layout
 
 
-def test_new_clients_do_not_move_servers_or_labels() -> None:
+def test_the_first_two_clients_do_not_move_the_servers() -> None:
     seen = world(until_ms=1_000)
     before = picture(seen)
-    for _ in range(3):
+    for _ in range(2):
         perform(seen, acts.Request("x=1"))
-    after = picture(seen)
-    assert len(after.clients) == 3
-    assert [(s.x, s.y) for s in after.servers] == [(s.x, s.y) for s in before.servers]
-    assert after.labels == before.labels
+    assert len(picture(seen).clients) == 2
+    assert _places(picture(seen)) == _places(before)
 
 
-def test_the_role_stands_inside_a_server() -> None:
-    seen = world(until_ms=1_000)
-    roles = {sign.id: sign.face.role_words for sign in picture(seen).servers}
-    assert roles == {at: "leader" if at == leader(seen) else "follower" for at in seen.hosts}
-
-
-def test_the_role_of_a_small_leader_stands_beside_it() -> None:
-    seen = world(9, until_ms=1_000)
-    shown = cluster_picture(now(seen), seen.time_us, (420.0, 320.0))
-    assert shown.server(1).face.is_small
-    assert {(label.of, label.text) for label in shown.labels if label.of} == {
-        (PickedServer(leader(seen)), "leader")
-    }
+@pytest.mark.parametrize("clients", [3, 5])
+def test_above_islands_no_lane_of_a_client_passes_another_client(clients: int) -> None:
+    addresses = tuple(range(-1, -clients - 1, -1))
+    plan = ring.layout((500.0, 440.0), (1, 2, 3, 4), addresses, 1.35, ((1, 3), (2, 4)))
+    for client, server in product(addresses, plan.servers):
+        points = lane_of(plan, client, server).points(20)
+        assert not any(box.contains(*point) for box in plan.clients.values() for point in points)
 
 
 @pytest.mark.parametrize("servers", [4, 5, 7, 9])
 def test_clients_stand_outside_the_ring(servers: int) -> None:
     plan = ring.layout((520.0, 410.0), tuple(range(1, servers + 1)), (-1, -2, -3, -4))
-    for box in plan.client_boxes:
+    for box in plan.clients.values():
         dx, dy = box.distances(plan.ring.x, plan.ring.y)
         assert (dx / plan.ring.a) ** 2 + (dy / plan.ring.b) ** 2 >= 1
 
@@ -541,9 +525,9 @@ WIDE_SIZES = [(1230.0, 430.0), (1000.0, 400.0), (1560.0, 820.0)]
 
 @pytest.mark.parametrize("size", [*WIDE_SIZES, (460.0, 320.0), (600.0, 800.0)])
 @pytest.mark.parametrize("servers", [2, 3, 5, 7, 9])
-def test_the_ring_of_servers_is_wide_but_not_flat(servers: int, size: tuple[float, float]) -> None:
+def test_the_ring_of_servers_is_not_flat(servers: int, size: tuple[float, float]) -> None:
     plan = ring.layout(size, tuple(range(1, servers + 1)))
-    assert plan.ring.b <= plan.ring.a <= ring.WIDEST * plan.ring.b
+    assert plan.ring.a < 1.7 * plan.ring.b
 
 
 @pytest.mark.parametrize("size", [*WIDE_SIZES, (754.0, 290.0)])
@@ -574,110 +558,32 @@ def test_no_client_covers_a_server_or_another_client(
     seen = world(servers)
     for _ in range(9):
         perform(seen, acts.Request("x=1"))
-    shown = cluster_picture(now(seen), seen.time_us, size)
+    shown = picture(seen, size=size)
     assert not [
-        client.id
+        client
         for client in shown.clients
         for s in shown.servers
-        if _overlaps_server(client.box, s)
+        if hypot(*client.box.distances(s.x, s.y)) < s.radius
     ]
     assert not any(a.box.touches(b.box) for a, b in combinations(shown.clients, 2))
 
 
-def test_a_cluster_of_20_servers_has_no_labels() -> None:
-    assert picture(world(20)).labels == ()
-
-
-def _world_with_faults(servers: int, seed: int, until_ms: int) -> World:
-    """Return a world with crashes, lost messages and partitions."""
-    seen = world(servers, loss=0.2, duplicate=0.1, seed=seed, requests_us=ms(25))
-    seen.run_until(ms(until_ms) // 2)
-    perform(seen, acts.Crash(seed % servers + 1))
-    perform(seen, acts.Pause((seed + 1) % servers + 1))
-    if seed % 2 and servers > 1:
-        half = tuple(range(1, servers // 2 + 1))
-        rest = tuple(range(servers // 2 + 1, servers + 1))
-        perform(seen, acts.Partition((half, rest)))
-    seen.run_until(ms(until_ms))
-    return seen
-
-
-def _covered(shown: ClusterPicture) -> list[str]:
-    """Return all labels that are covered by a message, a link, a symbol or another label.
-
-    Clients stand in the corners, so their links and messages can pass behind a label.
-    """
-    found = []
-    links = [link for link in shown.links if link.source > 0]
-    messages = [s for s in (*shown.messages, *shown.lost) if s.way.source > 0 < s.way.target]
-    words = [(label.text, label.box) for label in shown.labels]
-    for text, box in words:
-        found += [f"{text}: {s.way.face}" for s in messages if s.box.touches(box)]
-        found += [f"{text}: {k.source}-{k.target}" for k in links if box.is_crossed_by(*k.line)]
-        found += [f"{text}: wall" for wall in shown.walls if box.is_crossed_by(*wall)]
-        found += [f"{text}: {s.face.name}" for s in shown.servers if _overlaps_server(box, s)]
-        found += [f"{text}: {client.name}" for client in shown.clients if box.touches(client.box)]
-    found += [f"{a} and {b}" for (a, p), (b, q) in combinations(words, 2) if p.touches(q)]
-    return found
-
-
-def _overlaps_server(box: Box, server: ServerSign) -> bool:
-    dx = max(box.x - server.x, 0.0, server.x - box.x - box.w)
-    dy = max(box.y - server.y, 0.0, server.y - box.y - box.h)
-    return dx * dx + dy * dy < (server.radius * 1.15) ** 2
+def test_a_cluster_of_20_servers_has_no_notes_and_no_capsules() -> None:
+    seen = a_world(20, disk_us=(0, 0))
+    do(seen, "timeout S1")
+    assert picture(seen).notes == picture(seen).capsules == ()
 
 
 @pytest.mark.slow
-@given(
-    servers=st.integers(1, 9),
-    seed=st.integers(1, 10_000),
-    until_ms=st.integers(400, 2_500),
-    size=st.sampled_from([(1000.0, 700.0), (1600.0, 1000.0), (640.0, 480.0), (600.0, 800.0)]),
-)
-def test_no_label_is_covered_by_a_message_or_a_link(
-    servers: int, seed: int, until_ms: int, size: tuple[float, float]
-) -> None:
-    seen = _world_with_faults(servers, seed, until_ms)
-    for later in (0, FALL_US // 2):
-        shown = cluster_picture(now(seen), seen.time_us + later, size)
-        assert _covered(shown) == []
-
-
-@pytest.mark.slow
-@given(servers=st.integers(1, 12), seed=st.integers(1, 999))
-def test_every_label_is_inside_the_diagram(servers: int, seed: int) -> None:
-    shown = picture(_world_with_faults(servers, seed, 900))
-    for label in shown.labels:
-        assert 0 <= label.box.x <= shown.width - label.box.w
-        assert 0 <= label.box.y <= shown.height - label.box.h
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("size", [(1000.0, 700.0), (520.0, 420.0), (400.0, 300.0)])
+@pytest.mark.parametrize("size", [(580.0, 460.0), (480.0, 340.0)])
 @pytest.mark.parametrize("servers", [1, 3, 5, 7])
-def test_the_name_of_each_property_fits_beside_each_server(
-    servers: int, size: tuple[float, float]
-) -> None:
-    seen = world(servers, until_ms=900)
+def test_the_name_of_each_property_fits_beside_each_server(servers: int, size) -> None:
+    seen = world(servers)
     for one in PROPERTIES:
-        broken = dict.fromkeys(range(1, servers + 1), one.title)
-        shown = cluster_picture(now(seen), seen.time_us, size, broken=broken)
-        for label in shown.labels:
-            assert 0 <= label.box.x <= shown.width - label.box.w, (label.text, one.title)
-            assert 0 <= label.box.y <= shown.height - label.box.h, (label.text, one.title)
-            words = text_width(label.text, label.size, bold=label.bold)
-            assert words <= label.box.w + 1, (label.text, one.title)
-        pairs = combinations(shown.labels, 2)
-        assert not any(a.box.touches(b.box) for a, b in pairs), one.title
-
-
-@pytest.mark.parametrize("servers", range(2, 10))
-def test_the_labels_of_two_servers_keep_a_distance_in_a_shared_page(servers: int) -> None:
-    broken = dict.fromkeys(range(1, servers + 1), "State Machine Safety")
-    shown = cluster_picture(now(world(servers)), 0, (520.0, 330.0), broken=broken, text_scale=1.2)
-    assert shown.labels
-    for one, other in combinations([label for label in shown.labels if label.of], 2):
-        assert one.of == other.of or not one.box.grown(4, 4).touches(other.box)
+        shown = picture(seen, size=size, broken=dict.fromkeys(seen.hosts, one.title))
+        assert texts_of(shown) == [one.title] * servers
+        assert all(shown.plan.is_free(note.box) for note in shown.notes), one.title
+        assert not any(a.box.touches(b.box) for a, b in combinations(shown.notes, 2)), one.title
 
 
 def test_large_text_leaves_room_for_the_servers() -> None:

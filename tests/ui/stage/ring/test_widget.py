@@ -16,6 +16,7 @@ from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.theme import THEMES
+from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.partition_planner import PartitionBar
 from raftviz.ui.stage.ring.widget import ClusterCanvas
@@ -195,9 +196,9 @@ def test_a_click_on_a_client_selects_it(qtbot: QtBot, canvas: ClusterCanvas) -> 
 def test_a_click_on_a_link_selects_it(qtbot: QtBot) -> None:
     canvas = shown(qtbot, world())
     assert canvas.picture is not None
-    link = next(link for link in canvas.picture.links if (link.source, link.target) == (1, 2))
+    link = link_of(canvas.picture.plan, 1, 2)
     with qtbot.waitSignal(canvas.picked) as picked:
-        where = QPointF(*link.line.at(0.4)).toPoint()
+        where = QPointF(*link.at(0.4)).toPoint()
         QTest.mouseClick(canvas, Qt.MouseButton.LeftButton, pos=where)
     assert picked.args == [PickedLink(1, 2)]
 
@@ -293,8 +294,7 @@ def test_drawing_a_line_between_servers_plans_a_partition(
 ) -> None:
     with qtbot.assertNotEmitted(idle_canvas.acted):
         drag_line(idle_canvas, *line_below_s1(idle_canvas))
-    assert idle_canvas.picture is not None
-    assert idle_canvas.picture.walls
+    assert idle_canvas.planner.is_active
     with qtbot.waitSignal(idle_canvas.acted) as acted:
         QTest.keyClick(idle_canvas, Qt.Key.Key_Return)
     assert acted.args == [acts.Partition(((1,), (2, 3, 4, 5)))]

@@ -1,0 +1,193 @@
+"""The model of the stage: what it says about servers and islands, and that reusing parts changes nothing."""
+
+from random import Random
+
+import attrs
+import pytest
+
+from raftviz.core.explain.subject import NO_SUBJECT, subject_of
+from raftviz.core.sim.details import LEVELS
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.partial_state import PartlyKnownHost
+from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy
+from raftviz.core.sim.world import World
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.stage.model.servers import server_state
+from raftviz.ui.stage.model.state import StageState, stage_state
+from tests.core.sim.worlds import a_world, do, led_by, played, run, wait
+from tests.ui.stage.random_runs import every_moment, random_run
+from tests.ui.worlds import now
+
+BASIC, NORMAL, FULL = (Secrecy(details=level) for level in LEVELS)
+
+
+def state_of(world: World, secrecy: Secrecy = NO_SECRETS) -> StageState:
+    return stage_state(attrs.evolve(now(world), secrecy=secrecy))
+
+
+def shown(state: StageState) -> tuple[object, ...]:
+    setting = state.setting
+    parts = state.servers, state.clients, state.islands, state.stripes, state.members
+    return *parts, setting.groups, setting.regrouping, setting.bug_words, setting.around
+
+
+def moments_of_two_branches(servers: int, secrecy: Secrecy) -> list[Moment]:
+    world = random_run(servers, Random(servers), actions=6)
+    other = World.at(world.history, world.branch, count=len(world.branch) // 2)
+    do(other, "heal", "option reads lease", "variant-on no_sessions", "timeout S2")
+    run(other, 80)
+    do(other, "members S1 S2")
+    run(other, 60)
+    moments = (*every_moment(world), *every_moment(other))
+    return [attrs.evolve(moment, secrecy=secrecy) for moment in moments]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("servers", "secrecy"), [(3, FULL), (4, BASIC), (5, NORMAL), (6, FULL)])
+def test_the_previous_state_never_changes_the_result(servers: int, secrecy: Secrecy) -> None:
+    moments, state = moments_of_two_branches(servers, secrecy), None
+    fresh = [(moment, shown(stage_state(moment))) for moment in moments]
+    for moment, expected in (*fresh, *reversed(fresh), *Random(1).sample(fresh, 50)):
+        state = stage_state(moment, previous=state)
+        assert shown(state) == expected, moment.count
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("servers", [3, 5])
+def test_the_cluster_after_the_next_event_equals_the_one_that_is_read_anew(servers: int) -> None:
+    moments = moments_of_two_branches(servers, NORMAL)
+    forwards = [moment.state for moment in moments]
+    for moment, state in reversed([*zip(moments, forwards, strict=True)]):
+        assert moment.state == state
+        assert [*moment.state.clients] == [*state.clients]
+
+
+def test_the_previous_state_reveals_no_secret() -> None:
+    world = led_by()
+    do(world, "partition S1")
+    moment = attrs.evolve(now(world), secrecy=OPEN_QUESTION)
+    assert shown(stage_state(moment, previous=state_of(world))) == shown(stage_state(moment))
+
+
+# Islands
+
+
+@pytest.mark.parametrize(
+    ("actions", "islands"),
+    [
+        (["partition S1 S3"], {(1, 3): True, (2,): False}),
+        (["partition S1 | S2 | S3"], {(1,): False, (2,): False, (3,): False}),
+        (["cut S1 <-> S2", "cut S1 <-> S3"], {(1,): False, (2, 3): True}),
+        (["cut S1 <-> S2"], {}),
+        (["cut S1 -> S2", "cut S1 -> S3"], {}),
+        (["cut S1 <-> S2", "cut S1 -> S3"], {}),
+        (["partition S1 S3", "heal"], {}),
+        (["partition S1 S3", "crash S3"], {(1, 3): False, (2,): False}),
+    ],
+)
+def test_only_cuts_in_both_directions_make_islands(actions, islands) -> None:
+    world = a_world(3)
+    do(world, *actions)
+    assert {one.servers: one.can_commit for one in state_of(world).islands} == islands
+
+
+@pytest.mark.parametrize("secrecy", [OPEN_QUESTION, BASIC])
+def test_an_island_can_hide_whether_it_can_commit(secrecy: Secrecy) -> None:
+    world = a_world()
+    do(world, "partition S1")
+    assert [one.can_commit for one in state_of(world, secrecy).islands] == [None, None]
+
+
+def test_another_change_of_the_network_does_not_regroup_the_servers() -> None:
+    world = a_world()
+    do(world, "partition S1", "loss 10%")
+    regrouping = state_of(world).setting.regrouping
+    assert (regrouping.start.number, regrouping.before) == (0, ())
+
+
+# Details
+
+
+@pytest.mark.parametrize(("secrecy", "is_shown"), [(BASIC, False), (NORMAL, True), (FULL, True)])
+def test_terms_and_votes_are_shown_from_the_normal_level_on(secrecy: Secrecy, is_shown) -> None:
+    world = a_world()
+    do(world, "timeout S1")
+    server = state_of(world, secrecy).servers[0]
+    assert bool(server.term_text) == bool(server.votes) == bool(server.notes) == is_shown
+
+
+def test_a_lesson_without_terms_shows_no_terms_at_the_normal_level() -> None:
+    assert {one.term_text for one in state_of(led_by(), Secrecy(hides_terms=True)).servers} == {""}
+
+
+def test_at_the_normal_level_a_healthy_cluster_has_no_notes() -> None:
+    assert not any(server.notes for server in state_of(led_by()).servers)
+
+
+@pytest.mark.parametrize("detail", ["voted_for", "disks"])
+def test_a_detail_adds_one_line_with_the_vote_of_a_server(detail) -> None:
+    (line,) = state_of(led_by(), Secrecy(details=frozenset({detail}))).servers[1].notes
+    assert "S1" in line.text
+
+
+@pytest.mark.parametrize(("secrecy", "writing"), [(NORMAL, []), (FULL, [1])])
+def test_unfinished_writes_are_marked_if_disks_are_shown(secrecy: Secrecy, writing) -> None:
+    world = a_world()
+    do(world, "timeout S1")
+    assert [one.id for one in state_of(world, secrecy).servers if one.is_writing] == writing
+
+
+def test_a_crashed_server_shows_the_term_on_its_disk() -> None:
+    world = led_by()
+    do(world, "timeout S2", "crash S2")
+    assert state_of(world).servers[1].term == 1
+
+
+@pytest.mark.parametrize("field", ["current_term", "role", "status"])
+def test_a_value_that_a_recording_lacks_is_not_shown(field: str) -> None:
+    state = state_of(led_by())
+    known = attrs.asdict(state.cluster.hosts[2], recurse=False)
+    host = PartlyKnownHost(**known, unknown=frozenset({field}))
+    members, around = state.members[2].configuration, state.setting.around
+    assert server_state(state.moment, host, members, around, None).words != state.servers[1].words
+
+
+# Stripes
+
+
+@pytest.mark.parametrize("start", ["server S1 term=1", "server S1 term={high} log=1,{high}"])
+def test_the_older_of_two_terms_with_the_same_color_is_striped(start: str) -> None:
+    high = 1 + len(LIGHT.terms)
+    world = played(f"cluster 2\n{start.format(high=high)}\nserver S2 term={high}").world
+    assert state_of(world).stripes == ((1, 1),)
+
+
+def test_terms_with_different_colors_have_no_stripes() -> None:
+    assert not state_of(played("cluster 2\nserver S1 term=3 log=1,2,3").world).stripes
+
+
+# The subject
+
+
+def test_before_the_first_event_there_is_no_subject() -> None:
+    assert subject_of(now(a_world())) == NO_SUBJECT
+
+
+@pytest.mark.parametrize(("action", "actors"), [("timeout S2", (2,)), ("partition S2", ())])
+def test_the_subject_is_the_server_of_the_event(action: str, actors) -> None:
+    world = a_world()
+    do(world, action)
+    assert subject_of(now(world)).actors == actors
+
+
+def test_the_subject_of_a_commit_contains_the_entry() -> None:
+    world = led_by()
+    do(world, "request x=5 to S1")
+    wait(world, "S1.commit_index == 2")
+    assert subject_of(now(world)).entries == (world.hosts[1].server.log[2],)
+
+
+def test_a_server_that_can_be_the_answer_to_a_question_is_no_subject() -> None:
+    world, secrecy = a_world(), Secrecy(unmarked_servers=frozenset({2}))
+    do(world, "timeout S2")
+    assert subject_of(attrs.evolve(now(world), secrecy=secrecy)).actors == ()

@@ -1,0 +1,143 @@
+"""The capsules of messages: what they say, and which messages have one."""
+
+import attrs
+import pytest
+
+from raftviz.core.explain.message_words import stage_words
+from raftviz.core.explain.subject import subject_of
+from raftviz.core.sim.secrecy import Secrecy
+from raftviz.ui.stage.ring.capsules import MOST_CAPSULES
+from raftviz.ui.stage.ring.picture import Marks
+from tests.core.sim.worlds import played, sent_messages
+from tests.ui.stage.random_runs import every_moment
+from tests.ui.worlds import now, picture, world
+
+STAGE = (580.0, 460.0)
+"""The size of the ring in a picture of 1000×520."""
+
+LEADER = "timeout S1\nuntil leader == S1\nrun 100ms\n"
+
+
+def shown_after(text, **looks):
+    return picture(played(text).world, size=STAGE, **looks)
+
+
+def words_of(shown):
+    return [one.face.words for one in shown.capsules]
+
+
+def said(text):
+    """Return the words of all messages that a scenario sends."""
+    moment = now(played(text).world)
+    sent = sent_messages(moment.branch)
+    return {stage_words(moment, flight, has_terms=True).text for *_, flight in sent}
+
+
+@pytest.mark.parametrize("disk", ["0ms", "5ms"])
+@pytest.mark.parametrize(
+    ("scenario", "words"),
+    [
+        ("timeout S1", {"vote for me?", "yes"}),
+        ("timeout S1\ntimeout S2", {"no: voted for S2", "no: voted for S1"}),
+        ("server S2 term=1 log=1\nserver S1 term=1\ntimeout S1", {"no: my log is newer"}),
+        ("server S2 term=5\ntimeout S1", {"no: I am in term 5"}),
+        ("server S1 term=1 log=1,1,1\ntimeout S1", {"no: I lack #3"}),
+        ("server S1 term=2 log=2\nserver S2 term=2 log=1\ntimeout S1", {"no: my #1 differs"}),
+        (f"{LEADER}request x=5 to S1", {"request x=5", "store #2", "stored #2", "done: x=5"}),
+        (f"{LEADER}request x=5 to S2", {"no: ask S1"}),
+        (f'{LEADER}request x=1 to S1\nrun 99ms\nrequest "get x" to S1', {"read x", "x is 1"}),
+        (f'{LEADER}request "get y" to S1', {"y is not set"}),
+    ],
+)
+def test_messages_say_what_they_are(scenario, words, disk):
+    assert words <= said(f"cluster 3 seed=1 disk={disk}\n{scenario}\nrun 120ms")
+
+
+def test_the_heartbeats_for_a_read_say_why_they_are_sent():
+    text = f'cluster 3 seed=1 reads=index\n{LEADER}request "get x" to S1\nrun 100ms'
+    assert {"am I still leader?", "yes, still leader"} <= said(text)
+
+
+def test_while_time_passes_heartbeats_and_their_responses_have_no_words():
+    seen, count = world(until_ms=1_000), 0
+    for _ in range(20):
+        seen.step()
+        shown = picture(seen, is_still=False)
+        count += len(shown.messages)
+        assert not shown.capsules
+    assert count
+
+
+def test_a_broadcast_has_its_words_once_and_a_lane_to_each_receiver():
+    shown = shown_after("cluster 5 seed=1\ntimeout S1\nrun 6ms")
+    assert len(shown.capsules) == 1
+    assert len({sign.lane for sign in shown.lanes}) == 4
+
+
+def test_a_request_carries_the_commands_of_its_entries():
+    (capsule,) = shown_after(f"cluster 5 seed=1\n{LEADER}request x=5 to S1\nrun 20ms").capsules
+    assert [(row.tile, row.tile_color) for row in capsule.face.rows if row.tile] == [("x=5", 1)]
+
+
+def test_a_long_command_is_shortened():
+    shown = shown_after(f"cluster 3 seed=1\n{LEADER}request x={'5' * 60} to S1\nrun 20ms")
+    assert 0 < len(words_of(shown)[0]) < 30
+
+
+@pytest.mark.parametrize("action", ["timeout S1", "timeout S1\nuntil leader == S1"])
+def test_only_the_subject_shows_the_last_entry_or_the_previous_entry(action):
+    seen = played(f"cluster 3 seed=1 disk=0ms\nserver S1 term=4 log=1,1,3\n{action}").world
+    subject = subject_of(now(seen))
+    assert "#3" in words_of(picture(seen, size=STAGE, subject=subject))[0]
+    assert "#3" not in "".join(words_of(picture(seen, size=STAGE)))
+
+
+def test_a_message_that_waited_for_the_disk_belongs_to_the_event_that_decided_it():
+    seen = played("cluster 3 seed=1 disk=5ms\ntimeout S1\nrun 6ms").world
+    assert {sign.way.event for sign in picture(seen).messages} == {0}
+
+
+@pytest.mark.parametrize("secrecy", [Secrecy(hides_terms=True), Secrecy(details=frozenset())])
+def test_no_message_names_a_hidden_term(secrecy):
+    seen = played("cluster 3 seed=1\nserver S2 term=5\ntimeout S1\nrun 40ms").world
+    moments = [attrs.evolve(one, secrecy=secrecy) for one in every_moment(seen)]
+    words = [text for one in moments for text in words_of(picture(one, subject=subject_of(one)))]
+    assert "no" in words
+    assert not any("term" in text for text in words)
+
+
+@pytest.mark.parametrize("fault", ["crash S2", "partition S2", "partition S1"])
+def test_a_lost_request_has_words(fault):
+    shown = shown_after(f"cluster 3 seed=1\n{fault}\ntimeout S1\nrun 20ms")
+    assert any(one.face.outline == "lost" and one.face.rows for one in shown.capsules)
+
+
+def test_a_request_to_another_island_has_words_and_stays_off_that_island():
+    seen = played("cluster 3 seed=1\npartition S1 | S2 | S3\ntimeout S1\nrun 4ms").world
+    for later_us in (0, 2_000):
+        shown = picture(seen, seen.time_us + later_us, size=STAGE)
+        (capsule,) = shown.capsules
+        assert [one.servers for one in shown.islands if one.box.touches(capsule.box)] == [(1,)]
+
+
+def test_a_click_on_the_edge_of_a_capsule_selects_its_message():
+    shown = shown_after("cluster 5 seed=1\ntimeout S1\nrun 6ms")
+    (capsule,) = shown.capsules
+    assert shown.at(capsule.box.x + 3, capsule.y) == capsule.picked
+
+
+CROWD = "cluster 7 seed=1\ntimeout S1\ntimeout S5\ntimeout S7\nrun 6ms"
+
+
+@pytest.mark.slow
+def test_a_selected_message_has_words_in_a_crowd():
+    seen = played(CROWD).world
+    crowd = picture(seen)
+    assert len(crowd.capsules) <= MOST_CAPSULES < len(crowd.messages)
+    for sign in crowd.messages:
+        first = picture(seen, marks=Marks(selected=sign.picked)).capsules[0]
+        assert (first.id, bool(first.face.rows)) == (sign.id, True)
+
+
+def test_the_message_of_a_client_has_words_in_a_crowd():
+    assert shown_after(f"{CROWD}\nrequest x=5 to S3").capsules[0].way.look.shape == "ask"
