@@ -64,7 +64,7 @@ _REFUSALS = {
     why.REFUSE_VOTE_ALREADY_VOTED: "no: voted for {voted_for}",
     why.REFUSE_VOTE_LOG_BEHIND: "no: my log is newer",
     why.REFUSE_VOTE_STALE_TERM: "no: I am in term {term}",
-    why.REJECT_STALE_LEADER: "no: I am in term {term}",
+    why.REJECT_STALE_LEADER: "no, old leader: I am in term {term}",
     why.REJECT_SECOND_LEADER: "no: I am the leader",
     why.REJECT_MISSING: "no: I lack #{index}",
     why.REJECT_MISMATCH: "no: my #{index} differs",
@@ -240,8 +240,6 @@ def _client_text(moment: Moment, flight: Flight) -> str:
         return f"no: ask {leader}" if message.leader_id else "no: leader unknown"
     if isinstance(message, raft.ClientRequest):
         text = message.command.text
-        if _is_read(moment, text):
-            return f"read {_short(text.partition(' ')[2]) or 'the count'}"
         return f"request {_short(command_words(text))}"
     assert isinstance(message, raft.ClientResponse)
     return _result_text(moment, _command_of(moment, flight, message.serial), message.result)

@@ -53,14 +53,14 @@ class RowBody:
 
     Entries up to ``committed`` are committed, even if the server does not know this, and entries up to
     ``durable`` are on its disk. Both are ``NEVER`` if this detail is hidden. A request in flight brings the
-    ``expected`` entries, and deletes those from ``doomed`` on. ``state`` is the content of the snapshot.
+    ``expected`` entries. Those from ``struck`` on are deleted. ``state`` is the content of the snapshot.
     """
 
     log: Log
     committed: int = NEVER
     durable: int = NEVER
     expected: tuple[Entry, ...] = ()
-    doomed: int = NEVER
+    struck: int = NEVER
     pointers: Pointers = ()
     state: str = ""
     is_crashed: bool = False
@@ -291,10 +291,7 @@ def _row(state: StageState, committed: Committed, inputs: _Inputs, server: int) 
         inputs.pointers.get(server, ()),
     )
     arrivals = [one for flight in flights if (one := arrival_of(state.moment, flight, host))]
-    expected, doomed = list[Entry](), NEVER
-    for arrival in arrivals:
-        expected += arrival.entries
-        doomed = min(doomed, arrival.conflict or NEVER)
+    expected = [entry for arrival in arrivals for entry in arrival.entries]
     own, band_end = NEVER, 0
     if "commits" in details:
         own, band_end = committed.last_index_in(log), committed.last_index
@@ -315,7 +312,7 @@ def _row(state: StageState, committed: Committed, inputs: _Inputs, server: int) 
         own,
         durable_index(host) if "disks" in details else NEVER,
         tuple(expected),
-        doomed,
+        NEVER,
         pointers,
         snapshot_state(host) if "snapshots" in details else "",
         is_crashed,

@@ -24,7 +24,6 @@ from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.pieces import (
     BandLook,
     BlockLook,
-    CopiesLook,
     FrameLook,
     Look,
     Piece,
@@ -119,8 +118,6 @@ def paint_look(painter: QPainter, look: Look, box: QRectF, theme: Theme, family:
             _band(painter, look, box, theme)
         case BlockLook():
             _block(painter, look, box, theme, family)
-        case CopiesLook():
-            _copies(painter, look, box, theme)
         case SignLook():
             _sign(painter, look, box, theme)
 
@@ -173,17 +170,6 @@ def _block(painter: QPainter, look: BlockLook, box: QRectF, theme: Theme, family
         for at in (-1, 0, 1):
             middle = box.center() + QPointF(at * step, 0)
             colored(painter, None, theme.muted).drawEllipse(middle, step / 4, step / 4)
-
-
-def _copies(painter: QPainter, look: CopiesLook, box: QRectF, theme: Theme) -> None:
-    color, x = theme.term(look.term).line, box.left()
-    pitch = box.width() / (sum(needed + 1 for _, needed in look.groups) - 1)
-    for known, needed in look.groups:
-        for at in range(needed):
-            colored(painter, pen(color, 1.3 * theme.stroke), color if at < known else None)
-            middle = QPointF(x + (at + 0.5) * pitch, box.center().y())
-            painter.drawEllipse(middle, 0.35 * pitch, 0.35 * pitch)
-        x += (needed + 1) * pitch
 
 
 def _placed(box: QRectF, points: tuple[tuple[float, float], ...]) -> list[QPointF]:

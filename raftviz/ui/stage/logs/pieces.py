@@ -58,14 +58,6 @@ class BlockLook:
 
 
 @frequent_value
-class CopiesLook:
-    """A dot for each copy that an entry needs. ``groups`` has the known and the needed copies."""
-
-    groups: tuple[tuple[int, int], ...]
-    term: int
-
-
-@frequent_value
 class SignLook:
     """A sign without text, such as a ``crown``, a ``halo`` or a ``slot``. Some have the color of a ``term``."""
 
@@ -73,7 +65,7 @@ class SignLook:
     term: int = 0
 
 
-Look = TileLook | TextLook | FrameLook | BandLook | BlockLook | CopiesLook | SignLook
+Look = TileLook | TextLook | FrameLook | BandLook | BlockLook | SignLook
 
 
 @frequent_value

@@ -68,7 +68,7 @@ def body_pieces(
                 has_term,
                 entry.content is None,
                 is_open,
-                index >= body.doomed,
+                index >= body.struck,
                 body.is_crashed,
                 index > body.durable,
                 patterns.get(entry.term, 0),

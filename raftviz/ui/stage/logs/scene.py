@@ -18,7 +18,6 @@ from raftviz.ui.stage.logs.layout import KEY_WORDS, LogGrid, RowShape, key_width
 from raftviz.ui.stage.logs.model import Commit, LogsTable, RowBody
 from raftviz.ui.stage.logs.pieces import (
     BandLook,
-    CopiesLook,
     FrameLook,
     Motion,
     Piece,
@@ -203,24 +202,26 @@ def _band(grid: LogGrid, commit: Commit, ends: tuple[tuple[int, float], ...]) ->
     right, top = edge(commit.index), places.top - places.line
     wide = 0.92 * text_width(COMMITTED, shape.small, bold=True) + 10
     left = shape.left - _BAND_MARGIN
-    if right - left < wide - 6:
-        left = max(0, round(right - wide))
+    # The word stays below committed entries, also if the last row has others.
+    last = edge(ends[-1][0]) if ends[-1][0] else right
+    if last - left < wide - 6:
+        left = max(0, round(last - wide))
     # Between two lines, the longer part of the band keeps only a margin around its tiles.
     margin = min(_BAND_MARGIN + 1, (places.pitch - shape.high) / 2)
     steps, lower, before = [], places.top, right
     for end, y in (
         *[(edge(index), y) for index, y in ends],
-        (right, places.bottom + margin),
+        (last, places.bottom + margin),
     ):
         if end != before:
             steps.append((before - left, (lower if end < before else y - margin) - top))
         before, lower = end, y + shape.high + margin
-    steps += (right - left, places.bottom - top), (right - left, places.bottom + places.line - top)
+    steps += (last - left, places.bottom - top), (last - left, places.bottom + places.line - top)
     grown = right - edge(commit.before)
     motion = Motion("grow", commit.start, grown) if commit.start and grown else None
     box = Box(left, top, right - left, steps[-1][1])
     yield Piece(BandLook(tuple(steps), shape.left - _BAND_MARGIN - left), box, motion)
-    word = Box(left, places.bottom - 1, max(box.w, min(wide, shape.left)), places.line)
+    word = Box(left, places.bottom - 1, max(last - left, min(wide, shape.left)), places.line)
     yield Piece(TextLook(COMMITTED, shape.small, bold=True), word)
 
 
@@ -260,15 +261,15 @@ def _deleted(
     deletion: Deletion, y: float, pitch: int, shape: RowShape, details: Details, stripes: Stripes
 ) -> Iterator[Piece]:
     """Yield deleted entries. They fall by one row, to the given y."""
-    body = RowBody(deletion.log, 0 if "commits" in details else NEVER, doomed=deletion.first)
+    body = RowBody(deletion.log, 0 if "commits" in details else NEVER, struck=deletion.first)
     fall = Motion("glide", deletion.start, -pitch)
     for piece in body_pieces(body, shape, details, stripes, None):
         if piece.entry and piece.entry.index >= deletion.first:
             yield Piece(piece.look, piece.box.moved(0, y), fall)
-    wide, x = text_width(DELETED, shape.small), shape.end_of(deletion.first - 1) - 5
-    yield Piece(
-        TextLook(DELETED, shape.small, align=1), Box(max(0, x - wide), y, min(x, wide), shape.high)
-    )
+    # The word stands where the name of a row would be, because beside the entries it would be on the band.
+    wide = text_width(DELETED, shape.small)
+    x = max(wide, shape.left - _BAND_MARGIN - 3)
+    yield Piece(TextLook(DELETED, shape.small, "broken", 1), Box(x - wide, y, wide, shape.high))
 
 
 def _check(grid: LogGrid, check: ConsistencyCheck, at: int) -> Iterator[Piece]:
@@ -292,34 +293,30 @@ def _remark(table: LogsTable, grid: LogGrid) -> ScenePart:
                 index = entry.index
         # Below the band, the count of an old leader would seem to be about a committed entry.
         if index > table.commit.index:
-            dots = (
-                None if tally.is_old(index) else CopiesLook(tuple(tally.copies(index)), tally.term)
-            )
-            if dots or "terms" in table.details:
-                return ScenePart(_copies, (grid, index, dots))
+            copies = () if tally.is_old(index) else tuple(tally.copies(index))
+            if copies or "terms" in table.details:
+                name = table.rows[table.place_of(tally.leader)].head.name
+                return ScenePart(_copies, (grid, index, name, copies))
     return ScenePart(tuple, ())
 
 
-def _copies(grid: LogGrid, index: int, dots: CopiesLook | None) -> Iterator[Piece]:
-    shape, places, room, size = grid.shape, grid.places, grid.room, grid.shape.small
+def _copies(
+    grid: LogGrid, index: int, leader: str, copies: tuple[tuple[int, int], ...]
+) -> Iterator[Piece]:
+    """Yield how many copies of an entry the leader knows of and needs. Without ``copies``, they do not count."""
+    shape, places, size = grid.shape, grid.places, grid.shape.small
     column = shape.column_of(index)
     if column is None or column.is_fold:
         return
-    needed = [count for _, count in dots.groups] if dots else []
-    text = f"{' + '.join(map(str, needed))} needed" if dots else OLD_TERM
-    x, y, wide = column.x + 5, places.bottom, round(text_width(text, size)) + 2
-    if dots:
-        box = Box(x, y, round(0.95 * size) * (sum(needed) + len(needed) - 1), places.line)
-        box = box._replace(w=min(box.w, room.width - x - 2))
-        yield Piece(dots, box)
-        x += box.w + 3
-    if x + wide > room.width:
-        x, y = min(column.x + 5, room.width - wide), y + places.line - 3
-        if places.key or y + places.line > room.height:
-            return
-    yield Piece(
-        TextLook(text, size, align=-1), Box(x, y + (y > places.bottom) * 2, wide, places.line)
+    known, needed = (" + ".join([str(one[at]) for one in copies]) for at in (0, 1))
+    long = f"{leader} knows of {known}, needs {needed}"
+    texts = (
+        (long, f"has {known}, needs {needed}", f"{known} of {needed}") if copies else (OLD_TERM,)
     )
+    x = column.x + 5
+    text = fitting(texts, size, grid.room.width - x)
+    wide = min(text_width(text, size), grid.room.width - x)
+    yield Piece(TextLook(text, size, align=-1), Box(x, places.bottom - 1, wide, places.line))
 
 
 def _flights(shape: RowShape, flights: tuple[tuple[Arrival, float, float], ...]) -> Iterator[Piece]:

@@ -190,7 +190,7 @@ def _remarks(moment: Moment, host: Host, details: Details) -> tuple[Words, ...]:
         waiting = len(host.backlog)
         return (Words(f"{counted(waiting, 'message')} waiting"),) if waiting else ()
     if reads := read_words(server):
-        return tuple(map(Words, reads))
+        return (Words(reads[-1]),)
     has_voted = type(server.role) is Follower and server.voted_for and not server.leader_id
     if has_voted and "votes" in details and host.is_up and not host.unknown:
         return (Words(_vote_words(moment, server.id, server.voted_for)),)

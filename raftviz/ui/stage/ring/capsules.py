@@ -1,9 +1,5 @@
-"""Calculates how a message looks, and chooses the few messages that have words.
+"""Calculates how a message looks: its token, and the capsules that fit on its lane."""
 
-The script of shared pages repeats ``with_words``, because there the reader decides what the subject is.
-"""
-
-from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from math import ceil
 
@@ -16,16 +12,18 @@ from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.ring.lanes import NEAR_THE_CUT, free_stretch, lane_of
 from raftviz.ui.stage.ring.layout_types import Layout, line_height
-from raftviz.ui.stage.ring.message_data import Capsule, MessageFace, MessageLook, Outline, Row, Way
+from raftviz.ui.stage.ring.message_data import Capsule, MessageFace, MessageLook, Outline, Row
 from raftviz.ui.stage.ring.notes import halves, note_places
-
-MOST_CAPSULES = 2
-"""The maximum number of messages with words."""
 
 PADDING, MARK, TILE_PADDING = 0.55, 1.15, 0.35
 """The space beside the words, the width of a mark such as ✓, and the space in a tile, in text sizes."""
 
 _LONGEST_TILE = 12
+
+_WIDEST_LINE = 13.0
+"""A capsule whose line would be wider than this number of text sizes has two lines, if they fit."""
+
+_QUESTIONS = frozenset({"vote", "pre_vote", "lens"})
 
 _Choices = tuple[tuple[Row, ...], ...]
 """The lines of several capsules for the same message, the best first."""
@@ -41,7 +39,8 @@ def token_face(
     half = size * (0.55 if is_routine and not is_held else 1.0)
     outline = "lost" if fate == "lost" else outline
     wide = 1.25 * half if outline == "no" else half
-    return MessageFace(outline, first_with_color(term), wide, half, is_routine, is_held)
+    asks = shape in _QUESTIONS or (shape == "dot" and not is_routine)
+    return MessageFace(outline, first_with_color(term), wide, half, is_routine, is_held, asks=asks)
 
 
 @lru_cache(maxsize=4096)
@@ -61,7 +60,7 @@ def message_look(
     token = token_face(shape, term, plan.token, is_routine=is_routine, fate=fate)
     if words is None:
         return MessageLook(*link, shape, lane, token)
-    text, short_rows, full_rows = _wordings(words, fate)
+    short_rows, full_rows = _wordings(words, fate)
     rank = words.importance
     if fate == "held" or (fate and not is_routine):
         rank = Importance.REFUSAL if token.is_held else Importance.LOSS
@@ -70,22 +69,29 @@ def message_look(
     # Of a broadcast, the message on the longest lane with room for the values has the words.
     lacks_values = bool(words.values) and full is short
     place = 3 * rank + lacks_values + round(1 / (1 + lane.length / 500), 2)
-    return MessageLook(*link, shape, lane, token, text, place, short, full)
+    group = words.text, fate, link[0] * (shape in REQUESTS)
+    is_news = min(link) > 0 and not (is_routine or fate or is_cut)
+    return MessageLook(
+        *link, shape, lane, token, words.text, place, short, full, group, is_news, is_cut
+    )
 
 
 @lru_cache(maxsize=256)
-def _wordings(words: MessageWords, fate: str) -> tuple[str, _Choices, _Choices]:
-    """Return what a message says, and the possible lines of its capsule without and with its values."""
+def _wordings(words: MessageWords, fate: str) -> tuple[_Choices, _Choices]:
+    """Return the possible lines of a capsule without and with its values."""
     prefix = fate or (f"term {words.term}" if words.term else "")
-    text = short_terms(f"{prefix}: {words.text}" if prefix else words.text)
+    said = f"“{words.text}”" if fate and words.importance < Importance.ROUTINE else words.text
+    text = short_terms(f"{prefix}: {said}" if prefix else said)
     tile, (*upper, lower) = _tile(words) if fate != "lost" else Row(""), halves(text)
     one, two = (Row(text, *tile[1:]),), (*map(Row, upper), Row(lower, *tile[1:]))
-    two = (Row(text), tile) if tile.tile and not prefix else two
+    two = (Row(text), tile) if tile.tile else two
+    if row_width(one[0], 10) > 10 * _WIDEST_LINE:
+        one, two = two, one
     short = one, two, *[(Row(fate),)] * bool(fate)
     if not words.values or fate == "lost":
-        return text, short, ()
+        return short, ()
     brief = Row(words.values.replace(" of term ", ", t"))
-    return text, short, ((*one, Row(words.values)), (*one, brief), (*two, brief))
+    return short, ((*one, Row(words.values)), (*one, brief), (*two, brief))
 
 
 def _tile(words: MessageWords) -> Row:
@@ -147,29 +153,3 @@ def _stretch(
     notes = tuple([places[end] for end in link if end in places])
     barred = tuple([one.box for one in plan.islands if one is not own]) if is_cut else ()
     return free_stretch(plan, lane_of(plan, *link, is_cut=is_cut), half, notes, barred)
-
-
-def with_words(
-    ways: Iterable[Way], subject: int, selected: int | None, *, is_still: bool
-) -> Iterator[tuple[Way, Capsule]]:
-    """Yield the messages that have words, the most important first. ``subject`` is the index of an event.
-
-    A routine message has words only if no other message has, and if there is time to read them.
-    """
-    ranked = [
-        (way.flight_id != selected, way.event != subject, way.look.rank, way.flight_id, at, way)
-        for at, way in enumerate(ways)
-        if way.look.short
-    ]
-    said: list[str] = []
-    for is_unselected, is_other, *_, way in sorted(ranked):
-        look, is_chosen = way.look, not (is_unselected and is_other)
-        is_routine = look.token.is_routine and not look.token.is_held
-        if look.says in said or (is_routine and not is_chosen and (said or not is_still)):
-            continue
-        capsule = look.full if is_chosen else look.short
-        assert capsule is not None
-        yield way, capsule
-        said.append(look.says)
-        if len(said) == MOST_CAPSULES:
-            return

@@ -3,7 +3,7 @@
 The symbols are centered on the point (0, 0). The caller moves the painter and enables antialiasing.
 """
 
-from math import cos, floor, inf, pi, radians, sin
+from math import cos, floor, inf, radians, sin
 
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter, QPainterPath, QPen
@@ -137,30 +137,25 @@ def _write_in_server(p: QPainter, face: symbol_data.ServerFace, family: str, ink
 
 
 def _votes(p: QPainter, face: symbol_data.ServerFace, theme: Theme) -> None:
-    """Draw a segment for each vote on the rim of a candidate, and a mark after the majority."""
+    """Draw a segment for each vote on the rim of a candidate. As many as the majority needs are thick."""
     radius, thick, share = face.vote_radius, max(3.0, 0.15 * face.radius), 360 / len(face.votes)
     rim, gap = QRectF(-radius, -radius, 2 * radius, 2 * radius), min(share / 3, 600 / radius)
-    is_pre_vote, line = face.role == "pre-candidate", theme.term(face.color).line
-    pens = {
-        "granted": [pen(line, thick), *[pen(theme.surface, 0.4 * thick)] * is_pre_vote],
-        "coming": [pen(blend(theme.surface, theme.muted, 0.3), thick)],
-        "cannot": [pen(theme.muted, 0.35 * thick, 0.01, 2.5)],
-        "refused": [pen(blend(theme.surface, theme.muted, 0.3), 0.35 * thick)],
-    }
+    line, empty = theme.term(face.color).line, blend(theme.surface, theme.muted, 0.3)
     for at, vote in enumerate(face.votes):
-        for one in pens[vote]:  # Qt counts angles in sixteenths of a degree, and counterclockwise.
-            colored(p, one).drawArc(
-                rim, round(16 * (90 - at * share - gap / 2)), round(16 * (gap - share))
-            )
         if vote == "refused":
             turn = radians((at + 0.5) * share)
-            mark = cross(0.55 * thick).translated(radius * sin(turn), -radius * cos(turn))
-            colored(p, pen(theme.text, 0.3 * thick * theme.stroke)).drawPath(mark)
-    if face.needed:
-        turn = 2 * pi * face.needed / len(face.votes)
-        outward = QPointF(sin(turn), -cos(turn))
-        p.setPen(pen(theme.text, 1.5 * theme.stroke))
-        p.drawLine(outward * (radius - 0.7 * thick), outward * (radius + 0.9 * thick))
+            mark = cross(0.5 * thick).translated(radius * sin(turn), -radius * cos(turn))
+            colored(p, pen(theme.muted, 0.3 * thick * theme.stroke)).drawPath(mark)
+            continue
+        pens = [pen(empty, thick if at < (face.needed or len(face.votes)) else 0.3 * thick)]
+        if vote == "granted":
+            pens = [
+                pen(line, thick),
+                *[pen(theme.surface, 0.4 * thick)] * (face.role == "pre-candidate"),
+            ]
+        for one in pens:  # Qt counts angles in sixteenths of a degree, and counterclockwise.
+            start, span = round(16 * (90 - at * share - gap / 2)), round(16 * (gap - share))
+            colored(p, one).drawArc(rim, start, span)
 
 
 def pause(p: QPainter, at: QPointF, half: float, color: str) -> None:

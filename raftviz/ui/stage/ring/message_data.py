@@ -4,7 +4,7 @@ A message is one object on its lane: a capsule with words, or a small token of t
 Lengths are in logical pixels. A ``color`` is the first term that has this color, or 0 for clients.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 from typing import Literal, NamedTuple
 
 from raftviz.core.session import selection
@@ -30,7 +30,8 @@ class Row(NamedTuple):
 class MessageFace:
     """The appearance of a message. A capsule has ``rows`` in the text size ``font``, and a token has none.
 
-    A heartbeat or its response ``is_routine``, and its token is a dot.
+    A heartbeat or its response ``is_routine``, and its token is a dot. The token of a request that ``asks``
+    something has a question mark.
     """
 
     outline: Outline
@@ -41,6 +42,7 @@ class MessageFace:
     is_held: bool = False
     rows: tuple[Row, ...] = ()
     font: float = 0.0
+    asks: bool = False
 
     @property
     def words(self) -> str:
@@ -61,8 +63,9 @@ class Capsule:
 class MessageLook:
     """What all messages with the same words on the same lane have in common.
 
-    Of the messages that ``says`` the same, only one has words, and a lower ``rank`` comes first. ``full`` is
-    the capsule of a subject, with the values that decide.
+    Of the messages of a ``group``, such as a broadcast, only one has words, and a lower ``rank`` comes first.
+    ``full`` is the capsule of a subject, with the values that decide. A message ``is_news`` if it is on its
+    way from one server to another, and is not routine.
     """
 
     source: Address
@@ -74,6 +77,9 @@ class MessageLook:
     rank: float = 0.0
     short: Capsule | None = None
     full: Capsule | None = None
+    group: Hashable = None
+    is_news: bool = False
+    is_cut: bool = False
 
 
 @frequent_value
@@ -81,7 +87,8 @@ class Way:
     """The trajectory of a message. ``event`` is the index of the event that decided to send it, or lost it.
 
     At ``since_us``, the message has completed the fraction ``progress`` of its lane. It then completes the
-    fraction ``rate`` per µs. A lost message stays where it is, and disappears at ``until_us``.
+    fraction ``rate`` per µs. A lost message stays where it is, and disappears at ``until_us``. A message
+    that is about to leave its sender has no id yet, so ``flight_id`` is -1.
     """
 
     flight_id: int
@@ -153,3 +160,4 @@ class LaneSign(NamedTuple):
     face: MessageFace
     size: float
     has_words: bool = False
+    is_cut: bool = False

@@ -2,7 +2,7 @@
 
 import struct
 from array import array
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 import attrs
 
@@ -11,6 +11,7 @@ from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.units import NEVER
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.message_symbols import shape_of
 from raftviz.ui.stage.model.state import StageState
@@ -52,7 +53,36 @@ def trajectories(plan: Layout, state: StageState, before: Trajectories | None) -
         is_same = kept is not None and kept[0] is flight
         known[flight.id] = kept if kept and is_same else (flight, way_of(plan, state, flight))
     recent = (loss_of(plan, state, *event) for event in _latest_losses(moment))
-    return Trajectories(of, known, tuple([way for _, way in known.values()]), tuple(recent))
+    flying = *[way for _, way in known.values()], *_leaving(plan, state)
+    return Trajectories(of, known, flying, tuple(recent))
+
+
+def longest_wait_us(state: StageState) -> int:
+    """Return how long a message can wait for the disk, and still be shown at the start of its lane.
+
+    Otherwise, the sentence would say “S2 voted”, and the picture would have no vote. But a longer wait is
+    worth seeing, and so is any wait if disks are shown or a question is open.
+    """
+    moment = state.moment
+    is_hidden = "disks" in state.details or moment.secrecy.hides_conclusions
+    return -1 if is_hidden else moment.history.settings.latency_us[0] // 2
+
+
+def _leaving(plan: Layout, state: StageState) -> Iterator[Way]:
+    """Yield the messages that leave their senders as soon as a short disk write has ended."""
+    branch, count, network = state.moment.branch, state.moment.count, state.setting.network
+    for server, host in state.cluster.hosts.items() if plan.has_labels else ():
+        for write in host.disk.writes if host.can_write else ():
+            cause = branch.last_change(server, count)
+            for target, message in write.messages if cause is not None else ():
+                why = "cut" * network.is_cut(server, target)
+                flight = Flight(
+                    -1, server, target, message, cause or 0, write.done_us, NEVER, None, why
+                )
+                way = way_of(plan, state, flight)
+                waits_us = write.done_us - branch.time_at(way.event + 1)
+                if way.event >= 0 and waits_us <= longest_wait_us(state):
+                    yield way
 
 
 def way_of(plan: Layout, state: StageState, flight: Flight, *, is_lost: bool = False) -> Way:

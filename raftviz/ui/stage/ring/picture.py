@@ -78,7 +78,7 @@ class ClusterPicture(Replaceable):
     @property
     def messages(self) -> list[MessageSign]:
         """The messages that are in flight or were just lost."""
-        return [*self.tokens, *self.capsules]
+        return [sign for sign in (*self.tokens, *self.capsules) if sign.id >= 0]
 
     @property
     def keep_free(self) -> list[Box]:
@@ -122,7 +122,7 @@ class ClusterPicture(Replaceable):
         away, server = min(((hypot(x - s.x, y - s.y), s) for s in self.servers), key=itemgetter(0))
         if away <= server.radius + 1:
             return server.picked
-        boxed: list[Sign] = [*self.clients, *self.capsules]
+        boxed: list[Sign] = [*self.clients, *[one for one in self.capsules if one.id >= 0]]
         if sign := next((sign for sign in boxed if sign.box.contains(x, y)), None):
             return sign.picked
         if server.votes and away <= server.reach:
@@ -137,7 +137,9 @@ class ClusterPicture(Replaceable):
         places = [*zip(tokens.ways, tokens.xs, tokens.ys, strict=True)]
         near = [(hypot(x - at_x, y - at_y), way.flight_id) for way, at_x, at_y in places]
         near += [(hypot(*sign.box.distances(x, y)) + 8, sign.id) for sign in self.capsules]
-        distance, flight_id = min(near, default=(_NEAR_MESSAGE + 1, 0))
+        distance, flight_id = min(
+            (one for one in near if one[1] >= 0), default=(_NEAR_MESSAGE + 1, 0)
+        )
         return selection.PickedMessage(flight_id) if distance <= _NEAR_MESSAGE else None
 
     def _link_at(self, x: float, y: float) -> selection.Picked | None:

@@ -20,20 +20,17 @@ from raftviz.raft.server import Leader
 from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.ring import message_choice as choice
 from raftviz.ui.stage.ring import signs
-from raftviz.ui.stage.ring.capsules import with_words
 from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import Layout
-from raftviz.ui.stage.ring.message_data import Capsule, LaneSign, MessageSign, Way
+from raftviz.ui.stage.ring.message_data import LaneSign, MessageSign, Way
 from raftviz.ui.stage.ring.message_layout import TokenPlacer, Trajectories, trajectories
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.symbol_data import LinkSign, NoteSign, ServerSign
 
 _TIMER_STEPS, _LANE_STEPS = 12, 4
 """With *Reduced motion*, timers and messages have only this number of positions."""
-
-MOST_LANES = 24
-"""If more lanes are in use, they would hide each other. Then only the messages with words have a lane."""
 
 
 def cluster_picture(
@@ -54,7 +51,7 @@ class RingScene:
     def __init__(self) -> None:
         self._of: tuple[object, ...] = ()
         self._laid: Trajectories | None = None
-        self._losses: list[Way] | None = None
+        self._chosen_for: object = None
 
     def picture(
         self,
@@ -71,11 +68,11 @@ class RingScene:
         if of != self._of:
             plan = signs.layout_of(state, size, text_scale)
             self._laid = trajectories(plan, state, self._laid)
-            self._of, self._still, self._losses = of, still_parts(plan, frame, marks), None
+            self._of, self._still, self._chosen_for = of, still_parts(plan, frame, marks), None
         assert self._laid is not None
         losses = [way for way in self._laid.losses if time_us < way.until_us]
-        if losses != self._losses:
-            self._losses = losses
+        if (losses, frame.is_still and time_us) != self._chosen_for:
+            self._chosen_for = losses, frame.is_still and time_us
             self._choose((*self._laid.flying, *losses), frame, marks)
         steps, plan = _LANE_STEPS * reduced_motion, self._still.plan
         capsules, parts, notes = self._capsules(time_us, steps)
@@ -97,25 +94,28 @@ class RingScene:
     def _choose(self, ways: Sequence[Way], frame: StageFrame, marks: Marks) -> None:
         """Choose the messages that have words, and those that have a lane."""
         selected = marks.selected.flight_id if isinstance(marks.selected, PickedMessage) else None
-        chosen = with_words(ways, frame.subject.number, selected, is_still=frame.is_still)
-        self._worded: list[tuple[Way, Capsule]] = [*chosen]
-        worded = [way for way, _ in self._worded]
+        interest, still = choice.Interest(frame.subject.number, selected), self._still
+        if frame.is_still:
+            if "indexes" not in frame.state.details:
+                ways = choice.without_background(ways, interest)
+            notes = [note.box for note in still.notes]
+            self._worded = choice.still_words(still.plan, ways, interest, frame.time_us, notes)
+        else:
+            self._worded = choice.moving_words(ways, interest)
+        worded = [one.way for one in self._worded]
         ids = {id(way) for way in worded}
         self._tokens = TokenPlacer([way for way in ways if id(way) not in ids])
         # On a lane with several messages, the solid part ends at the one with words, or at the first one.
         leading: dict[object, Way] = {}
-        for way in (*worded, *self._tokens.ways):
-            token = way.look.token
-            if frame.is_still or token.is_held or not token.is_routine or id(way) in ids:
-                key = way.look.lane, token.outline == "lost"
-                if key not in leading or (leading[key].look.token.is_routine > token.is_routine):
-                    leading[key] = way
+        for way in (*worded, *sorted(self._tokens.ways, key=choice.is_routine)):
+            if frame.is_still or id(way) in ids or not choice.is_routine(way):
+                leading.setdefault((way.look.lane, choice.is_lost(way)), way)
         others = [way for way in leading.values() if id(way) not in ids]
-        self._leading = others if len(others) <= MOST_LANES else []
+        self._leading = others if len(others) <= choice.MOST_LANES else []
         size = self._still.plan.token
         self._lanes = tuple(
             [
-                LaneSign(way.look.lane, way.look.token, size, id(way) in ids)
+                LaneSign(way.look.lane, way.look.token, size, id(way) in ids, way.look.is_cut)
                 for way in (*worded, *self._leading)
             ]
         )
@@ -128,10 +128,9 @@ class RingScene:
         The first capsule has priority over the notes, and the notes over the other capsules.
         """
         capsules, parts, notes, taken = [], [], self._still.notes, list[Box]()
-        for way, capsule in self._worded:
-            first, last, part = capsule.first, capsule.last, way.part(time_us, steps)
-            part = first + (last - first) * part if way.rate else min(max(part, first), last)
-            sign = MessageSign(way, capsule.face, *way.look.lane.at(part))
+        for one in self._worded:
+            way, part = one.way, one.part(time_us, steps)
+            sign = MessageSign(way, one.capsule.face, *way.look.lane.at(part))
             box = sign.box.grown(1, 1)
             if not taken:
                 notes = tuple([note for note in notes if not box.touches(note.box)])

@@ -165,7 +165,7 @@ def ground(picture: ClusterPicture) -> Iterator[Placed]:
 def arrowhead(sign: LaneSign) -> Placed:
     """Return the arrowhead of a lane."""
     box = Box.around(*sign.lane[4:], 2 * sign.size, 2 * sign.size)
-    key = "head", sign.lane, sign.face.color, sign.face.is_routine
+    key = "head", sign.lane, sign.face.color, sign.face.is_routine, sign.is_cut
     return _in_place(box, key, sign, message_glyphs.arrowhead)
 
 

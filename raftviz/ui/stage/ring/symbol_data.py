@@ -54,7 +54,7 @@ class ServerFace:
     """The appearance of a server, without its timer and its crown.
 
     ``lines`` are the texts below its name. ``votes`` are the segments on the rim of a candidate, clockwise
-    from the top; a mark follows the first ``needed`` of them.
+    from the top; the first ``needed`` of them are thick.
     """
 
     name: str

@@ -17,8 +17,8 @@ Servers
 term | Term | Each term has a color and a number. Servers, messages, log entries and the timeline
     use the same colors. If two terms in the picture have the same color, the lower term has stripes.
 role:follower | Follower | A pale disc.
-role:candidate | Candidate | A server that asks for votes. Its rim has a segment for each vote, and a
-    mark after the majority.
+role:candidate | Candidate | A server that asks for votes. Its rim has a segment for each vote. It wins
+    when the thick segments are filled.
 role:leader | Leader | A filled disc with a crown.
 role:pre-candidate | Pre-candidate | Before the server becomes a candidate, it asks whether it could win
     an election. Its segments are hollow, because the other servers have not voted yet.
@@ -43,22 +43,20 @@ highlighted | Subject | A halo: the sentence below the stage, or the current les
 
 Votes on the rim of a candidate
 vote:granted | Granted | A segment in the color of the term: a server has voted for the candidate.
-vote:coming | Pending | A gray segment: the vote request or its response is on its way.
+vote:coming, vote:cannot | Missing | A gray segment: the vote has not arrived. Point at it to see why.
 vote:refused | Rejected | A cross: a server did not vote for the candidate, for example because its log is
     more up-to-date.
-vote:cannot | Unreachable | A dotted segment: the vote cannot arrive, for example because the server has
-    crashed or a message was lost.
 
 Messages between servers
-lane | Message | A message travels on its lane, from the solid line towards the arrowhead. At most two
-    messages have words. Select another message to read it.
+lane | Message | A message travels on its lane, from the solid line towards the arrowhead. Equal messages
+    have their words only once. Select a message to read it.
 shape:vote | RequestVote request | A candidate asks for a vote. Requests are filled, and have corners.
 shape:granted | Vote granted | A server votes for the candidate. A response that says yes is round.
 shape:refused | Vote rejected | A server does not vote for the candidate, and says why. A response that
     says no is pointed.
 shape:stack | AppendEntries request | The leader sends log entries. The tile has their commands.
 shape:dot | Heartbeat | A dot: an AppendEntries request without log entries. Its response is a small
-    ring.
+    ring. While servers exchange other messages, a paused stage omits heartbeats, unless it shows all details.
 shape:accepted | AppendEntries response | The follower stores all entries up to this
     index.
 shape:rejected | AppendEntries rejected | The follower rejected the
@@ -110,12 +108,9 @@ cell:members | New members | An entry that changes the members of the cluster. A
     upper row shows the old members, and the lower row shows the new members.
 mark:slot | On its way | A request with this entry is in flight. The entry lands here if the
     follower accepts the request.
-mark:copies | Copies | A dot for each copy that the entry needs. The leader knows of the filled
-    ones. “Old term”: the leader commits this entry only together with an entry of its own term.
 mark:check | Consistency check | The follower has compared this entry with the leader's entry. A
     check mark means that both have the same term. After a cross, the follower rejects the request.
-cell:struck | Deleted | A request in flight will delete this entry. After the deletion, the entry
-    falls out of its row.
+cell:struck | Deleted | The server has deleted this entry, so the entry has fallen out of its row.
 cell:crashed | Crashed | Gray entries: the server has crashed, but these entries are still on its
     disk.
 cell:fold | Folded entries | Scroll to see these entries. If a log ends among them, the text shows

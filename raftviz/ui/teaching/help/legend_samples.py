@@ -16,7 +16,7 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
-from raftviz.ui.stage.logs.pieces import BandLook, BlockLook, CopiesLook, Look, Piece, SignLook
+from raftviz.ui.stage.logs.pieces import BandLook, BlockLook, Look, Piece, SignLook
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.scene import (
@@ -102,7 +102,6 @@ SAMPLES: dict[str, Sample] = {
     "cell:memory": (_tile(is_in_memory=True),),
     "mark:slot": (Piece(SignLook("slot", 2), _TILE),),
     "mark:check": _marked_tile(SignLook("match"), -23, -18, 7),
-    "mark:copies": (Piece(CopiesLook(((1, 3),), 2), _TILE),),
     "mark:commit_index": (_tile(), Piece(SignLook("commit_index"), Box(_X + 19, 3, 9, HEIGHT - 6))),
     "mark:match_index": _marked_tile(SignLook("match_index"), 0, 20),
     "mark:next_index": _marked_tile(SignLook("next_index"), 0, 20),

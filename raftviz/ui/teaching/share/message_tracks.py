@@ -7,11 +7,10 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring import message_layout, shapes
-from raftviz.ui.stage.ring.capsules import MOST_CAPSULES
 from raftviz.ui.stage.ring.layout_types import Layout
+from raftviz.ui.stage.ring.message_choice import MOST_LANES, MOST_MOVING
 from raftviz.ui.stage.ring.message_data import Capsule, LaneSign, MessageLook, Way
 from raftviz.ui.stage.ring.message_glyphs import WORDED_WIDTH, lane_pens
-from raftviz.ui.stage.ring.scene import MOST_LANES
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.drawings import THEMES, Table
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
@@ -38,7 +37,7 @@ class MessageTracks:
         return {
             **tables,
             "messages": self._messages,
-            "most": (MOST_CAPSULES, MOST_LANES, WORDED_WIDTH),
+            "most": (MOST_MOVING, MOST_LANES, WORDED_WIDTH),
         }
 
     def note(self, count: int, plan: Layout, state: StageState, subject: SentenceSubject) -> None:
@@ -50,7 +49,7 @@ class MessageTracks:
             self._end_all(count)
             laid = message_layout.trajectories(plan, state, None)
             self._of = laid.of
-            for way in (*laid.flying, *laid.losses):
+            for way in (*[one for one in laid.flying if one.flight_id >= 0], *laid.losses):
                 self._begin(way, plan)
             return
         for flight in last.flights:
@@ -114,7 +113,11 @@ class MessageTracks:
 
     def _route(self, look: MessageLook, plan: Layout) -> Hashable:
         """Return the lane, the token, whether it is routine, the arrowhead, and the pens for each theme."""
-        token, sign, kind = look.token, LaneSign(look.lane, look.token, plan.token), kind_of(look)
+        token, sign, kind = (
+            look.token,
+            LaneSign(look.lane, look.token, plan.token, is_cut=look.is_cut),
+            kind_of(look),
+        )
         self._kinds |= {kind, "lane"}
         shape = shapes.message(token)._replace(key=(token, kind), about=TITLES[kind])
         pens = (lane_pens(sign, theme) for theme in THEMES)

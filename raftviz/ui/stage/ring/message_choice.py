@@ -1,0 +1,160 @@
+"""Chooses which messages the ring shows, which of them have words, and where these words are.
+
+During playback, at most two capsules travel smoothly. In a still picture, people read. So it omits
+heartbeats beside other messages, and each capsule stands where it covers the least of the other messages.
+The script of shared pages repeats this module, because there the reader decides what the subject is.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import starmap
+from math import hypot
+from typing import NamedTuple
+
+from raftviz.system.immutable import frequent_value
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.ring.layout_types import Layout
+from raftviz.ui.stage.ring.message_data import Capsule, Way
+
+MOST_MOVING, MOST_STILL = 2, 4
+"""The maximum number of messages with words, during playback and in a still picture."""
+
+MOST_LANES = 24
+"""If more lanes are in use, they would hide each other. Then only the messages with words have a lane."""
+
+CROSSED = 10.0
+"""The cost of a capsule's place for each other lane that it covers. A hidden token costs twice as much."""
+
+_PLACES, _LANE_POINTS = 12, 24
+
+
+class Worded(NamedTuple):
+    """A message with words. In a still picture, it has a fixed position on its lane."""
+
+    way: Way
+    capsule: Capsule
+    fixed: float | None = None
+
+    def part(self, time_us: float, steps: int = 0) -> float:
+        """Return the position of the capsule on its lane. ``steps`` is described in ``Way.part``."""
+        if self.fixed is not None:
+            return self.fixed
+        first, last, part = self.capsule.first, self.capsule.last, self.way.part(time_us, steps)
+        return first + (last - first) * part if self.way.rate else min(max(part, first), last)
+
+
+@frequent_value
+class Interest:
+    """The index of the event that the sentence is about, and the id of the selected message, or None."""
+
+    event: int
+    selected: int | None = None
+
+    def includes(self, way: Way) -> bool:
+        """Return whether a message is the subject, or is selected."""
+        return way.event == self.event or way.flight_id == self.selected
+
+
+def is_routine(way: Way) -> bool:
+    """Return whether a message is a heartbeat or the response to one, and no user holds it."""
+    return way.look.token.is_routine and not way.look.token.is_held
+
+
+def is_lost(way: Way) -> bool:
+    """Return whether a message has been lost."""
+    return way.look.token.outline == "lost"
+
+
+def without_background(ways: Sequence[Way], interest: Interest) -> list[Way]:
+    """Return the messages of a still picture. While servers exchange other messages, it omits heartbeats."""
+    if any(way.look.is_news for way in ways):
+        ways = [way for way in ways if interest.includes(way) or not is_routine(way)]
+    # A lane shows either its lost messages or those in flight. On a cut lane, all of them will be lost.
+    shown: dict[object, list[Way]] = {}
+    for way in ways:
+        shown.setdefault(way.look.lane, []).append(way)
+    return [way for same in shown.values() for way in _of_lane(same, interest)]
+
+
+def _of_lane(ways: list[Way], interest: Interest) -> list[Way]:
+    chosen = [way for way in ways if way.flight_id == interest.selected or way.look.token.is_held]
+    if ways[0].look.is_cut:
+        return chosen or [min(ways, key=lambda way: (is_routine(way), not is_lost(way)))]
+    has_flying = any(not is_lost(way) and not is_routine(way) for way in ways)
+    return [way for way in ways if interest.includes(way) or not (is_lost(way) and has_flying)]
+
+
+def _groups(ways: Iterable[Way], interest: Interest) -> Iterator[list[Worded]]:
+    """Yield the messages that say the same, such as a broadcast. The most important ones come first."""
+
+    def order(way: Way) -> tuple[bool, bool, float]:
+        return way.flight_id != interest.selected, way.event != interest.event, way.look.rank
+
+    groups: dict[object, list[Worded]] = {}
+    for way in sorted([way for way in ways if way.look.short], key=order):
+        look, is_chosen = way.look, interest.includes(way)
+        group = groups.setdefault(look.group, [])
+        # Only the chosen messages of a group can have its words.
+        if not group or order(group[0].way)[:2] == order(way)[:2]:
+            capsule = look.full if is_chosen else look.short
+            assert capsule is not None
+            group.append(Worded(way, capsule))
+    return iter(groups.values())
+
+
+def moving_words(ways: Iterable[Way], interest: Interest) -> list[Worded]:
+    """Return the messages that have words during playback. Heartbeats pass too quickly to be read."""
+    wanted = (way for way in ways if interest.includes(way) or not is_routine(way))
+    return [group[0] for group in _groups(wanted, interest)][:MOST_MOVING]
+
+
+def still_words(
+    plan: Layout, ways: Sequence[Way], interest: Interest, time_us: float, notes: Sequence[Box]
+) -> list[Worded]:
+    """Return the messages that have words in a still picture. Only the first may hide another message."""
+    if len(ways) > 2 * MOST_LANES:
+        return moving_words(ways, interest)
+    lanes = {way.look.lane: (way.look.source, way.look.target) for way in ways}
+    points = {lane: lane.points(_LANE_POINTS) for lane in lanes}
+    tokens = {id(way): way.look.lane.at(way.part(time_us)) for way in ways}
+    worded, taken = list[Worded](), [*notes]
+
+    def cost(one: Worded) -> float:
+        look, box = one.way.look, box_of(one, time_us)
+        wide, near = box.grown(plan.token, plan.token), box.grown(3, 3)
+        covered = 2 * sum(wide.contains(*at) for key, at in tokens.items() if key != id(one.way))
+        covered += 9 * sum(map(near.touches, taken))
+        crossed = [
+            0.3 if ends == (look.target, look.source) else 1.0
+            for lane, ends in lanes.items()
+            if lane != look.lane and any(starmap(near.contains, points[lane]))
+        ]
+        # Beside a third server, the message would seem to come from there.
+        thirds = (at for server, at in plan.servers.items() if server not in lanes[look.lane])
+        beside = sum(hypot(*box.distances(x, y)) < plan.reach + plan.font for x, y, _, _ in thirds)
+        moved = abs(one.part(time_us) - one.way.part(time_us))
+        return (
+            CROSSED * (covered + sum(crossed)) + 3 * beside + 3 * moved + 4 * (look.rank % 3 >= 1)
+        )
+
+    for group in _groups(ways, interest):
+        places = [
+            one._replace(
+                fixed=one.capsule.first + (one.capsule.last - one.capsule.first) * at / _PLACES
+            )
+            for one in group
+            for at in range(_PLACES + 1)
+        ]
+        best = min(places, key=cost)
+        if not worded or cost(best) < 2 * CROSSED:
+            worded.append(best)
+            taken.append(box_of(best, time_us))
+            del tokens[id(best.way)]
+        if len(worded) == MOST_STILL:
+            break
+    return worded
+
+
+def box_of(one: Worded, time_us: float) -> Box:
+    """Return the rectangle that a capsule covers."""
+    face = one.capsule.face
+    return Box.around(*one.way.look.lane.at(one.part(time_us)), face.half_w, face.half_h)
