@@ -64,7 +64,7 @@ _REFUSALS = {
     why.REFUSE_VOTE_ALREADY_VOTED: "no: voted for {voted_for}",
     why.REFUSE_VOTE_LOG_BEHIND: "no: my log is newer",
     why.REFUSE_VOTE_STALE_TERM: "no: I am in term {term}",
-    why.REJECT_STALE_LEADER: "no, old leader: I am in term {term}",
+    why.REJECT_STALE_LEADER: "no: old leader\nI am in term {term}",
     why.REJECT_SECOND_LEADER: "no: I am the leader",
     why.REJECT_MISSING: "no: I lack #{index}",
     why.REJECT_MISMATCH: "no: my #{index} differs",
@@ -80,7 +80,8 @@ def stage_words(moment: Moment, flight: Flight, *, has_terms: bool) -> MessageWo
     message, words = flight.message, message_words(moment, flight)
     words = words or (_HEARTBEAT if type(message) is raft.AppendEntriesRequest else _HEARD)
     if not has_terms:
-        return MessageWords("no", words.importance) if " term " in words.text else words
+        text = "no" if " term " in words.text else words.text
+        return MessageWords(text, words.importance, words.entries)
     if flight.unknown or not isinstance(message, _DECIDED_BY_LOGS):
         return words
     if isinstance(message, raft.AppendEntriesRequest):
@@ -125,7 +126,8 @@ def message_words(moment: Moment, flight: Flight) -> MessageWords | None:
             | raft.RequestVoteResponse(vote_granted=False)
             | raft.PreVoteResponse(vote_granted=False)
         ):
-            return MessageWords(_refusal(moment, flight), Importance.REFUSAL)
+            text, _, values = _refusal(moment, flight).partition("\n")
+            return MessageWords(text, Importance.REFUSAL, (), values)
         case raft.ClientRequest() | raft.ClientResponse() | raft.NotLeader():
             return MessageWords(_client_text(moment, flight), Importance.CLIENT)
     return MessageWords(_other_text(flight), Importance.VOTE)

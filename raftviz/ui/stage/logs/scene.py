@@ -204,24 +204,26 @@ def _band(grid: LogGrid, commit: Commit, ends: tuple[tuple[int, float], ...]) ->
     left = shape.left - _BAND_MARGIN
     # The word stays below committed entries, also if the last row has others.
     last = edge(ends[-1][0]) if ends[-1][0] else right
-    if last - left < wide - 6:
-        left = max(0, round(last - wide))
+    if right - left < wide - 6:
+        left = max(0, round(right - wide))
     # Between two lines, the longer part of the band keeps only a margin around its tiles.
     margin = min(_BAND_MARGIN + 1, (places.pitch - shape.high) / 2)
     steps, lower, before = [], places.top, right
     for end, y in (
         *[(edge(index), y) for index, y in ends],
-        (last, places.bottom + margin),
+        (right, places.bottom + margin),
     ):
         if end != before:
             steps.append((before - left, (lower if end < before else y - margin) - top))
         before, lower = end, y + shape.high + margin
-    steps += (last - left, places.bottom - top), (last - left, places.bottom + places.line - top)
+    steps += (right - left, places.bottom - top), (right - left, places.bottom + places.line - top)
     grown = right - edge(commit.before)
     motion = Motion("grow", commit.start, grown) if commit.start and grown else None
     box = Box(left, top, right - left, steps[-1][1])
     yield Piece(BandLook(tuple(steps), shape.left - _BAND_MARGIN - left), box, motion)
-    word = Box(left, places.bottom - 1, max(last - left, min(wide, shape.left)), places.line)
+    word = Box(
+        left, places.bottom - 1, max(last - left, min(wide, max(box.w, shape.left))), places.line
+    )
     yield Piece(TextLook(COMMITTED, shape.small, bold=True), word)
 
 

@@ -5,7 +5,7 @@ A lane is a flat arc. It bends further if it would touch another server, or if a
 
 from collections.abc import Iterator
 from functools import lru_cache
-from itertools import pairwise, starmap
+from itertools import pairwise
 from math import hypot
 from typing import NamedTuple
 
@@ -85,10 +85,7 @@ def lane_of(plan: Layout, source: Address, target: Address, *, is_cut: bool = Fa
 
 @lru_cache(maxsize=256)
 def _to_shore(plan: Layout, source: int, own: Box, other: Box) -> Lane:
-    """Return the one lane of all messages to another island.
-
-    It passes the servers of its own island. If a straight lane has no room for a capsule, it makes a turn.
-    """
+    """Return the one lane of all messages to another island. It passes the servers of its own island."""
     (x, y), shore = plan.center(source), own.grown(*[ISLAND_GAP * plan.font / 2] * 2)
     left, right, top, bottom = shore.x, shore.x + shore.w, shore.y, shore.y + shore.h
     shifts = [plan.radius * step for step in (0, -1, 1, -2, 2, -3, 3, -4, 4)]
@@ -96,20 +93,14 @@ def _to_shore(plan: Layout, source: int, own: Box, other: Box) -> Lane:
         ends = [
             (right if other.x > own.x else left, min(max(y + by, top), bottom)) for by in shifts
         ]
-        turns = [(x, end[1], *end) for end in ends if abs(end[1] - y) > 1.5 * plan.reach]
     else:
         ends = [
             (min(max(x + by, left), right), bottom if other.y > own.y else top) for by in shifts
         ]
-        turns = [(end[0], y, *end) for end in ends if abs(end[0] - x) > 1.5 * plan.reach]
-
-    def from_rim(cx: float, cy: float, x2: float, y2: float) -> Lane:
-        away = max(1.0, hypot(cx - x, cy - y))
-        return Lane(*Line(x, y, cx, cy).at(min(0.9, plan.reach / away)), cx, cy, x2, y2)
-
-    straight = [from_rim(*end, *end) for end in ends]
-    lanes = [Lane(*one[:2], *Line(*one[:4]).at(0.5), *one[4:]) for one in straight]
-    lanes += starmap(from_rim, turns)
+    lines = [Line(x, y, *end) for end in ends]
+    starts = [min(0.9, plan.reach / max(1.0, hypot(one.x2 - x, one.y2 - y))) for one in lines]
+    pairs = zip(lines, starts, strict=True)
+    lanes = [Lane(*line.at(start), *line.at((1 + start) / 2), *line[2:]) for line, start in pairs]
     return _roomiest(plan, source, lanes)
 
 
