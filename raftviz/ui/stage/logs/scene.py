@@ -296,25 +296,24 @@ def _remark(table: LogsTable, grid: LogGrid) -> ScenePart:
         # Below the band, the count of an old leader would seem to be about a committed entry.
         if index > table.commit.index:
             copies = () if tally.is_old(index) else tuple(tally.copies(index))
-            if copies or "terms" in table.details:
-                name = table.rows[table.place_of(tally.leader)].head.name
-                return ScenePart(_copies, (grid, index, name, copies))
+            # Until the leader has saved its own copy, there is nothing to count.
+            if any(known for known, _ in copies) if copies else "terms" in table.details:
+                return ScenePart(_copies, (grid, index, copies))
     return ScenePart(tuple, ())
 
 
-def _copies(
-    grid: LogGrid, index: int, leader: str, copies: tuple[tuple[int, int], ...]
-) -> Iterator[Piece]:
+def _copies(grid: LogGrid, index: int, copies: tuple[tuple[int, int], ...]) -> Iterator[Piece]:
     """Yield how many copies of an entry the leader knows of and needs. Without ``copies``, they do not count."""
     shape, places, size = grid.shape, grid.places, grid.shape.small
     column = shape.column_of(index)
     if column is None or column.is_fold:
         return
     known, needed = (" + ".join([str(one[at]) for one in copies]) for at in (0, 1))
-    long = f"{leader} knows of {known}, needs {needed}"
-    texts = (
-        (long, f"has {known}, needs {needed}", f"{known} of {needed}") if copies else (OLD_TERM,)
-    )
+    noun = "copy" if known == "1" else "copies"
+    texts: tuple[str, ...] = (OLD_TERM,)
+    if copies:
+        counts = (f"{known} {noun} confirmed", f"{known} confirmed")
+        texts = *[f"{count}, needs {needed}" for count in counts], f"{known} of {needed}"
     x = column.x + 5
     text = fitting(texts, size, grid.room.width - x)
     wide = min(text_width(text, size), grid.room.width - x)

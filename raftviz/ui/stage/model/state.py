@@ -45,11 +45,12 @@ _LAST_ENTRIES = 16
 
 @frequent_value
 class ClientState:
-    """A client. ``command`` is the command for which it waits, or ""."""
+    """A client. While it waits, it has a ``command``, and the name of the server that it has ``asked``."""
 
     id: Address
     name: str
     command: str = ""
+    asked: str = ""
 
 
 @value(eq=False)
@@ -198,7 +199,7 @@ def _client(moment: Moment, client: Client) -> ClientState:
     command = for_display(operation.command.text)
     if len(command) > _LONGEST_COMMAND:
         command = command[: _LONGEST_COMMAND - 1] + "…"
-    return ClientState(client.id, name, command)
+    return ClientState(client.id, name, command, moment.naming.name(operation.asked))
 
 
 def _islands(moment: Moment, cluster: State, setting: Setting) -> tuple[Island, ...]:

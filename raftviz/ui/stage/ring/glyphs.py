@@ -3,7 +3,7 @@
 The symbols are centered on the point (0, 0). The caller moves the painter and enables antialiasing.
 """
 
-from math import cos, floor, inf, radians, sin
+from math import floor, inf
 
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter, QPainterPath, QPen
@@ -142,11 +142,6 @@ def _votes(p: QPainter, face: symbol_data.ServerFace, theme: Theme) -> None:
     rim, gap = QRectF(-radius, -radius, 2 * radius, 2 * radius), min(share / 3, 600 / radius)
     line, empty = theme.term(face.color).line, blend(theme.surface, theme.muted, 0.3)
     for at, vote in enumerate(face.votes):
-        if vote == "refused":
-            turn = radians((at + 0.5) * share)
-            mark = cross(0.5 * thick).translated(radius * sin(turn), -radius * cos(turn))
-            colored(p, pen(theme.muted, 0.3 * thick * theme.stroke)).drawPath(mark)
-            continue
         pens = [pen(empty, thick if at < (face.needed or len(face.votes)) else 0.3 * thick)]
         if vote == "granted":
             pens = [
@@ -226,6 +221,11 @@ def client(p: QPainter, sign: symbol_data.ClientSign, theme: Theme, family: str)
     font, most = font_of(family, min(sign.font, 1.6 * high)), 2 * wide - 4
     y = -0.6 * sign.font if command and high >= 1.2 * sign.font else 0.0
     text = f"client {name}" if wide > 2.6 * sign.font else name
+    if (
+        y
+        and QFontMetricsF(font).horizontalAdvance(asking := f"{text} → {sign.client.asked}") <= most
+    ):
+        text = asking
     words(p, text, 0, y, font, theme.muted if y else theme.text, most=most)
     if y:
         waits = f"waits for {command}"

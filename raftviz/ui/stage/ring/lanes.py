@@ -80,7 +80,7 @@ def lane_of(plan: Layout, source: Address, target: Address, *, is_cut: bool = Fa
         return _to_shore(plan, source, island.box, other.box)
     bend = _bend(plan, min(source, target), max(source, target))
     lane = _arc(plan, source, target, (bend if source < target else -bend) + _spread(plan))
-    return lane.until(0.5) if is_cut else lane
+    return lane.until(0.45) if is_cut else lane
 
 
 @lru_cache(maxsize=256)

@@ -1,7 +1,7 @@
 """Chooses which messages the ring shows, which of them have words, and where these words are.
 
 During playback, at most two capsules travel smoothly. In a still picture, people read. So it omits
-heartbeats beside other messages, and each capsule stands where it covers the least of the other messages.
+the background traffic, and each capsule stands where it covers the least of the other messages.
 The script of shared pages repeats this module, because there the reader decides what the subject is.
 """
 
@@ -65,22 +65,24 @@ def is_lost(way: Way) -> bool:
 
 
 def without_background(ways: Sequence[Way], interest: Interest) -> list[Way]:
-    """Return the messages of a still picture. While servers exchange other messages, it omits heartbeats."""
-    if any(way.look.is_news for way in ways):
-        ways = [way for way in ways if interest.includes(way) or not is_routine(way)]
-    # A lane shows either its lost messages or those in flight. On a cut lane, all of them will be lost.
-    shown: dict[object, list[Way]] = {}
-    for way in ways:
-        shown.setdefault(way.look.lane, []).append(way)
-    return [way for same in shown.values() for way in _of_lane(same, interest)]
+    """Return the messages of a still picture.
 
-
-def _of_lane(ways: list[Way], interest: Interest) -> list[Way]:
-    chosen = [way for way in ways if way.flight_id == interest.selected or way.look.token.is_held]
-    if ways[0].look.is_cut:
-        return chosen or [min(ways, key=lambda way: (is_routine(way), not is_lost(way)))]
-    has_flying = any(not is_lost(way) and not is_routine(way) for way in ways)
-    return [way for way in ways if interest.includes(way) or not (is_lost(way) and has_flying)]
+    While servers exchange other messages, it omits heartbeats and lost messages. It always omits messages that
+    approach a cut, because the cut says what becomes of them. But it never omits what the reader asks about.
+    """
+    has_news, lanes, shown = any(way.look.is_news for way in ways), set[object](), []
+    for way in sorted(ways, key=lambda one: (one.flight_id != interest.selected, not is_lost(one))):
+        look = way.look
+        is_background = (look.is_cut and not is_lost(way)) or (
+            has_news and (is_routine(way) or is_lost(way))
+        )
+        if look.token.is_held or (
+            (interest.includes(way) or not is_background) and look.lane not in lanes
+        ):
+            shown.append(way)
+            # All messages to another island share one lane, and one of them is enough.
+            lanes.update([look.lane] * look.is_cut)
+    return shown
 
 
 def _groups(ways: Iterable[Way], interest: Interest) -> Iterator[list[Worded]]:

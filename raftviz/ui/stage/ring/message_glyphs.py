@@ -133,18 +133,13 @@ def lane_ahead(p: QPainter, sign: LaneSign, theme: Theme) -> None:
 
 
 def arrowhead(p: QPainter, sign: LaneSign, theme: Theme) -> None:
-    """Draw the arrowhead at the receiver, or the barrier at which a cut lane ends."""
+    """Draw the arrowhead at the receiver, or the cross at which a cut lane ends."""
     if sign.is_cut:
-        _barrier(p, sign.lane, 1.0, 1.1 * sign.size, sign.size, theme)
+        cross = glyphs.cross(0.6 * sign.size).translated(*sign.lane[4:])
+        p.strokePath(cross, pen(theme.broken, 2.2 * theme.stroke))
         return
     size = (0.85 if sign.face.is_routine else 1.2) * sign.size
     _head(p, sign.lane, size, lane_pens(sign, theme)[1].color().name())
-
-
-def _barrier(p: QPainter, lane: Lane, part: float, half: float, size: float, theme: Theme) -> None:
-    middle, (ux, uy) = QPointF(*lane.at(part)), lane.direction(part)
-    across = QPointF(-uy, ux) * half
-    colored(p, pen(theme.text, 0.5 * size)).drawLine(QLineF(middle - across, middle + across))
 
 
 def _head(p: QPainter, lane: Lane, size: float, color: str) -> None:
@@ -162,11 +157,12 @@ def link(p: QPainter, sign: LinkSign, theme: Theme) -> None:
     p.strokePath(path, pen(theme.faint, 1.1 * theme.stroke, 4, 5))
     if sign.one_way:
         _head(p, lane, size, theme.faint)
-    if sign.kind == "cut":
-        _barrier(p, lane, 0.5, size * (1.1 if sign.one_way else 2.2), size, theme)
-        return
     middle, along = QPointF(*lane.at(0.5)), QPointF(*lane.direction(0.5))
     across = QPointF(-along.y(), along.x())
+    if sign.kind == "cut":
+        half = across * size * (1.1 if sign.one_way else 2.2)
+        colored(p, pen(theme.text, 0.5 * size)).drawLine(QLineF(middle - half, middle + half))
+        return
     steps = [step / 12 for step in range(-18, 19)]
     wave = [middle + (along * step + across * 0.45 * sin(2 * pi * step)) * size for step in steps]
     colored(p, pen(theme.surface, size)).drawLine(wave[0], wave[-1])

@@ -10,7 +10,7 @@ from raftviz.core.explain.message_words import DECIDING_FIELDS, decision_of, sta
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment, Record
-from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.links.network import Flight, HeldFlight, Network
 from raftviz.core.sim.units import NEVER
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.message_symbols import shape_of
@@ -52,7 +52,9 @@ def trajectories(plan: Layout, state: StageState, before: Trajectories | None) -
         kept = old.get(flight.id)
         is_same = kept is not None and kept[0] is flight
         known[flight.id] = kept if kept and is_same else (flight, way_of(plan, state, flight))
-    recent = (loss_of(plan, state, *event) for event in _latest_losses(moment))
+    recent = (
+        loss_of(plan, state, *event) for event in _latest_losses(moment, state.setting.network)
+    )
     flying = *[way for _, way in known.values()], *_leaving(plan, state)
     return Trajectories(of, known, flying, tuple(recent))
 
@@ -107,9 +109,15 @@ def way_of(plan: Layout, state: StageState, flight: Flight, *, is_lost: bool = F
     return Way(flight.id, look, event, since, scale * progress, scale * rate)
 
 
-def is_loss(record: Record) -> bool:
-    """Return whether an event is the loss of a message. A recording can leave its fate open."""
-    return type(record.event) is Lost and record.event.why != "untold"
+def is_loss(record: Record, network: Network) -> bool:
+    """Return whether an event is a loss that the ring shows.
+
+    A recording can leave the fate of a message open. And after healing, a cross would seem to be a new fault.
+    """
+    event = record.event
+    if type(event) is not Lost or event.why == "untold":
+        return False
+    return event.why != "cut" or network.is_cut(event.flight.source, event.flight.target)
 
 
 def loss_of(plan: Layout, state: StageState, number: int, record: Record) -> Way:
@@ -121,11 +129,13 @@ def loss_of(plan: Layout, state: StageState, number: int, record: Record) -> Way
     return attrs.evolve(way, event=number, progress=part, rate=0.0, until_us=time_us + lasts_us)
 
 
-def _latest_losses(moment: Moment) -> Iterable[tuple[int, Record]]:
+def _latest_losses(moment: Moment, network: Network) -> Iterable[tuple[int, Record]]:
     branch, count = moment.branch, moment.count
     since_us = branch.time_at(count) - motion_us(moment.history.settings)
     first = max(branch.count_at(since_us), count - _MOST_RECORDS)
-    return [one for one in enumerate(branch.records(first, count), first) if is_loss(one[1])]
+    return [
+        one for one in enumerate(branch.records(first, count), first) if is_loss(one[1], network)
+    ]
 
 
 class TokenPlacer:

@@ -137,7 +137,11 @@ def client(sign: symbol_data.ClientSign) -> Placed:
     name, command = sign.client.name, sign.client.command
     about = f"Client {name}{f' waits for {command}' if command else ''}"
     return _placed(
-        sign.box.grown(2, 2), (name, command, sign.half, sign.font), sign, glyphs.client, about
+        sign.box.grown(2, 2),
+        (name, command, sign.client.asked, sign.half, sign.font),
+        sign,
+        glyphs.client,
+        about,
     )
 
 

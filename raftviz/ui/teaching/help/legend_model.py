@@ -43,9 +43,8 @@ highlighted | Subject | A halo: the sentence below the stage, or the current les
 
 Votes on the rim of a candidate
 vote:granted | Granted | A segment in the color of the term: a server has voted for the candidate.
-vote:coming, vote:cannot | Missing | A gray segment: the vote has not arrived. Point at it to see why.
-vote:refused | Rejected | A cross: a server did not vote for the candidate, for example because its log is
-    more up-to-date.
+vote:coming, vote:cannot, vote:refused | Missing | A gray segment: the candidate lacks this vote. Point at
+    it to see why.
 
 Messages between servers
 lane | Message | A message travels on its lane, from the solid line towards the arrowhead. Equal messages
@@ -56,7 +55,8 @@ shape:refused | Vote rejected | A server does not vote for the candidate, and sa
     says no is pointed.
 shape:stack | AppendEntries request | The leader sends log entries. The tile has their commands.
 shape:dot | Heartbeat | A dot: an AppendEntries request without log entries. Its response is a small
-    ring. While servers exchange other messages, a paused stage omits heartbeats, unless it shows all details.
+    ring. While servers exchange other messages, a paused stage omits heartbeats and lost messages,
+    unless it shows all details.
 shape:accepted | AppendEntries response | The follower stores all entries up to this
     index.
 shape:rejected | AppendEntries rejected | The follower rejected the

@@ -89,7 +89,7 @@ def _message(shape: Shape, fate: str = "", *, has_lane: bool = False) -> Cluster
 
 
 def _client(command: str) -> ClusterPicture:
-    sign = symbols.ClientSign(ClientState(-1, "C1", command), _X, _Y, (46.0, 17.0), _FONT)
+    sign = symbols.ClientSign(ClientState(-1, "C1", command, "S3"), _X, _Y, (46.0, 17.0), _FONT)
     return _cluster(clients=(sign,))
 
 

@@ -55,7 +55,7 @@ class MessageTracks:
         for flight in last.flights:
             self._begin(message_layout.way_of(plan, state, flight), plan)
         self._end(last.ended)
-        if message_layout.is_loss(last):
+        if message_layout.is_loss(last, state.setting.network):
             self._begin(message_layout.loss_of(plan, state, state.moment.count - 1, last), plan)
         while self._lost and self._lost[0][-1] <= last.time_us - self._start.time_us:
             self._lost.pop(0)[1] = count
