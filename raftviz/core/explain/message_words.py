@@ -64,7 +64,7 @@ _REFUSALS = {
     why.REFUSE_VOTE_ALREADY_VOTED: "no: voted for {voted_for}",
     why.REFUSE_VOTE_LOG_BEHIND: "no: my log is newer",
     why.REFUSE_VOTE_STALE_TERM: "no: I am in term {term}",
-    why.REJECT_STALE_LEADER: "no: old leader\nI am in term {term}",
+    why.REJECT_STALE_LEADER: "no: your term is old\nI am in term {term}",
     why.REJECT_SECOND_LEADER: "no: I am the leader",
     why.REJECT_MISSING: "no: I lack #{index}",
     why.REJECT_MISMATCH: "no: my #{index} differs",

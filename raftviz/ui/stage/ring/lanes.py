@@ -128,7 +128,7 @@ def link_of(plan: Layout, low: Address, high: Address) -> Lane:
 
 def _spread(plan: Layout) -> float:
     """Return the distance between the middle of a lane and the middle of its link."""
-    return 1.25 * plan.token
+    return 1.8 * plan.token
 
 
 def _arc(plan: Layout, source: Address, target: Address, bend: float) -> Lane:

@@ -5,10 +5,14 @@ the background traffic, and each capsule stands where it covers the least of the
 The script of shared pages repeats this module, because there the reader decides what the subject is.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Container, Iterable, Iterator, Sequence
+from functools import partial
 from itertools import starmap
 from math import hypot
 from typing import NamedTuple
+
+import attrs
 
 from raftviz.system.immutable import frequent_value
 from raftviz.ui.base.theme.geometry import Box
@@ -67,22 +71,48 @@ def is_lost(way: Way) -> bool:
 def without_background(ways: Sequence[Way], interest: Interest) -> list[Way]:
     """Return the messages of a still picture.
 
-    While servers exchange other messages, it omits heartbeats and lost messages. It always omits messages that
-    approach a cut, because the cut says what becomes of them. But it never omits what the reader asks about.
+    While servers exchange other messages, it omits heartbeats, lost messages and those that approach a cut.
+    It keeps what the reader asks about.
     """
     has_news, lanes, shown = any(way.look.is_news for way in ways), set[object](), []
     for way in sorted(ways, key=lambda one: (one.flight_id != interest.selected, not is_lost(one))):
-        look = way.look
-        is_background = (look.is_cut and not is_lost(way)) or (
-            has_news and (is_routine(way) or is_lost(way))
-        )
-        if look.token.is_held or (
-            (interest.includes(way) or not is_background) and look.lane not in lanes
-        ):
+        look, is_asked = way.look, way.flight_id == interest.selected or way.look.token.is_held
+        if look.is_cut and not is_lost(way):
+            is_shown = not has_news and interest.includes(way)
+        else:
+            is_shown = interest.includes(way) or not (
+                has_news and (is_routine(way) or is_lost(way))
+            )
+        if is_asked or (is_shown and look.lane not in lanes):
             shown.append(way)
             # All messages to another island share one lane, and one of them is enough.
             lanes.update([look.lane] * look.is_cut)
     return shown
+
+
+def apart(plan: Layout, ways: Sequence[Way], time_us: float) -> list[Way]:
+    """Stop the messages of a still picture near their positions, but off crossings, arrowheads and each other."""
+    if len(ways) > MOST_LANES:
+        return [*ways]
+    points = {way.look.lane: way.look.lane.points(2 * _LANE_POINTS) for way in ways}
+    placed, stopped, room = list[tuple[float, float]](), [], 1.5 * plan.token
+
+    def cost(way: Way, part: float) -> float:
+        lane = way.look.lane
+        x, y = lane.at(part)
+        near = Box.around(x, y, room, room).contains
+        crossed = sum(any(starmap(near, on)) for other, on in points.items() if other != lane)
+        touched = sum(hypot(x - a, y - b) < 2 * room for a, b in (*placed, lane[4:]))
+        return crossed + 2 * touched + 3 * abs(part - way.part(time_us))
+
+    for way in ways:
+        part = way.part(time_us)
+        if not is_lost(way):
+            choices = (part + step / 20 for step in range(-6, 7))
+            part = min((one for one in choices if 0 <= one <= 1), key=partial(cost, way))
+        placed.append(way.look.lane.at(part))
+        stopped.append(attrs.evolve(way, progress=part, rate=0.0))
+    return stopped
 
 
 def _groups(ways: Iterable[Way], interest: Interest) -> Iterator[list[Worded]]:
@@ -110,14 +140,23 @@ def moving_words(ways: Iterable[Way], interest: Interest) -> list[Worded]:
 
 
 def still_words(
-    plan: Layout, ways: Sequence[Way], interest: Interest, time_us: float, notes: Sequence[Box]
+    plan: Layout,
+    ways: Sequence[Way],
+    interest: Interest,
+    time_us: float,
+    notes: Sequence[Box],
+    down: Container[int],
 ) -> list[Worded]:
-    """Return the messages that have words in a still picture. Only the first may hide another message."""
+    """Return the messages that have words in a still picture. Only the first may hide another message.
+
+    The words of a broadcast avoid the lanes to the servers that are ``down``.
+    """
     if len(ways) > 2 * MOST_LANES:
         return moving_words(ways, interest)
     lanes = {way.look.lane: (way.look.source, way.look.target) for way in ways}
     points = {lane: lane.points(_LANE_POINTS) for lane in lanes}
     tokens = {id(way): way.look.lane.at(way.part(time_us)) for way in ways}
+    sharing = Counter(way.look.lane for way in ways)
     worded, taken = list[Worded](), [*notes]
 
     def cost(one: Worded) -> float:
@@ -126,7 +165,7 @@ def still_words(
         covered = 2 * sum(wide.contains(*at) for key, at in tokens.items() if key != id(one.way))
         covered += 9 * sum(map(near.touches, taken))
         crossed = [
-            0.3 if ends == (look.target, look.source) else 1.0
+            0.6 if ends == (look.target, look.source) else 1.0
             for lane, ends in lanes.items()
             if lane != look.lane and any(starmap(near.contains, points[lane]))
         ]
@@ -134,6 +173,8 @@ def still_words(
         thirds = (at for server, at in plan.servers.items() if server not in lanes[look.lane])
         beside = sum(hypot(*box.distances(x, y)) < plan.reach + plan.font for x, y, _, _ in thirds)
         moved = abs(one.part(time_us) - one.way.part(time_us))
+        moved *= 10 if one.way.flight_id == interest.selected else 1
+        beside += (look.target in down) + (sharing[look.lane] > 1)
         return (
             CROSSED * (covered + sum(crossed)) + 3 * beside + 3 * moved + 4 * (look.rank % 3 >= 1)
         )
@@ -154,6 +195,20 @@ def still_words(
         if len(worded) == MOST_STILL:
             break
     return worded
+
+
+def nose_of(one: Worded, time_us: float, size: float) -> float:
+    """Return where an arrowhead touches the front of a capsule, or 0 if the lane ends soon after it.
+
+    This arrowhead says to which of the lanes under a still capsule it belongs.
+    """
+    lane, box, part = one.way.look.lane, box_of(one, time_us), one.part(time_us)
+    ahead = (part + (1 - part) * step / 50 for step in range(51))
+    edge = next(
+        (at for at in ahead if not box.grown(size / 2, size / 2).contains(*lane.at(at))), 1.0
+    )
+    tip = edge + 1.2 * size / max(1.0, lane.length)
+    return tip if (1 - tip) * lane.length > 2 * size and not is_lost(one.way) else 0.0
 
 
 def box_of(one: Worded, time_us: float) -> Box:

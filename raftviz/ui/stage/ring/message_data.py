@@ -154,10 +154,14 @@ class Tokens:
 
 
 class LaneSign(NamedTuple):
-    """The lane of the message with the token ``face``. It is solid behind the message, and dotted ahead."""
+    """The lane of the message with the token ``face``. It is solid behind the message, and dotted ahead.
+
+    ``nose`` is the position of a second arrowhead in front of a capsule, or 0.
+    """
 
     lane: Lane
     face: MessageFace
     size: float
-    has_words: bool = False
     is_cut: bool = False
+    has_words: bool = False
+    nose: float = 0.0

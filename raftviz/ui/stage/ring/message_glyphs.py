@@ -130,6 +130,9 @@ def lane_ahead(p: QPainter, sign: LaneSign, theme: Theme) -> None:
     if sign.face.outline != "lost":
         p.strokePath(curve(sign.lane), lane_pens(sign, theme)[1])
         arrowhead(p, sign, theme)
+    if sign.nose:
+        color = theme.text if sign.face.outline == "no" else _line_color(sign.face, theme)
+        _head(p, sign.lane.until(sign.nose), 1.35 * sign.size, color)
 
 
 def arrowhead(p: QPainter, sign: LaneSign, theme: Theme) -> None:

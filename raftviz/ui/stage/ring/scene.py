@@ -14,7 +14,7 @@ from raftviz.core.session.selection import (
     PickedServer,
     server_of,
 )
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.server import Leader
 from raftviz.system.immutable import replace
@@ -98,8 +98,12 @@ class RingScene:
         if frame.is_still:
             if "indexes" not in frame.state.details:
                 ways = choice.without_background(ways, interest)
+            ways = choice.apart(still.plan, ways, frame.time_us)
             notes = [note.box for note in still.notes]
-            self._worded = choice.still_words(still.plan, ways, interest, frame.time_us, notes)
+            down = {one.id for one in frame.state.servers if one.status is CRASHED}
+            self._worded = choice.still_words(
+                still.plan, ways, interest, frame.time_us, notes, down
+            )
         else:
             self._worded = choice.moving_words(ways, interest)
         worded = [one.way for one in self._worded]
@@ -112,13 +116,15 @@ class RingScene:
                 leading.setdefault((way.look.lane, choice.is_lost(way)), way)
         others = [way for way in leading.values() if id(way) not in ids]
         self._leading = others if len(others) <= choice.MOST_LANES else []
-        size = self._still.plan.token
-        self._lanes = tuple(
-            [
-                LaneSign(way.look.lane, way.look.token, size, id(way) in ids, way.look.is_cut)
-                for way in (*worded, *self._leading)
-            ]
-        )
+        size, lanes = still.plan.token, []
+        for one in self._worded:
+            look = one.way.look
+            nose = choice.nose_of(one, frame.time_us, size) if frame.is_still else 0.0
+            lanes.append(
+                LaneSign(look.lane, look.token, size, look.is_cut, has_words=True, nose=nose)
+            )
+        lanes += [LaneSign(w.look.lane, w.look.token, size, w.look.is_cut) for w in self._leading]
+        self._lanes = tuple(lanes)
 
     def _capsules(
         self, time_us: float, steps: int
