@@ -336,7 +336,7 @@
         else if (areas.length) this.boards.logs.repaint(around(areas), () => this.showLogs());
       }
       if (!playing && !this.isMoving) this.settled = count;
-      this.parts.cluster.ariaBusy = this.isMoving && !playing;
+      if (this.changes("busy", this.isMoving && !playing)) this.boards.diagram.canvas.setAttribute("aria-busy", this.shown.busy);
       if ((isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
       if (isDue(2) && this.changes("texts", count, this.scroll, this.told, stage(), playing || time)) this.showTexts();
     }

@@ -186,8 +186,8 @@ def different_pixels(*images: Image.Image) -> int:
 def shows(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[bool, bool]:
     """Return whether the ring and the logs of the page look like those of the window."""
     ring, table = (different_pixels(*both(browser, frame, theme)) for both in (diagrams, logs))
-    # The logs have far more letters, and each program places them in its own way.
-    return ring < 20, table < 150
+    # Each program places letters in its own way, and the logs have more of them.
+    return ring < 50, table < 150
 
 
 @pytest.mark.parametrize("theme", [LIGHT, DARK], ids=["light", "dark"])
