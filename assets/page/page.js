@@ -52,7 +52,6 @@
   const stillness = matchMedia("(prefers-reduced-motion: reduce)");
   const theme = () => data.themes[+darkness.matches];
   const SANS = '"DejaVu Sans", Verdana, system-ui, sans-serif';
-  const MONO = '"DejaVu Sans Mono", Menlo, Consolas, monospace';
   const MOST_SPRITES = 1500;
   const paths = [];
 
@@ -68,13 +67,13 @@
   }
 
   function paintPart(context, [style, shape, x, y, width], numbers) {
-    const { fill, dashes, matrix, font, isCode, ...line } = data.styles[style];
+    const { fill, dashes, matrix, font, ...line } = data.styles[style];
     context.save();
     context.transform(...matrix);
     Object.assign(context, line).setLineDash(dashes);
     if (typeof shape === "string") {
       // The reader's font can differ from the font with which raftviz has placed the text.
-      context.font = `${font} ${isCode ? MONO : SANS}`;
+      context.font = `${font} ${SANS}`;
       context.fillStyle = line.strokeStyle;
       context.textAlign = "center";
       context.fillText(shape.replace(/\d+/g, (old) => numbers?.[old] ?? old), x + width / 2, y, width + 0.5);

@@ -38,15 +38,13 @@ class ChartSymbols:
         self.style = self._styles[THEMES[0].name]
         """A style for measurements, which are the same in all themes."""
 
-    def number(
-        self, key: object, box: Box, paint: Callable[[QPainter, Style], object], about: str = ""
-    ) -> int:
+    def number(self, key: object, box: Box, paint: Callable[[QPainter, Style], object]) -> int:
         """Return the number of a symbol, as ``Drawings.symbol`` does."""
 
         def themed(painter: QPainter, theme: Theme) -> None:
             paint(painter, self._styles[theme.name])
 
-        return self.drawings.symbol(key, box, themed, about)
+        return self.drawings.symbol(key, box, themed)
 
 
 def timelines(

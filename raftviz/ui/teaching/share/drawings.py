@@ -266,7 +266,6 @@ def _style(look: dict[str, str], definitions: str) -> tuple[tuple[str, object], 
         "dashes": _numbers(look.get("stroke-dasharray", "")),
         "matrix": _numbers(look["transform"]),
         "font": f"{look['font-weight']} {look['font-size']}px",
-        "isCode": "mono" in look["font-family"].lower(),
     }
     return tuple(style.items())
 

@@ -21,6 +21,7 @@ from raftviz.ui.stage.timeline.hit_test import Pointer, hit, leg_words, mark_wor
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import merged_violations
 from raftviz.ui.stage.timeline.scene import Mark, TimelinePicture, legs_in, timeline_picture
+from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at
 from raftviz.ui.teaching.share.chart_tracks import rows_without_hints
 from tests.ui.worlds import timeline_index
 
@@ -362,6 +363,14 @@ def test_the_arrows_do_not_reveal_which_vote_will_decide() -> None:
     scale = SCALE.fitted(world.time_us)
 
     assert not len(timeline_picture(index, scale, LANES, world.time_us, known_count=win).arrows)
+
+
+def test_a_timeline_without_zoom_shows_all_messages_if_they_have_room() -> None:
+    scale = SCALE.fitted(ms(2000))
+
+    assert shown_at(scale, 50) is Shown.DECISIVE
+    assert shown_at(scale, 50, can_zoom=False) is Shown.ALL
+    assert shown_at(scale, 1000, can_zoom=False) is Shown.DECISIVE
 
 
 def test_a_page_omits_the_messages_in_flight_at_a_question() -> None:
