@@ -186,8 +186,8 @@ def different_pixels(*images: Image.Image) -> int:
 def shows(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[bool, bool]:
     """Return whether the ring and the logs of the page look like those of the window."""
     ring, table = (different_pixels(*both(browser, frame, theme)) for both in (diagrams, logs))
-    # Each program places letters in its own way, and the logs have more of them.
-    return ring < 50, table < 150
+    # The page and the window can have different fonts.
+    return ring < 150, table < 150
 
 
 @pytest.mark.parametrize("theme", [LIGHT, DARK], ids=["light", "dark"])
@@ -202,6 +202,10 @@ def test_the_stage_looks_like_that_of_the_window(browser, eventful, theme):
             browser.rest()
             session.seek(time_us)
             assert shows(browser, frame_of(session), theme) == (True, True), time_us
+        # The comparison notices if the messages are at other places.
+        browser.go_to(ms(8))
+        session.seek(ms(10))
+        assert shows(browser, frame_of(session), theme) == (False, True)
     finally:
         if theme.dark:
             browser.close()
@@ -213,12 +217,12 @@ def test_servers_and_rows_glide_as_in_the_window_and_then_come_to_rest(browser, 
     session = session_of(EVENTFUL)
     duration_us = motion_us(session.history.settings)
     session.seek(ms(200) + duration_us // 3)
-    browser.run("window.realTime = 0; performance.now = () => realTime")
+    browser.run("window.realTime = 0; performance.now = () => window.realTime")
     browser.go_to(session.time_us)
     gliding = frame_of(session, MotionClock(session.time_us, duration_us, settled=0))
     assert shows(browser, gliding) == (True, True)
     assert shows(browser, frame_of(session)) == (False, False)
-    browser.run("realTime = arguments[0]", REST_MS)
+    browser.run("window.realTime = arguments[0]", REST_MS)
     browser.rest()
     assert shows(browser, frame_of(session)) == (True, True)
 
