@@ -202,8 +202,6 @@ def _band(grid: LogGrid, commit: Commit, ends: tuple[tuple[int, float], ...]) ->
     right, top = edge(commit.index), places.top - places.line
     wide = 0.92 * text_width(COMMITTED, shape.small, bold=True) + 10
     left = shape.left - _BAND_MARGIN
-    # The word stays below committed entries, also if the last row has others.
-    last = edge(ends[-1][0]) if ends[-1][0] else right
     if right - left < wide - 6:
         left = max(0, round(right - wide))
     # Between two lines, the longer part of the band keeps only a margin around its tiles.
@@ -221,9 +219,7 @@ def _band(grid: LogGrid, commit: Commit, ends: tuple[tuple[int, float], ...]) ->
     motion = Motion("grow", commit.start, grown) if commit.start and grown else None
     box = Box(left, top, right - left, steps[-1][1])
     yield Piece(BandLook(tuple(steps), shape.left - _BAND_MARGIN - left), box, motion)
-    word = Box(
-        left, places.bottom - 1, max(last - left, min(wide, max(box.w, shape.left))), places.line
-    )
+    word = Box(left, places.bottom - 1, max(box.w, min(wide, shape.left)), places.line)
     yield Piece(TextLook(COMMITTED, shape.small, bold=True), word)
 
 

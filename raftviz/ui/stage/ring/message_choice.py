@@ -6,7 +6,7 @@ The script of shared pages repeats this module, because there the reader decides
 """
 
 from collections import Counter
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import starmap
 from math import hypot
@@ -27,6 +27,13 @@ MOST_LANES = 24
 
 CROSSED = 10.0
 """The cost of a capsule's place for each other lane that it covers. A hidden token costs twice as much."""
+
+ASKERS = {
+    **dict.fromkeys(("granted", "refused"), "candidate"),
+    **dict.fromkeys(("pre_granted", "pre_refused"), "pre-candidate"),
+    **dict.fromkeys(("accepted", "rejected", "received"), "leader"),
+}
+"""For each kind of response, the role in which its receiver has use for it."""
 
 _PLACES, _LANE_POINTS = 12, 24
 
@@ -68,20 +75,28 @@ def is_lost(way: Way) -> bool:
     return way.look.token.outline == "lost"
 
 
-def without_background(ways: Sequence[Way], interest: Interest) -> list[Way]:
+def without_background(
+    ways: Sequence[Way], interest: Interest, roles: Mapping[int, str]
+) -> list[Way]:
     """Return the messages of a still picture.
 
-    While servers exchange other messages, it omits heartbeats, lost messages and those that approach a cut.
-    It keeps what the reader asks about.
+    While servers exchange other messages, it omits heartbeats, lost messages, those that approach a cut,
+    and responses to a server that has left the role in which it asked. It keeps what the reader asks about.
     """
-    has_news, lanes, shown = any(way.look.is_news for way in ways), set[object](), []
+
+    def is_late(way: Way) -> bool:
+        asker = ASKERS.get(way.look.shape)
+        return asker is not None and roles.get(way.look.target) != asker
+
+    has_news = any(way.look.is_news and not is_late(way) for way in ways)
+    lanes, shown = set[object](), []
     for way in sorted(ways, key=lambda one: (one.flight_id != interest.selected, not is_lost(one))):
         look, is_asked = way.look, way.flight_id == interest.selected or way.look.token.is_held
         if look.is_cut and not is_lost(way):
             is_shown = not has_news and interest.includes(way)
         else:
             is_shown = interest.includes(way) or not (
-                has_news and (is_routine(way) or is_lost(way))
+                has_news and (is_routine(way) or is_lost(way) or is_late(way))
             )
         if is_asked or (is_shown and look.lane not in lanes):
             shown.append(way)
@@ -188,7 +203,9 @@ def still_words(
             for at in range(_PLACES + 1)
         ]
         best = min(places, key=cost)
-        if not worded or cost(best) < 2 * CROSSED:
+        # Once a capsule explains a shape, other words for this shape are not worth covering a lane.
+        is_known = any(one.way.look.shape == best.way.look.shape for one in worded)
+        if not worded or cost(best) < (0.6 if is_known else 2) * CROSSED:
             worded.append(best)
             taken.append(box_of(best, time_us))
             del tokens[id(best.way)]

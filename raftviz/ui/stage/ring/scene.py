@@ -97,7 +97,8 @@ class RingScene:
         interest, still = choice.Interest(frame.subject.number, selected), self._still
         if frame.is_still:
             if "indexes" not in frame.state.details:
-                ways = choice.without_background(ways, interest)
+                roles = {one.id: one.role for one in frame.state.servers}
+                ways = choice.without_background(ways, interest, roles)
             ways = choice.apart(still.plan, ways, frame.time_us)
             notes = [note.box for note in still.notes]
             down = {one.id for one in frame.state.servers if one.status is CRASHED}
