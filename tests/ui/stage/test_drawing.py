@@ -146,11 +146,14 @@ def has_short_logs(moment: Moment) -> bool:
 
 @pytest.mark.parametrize("servers", range(3, 10))
 def test_no_text_covers_anything_and_each_capsule_lies_on_its_lane(servers: int) -> None:
+    capsules = 0
     for seed, details in enumerate(LEVELS):
         theme = PROJECTOR if seed == servers % 3 else LIGHT
         for moment in random_moments(servers, seed, 5, details):
             seen = Recorder(moment, theme)
             assert [*overlaps(seen), *misplaced_capsules(seen.diagram)] == [], (seed, moment.count)
+            capsules += len(seen.diagram.capsules)
+    assert capsules
 
 
 @pytest.mark.parametrize(

@@ -83,7 +83,8 @@ def _wordings(words: MessageWords, fate: str) -> tuple[_Choices, _Choices]:
     said = f"“{words.text}”" if fate and words.importance < Importance.ROUTINE else words.text
     text = short_terms(f"{prefix}: {said}" if prefix else said)
     tile, (*upper, lower) = _tile(words) if fate != "lost" else Row(""), halves(text)
-    one, two = (Row(text, *tile[1:]),), (*map(Row, upper), Row(lower, *tile[1:]))
+    one: tuple[Row, ...] = (Row(text, *tile[1:]),)
+    two = *map(Row, upper), Row(lower, *tile[1:])
     two = (Row(text), tile) if tile.tile else two
     if row_width(one[0], 10) > 10 * _WIDEST_LINE:
         one, two = two, one

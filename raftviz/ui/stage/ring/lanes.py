@@ -5,7 +5,7 @@ A lane is a flat arc. It bends further if it would touch another server, or if a
 
 from collections.abc import Iterator
 from functools import lru_cache
-from itertools import pairwise
+from itertools import pairwise, product
 from math import hypot
 from typing import NamedTuple
 
@@ -22,7 +22,7 @@ _BENDS = (0.0, 0.06, -0.06, 0.12, -0.12, 0.18, -0.18, 0.24, -0.24, 0.32, -0.32)
 
 _MOST_FOR_CAPSULES = 0.13
 
-NEAR_THE_CUT = 0.65
+NEAR_THE_CUT = 2 / 3
 """The capsule of a message that was lost at a cut is at least at this position. Otherwise it has only a cross."""
 
 
@@ -105,19 +105,17 @@ def _to_shore(plan: Layout, source: int, own: Box, other: Box) -> Lane:
 
 
 def _roomiest(plan: Layout, source: int, lanes: list[Lane]) -> Lane:
-    """Return the first lane that passes the other servers, and has room for a capsule near the cut."""
+    """Return the first lane that passes the other servers, and has room for a capsule nearest to the cut."""
     island, reach = plan.island_of(source), plan.reach
     others = [plan.center(one) for one in (island.servers if island else ()) if one != source]
-    barred = tuple([one.box for one in plan.islands if one is not island])
-    half = round(_CAPSULES[1][0] * plan.font), round(_CAPSULES[1][1] * plan.font)
-    best, most = lanes[0], -1
-    for lane in (one for one in lanes if all(one.distance(*spot) > reach for spot in others)):
-        stretch = free_stretch(plan, lane, half, (), barred)
-        if stretch and stretch[1] >= NEAR_THE_CUT:
+    barred = [one.box for one in plan.islands if one is not island]
+    half = [side * plan.font + 2 for side in _CAPSULES[1]]
+    for part, lane in product((NEAR_THE_CUT, 1 / 2, 1 / 3, 1 / 4, 0), lanes):
+        box = Box.around(*lane.at(part), *half)
+        has_room = not part or (not any(map(box.touches, barred)) and plan.is_free(box))
+        if has_room and all(lane.distance(*spot) > reach for spot in others):
             return lane
-        if bool(stretch) > most:
-            best, most = lane, bool(stretch)
-    return best
+    return lanes[0]
 
 
 @lru_cache(maxsize=256)

@@ -98,7 +98,9 @@ class RingScene:
         if frame.is_still:
             if "indexes" not in frame.state.details:
                 roles = {one.id: one.role for one in frame.state.servers}
-                ways = choice.without_background(ways, interest, roles)
+                kept = {*map(id, choice.without_background(ways, interest, roles))}
+                marked = {one.flight_id for one in still.halos if isinstance(one, PickedMessage)}
+                ways = [way for way in ways if id(way) in kept or way.flight_id in marked]
             ways = choice.apart(still.plan, ways, frame.time_us)
             notes = [note.box for note in still.notes]
             down = {one.id for one in frame.state.servers if one.status is CRASHED}

@@ -23,7 +23,7 @@ from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 
 def start_on_page(start: Start, first: Moment) -> tuple[int, int]:
-    """Return the number of events and the time from the ``first`` moment of a page to the start of a motion."""
+    """Return the number of events and the time from a page's ``first`` moment to a motion's start."""
     return start.number + 1 - first.count, start.time_us - first.time_us
 
 

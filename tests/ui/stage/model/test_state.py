@@ -124,10 +124,8 @@ def test_at_the_normal_level_a_healthy_cluster_has_no_notes() -> None:
     assert not any(server.notes for server in state_of(led_by()).servers)
 
 
-@pytest.mark.parametrize("detail", ["voted_for", "disks"])
-def test_a_detail_adds_one_line_with_the_vote_of_a_server(detail) -> None:
-    (line,) = state_of(led_by(), Secrecy(details=frozenset({detail}))).servers[1].notes
-    assert "S1" in line.text
+def test_the_full_level_shows_the_vote_of_a_server_in_its_memory_and_on_its_disk() -> None:
+    assert ["S1" in line.text for line in state_of(led_by(), FULL).servers[1].notes] == [True, True]
 
 
 @pytest.mark.parametrize(("secrecy", "writing"), [(NORMAL, []), (FULL, [1])])

@@ -6,7 +6,7 @@ import pytest
 from raftviz.core.explain.message_words import stage_words
 from raftviz.core.explain.subject import subject_of
 from raftviz.core.sim.secrecy import Secrecy
-from raftviz.ui.stage.ring.capsules import MOST_CAPSULES
+from raftviz.ui.stage.ring.message_choice import MOST_STILL
 from raftviz.ui.stage.ring.picture import Marks
 from tests.core.sim.worlds import played, sent_messages
 from tests.ui.stage.random_runs import every_moment
@@ -45,7 +45,7 @@ def said(text):
         ("server S1 term=2 log=2\nserver S2 term=2 log=1\ntimeout S1", {"no: my #1 differs"}),
         (f"{LEADER}request x=5 to S1", {"request x=5", "store #2", "stored #2", "done: x=5"}),
         (f"{LEADER}request x=5 to S2", {"no: ask S1"}),
-        (f'{LEADER}request x=1 to S1\nrun 99ms\nrequest "get x" to S1', {"read x", "x is 1"}),
+        (f'{LEADER}request x=1 to S1\nrun 99ms\nrequest "get x" to S1', {"x is 1"}),
         (f'{LEADER}request "get y" to S1', {"y is not set"}),
     ],
 )
@@ -97,6 +97,12 @@ def test_a_message_that_waited_for_the_disk_belongs_to_the_event_that_decided_it
     assert {sign.way.event for sign in picture(seen).messages} == {0}
 
 
+def test_a_message_that_waits_for_a_short_write_is_shown_but_cannot_be_selected():
+    shown = shown_after("cluster 3 seed=1\ntimeout S1")
+    (capsule,) = shown.capsules
+    assert shown.at(capsule.x, capsule.y) != capsule.picked
+
+
 @pytest.mark.parametrize("secrecy", [Secrecy(hides_terms=True), Secrecy(details=frozenset())])
 def test_no_message_names_a_hidden_term(secrecy):
     seen = played("cluster 3 seed=1\nserver S2 term=5\ntimeout S1\nrun 40ms").world
@@ -106,16 +112,16 @@ def test_no_message_names_a_hidden_term(secrecy):
     assert not any("term" in text for text in words)
 
 
-@pytest.mark.parametrize("fault", ["crash S2", "partition S2", "partition S1"])
+@pytest.mark.parametrize("fault", ["crash S2", "partition S1"])
 def test_a_lost_request_has_words(fault):
-    shown = shown_after(f"cluster 3 seed=1\n{fault}\ntimeout S1\nrun 20ms")
+    shown = shown_after(f"cluster 3 seed=1\n{fault}\ntimeout S1\nrun 20ms", is_still=False)
     assert any(one.face.outline == "lost" and one.face.rows for one in shown.capsules)
 
 
 def test_a_request_to_another_island_has_words_and_stays_off_that_island():
     seen = played("cluster 3 seed=1\npartition S1 | S2 | S3\ntimeout S1\nrun 4ms").world
     for later_us in (0, 2_000):
-        shown = picture(seen, seen.time_us + later_us, size=STAGE)
+        shown = picture(seen, seen.time_us + later_us, size=STAGE, is_still=False)
         (capsule,) = shown.capsules
         assert [one.servers for one in shown.islands if one.box.touches(capsule.box)] == [(1,)]
 
@@ -133,7 +139,7 @@ CROWD = "cluster 7 seed=1\ntimeout S1\ntimeout S5\ntimeout S7\nrun 6ms"
 def test_a_selected_message_has_words_in_a_crowd():
     seen = played(CROWD).world
     crowd = picture(seen)
-    assert len(crowd.capsules) <= MOST_CAPSULES < len(crowd.messages)
+    assert len(crowd.capsules) <= MOST_STILL < len(crowd.messages)
     for sign in crowd.messages:
         first = picture(seen, marks=Marks(selected=sign.picked)).capsules[0]
         assert (first.id, bool(first.face.rows)) == (sign.id, True)

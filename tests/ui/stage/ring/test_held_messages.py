@@ -35,7 +35,7 @@ def request_to_s2(world: World) -> Flight:
 
 def symbol_of_request(world: World, time_us: int | None = None) -> MessageSign:
     """Return the request as a token, because a capsule keeps its distance from the servers."""
-    way = picture(world, time_us).message(request_to_s2(world).id).way
+    way = picture(world, time_us, is_still=False).message(request_to_s2(world).id).way
     return MessageSign(way, way.look.token, *way.look.lane.at(way.part(time_us or world.time_us)))
 
 

@@ -128,13 +128,13 @@ def test_clearing_a_full_atlas_does_not_change_the_diagram() -> None:
 
 def test_a_diagram_without_messages_has_no_fragments_of_earlier_messages() -> None:
     swarm, many, none = TokenLayer(Atlas(LIGHT, "", 1.0)), quiet_world(), world()
-    assert swarm.lay_out(picture(many).tokens)
+    assert swarm.lay_out(picture(many, is_still=False).tokens)
     assert not swarm.lay_out(picture(none).tokens)
 
 
 def test_messages_without_positions_are_rejected() -> None:
     layer, seen = TokenLayer(Atlas(LIGHT, "", 1.0)), quiet_world()
-    messages = picture(seen).tokens
+    messages = picture(seen, is_still=False).tokens
     assert layer.lay_out(messages)
     with pytest.raises(ValueError, match="different structures"):
         layer.lay_out(attrs.evolve(messages, xs=[], ys=[]))
@@ -156,6 +156,16 @@ def test_an_array_with_an_incomplete_fragment_is_rejected() -> None:
     image = new_image(10, 10, 1.0)
     with QPainter(image) as p, pytest.raises(ValueError, match="multiple of 10"):
         draw_fragments(p, array("d", [0.0] * 19), QPixmap(1, 1))
+
+
+@pytest.mark.parametrize("radius", [14, 38])
+def test_a_long_name_stays_on_its_server(radius: int) -> None:
+    face = ServerFace("raft-node-europe-west-12", 1, "follower", Status.UP, radius, 13)
+    image = new_image(300, 100, 1.0)
+    with QPainter(image) as p:
+        shapes.paint_placed(p, shapes.server(ServerSign(1, face, 150, 50)), LIGHT, "")
+    columns = np.flatnonzero(red_green_difference(image, new_image(300, 100, 1.0)).any(axis=0))
+    assert columns[-1] - columns[0] <= 2 * radius + 4
 
 
 ARC_RADIUS, THICK = 50, 3.3

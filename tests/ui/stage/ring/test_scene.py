@@ -23,15 +23,15 @@ from raftviz.ui.stage.model.servers import (
     AWAITS_MAJORITY,
     AWAITS_READ_INDEX,
     DAMAGED_DISK,
-    READ_INDEX,
 )
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import layout as ring
 from raftviz.ui.stage.ring.lanes import lane_of, link_of
+from raftviz.ui.stage.ring.message_choice import MOST_LANES
 from raftviz.ui.stage.ring.message_data import Tokens
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
-from raftviz.ui.stage.ring.scene import MOST_LANES, RingScene
+from raftviz.ui.stage.ring.scene import RingScene, still_parts
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, led_by, played
 from tests.ui.worlds import (
@@ -81,14 +81,24 @@ def test_each_direction_of_a_link_has_its_own_lane() -> None:
         assert dist(*middles) > 2 * plan.token
 
 
-def test_each_message_in_flight_has_a_symbol_with_its_id() -> None:
+def test_while_time_passes_each_message_in_flight_has_a_symbol_with_its_id() -> None:
     seen = quiet_world()
-    assert {sign.id for sign in picture(seen).messages} == set(seen.flights)
+    assert {sign.id for sign in picture(seen, is_still=False).messages} == set(seen.flights)
+
+
+def test_a_still_picture_omits_heartbeats_beside_other_messages_unless_they_are_marked() -> None:
+    seen = step_until(world(until_ms=1_000), lambda it: len(it.flights) >= 4)
+    heartbeat = PickedMessage(_in_flight(seen)[0])
+    perform(seen, acts.Timeout(leader(seen) % 5 + 1))
+    seen.run_until(seen.time_us + ms(3))
+    assert picture(seen).sign(heartbeat) is None
+    for marks in (Marks(selected=heartbeat), Marks(highlighted=frozenset({heartbeat}))):
+        assert picture(seen, marks=marks).sign(heartbeat)
 
 
 def test_the_way_of_a_message_is_reused_after_another_event() -> None:
     seen, scene = quiet_world(), RingScene()
-    frame = frame_at(now(seen))
+    frame = frame_at(now(seen), is_still=False)
     before = {sign.id: sign.way for sign in scene.picture(frame, SIZE).messages}
     seen.step()
     frame = attrs.evolve(frame, state=stage_state(now(seen), previous=frame.state))
@@ -128,11 +138,11 @@ def test_if_too_many_lanes_are_in_use_only_capsules_have_one() -> None:
 
 def test_a_message_among_thousands_has_the_same_position_as_among_few() -> None:
     seen = quiet_world()
-    token = next(iter(picture(seen).tokens))
+    token = next(iter(picture(seen, is_still=False).tokens))
     for i in range(1_000):
         seen.schedule_flight(attrs.evolve(seen.flights[token.id], id=(1 << 40) + i))
     perform(seen, acts.SetLoss(0.0))
-    many = picture(seen).message(token.id)
+    many = picture(seen, is_still=False).message(token.id)
     assert (many.x, many.y) == pytest.approx((token.x, token.y))
 
 
@@ -140,7 +150,10 @@ def test_with_reduced_motion_a_message_has_few_positions() -> None:
     seen = quiet_world()
     number, sent, arrives = _in_flight(seen)
     times = range(sent, arrives, (arrives - sent) // 12)
-    signs = [picture(seen, time_us, reduced_motion=True).message(number) for time_us in times]
+    signs = [
+        picture(seen, time_us, reduced_motion=True, is_still=False).message(number)
+        for time_us in times
+    ]
     assert len({(sign.x, sign.y) for sign in signs}) == 4
 
 
@@ -150,14 +163,22 @@ def test_with_reduced_motion_a_message_has_few_positions() -> None:
 def test_a_lost_message_stays_where_it_was_lost() -> None:
     seen, flight = world_with_lost_message()
     for later_us in (0, 2_000):
-        way = picture(seen, seen.time_us + later_us).message(flight.id).way
+        way = picture(seen, seen.time_us + later_us, is_still=False).message(flight.id).way
         assert way.look.token.outline == "lost"
         assert way.part(seen.time_us + later_us) == pytest.approx(flight.position(seen.time_us))
 
 
+def test_a_still_picture_shows_the_loss_that_is_its_subject() -> None:
+    seen, flight = world_with_lost_message()
+    assert picture(seen, subject=subject_of(now(seen))).message(flight.id).face.outline == "lost"
+
+
 def test_a_lost_message_disappears_after_the_time_of_a_motion() -> None:
     seen, flight = world_with_lost_message()
-    assert picture(seen, seen.time_us + motion_us(seen.settings)).message(flight.id) is None
+    assert (
+        picture(seen, seen.time_us + motion_us(seen.settings), is_still=False).message(flight.id)
+        is None
+    )
 
 
 # Servers
@@ -223,13 +244,13 @@ def test_a_server_that_has_replaced_its_damaged_data_has_no_note() -> None:
 @pytest.mark.parametrize(
     ("before", "server", "lines"),
     [
-        ((), 1, [READ_INDEX.format(1), AWAITS_MAJORITY]),
+        ((), 1, [AWAITS_MAJORITY]),
         ((), 2, [AWAITS_READ_INDEX]),
         (("option reads local",), 1, []),
         (
             ("fail-apply S1", "request x=1 to S1 from C1", "until S1.commit_index == 2"),
             1,
-            [READ_INDEX.format(2), AWAITS_APPLY.format(2)],
+            [AWAITS_APPLY.format(2)],
         ),
     ],
 )
@@ -237,8 +258,10 @@ def test_only_the_subject_says_what_its_read_waits_for(before, server, lines) ->
     read = f"request get x to S{server} from C2", f"deliver ClientRequest C2 -> S{server}"
     start = "cluster 3 reads=index", "timeout S1", "until any_leader and logs_agree"
     seen = played("\n".join((*start, *before, *read))).world
-    assert " ".join(texts_of(picture(seen, subject=subject_of(now(seen))))) == " ".join(lines)
-    assert not picture(seen).notes
+    frame, plan = frame_at(now(seen)), picture(seen).plan
+    assert not still_parts(plan, frame).notes
+    shown = still_parts(plan, attrs.evolve(frame, subject=subject_of(now(seen))))
+    assert " ".join(texts_of(shown)) == " ".join(lines)
 
 
 def test_a_crashed_server_has_no_timer() -> None:
@@ -418,7 +441,7 @@ def test_the_hit_test_finds_a_server() -> None:
 def test_the_hit_test_finds_a_message() -> None:
     seen = quiet_world()
     number, sent, arrives = _in_flight(seen)
-    shown = picture(seen, sent + (arrives - sent) * 0.4)
+    shown = picture(seen, sent + (arrives - sent) * 0.4, is_still=False)
     sign = shown.message(number)
     assert sign is not None
     assert shown.at(sign.x, sign.y) == PickedMessage(number)

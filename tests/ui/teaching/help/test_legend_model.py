@@ -52,6 +52,7 @@ SHOWN = {
     MessageFace: {
         "outline": {"lost", *(f"shape:{shape}" for shape in SHAPES)},
         "color": {"term"},
+        "asks": {"shape:vote"},
         "is_held": {"held"},
         "is_routine": {"shape:dot"},
     },
