@@ -294,24 +294,44 @@ def _remark(table: LogsTable, grid: LogGrid) -> ScenePart:
             copies = () if tally.is_old(index) else tuple(tally.copies(index))
             # Until the leader has saved its own copy, there is nothing to count.
             if any(known for known, _ in copies) if copies else "terms" in table.details:
-                return ScenePart(_copies, (grid, index, copies))
+                at = table.place_of(tally.leader)
+                return ScenePart(_copies, (grid, index, copies, at, tally.log.last_index == index))
     return ScenePart(tuple, ())
 
 
-def _copies(grid: LogGrid, index: int, copies: tuple[tuple[int, int], ...]) -> Iterator[Piece]:
-    """Yield how many copies of an entry the leader knows of and needs. Without ``copies``, they do not count."""
+def _copies(
+    grid: LogGrid,
+    index: int,
+    copies: tuple[tuple[int, int], ...],
+    at: int,
+    is_last: bool,  # noqa: FBT001
+) -> Iterator[Piece]:
+    """Yield how many copies of an entry the leader in the row ``at`` knows of and needs.
+
+    The words stand beside the leader's entry if they can, because other logs can have another entry there.
+    Without ``copies``, the entry is from an old term, and its copies do not count.
+    """
     shape, places, size = grid.shape, grid.places, grid.shape.small
     column = shape.column_of(index)
     if column is None or column.is_fold:
         return
-    known, needed = (" + ".join([str(one[at]) for one in copies]) for at in (0, 1))
-    noun = "copy" if known == "1" else "copies"
-    texts: tuple[str, ...] = (OLD_TERM,)
-    if copies:
-        counts = (f"{known} {noun} confirmed", f"{known} confirmed")
-        texts = *[f"{count}, needs {needed}" for count in counts], f"{known} of {needed}"
+    known, needed = (" + ".join([str(one[part]) for one in copies]) for part in (0, 1))
+    counts = f"{known} {'copy' if known == '1' else 'copies'} confirmed,", f"{known} confirmed,"
+    tile, x, line = grid.cell(index, at), column.x + column.w + HALO + 2, size + 2
+    first = fitting(counts, size, grid.room.width - x)
+    wide = text_width(first, size)
+    if copies and is_last and tile and tile.h >= 2 * line and x + 0.9 * wide <= grid.room.width:
+        for y, text in (
+            (tile.y + tile.h / 2 - line, first),
+            (tile.y + tile.h / 2, f"needs {needed}"),
+        ):
+            yield Piece(
+                TextLook(text, size, align=-1), Box(x, y, min(wide, grid.room.width - x), line)
+            )
+        return
+    texts = *[f"{count} needs {needed}" for count in counts], f"{known} of {needed}"
     x = column.x + 5
-    text = fitting(texts, size, grid.room.width - x)
+    text = fitting(texts, size, grid.room.width - x) if copies else OLD_TERM
     wide = min(text_width(text, size), grid.room.width - x)
     yield Piece(TextLook(text, size, align=-1), Box(x, places.bottom - 1, wide, places.line))
 
