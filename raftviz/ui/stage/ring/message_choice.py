@@ -214,12 +214,17 @@ def still_words(
     return worded
 
 
-def nose_of(one: Worded, time_us: float, size: float) -> float:
-    """Return where an arrowhead touches the front of a capsule, or 0 if the lane ends soon after it.
+def nose_of(one: Worded, ways: Iterable[Way], time_us: float, size: float) -> float:
+    """Return where an arrowhead touches the front of a capsule, or 0 if it has none.
 
-    This arrowhead says to which of the lanes under a still capsule it belongs.
+    If a still capsule covers the lanes of other ``ways``, this arrowhead says which lane is its own.
     """
     lane, box, part = one.way.look.lane, box_of(one, time_us), one.part(time_us)
+    others = {way.look.lane for way in ways} - {lane}
+    if not any(
+        box.grown(3, 3).contains(*at) for other in others for at in other.points(_LANE_POINTS)
+    ):
+        return 0.0
     ahead = (part + (1 - part) * step / 50 for step in range(51))
     edge = next(
         (at for at in ahead if not box.grown(size / 2, size / 2).contains(*lane.at(at))), 1.0

@@ -122,7 +122,7 @@ class RingScene:
         size, lanes = still.plan.token, []
         for one in self._worded:
             look = one.way.look
-            nose = choice.nose_of(one, frame.time_us, size) if frame.is_still else 0.0
+            nose = choice.nose_of(one, ways, frame.time_us, size) if frame.is_still else 0.0
             lanes.append(
                 LaneSign(look.lane, look.token, size, look.is_cut, has_words=True, nose=nose)
             )
