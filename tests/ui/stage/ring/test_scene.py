@@ -258,7 +258,7 @@ def test_only_the_subject_says_what_its_read_waits_for(before, server, lines) ->
     read = f"request get x to S{server} from C2", f"deliver ClientRequest C2 -> S{server}"
     start = "cluster 3 reads=index", "timeout S1", "until any_leader and logs_agree"
     seen = played("\n".join((*start, *before, *read))).world
-    frame, plan = frame_at(now(seen)), picture(seen).plan
+    frame, plan = frame_at(now(seen)), picture(seen, size=(580.0, 460.0)).plan
     assert not still_parts(plan, frame).notes
     shown = still_parts(plan, attrs.evolve(frame, subject=subject_of(now(seen))))
     assert " ".join(texts_of(shown)) == " ".join(lines)
