@@ -87,7 +87,9 @@ class GroundLayer:
                 used |= _area(*sign.lane.box.grown(sign.size, sign.size))
         self._used, self._lanes = used & whole, lanes
         # The margins overlap the used part. Otherwise, a scale factor such as 1.5 can leave gaps.
-        self._margins = _around(self._used.adjusted(2, 2, -2, -2), whole) if used else [whole]
+        self._margins = (
+            _around(self._used.adjusted(2, 2, -2, -2), whole) if used.isValid() else [whole]
+        )
         self._steps = [ceil(sign.lane.length / _STEP) + 1 for sign in lanes]
         self._pens = [message_glyphs.lane_pens(sign, self._theme)[0] for sign in lanes]
         self._reached = [0] * len(lanes)

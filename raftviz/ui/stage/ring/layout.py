@@ -56,12 +56,14 @@ def layout(
     clients: tuple[Address, ...] = (),
     text_scale: float = 1.0,
     groups: Groups = (),
+    partners: tuple[int, ...] = (),
     *,
     has_footer: bool = False,
 ) -> Layout:
     """Return the positions of these servers and clients in a diagram of this size.
 
     If large texts would leave too little room for the servers, they are smaller than ``text_scale``.
+    During a partition, each client stands above the group whose index it has in ``partners``.
     """
     width, height = max(120.0, size[0]), max(100.0, size[1])
     corners = 2 if len(clients) <= 2 else 4
@@ -71,6 +73,8 @@ def layout(
         right, left = places[:2]
         places = _in_a_row(right, left, max(2, len(clients)), plan.font)
         plan = _with_islands(plan, groups, left.y + left.h + 6)
+        if 0 < len(partners) <= len(places):
+            places = _above_islands(plan, places[0], [groups[at] for at in partners])
     # If there are more clients than places, divide each place into rows and columns.
     parts, boxes = max(1, ceil(sqrt(len(clients) / len(places)))), {}
     for at, client in enumerate(clients):
@@ -79,6 +83,20 @@ def layout(
         box = Box(x + column * w / parts, y + row * h / parts, w / parts, h / parts)
         boxes[client] = box if parts == 1 else box.grown(-1, -1)
     return attrs.evolve(plan, clients=boxes)
+
+
+def _above_islands(plan: Layout, box: Box, groups: list[tuple[int, ...]]) -> tuple[Box, ...]:
+    """Move a copy of a box above the island of each group, as near to its middle as the others allow."""
+    middles = {area.servers: area.box.x + (area.box.w - box.w) / 2 for area in plan.islands}
+    step = min(box.w + 6, (plan.width - 2 * _MARGIN - box.w) / max(1, len(groups) - 1))
+    order = sorted(range(len(groups)), key=lambda at: middles[groups[at]])
+    xs, least = {}, _MARGIN
+    for place, at in enumerate(order):
+        most = plan.width - _MARGIN - box.w - step * (len(order) - 1 - place)
+        wanted = middles[groups[at]] - step * (groups.count(groups[at]) - 1) / 2
+        xs[at] = min(max(wanted, least), most)
+        least = xs[at] + step
+    return tuple([box._replace(x=xs[at]) for at in range(len(groups))])
 
 
 @lru_cache(maxsize=64)

@@ -6,7 +6,7 @@ from functools import partial
 from raftviz.core.explain.bug_text import bug_sentence
 from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.explain.tooltips import HIDDEN_BUG, item_lines
-from raftviz.core.session.selection import Picked
+from raftviz.core.session.selection import Picked, PickedMessage
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import Flight, HeldFlight
@@ -84,14 +84,17 @@ def accessible_things(
         yield thing(vote.picked, lines.replace(": ", "\n", 1), vote.box)
     for client in picture.clients:
         yield thing(client.picked, item_lines(moment, time_us, client.picked), client.box)
-    for sign in sorted(picture.messages, key=lambda sign: sign.id):
-        flight = state.flights.get(sign.id)
-        if flight is not None:
-            _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
-            says = sign.way.look.says
-            said = [f"“{says}”"] if says and not sign.face.is_routine else []
-            words = "\n".join([_message_name(flight, moment.naming), *said, *rest])
-            yield thing(sign.picked, text_without_terms(words, moment), sign.box)
+    signs = {sign.id: sign for sign in picture.messages}
+    # A still picture omits the background traffic. Screen readers find it at its sender.
+    for number, flight in sorted(state.flights.items()):
+        sign, picked = signs.get(number), PickedMessage(number)
+        _, *rest = item_lines(moment, time_us, picked).split("\n")
+        says = sign.way.look.says if sign and not sign.face.is_routine else ""
+        words = "\n".join(
+            [_message_name(flight, moment.naming), *[f"“{says}”"] * bool(says), *rest]
+        )
+        box = sign.box if sign else Box.around(*picture.plan.center(flight.source), 4, 4)
+        yield thing(picked, text_without_terms(words, moment), box)
 
 
 def _message_name(flight: Flight, naming: Naming) -> str:

@@ -40,7 +40,13 @@ def layout_of(
     cluster, setting = state.cluster, state.setting
     groups = setting.groups if groups is None else groups
     addresses = tuple(cluster.hosts), tuple(cluster.clients)
-    return layout(size, *addresses, text_scale, groups, has_footer=bool(setting.bug_words))
+    homes = {server: at for at, group in enumerate(groups) for server in group}
+    clients = cluster.clients.values() if groups else ()
+    asked = (one.operation.asked if one.operation else one.leader for one in clients)
+    partners = tuple([homes.get(server, len(groups) - 1) for server in asked])
+    return layout(
+        size, *addresses, text_scale, groups, partners, has_footer=bool(setting.bug_words)
+    )
 
 
 def server_sign(plan: Layout, state: StageState, server: ServerState) -> ServerSign:
