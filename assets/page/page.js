@@ -167,6 +167,18 @@
       context.stroke();
     }
 
+    /** Paint an arrowhead at the position `part` of a lane. */
+    arrowhead(lane, part, size, color) {
+      const [[x, y], [fromX, fromY]] = [onLane(lane, part), onLane(lane, part - 0.001)];
+      const { context, scale } = this;
+      context.save();
+      context.translate(x * scale, y * scale);
+      context.rotate(Math.atan2(y - fromY, x - fromX));
+      context.scale(size * scale, size * scale);
+      Object.assign(context, { fillStyle: color }).fill(new Path2D("M0.15,0l-1,0.45v-0.9Z"));
+      context.restore();
+    }
+
     /** Place a timer, and show only the fraction `left` of its ring. */
     putTimer([symbol, x, y, knob, radius], left) {
       // Copy a rectangle from each quarter of the ring, because painting or clipping an arc is slow.
@@ -222,6 +234,87 @@
       this.canvas.onpointerup = (event) => (last !== null && follow(event), (last = null));
       this.canvas.onpointercancel = () => (last = null);
     }
+  }
+
+  // Which messages the ring shows, and where their words are. raftviz/ui/stage/ring/message_choice.py explains the rules.
+
+  const range = (last) => Array.from({ length: last + 1 }, (_, at) => at);
+  const howMany = (items, test) => items.filter(test).length;
+  const inside = (area, [x, y]) => area[0] <= x && x <= area[2] && area[1] <= y && y <= area[3];
+  const pointsOf = (ways, steps) => [...new Map(ways.map((way) => [way.key, way])).values()].map((way) => [way, range(steps).map((at) => onLane(way.lane, at / steps))]);
+  const capsuleEdges = (way, part, margin) => edgesOf(way.capsule[0], ...onLane(way.lane, part), margin - 2.5);
+  const cheapest = (items, cost) => items.map((item) => [item, cost(item)]).reduce((best, one) => (one[1] < best[1] - 1e-9 ? one : best));
+
+  function withoutBackground(ways, servers) {
+    const isLate = (way) => way.asker && servers.find(([id]) => id === way.target)?.[7] !== way.asker;
+    const [hasNews, cuts] = [ways.some((way) => way.isNews && !isLate(way)), new Set()];
+    const kept = [...ways].sort((a, b) => b.isLost - a.isLost).filter((way) => {
+      const isBackground = hasNews && (way.isRoutine || way.isLost || isLate(way));
+      const isShown = way.isCut && !way.isLost ? !hasNews && way.isSubject : way.isSubject || !isBackground;
+      return (way.isHeld || (isShown && !cuts.has(way.key))) && (!way.isCut || cuts.add(way.key));
+    });
+    return ways.filter((way) => kept.includes(way));
+  }
+
+  function apart(ways, size, [, mostLanes]) {
+    if (ways.length > mostLanes) return ways;
+    const [points, placed, room] = [pointsOf(ways, 48), [], 1.5 * size];
+    for (const way of ways) {
+      const cost = (part) => {
+        const [x, y] = onLane(way.lane, part);
+        const crossed = howMany(points, ([other, on]) => other.key !== way.key && on.some((at) => inside([x - room, y - room, x + room, y + room], at)));
+        return crossed + 2 * howMany([...placed, way.lane.slice(4)], ([a, b]) => Math.hypot(x - a, y - b) < 2 * room) + 3 * Math.abs(part - way.part);
+      };
+      if (!way.isLost) [way.part] = cheapest(range(12).map((at) => way.part + (at - 6) / 20).filter((part) => part >= 0 && part <= 1), cost);
+      placed.push(onLane(way.lane, way.part));
+    }
+    return ways;
+  }
+
+  function groupsOf(ways) {
+    const groups = new Map();
+    for (const way of ways.filter((one) => one.capsule.length).sort((a, b) => b.isSubject - a.isSubject || a.rank - b.rank)) {
+      const group = groups.get(way.group) ?? [];
+      if (!group.length || group[0].isSubject === way.isSubject) groups.set(way.group, [...group, way]);
+    }
+    return [...groups.values()];
+  }
+
+  function movingWords(ways, [mostMoving]) {
+    const worded = groupsOf(ways.filter((way) => way.isSubject || !way.isRoutine)).slice(0, mostMoving).map(([way]) => way);
+    for (const way of worded) {
+      const [, first, last] = way.capsule;
+      way.part = way.duration ? first + (last - first) * way.part : clamp(way.part, first, last);
+    }
+    return worded;
+  }
+
+  function stillWords(ways, notes, servers, size, reach, [, , , mostStill, crossing]) {
+    const [points, worded] = [pointsOf(ways, 24), []];
+    const taken = notes.map((note) => edgesOf(...note, 0)).map(([left, top, right, bottom]) => [left + 2, top, right - 2, bottom]);
+    const cost = ([way, part]) => {
+      const [box, wide, near] = [0, size, 3].map((margin) => capsuleEdges(way, part, margin));
+      let covered = 2 * howMany(ways, (one) => one !== way && !worded.includes(one) && inside(wide, onLane(one.lane, one.part))) + 9 * howMany(taken, (area) => overlap(near, area));
+      for (const [one, on] of points) if (one.key !== way.key && on.some((at) => inside(near, at))) covered += one.source === way.target && one.target === way.source ? 0.6 : 1;
+      const isBeside = ([id, [, x, y]]) => id !== way.source && id !== way.target && Math.hypot(x - clamp(x, box[0], box[2]), y - clamp(y, box[1], box[3])) < reach;
+      const beside = howMany(servers, isBeside) + howMany(servers, (server) => server[0] === way.target && server[8]) + (howMany(ways, (one) => one.key === way.key) > 1);
+      return crossing * covered + 3 * beside + 3 * Math.abs(part - way.part) + 4 * (way.rank % 3 >= 1);
+    };
+    for (const group of groupsOf(ways)) {
+      const [[way, part], least] = cheapest(group.flatMap((one) => range(12).map((at) => [one, one.capsule[1] + ((one.capsule[2] - one.capsule[1]) * at) / 12])), cost);
+      if (worded.length && least >= (worded.some((one) => one.shape === way.shape) ? 0.6 : 2) * crossing) continue;
+      taken.push(capsuleEdges(way, (way.part = part), 0));
+      if (worded.push(way) === mostStill) break;
+    }
+    return worded;
+  }
+
+  function noseOf(way, ways, size) {
+    const [box, near] = [size / 2, 3].map((margin) => capsuleEdges(way, way.part, margin));
+    if (!pointsOf(ways, 24).some(([one, on]) => one.key !== way.key && on.some((at) => inside(near, at)))) return 0;
+    const edge = range(50).map((at) => way.part + ((1 - way.part) * at) / 50).find((part) => !inside(box, onLane(way.lane, part))) ?? 1;
+    const tip = edge + (1.2 * size) / Math.max(1, way.length);
+    return (1 - tip) * way.length > 2 * size && !way.isLost && tip;
   }
 
   // One branch: its stage with the ring and the logs, its sentence, its story and its timeline
@@ -362,14 +455,15 @@
       const [[actors], glide] = [valueAt(this.subjects, this.told), this.remaining(start)];
       const moved = ([symbol, x, y, ...rest], [dx, dy] = [0, 0], part = glide) => [symbol, x + dx * part, y + dy * part, ...rest];
       const notes = servers.map(([id, , , , , usual, asSubject]) => (actors.includes(id) ? [0, asSubject] : [1, usual]));
-      const { lanes, tokens, words } = this.messages(notes.sort((a, b) => a[0] - b[0]).flatMap(([, note]) => (note ? [note] : [])));
+      const { lanes, tokens, words, size } = this.messages(notes.sort((a, b) => a[0] - b[0]).flatMap(([, note]) => (note ? [note] : [])), servers);
       const fading = (paint) => (((board.context.globalAlpha = (1 - glide) ** 3), paint()), (board.context.globalAlpha = 1));
       board.clear();
       fading(() => {
         for (const spot of ground) board.put(...spot);
-        for (const [[lane, , , head, ...pens], part, factor] of lanes) {
-          const [behind, ahead] = pens[+darkness.matches].map(([color, width]) => [color, width * factor]);
+        for (const [{ lane, head, pens, part, noseColor }, factor, nose] of lanes) {
+          const [behind, ahead] = pens.map(([color, width]) => [color, width * factor]);
           if (head) board.stroke(lane, 1, ahead, true), board.put(...head);
+          if (nose) board.arrowhead(lane, nose, 1.35 * size, noseColor);
           board.stroke(lane, part, behind);
         }
       });
@@ -385,32 +479,36 @@
     }
 
     /** Return the lanes, the tokens, and the capsules and notes that have room. raftviz/ui/stage/ring/scene.py does the same. */
-    messages(notes) {
-      const { looks, routes, most } = this.diagram;
-      const ways = this.flying.flatMap(([, , look, event, since, duration, progress = 0, until = Infinity]) => {
-        const [route, says, rank, short, full] = looks[look];
+    messages(notes, servers) {
+      const { looks, routes, most, measures } = this.diagram;
+      const [size, reach, showsAll] = valueAt(measures, this.count);
+      let ways = this.flying.flatMap(([, , look, event, since, duration, progress = 0, until = Infinity]) => {
+        const [number, group, rank, short, full] = looks[look];
+        const [lane, token, isRoutine, head, light, dark, [source, target, shape, asker, length], [isHeld, isCut, isNews], noses] = routes[number];
         const [part, isSubject] = [clamp(progress + (duration && (time - since) / duration), 0, 1), event === this.told];
-        return time < until ? [{ route: routes[route], says, rank, part, duration, isSubject, capsule: isSubject && full.length ? full : short }] : [];
+        const [pens, noseColor] = darkness.matches ? [dark, noses[1]] : [light, noses[0]];
+        const capsule = isSubject && full.length ? full : short;
+        const facts = { source, target, shape, asker, length, isHeld, isCut, isNews, isRoutine, isSubject, isLost: !head };
+        return time < until ? [{ ...facts, lane, key: `${lane}`, token, head, pens, noseColor, group, rank, part, duration, capsule }] : [];
       });
-      const [said, words, worded] = [[], [], []];
+      // As in the window, messages that wait for a disk come after those in flight, and lost messages come last.
+      const order = (way) => (way.isLost ? 2 : way.duration > 1e15);
+      ways.sort((a, b) => order(a) - order(b));
+      if (!playing) ways = apart(showsAll ? ways : withoutBackground(ways, servers), size, most);
+      const worded = playing || ways.length > 2 * most[1] ? movingWords(ways, most) : stillWords(ways, notes, servers, size, reach, most);
+      const words = [];
       const hasRoom = (spot) => !words.some((other) => overlap(...[spot, other].map(([symbol, x, y]) => edgesOf(symbol, x, y, -1)))) && words.push(spot);
-      for (const way of ways.filter((one) => one.capsule.length).sort((a, b) => b.isSubject - a.isSubject || a.rank - b.rank)) {
-        if (said.length === most[0] || said.includes(way.says) || (way.route[2] && !way.isSubject && (said.length || playing))) continue;
-        const [symbol, first, last] = way.capsule;
-        way.part = way.duration ? first + (last - first) * way.part : clamp(way.part, first, last);
-        way.hasWords = hasRoom([symbol, ...onLane(way.route[0], way.part), "Says: "]);
-        if (said.push(way.says) === 1) notes.splice(0).forEach(hasRoom);
-        worded.push(way);
+      for (const way of worded) {
+        way.hasWords = hasRoom([way.capsule[0], ...onLane(way.lane, way.part), "Says: "]);
+        notes.splice(0).forEach(hasRoom);
       }
       notes.forEach(hasRoom);
-      const others = ways.filter((way) => !worded.includes(way) && !(playing && way.route[2])).sort((a, b) => a.route[2] - b.route[2]);
-      const lanes = new Map();
-      for (const way of [...worded, ...others]) {
-        const key = `${way.route[0]} ${!way.route[3]}`;
-        if (!lanes.has(key)) lanes.set(key, [way.route, way.part, worded.includes(way) ? most[2] : 1]);
-      }
-      const tokens = ways.filter((way) => !way.hasWords).map(({ route, part }) => [route[1], ...onLane(route[0], part)]);
-      return { lanes: [...lanes.values()].slice(0, lanes.size > most[1] + worded.length ? worded.length : Infinity), tokens, words };
+      const others = ways.filter((way) => !worded.includes(way) && !(playing && way.isRoutine)).sort((a, b) => a.isRoutine - b.isRoutine);
+      const leading = new Map();
+      for (const way of [...worded, ...others]) if (!leading.has(way.key + way.isLost)) leading.set(way.key + way.isLost, way);
+      const plain = [...leading.values()].filter((way) => !worded.includes(way));
+      const lanes = [...worded.map((way) => [way, most[2], !playing && noseOf(way, ways, size)]), ...(plain.length > most[1] ? [] : plain.map((way) => [way, 1]))];
+      return { lanes, words, size, tokens: ways.filter((way) => !way.hasWords).map((way) => [way.token, ...onLane(way.lane, way.part)]) };
     }
 
     /** Scroll the logs. `scroll` is the number of hidden indexes. If it is null, the logs look as in the window. */

@@ -131,8 +131,12 @@ def lane_ahead(p: QPainter, sign: LaneSign, theme: Theme) -> None:
         p.strokePath(curve(sign.lane), lane_pens(sign, theme)[1])
         arrowhead(p, sign, theme)
     if sign.nose:
-        color = theme.text if sign.face.outline == "no" else _line_color(sign.face, theme)
-        _head(p, sign.lane.until(sign.nose), 1.35 * sign.size, color)
+        _head(p, sign.lane.until(sign.nose), 1.35 * sign.size, nose_color(sign.face, theme))
+
+
+def nose_color(face: MessageFace, theme: Theme) -> str:
+    """Return the color of the arrowhead in front of a capsule."""
+    return theme.text if face.outline == "no" else _line_color(face, theme)
 
 
 def arrowhead(p: QPainter, sign: LaneSign, theme: Theme) -> None:

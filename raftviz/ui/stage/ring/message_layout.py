@@ -55,7 +55,7 @@ def trajectories(plan: Layout, state: StageState, before: Trajectories | None) -
     recent = (
         loss_of(plan, state, *event) for event in _latest_losses(moment, state.setting.network)
     )
-    flying = *[way for _, way in known.values()], *_leaving(plan, state)
+    flying = *[way for _, way in known.values()], *leaving(plan, state)
     return Trajectories(of, known, flying, tuple(recent))
 
 
@@ -70,7 +70,7 @@ def longest_wait_us(state: StageState) -> int:
     return -1 if is_hidden else moment.history.settings.latency_us[0] // 2
 
 
-def _leaving(plan: Layout, state: StageState) -> Iterator[Way]:
+def leaving(plan: Layout, state: StageState) -> Iterator[Way]:
     """Yield the messages that leave their senders as soon as a short disk write has ended."""
     branch, count, network = state.moment.branch, state.moment.count, state.setting.network
     for server, host in state.cluster.hosts.items() if plan.has_labels else ():

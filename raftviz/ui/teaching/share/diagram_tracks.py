@@ -7,8 +7,9 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
 
 from raftviz.core.explain.subject import SentenceSubject
+from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.host import CRASHED, Host
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import Start
 from raftviz.ui.stage.model.servers import ServerState
@@ -31,9 +32,9 @@ class DiagramTracks:
     """Collects what the diagram shows. Call ``note`` for each moment, in order."""
 
     def __init__(
-        self, symbols: ShapeSymbols, start: Moment, size: tuple[float, float], text_scale: float
+        self, symbols: ShapeSymbols, stretch: Stretch, size: tuple[float, float], text_scale: float
     ) -> None:
-        self._symbols, self._start = symbols, start
+        self._symbols, self._start = symbols, stretch.moment(stretch.start.count)
         self._size, self._text_scale = size, text_scale
         self.kinds: set[str] = set()
         """The ids of the rows of the legend that explain the symbols so far."""
@@ -43,7 +44,7 @@ class DiagramTracks:
         self._known: dict[Hashable, int] = {}
         self._timers: dict[int, Track] = defaultdict(Track)
         self._hosts: dict[int, Host] = {}
-        self._messages = MessageTracks(symbols, start, self.kinds)
+        self._messages = MessageTracks(symbols, stretch, self.kinds)
 
     @property
     def data(self) -> dict[str, object]:
@@ -60,6 +61,9 @@ class DiagramTracks:
         """Add the diagram after the first ``count`` events of the page. ``subject`` is that of the last one."""
         plan = signs.layout_of(state, self._size, self._text_scale)
         self._note("ground", count, (plan, state.setting, state.islands), self._ground, state)
+        self._layers["measures"].note(
+            count, (plan.token, plan.reach + plan.font, "indexes" in state.details)
+        )
         self._note("glides", count, (plan, state.setting), self._glide, state)
         self._note("clients", count, (plan, state.clients), self._clients, state)
         self._note("servers", count, (plan, state.servers, state.stripes), self._servers, state)
@@ -108,7 +112,7 @@ class DiagramTracks:
         return (self._server(plan, state, server) for server in state.servers)
 
     def _server(self, plan: Layout, state: StageState, server: ServerState) -> Hashable:
-        """Return a server's address, disc, halo, timer, crown, usual note, and its note as the subject."""
+        """Return a server's address, disc, halo, timer, crown, notes (usual and as the subject), and role."""
         sign, symbols, crown = signs.server_sign(plan, state, server), self._symbols, None
         (disc, x, y), (radius, ring, knob) = shapes.server(sign), shapes.timer(sign.face)
         about = f"{server.name}: {server.words}"
@@ -123,4 +127,6 @@ class DiagramTracks:
             (*symbols.spot((ring, x, y)), symbols.number(knob), radius),
             crown,
             *(note and symbols.spot(shapes.note(note)) for note in notes),
+            server.role,
+            server.status is CRASHED,
         )

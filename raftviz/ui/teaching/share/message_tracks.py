@@ -2,28 +2,41 @@
 
 from collections.abc import Hashable
 
+import attrs
+
 from raftviz.core.explain.subject import SentenceSubject
-from raftviz.core.sim.history import Moment
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.sim.history import Record
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring import message_layout, shapes
 from raftviz.ui.stage.ring.layout_types import Layout
-from raftviz.ui.stage.ring.message_choice import MOST_LANES, MOST_MOVING
+from raftviz.ui.stage.ring.message_choice import (
+    ASKERS,
+    CROSSED,
+    MOST_LANES,
+    MOST_MOVING,
+    MOST_STILL,
+)
 from raftviz.ui.stage.ring.message_data import Capsule, LaneSign, MessageLook, Way
-from raftviz.ui.stage.ring.message_glyphs import WORDED_WIDTH, lane_pens
+from raftviz.ui.stage.ring.message_glyphs import WORDED_WIDTH, lane_pens, nose_color
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.drawings import THEMES, Table
+from raftviz.ui.teaching.share.sentence_tracks import MOST_DECISIONS
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 
 class MessageTracks:
     """Collects the messages. Call ``note`` for each moment, in order."""
 
-    def __init__(self, symbols: ShapeSymbols, start: Moment, kinds: set[str]) -> None:
+    def __init__(self, symbols: ShapeSymbols, stretch: Stretch, kinds: set[str]) -> None:
+        start = stretch.moment(stretch.start.count)
+        self._shows_leaving = len(stretch) <= MOST_DECISIONS
+        self._leaving: list[Way] = []
         self._symbols, self._start, self._kinds = symbols, start, kinds
         self._of: tuple[object, ...] = ()
         self._count, self._first_subject = 0, -2
-        self._says, self._looks, self._routes = Table(), Table(), Table()
+        self._groups, self._looks, self._routes = Table(), Table(), Table()
         self._known: dict[Hashable, int] = {}
         self._messages: list[list[float]] = []
         self._flying: dict[int, list[float]] = {}
@@ -37,7 +50,7 @@ class MessageTracks:
         return {
             **tables,
             "messages": self._messages,
-            "most": (MOST_MOVING, MOST_LANES, WORDED_WIDTH),
+            "most": (MOST_MOVING, MOST_LANES, WORDED_WIDTH, MOST_STILL, CROSSED),
         }
 
     def note(self, count: int, plan: Layout, state: StageState, subject: SentenceSubject) -> None:
@@ -51,14 +64,28 @@ class MessageTracks:
             self._of = laid.of
             for way in (*[one for one in laid.flying if one.flight_id >= 0], *laid.losses):
                 self._begin(way, plan)
-            return
+        else:
+            self._note_event(plan, state, last)
+        if self._shows_leaving:
+            self._note_leaving(plan, [*message_layout.leaving(plan, state)])
+
+    def _note_leaving(self, plan: Layout, ways: list[Way]) -> None:
+        """Replace the messages that wait for a disk. They have no ids yet, so they get negative ones."""
+        if ways != self._leaving:
+            for at in range(len(self._leaving)):
+                self._end(-1 - at)
+            for at, way in enumerate(ways):
+                self._begin(attrs.evolve(way, flight_id=-1 - at), plan)
+            self._leaving = ways
+
+    def _note_event(self, plan: Layout, state: StageState, last: Record) -> None:
         for flight in last.flights:
             self._begin(message_layout.way_of(plan, state, flight), plan)
         self._end(last.ended)
         if message_layout.is_loss(last, state.setting.network):
             self._begin(message_layout.loss_of(plan, state, state.moment.count - 1, last), plan)
         while self._lost and self._lost[0][-1] <= last.time_us - self._start.time_us:
-            self._lost.pop(0)[1] = count
+            self._lost.pop(0)[1] = self._count
 
     def _end(self, flight_id: int | None) -> None:
         if flight_id in self._flying:
@@ -67,7 +94,7 @@ class MessageTracks:
     def _end_all(self, count: int) -> None:
         for message in (*self._flying.values(), *self._lost):
             message[1] = count
-        self._flying, self._lost = {}, []
+        self._flying, self._lost, self._leaving = {}, [], []
 
     def _begin(self, way: Way, plan: Layout) -> None:
         """Store a message: its first and last event, its look, the event that it belongs to, and its motion."""
@@ -94,14 +121,14 @@ class MessageTracks:
 
     def _look(self, look: MessageLook, plan: Layout) -> int:
         """Store the route, the words, the rank and the capsules of a look. Return its number plus 1."""
-        key = look.lane, look.token, look.shape
+        key = look.lane, look.token, look.shape, look.target
         if key not in self._known:
             self._known[key] = self._routes.number(self._route(look, plan))
         capsules = (
             self._capsule(look.short),
             self._capsule(look.full) * (look.full is not look.short),
         )
-        row = self._known[key], self._says.number(look.says), look.rank, *capsules
+        row = self._known[key], self._groups.number(look.group), look.rank, *capsules
         number = self._known[look] = self._looks.number(row) + 1
         return number
 
@@ -109,10 +136,10 @@ class MessageTracks:
         if capsule is None:
             return ()
         symbol = self._symbols.number(shapes.message(capsule.face))
-        return symbol, round(capsule.first, 2), round(capsule.last, 2)
+        return symbol, round(capsule.first, 4), round(capsule.last, 4)
 
     def _route(self, look: MessageLook, plan: Layout) -> Hashable:
-        """Return the lane, the token, whether it is routine, the arrowhead, and the pens for each theme."""
+        """Return the lane, the token, whether it is routine, the arrowhead, the pens for each theme, and facts."""
         token, sign, kind = (
             look.token,
             LaneSign(look.lane, look.token, plan.token, is_cut=look.is_cut),
@@ -127,4 +154,7 @@ class MessageTracks:
             token.is_routine and not token.is_held,
             None if token.outline == "lost" else self._symbols.spot(shapes.arrowhead(sign)),
             *(tuple([(pen.color().name(), round(pen.widthF(), 2)) for pen in two]) for two in pens),
+            (look.source, look.target, look.shape, ASKERS.get(look.shape), look.lane.length),
+            (token.is_held, look.is_cut, look.is_news),
+            tuple([nose_color(token, theme) for theme in THEMES]),
         )

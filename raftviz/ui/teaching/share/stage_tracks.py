@@ -31,9 +31,7 @@ class StageTracks:
         text_scale: float,
     ) -> None:
         self._stretch, symbols = stretch, ShapeSymbols(drawings, family)
-        self.diagram = DiagramTracks(
-            symbols, stretch.moment(stretch.start.count), areas.ring[2:], text_scale
-        )
+        self.diagram = DiagramTracks(symbols, stretch, areas.ring[2:], text_scale)
         self._logs = LogTracks(drawings, family, stretch, areas.logs[2:])
         milestones = stretch.cursor.milestones
         period = stretch.branch, stretch.start.count, stretch.end.count
