@@ -167,8 +167,10 @@ class RandomWindowActions(RuleBasedStateMachine):
     @invariant()
     def every_view_shows_this_moment(self) -> None:
         window, moment = self.person.window, self.session.moment
-        assert window.canvas._moment == moment
-        logs = window.logs._moment  # These panels do not show the time between two events.
+        assert window.stage._moment == moment
+        logs = (
+            window.logs._frame.state.moment
+        )  # These panels do not show the time between two events.
         assert logs is not None
         assert (logs.branch, logs.count) == (moment.branch, moment.count)
         assert window.timeline._moment == moment

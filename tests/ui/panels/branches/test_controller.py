@@ -436,7 +436,7 @@ class TestUndoInTheWindow:
         assert not person.session.playback.playing
         assert person.state.hosts[2].status is Status.UP
         window = person.window
-        assert window.timeline._moment == window.logs._moment == window.canvas._moment
+        assert window.timeline._moment == window.stage._moment == person.session.moment
         assert window.timeline._moment == person.session.moment
 
     @pytest.mark.slow

@@ -171,7 +171,7 @@ def test_an_open_question_hides_counts_and_predictions():
     for moment in moments(repair()):
         table = table_at(attrs.evolve(moment, secrecy=OPEN_QUESTION))
         assert not table.tallies
-        assert {row.body.doomed for row in table.rows} == {NEVER}
+        assert not any(one.conflict for row in table.rows for one in row.arrivals)
 
 
 def test_a_hidden_bug_hides_counts_and_checks():
