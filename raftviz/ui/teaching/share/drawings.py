@@ -31,6 +31,7 @@ _ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
 _DEFINITION = re.compile(r"<(mask|pattern) ([^>]*)>(.*?)</\1>", re.DOTALL)
 
 _NUMBER = re.compile(r"([0-9]+)")
+_STUB = re.compile(r"([0-9]*)…([0-9]*)")
 _ZEROS = str.maketrans("123456789", "0" * 9)
 
 _ELLIPSE = "M{right},{cy}A{rx},{ry} 0 1 1 {left},{cy}A{rx},{ry} 0 1 1 {right},{cy}Z"
@@ -72,7 +73,8 @@ class _Sample(NamedTuple):
     looks: list[list[int]]
     fixed: frozenset[str]
     """The other numbers in the key, such as a term. A painted number can be one of them."""
-    is_shortened: bool
+    stubs: list[tuple[str, str]]
+    """The digits before and after each “…” in the painted texts."""
     box: list[float]
 
     def changes(self, numbers: list[str]) -> dict[str, str] | None:
@@ -82,8 +84,12 @@ class _Sample(NamedTuple):
             if old != new:
                 painted, changes[old] = self.painted.count(old), new
                 is_clear = pairs.count((old, new)) == self.given.count(old) == painted
-                if (not is_clear or old in self.fixed) if painted else self.is_shortened:
+                if painted and (not is_clear or old in self.fixed):
                     return None
+                for head, tail in self.stubs:
+                    is_same = old.startswith(head) == new.startswith(head) and old != head
+                    if not is_same or (tail and not painted) or old == tail:
+                        return None
         return changes
 
 
@@ -173,7 +179,9 @@ class Drawings:
         written = " ".join([str(part[1]) for part in light if len(part) > 2])
         fixed = frozenset(_whole_numbers(pattern) if numbers else ())
         edges = [round(at, 2) for at in box]
-        return _Sample(numbers, _NUMBER.findall(written), looks, fixed, "…" in written, edges)
+        return _Sample(
+            numbers, _NUMBER.findall(written), looks, fixed, _STUB.findall(written), edges
+        )
 
     @property
     def data(self) -> dict[str, object]:

@@ -135,7 +135,8 @@ class MessageTracks:
     def _capsule(self, capsule: Capsule | None) -> tuple[float, ...]:
         if capsule is None:
             return ()
-        symbol = self._symbols.number(shapes.message(capsule.face))
+        if not (symbol := self._known.get(capsule.face)):
+            symbol = self._known[capsule.face] = self._symbols.number(shapes.message(capsule.face))
         return symbol, round(capsule.first, 4), round(capsule.last, 4)
 
     def _route(self, look: MessageLook, plan: Layout) -> Hashable:

@@ -224,6 +224,17 @@ def test_symbols_that_differ_only_in_digits_are_painted_once(words, is_shared):
     assert drawings.data["symbols"][-1][-1] == ({"12": "34"} if is_shared else None)
 
 
+@pytest.mark.parametrize(("words", "is_shared"), [("x=134", True), ("x=234", False)])
+def test_shortened_texts_share_a_drawing_if_their_visible_digits_are_equal(words, is_shared):
+    drawings = Drawings()
+    for text in ("x=112", words):
+        drawings.symbol(
+            text, Box(0, 0, 9, 9), lambda p, _, text=text: p.drawText(0, 0, f"{text[:3]}…")
+        )
+    assert (drawings.data["symbols"][-1][-1] is not None) == is_shared
+    assert written(drawings, 2) == [f"{words[:3]}…"]
+
+
 def test_a_symbol_is_painted_again_if_a_number_has_two_meanings():
     drawings = Drawings()
     for text in ("x=2", "x=3"):
