@@ -6,7 +6,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 import attrs
 
-from raftviz.core.explain.message_words import DECIDING_FIELDS, decision_of, stage_words
+from raftviz.core.explain.message_words import (
+    DECIDING_FIELDS,
+    Importance,
+    MessageWords,
+    decision_of,
+    stage_words,
+)
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment, Record
@@ -87,14 +93,23 @@ def leaving(plan: Layout, state: StageState) -> Iterator[Way]:
                     yield way
 
 
-def way_of(plan: Layout, state: StageState, flight: Flight, *, is_lost: bool = False) -> Way:
-    """Return the trajectory of a message."""
+def way_of(
+    plan: Layout,
+    state: StageState,
+    flight: Flight,
+    *,
+    is_lost: bool = False,
+    is_brief: bool = False,
+) -> Way:
+    """Return the trajectory of a message. If it ``is_brief``, a heartbeat has no values, which saves time."""
     moment, message, is_held = state.moment, flight.message, type(flight) is HeldFlight
     shape = "box" if flight.unknown & DECIDING_FIELDS else shape_of(message)
     words, event = None, flight.cause
     if plan.has_labels:
         event = decision_of(moment, flight)
         words = stage_words(moment, flight, has_terms="terms" in state.details)
+        if words.values and (is_lost or (is_brief and words.importance >= Importance.ROUTINE)):
+            words = MessageWords(words.text, words.importance, words.entries, "", words.term)
     sent = flight.caught if isinstance(flight, HeldFlight) else flight
     link, scale = (flight.source, flight.target), 1.0
     is_cut = sent.lost_why == "cut" and state.setting.network.is_cut(*link)

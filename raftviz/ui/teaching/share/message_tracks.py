@@ -31,7 +31,7 @@ class MessageTracks:
 
     def __init__(self, symbols: ShapeSymbols, stretch: Stretch, kinds: set[str]) -> None:
         start = stretch.moment(stretch.start.count)
-        self._shows_leaving = len(stretch) <= MOST_DECISIONS
+        self._is_long = len(stretch) > MOST_DECISIONS
         self._leaving: list[Way] = []
         self._symbols, self._start, self._kinds = symbols, start, kinds
         self._of: tuple[object, ...] = ()
@@ -66,7 +66,7 @@ class MessageTracks:
                 self._begin(way, plan)
         else:
             self._note_event(plan, state, last)
-        if self._shows_leaving:
+        if not self._is_long:
             self._note_leaving(plan, [*message_layout.leaving(plan, state)])
 
     def _note_leaving(self, plan: Layout, ways: list[Way]) -> None:
@@ -80,7 +80,7 @@ class MessageTracks:
 
     def _note_event(self, plan: Layout, state: StageState, last: Record) -> None:
         for flight in last.flights:
-            self._begin(message_layout.way_of(plan, state, flight), plan)
+            self._begin(message_layout.way_of(plan, state, flight, is_brief=self._is_long), plan)
         self._end(last.ended)
         if message_layout.is_loss(last, state.setting.network):
             self._begin(message_layout.loss_of(plan, state, state.moment.count - 1, last), plan)

@@ -22,7 +22,7 @@ MOST_DECISIONS = 5_000
 """In a page with more events, the events of background traffic have a sentence, but no steps.
 
 To find the steps, raftviz repeats the server's decision. This takes longer than the simulation.
-To save time, such a page also shows a message only after its sender has finished its disk write.
+To save time, such a page also omits the values of heartbeats, and messages that still wait for a disk.
 """
 
 _MOST_LINES = 1_000
