@@ -21,7 +21,7 @@ from raftviz.raft.addresses import Address
 from raftviz.system.immutable import frequent_value, value
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
-from raftviz.ui.base.theme.theme import Stripes, stripes_of
+from raftviz.ui.base.theme.theme import Stripes, first_with_color, stripes_of
 from raftviz.ui.stage.model.islands import (
     Groups,
     Island,
@@ -212,6 +212,8 @@ def _islands(moment: Moment, cluster: State, setting: Setting) -> tuple[Island, 
 
 def _stripes(cluster: State, servers: tuple[ServerState, ...]) -> Stripes:
     terms = {server.term for server in servers}
+    if first_with_color(highest := max(terms)) == highest:
+        return ()
     for host in cluster.hosts.values():
         log = host.server.log
         first = max(log.last_index - _LAST_ENTRIES, log.snapshot_index) + 1

@@ -3,6 +3,7 @@
 import struct
 from array import array
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import starmap
 
 import attrs
 
@@ -158,21 +159,31 @@ class TokenPlacer:
 
     def __init__(self, ways: Sequence[Way]) -> None:
         self.ways = ways
+        self._rows = [(*w.look.lane, w.since_us, w.progress, w.rate) for w in ways]
         self._courses = None
         if len(ways) >= _MANY:
             import numpy as np  # noqa: PLC0415 - the import is slow, and only many messages need it
 
-            rows = [_COURSE.pack(*w.look.lane, w.since_us, w.progress, w.rate) for w in ways]
+            rows = starmap(_COURSE.pack, self._rows)
             self._courses = np.frombuffer(b"".join(rows)).reshape(-1, 9).T.copy()
 
     def at(self, time_us: float, steps: int = 0) -> Tokens:
         """Return the messages at a time. ``steps`` is described in ``Way.part``."""
-        if self._courses is None or steps:
+        if steps:
             points = [way.look.lane.at(way.part(time_us, steps)) for way in self.ways]
             return Tokens(self.ways, *zip(*points, strict=True))
+        if self._courses is None:
+            # This does the same as ``Way.part`` and ``Lane.at``, in a third of the time.
+            xs, ys = [], []
+            for x1, y1, cx, cy, x2, y2, since, start, gain in self._rows:
+                at = start + gain * (time_us - since)
+                at = 0.0 if at < 0 else 1.0 if at > 1 else at
+                xs.append(x1 + at * (2 * (cx - x1) + at * (x1 - 2 * cx + x2)))
+                ys.append(y1 + at * (2 * (cy - y1) + at * (y1 - 2 * cy + y2)))
+            return Tokens(self.ways, xs, ys)
         x1, y1, cx, cy, x2, y2, since_us, progress, rate = self._courses
         part = (progress + rate * (time_us - since_us)).clip(0.0, 1.0)
         rest = 1 - part
         first, middle, last = rest * rest, 2 * rest * part, part * part
-        xs, ys = first * x1 + middle * cx + last * x2, first * y1 + middle * cy + last * y2
-        return Tokens(self.ways, array("d", xs.tobytes()), array("d", ys.tobytes()))
+        across, down = first * x1 + middle * cx + last * x2, first * y1 + middle * cy + last * y2
+        return Tokens(self.ways, array("d", across.tobytes()), array("d", down.tobytes()))
