@@ -229,6 +229,7 @@ class ReasonBand(QFrame):
         text = f"{self._event_text} {self._silence}".rstrip()
         font = changed_font(self._sentence.usual_font(), _STEPS_SCALE)
         area = self.contentsRect().adjusted(_SIDE, _TOP, -_SIDE, -_TOP)
+        self._links.invalidate()
         width = area.width() - _GAP - self._links.sizeHint().width()
         room = area.height() - QFontMetrics(font, self).height()
         needed = None if self._decision is None else self._sentence.height_in(text, width, room)

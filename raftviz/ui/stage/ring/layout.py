@@ -86,7 +86,7 @@ def layout(
 
 
 def _above_islands(plan: Layout, box: Box, groups: list[tuple[int, ...]]) -> tuple[Box, ...]:
-    """Move a copy of a box above the island of each group, as near to its middle as the others allow."""
+    """Return a copy of a box above the island of each group, near its middle."""
     middles = {area.servers: area.box.x + (area.box.w - box.w) / 2 for area in plan.islands}
     step = min(box.w + 6, (plan.width - 2 * _MARGIN - box.w) / max(1, len(groups) - 1))
     order = sorted(range(len(groups)), key=lambda at: middles[groups[at]])

@@ -4,6 +4,7 @@ import struct
 from array import array
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import starmap
+from typing import Any
 
 import attrs
 
@@ -181,7 +182,10 @@ class TokenPlacer:
                 xs.append(x1 + at * (2 * (cx - x1) + at * (x1 - 2 * cx + x2)))
                 ys.append(y1 + at * (2 * (cy - y1) + at * (y1 - 2 * cy + y2)))
             return Tokens(self.ways, xs, ys)
-        x1, y1, cx, cy, x2, y2, since_us, progress, rate = self._courses
+        return self._many_at(self._courses, time_us)
+
+    def _many_at(self, courses: Any, time_us: float) -> Tokens:
+        x1, y1, cx, cy, x2, y2, since_us, progress, rate = courses
         part = (progress + rate * (time_us - since_us)).clip(0.0, 1.0)
         rest = 1 - part
         first, middle, last = rest * rest, 2 * rest * part, part * part

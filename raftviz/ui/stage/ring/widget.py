@@ -1,40 +1,30 @@
-"""The widget that shows the cluster diagram and handles mouse and keyboard input."""
+"""The widget with the cluster diagram: its mouse and keyboard input, and what screen readers say."""
 
 from functools import partial
 
 from PySide6 import QtGui
 from PySide6.QtCore import QEvent, QLineF, QPoint, QPointF, QRectF, QSize, Qt, Signal
-from PySide6.QtWidgets import QWidget
 
 from raftviz.core.explain.tooltips import item_lines, rules_lines
 from raftviz.core.session.selection import (
     Picked,
-    PickedClient,
     PickedServer,
     server_of,
 )
-from raftviz.core.sim.history import Branch, Moment
-from raftviz.raft.addresses import Address
-from raftviz.system.immutable import replace
-from raftviz.ui.base.qt.accessibility import Thing, say_selected
+from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import colored
 from raftviz.ui.base.theme.geometry import Line
-from raftviz.ui.base.theme.theme import LIGHT, Theme
-from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import glyphs as signs
-from raftviz.ui.stage.ring.painter import Painter
-from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
-from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
-from raftviz.ui.stage.ring.scene import RingScene
-from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
+from raftviz.ui.stage.ring.display import RingDisplay
+from raftviz.ui.stage.ring.screen_reader_text import accessible_things
 from raftviz.ui.stage.ring.symbol_data import ServerSign
-from raftviz.ui.stage.ring.touch.drag_effects import target_at
 from raftviz.ui.stage.ring.touch.pointer import PointerInput
 
 
-class ClusterCanvas(QWidget):
+class ClusterCanvas(RingDisplay):
     """Shows the cluster diagram, and lets the user select objects and plan partitions."""
 
     picked = Signal(object)
@@ -44,181 +34,36 @@ class ClusterCanvas(QWidget):
 
     The second argument is the position on the screen.
     """
-    acted = Signal(object)
-    """Emitted with the ``Action`` that the user chose in the diagram."""
     command_wanted = Signal(str)
     """Emitted with the id of a command that the user chose in the diagram or in a screen reader."""
-    pointed = Signal(int)
-    """Emitted when the mouse enters or leaves a server. The argument is the server, or 0."""
-    renewed = Signal()
-    """Emitted when the diagram has changed, so that widgets on it can follow."""
     buttons_wanted = Signal()
     """Emitted when the user presses Enter to reach the buttons beside the selected object."""
 
     def __init__(self) -> None:
         super().__init__()
-        self._moment: Moment | None = None
-        self._frame: StageFrame | None = None
-        self._scene = RingScene()
-        self._marks = Marks()
-        self._theme = LIGHT
-        self._highlights: dict[str, frozenset[Picked]] = {}
-        self._described: tuple[object, ...] = ()
-        """The state that the text for screen readers describes.
-
-        The values are the branch, the number of events, and the enabled bugs.
-        """
-        self._reduced_motion = False
-        self._text_scale = 1.0
-        self._picture: ClusterPicture | None = None
-        self._painter: Painter | None = None
         self._by_keys = False
         self.pointer = PointerInput(self)
         self.pointer.clicked.connect(self._click)
-        self.planner = PartitionPlanner(self)
-        self.planner.changed.connect(self._renew)
-        self.planner.accepted.connect(self.acted)
-        self.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
         self.setMouseTracking(True)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setAccessibleName(self.tr("Cluster"))
-
-    # Update the displayed data
-
-    def show_frame(self, frame: StageFrame) -> None:
-        """Show a frame of the stage."""
-        moment = frame.state.moment
-        self._frame, self._moment = frame, moment
-        described = moment.branch, moment.count, moment.named_variants
-        if described != self._described:
-            self._described = described
-            self.planner.show_moment(moment)
-            words = summary(moment)
-            if words != self.accessibleDescription():
-                self.setAccessibleDescription(words)
-        self._renew()
-
-    def set_theme(self, theme: Theme) -> None:
-        """Use the colors of ``theme``."""
-        self._theme, self._painter = theme, None
-        self.update()
-
-    def set_selected(self, selected: Picked | Address | None) -> None:
-        """Mark an object as selected. To select a server or a client, you can also pass its address."""
-        if isinstance(selected, int):
-            selected = PickedServer(selected) if selected > 0 else PickedClient(selected)
-        self._mark(selected=selected)
-        say_selected(self, selected)
-
-    def set_highlighted(self, highlighted: frozenset[Picked], by: str = "") -> None:
-        """Highlight objects in the diagram. ``by`` identifies the feature that highlights them.
-
-        This call replaces earlier highlights of the same feature, but not those of other features.
-        """
-        self._highlights[by] = highlighted
-        self._mark(highlighted=frozenset[Picked]().union(*self._highlights.values()))
-
-    def set_pointed(self, server: int) -> None:
-        """Mark the server at whose log the mouse points. 0 removes the mark."""
-        self.set_hovered(PickedServer(server) if server else None)
-
-    def set_hovered(self, hovered: Picked | None) -> None:
-        """Show that the object under the mouse pointer can be touched."""
-        self._mark(hovered=hovered)
-
-    def set_dragged(self, dragged: Picked | None, x: float = 0.0, y: float = 0.0) -> None:
-        """Show a server or a message at a point instead of at its place."""
-        self._mark(dragged=dragged, pointer=(x, y))
-
-    def _mark(self, **changes: object) -> None:
-        if (marks := replace(self._marks, **changes)) != self._marks:
-            self._marks = marks
-            self._renew()
-
-    @property
-    def _selected(self) -> Picked | None:
-        return self._marks.selected
-
-    @property
-    def _time_us(self) -> float:
-        return self._frame.time_us if self._frame else 0.0
-
-    def set_reduced_motion(self, *, reduced: bool) -> None:
-        """Set whether messages and timers move in steps instead of smoothly."""
-        self._reduced_motion = reduced
-        self._renew()
-
-    def set_text_scale(self, scale: float) -> None:
-        """Set the text size of the labels, as a factor of the normal size."""
-        self._text_scale = scale
-        self._renew()
-
-    def _renew(self) -> None:
-        self._picture = None
-        self.update()
-        self.renewed.emit()
 
     @property
     def is_busy(self) -> bool:
         """Whether the user is planning a partition or dragging."""
         return self.planner.is_active or self.pointer.is_dragging
 
-    @property
-    def moment(self) -> Moment | None:
-        """The displayed moment, or None."""
-        return self._moment
-
-    @property
-    def branch(self) -> Branch | None:
-        """The displayed branch, or None."""
-        return self._moment.branch if self._moment is not None else None
-
-    @property
-    def picture(self) -> ClusterPicture | None:
-        """The displayed diagram, or None before the first call of ``show_frame``."""
-        if self._picture is None and self._frame is not None:
-            size = self.width(), self.height() - self.planner.bar_height
-            self._picture = self._scene.picture(
-                self._frame,
-                size,
-                self._text_scale,
-                self._marks,
-                reduced_motion=self._reduced_motion,
-            )
-        return self._picture
-
     # Painting
 
     @guarded
     def paintEvent(self, event: QtGui.QPaintEvent) -> None:  # noqa: ARG002
         """Paint the diagram, the line that the user is drawing, and the focus frame."""
-        picture = self.picture
         with QtGui.QPainter(self) as p:
-            if picture is None or self.planner.bar_height:
-                p.fillRect(self.rect(), self._theme.surface)
-            if picture is None:
-                return
-            # If the widget is painted into an image, this is not the pixel ratio of the screen.
-            self._painter_for(p.deviceTransform().m11()).paint(p, picture)
+            self._paint_picture(p)
             if self.pointer.stroke is not None:
                 paint_stroke(p, self.pointer.stroke, self._theme)
             if self._by_keys and self.hasFocus():
                 paint_focus(p, self.size(), self._theme)
-
-    def _painter_for(self, ratio: float) -> Painter:
-        """Return a painter for the current theme and font, and for a device pixel ratio."""
-        family = self.font().family()
-        kept = self._painter
-        if kept is None or kept.family != family or kept.ratio != ratio:
-            kept = self._painter = Painter(self._theme, family, ratio)
-        return kept
-
-    @guarded
-    def resizeEvent(self, event: QtGui.QResizeEvent) -> None:
-        """Adapt the diagram to the new size of the widget."""
-        self.planner.place_bar()
-        self._renew()
-        super().resizeEvent(event)
 
     # Handle mouse input and support screen readers
 
@@ -238,11 +83,6 @@ class ClusterCanvas(QWidget):
     def _run(self, found: Picked, command: str) -> None:
         self._pick(found)
         self.command_wanted.emit(command)
-
-    def picked_at(self, where: QPointF) -> Picked | None:
-        """Return the object at a point of the widget, or None."""
-        picture = self.picture
-        return target_at(picture, where.x(), where.y()) if picture is not None else None
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:

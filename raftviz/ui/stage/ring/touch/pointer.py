@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QPointF, Qt, Signal
 from PySide6.QtWidgets import QApplication
@@ -21,12 +20,10 @@ from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.theme.geometry import Box, Line
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.stage.ring.display import RingDisplay
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
 from raftviz.ui.stage.ring.touch import drag_effects as effects
 from raftviz.ui.stage.ring.touch.placement import beside
-
-if TYPE_CHECKING:
-    from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 
 @value
@@ -46,7 +43,7 @@ class PointerInput(QObject):
     held = Signal(bool)
     """Emitted when the user presses or releases the mouse button. In between, the time must stand still."""
 
-    def __init__(self, canvas: "ClusterCanvas") -> None:
+    def __init__(self, canvas: RingDisplay) -> None:
         super().__init__(canvas)
         self._canvas = canvas
         self.can_perform: Callable[[type], bool] = lambda _: True

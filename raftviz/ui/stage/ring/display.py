@@ -1,0 +1,182 @@
+"""The base class of the ring's widget, which paints the cluster diagram and handles no input."""
+
+from PySide6 import QtGui
+from PySide6.QtCore import QPointF, Qt, Signal
+from PySide6.QtWidgets import QWidget
+
+from raftviz.core.session.selection import (
+    Picked,
+    PickedClient,
+    PickedServer,
+)
+from raftviz.core.sim.history import Branch, Moment
+from raftviz.raft.addresses import Address
+from raftviz.system.immutable import replace
+from raftviz.ui.base.qt.accessibility import say_selected
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.ring.painter import Painter
+from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
+from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
+from raftviz.ui.stage.ring.scene import RingScene
+from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.ring.touch.drag_effects import target_at
+
+
+class RingDisplay(QWidget):
+    """Shows the frames of the stage as a cluster diagram, with the objects that are marked."""
+
+    acted = Signal(object)
+    """Emitted with the ``Action`` that the user chose in the diagram."""
+    pointed = Signal(int)
+    """Emitted when the mouse enters or leaves a server. The argument is the server, or 0."""
+    renewed = Signal()
+    """Emitted when the diagram has changed, so that widgets on it can follow."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._moment: Moment | None = None
+        self._frame: StageFrame | None = None
+        self._scene = RingScene()
+        self._marks = Marks()
+        self._theme = LIGHT
+        self._highlights: dict[str, frozenset[Picked]] = {}
+        self._described: tuple[object, ...] = ()
+        """The state that the text for screen readers describes.
+
+        The values are the branch, the number of events, and the enabled bugs.
+        """
+        self._reduced_motion = False
+        self._text_scale = 1.0
+        self._picture: ClusterPicture | None = None
+        self._painter: Painter | None = None
+        self.planner = PartitionPlanner(self)
+        self.planner.changed.connect(self._renew)
+        self.planner.accepted.connect(self.acted)
+        self.setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
+
+    def show_frame(self, frame: StageFrame) -> None:
+        """Show a frame of the stage."""
+        moment = frame.state.moment
+        self._frame, self._moment = frame, moment
+        described = moment.branch, moment.count, moment.named_variants
+        if described != self._described:
+            self._described = described
+            self.planner.show_moment(moment)
+            words = summary(moment)
+            if words != self.accessibleDescription():
+                self.setAccessibleDescription(words)
+        self._renew()
+
+    def set_theme(self, theme: Theme) -> None:
+        """Use the colors of ``theme``."""
+        self._theme, self._painter = theme, None
+        self.update()
+
+    def set_selected(self, selected: Picked | Address | None) -> None:
+        """Mark an object as selected. To select a server or a client, you can also pass its address."""
+        if isinstance(selected, int):
+            selected = PickedServer(selected) if selected > 0 else PickedClient(selected)
+        self._mark(selected=selected)
+        say_selected(self, selected)
+
+    def set_highlighted(self, highlighted: frozenset[Picked], by: str = "") -> None:
+        """Highlight objects in the diagram. ``by`` identifies the feature that highlights them.
+
+        This call replaces earlier highlights of the same feature, but not those of other features.
+        """
+        self._highlights[by] = highlighted
+        self._mark(highlighted=frozenset[Picked]().union(*self._highlights.values()))
+
+    def set_pointed(self, server: int) -> None:
+        """Mark the server at whose log the mouse points. 0 removes the mark."""
+        self.set_hovered(PickedServer(server) if server else None)
+
+    def set_hovered(self, hovered: Picked | None) -> None:
+        """Show that the object under the mouse pointer can be touched."""
+        self._mark(hovered=hovered)
+
+    def set_dragged(self, dragged: Picked | None, x: float = 0.0, y: float = 0.0) -> None:
+        """Show a server or a message at a point instead of at its place."""
+        self._mark(dragged=dragged, pointer=(x, y))
+
+    def _mark(self, **changes: object) -> None:
+        if (marks := replace(self._marks, **changes)) != self._marks:
+            self._marks = marks
+            self._renew()
+
+    @property
+    def _selected(self) -> Picked | None:
+        return self._marks.selected
+
+    @property
+    def _time_us(self) -> float:
+        return self._frame.time_us if self._frame else 0.0
+
+    def set_reduced_motion(self, *, reduced: bool) -> None:
+        """Set whether messages and timers move in steps instead of smoothly."""
+        self._reduced_motion = reduced
+        self._renew()
+
+    def set_text_scale(self, scale: float) -> None:
+        """Set the text size of the labels, as a factor of the normal size."""
+        self._text_scale = scale
+        self._renew()
+
+    def _renew(self) -> None:
+        self._picture = None
+        self.update()
+        self.renewed.emit()
+
+    @property
+    def moment(self) -> Moment | None:
+        """The displayed moment, or None."""
+        return self._moment
+
+    @property
+    def branch(self) -> Branch | None:
+        """The displayed branch, or None."""
+        return self._moment.branch if self._moment is not None else None
+
+    @property
+    def picture(self) -> ClusterPicture | None:
+        """The displayed diagram, or None before the first call of ``show_frame``."""
+        if self._picture is None and self._frame is not None:
+            size = self.width(), self.height() - self.planner.bar_height
+            self._picture = self._scene.picture(
+                self._frame,
+                size,
+                self._text_scale,
+                self._marks,
+                reduced_motion=self._reduced_motion,
+            )
+        return self._picture
+
+    def picked_at(self, where: QPointF) -> Picked | None:
+        """Return the object at a point of the widget, or None."""
+        picture = self.picture
+        return target_at(picture, where.x(), where.y()) if picture is not None else None
+
+    def _paint_picture(self, p: QtGui.QPainter) -> None:
+        picture = self.picture
+        if picture is None or self.planner.bar_height:
+            p.fillRect(self.rect(), self._theme.surface)
+        if picture is not None:
+            # If the widget is painted into an image, this is not the pixel ratio of the screen.
+            self._painter_for(p.deviceTransform().m11()).paint(p, picture)
+
+    def _painter_for(self, ratio: float) -> Painter:
+        """Return a painter for the current theme and font, and for a device pixel ratio."""
+        family = self.font().family()
+        kept = self._painter
+        if kept is None or kept.family != family or kept.ratio != ratio:
+            kept = self._painter = Painter(self._theme, family, ratio)
+        return kept
+
+    @guarded
+    def resizeEvent(self, event: QtGui.QResizeEvent) -> None:
+        """Adapt the diagram to the new size of the widget."""
+        self.planner.place_bar()
+        self._renew()
+        super().resizeEvent(event)
