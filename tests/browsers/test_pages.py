@@ -186,8 +186,8 @@ def different_pixels(*images: Image.Image) -> int:
 def shows(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[bool, bool]:
     """Return whether the ring and the logs of the page look like those of the window."""
     ring, table = (different_pixels(*both(browser, frame, theme)) for both in (diagrams, logs))
-    # The page and the window can have different fonts.
-    return ring < 150, table < 150
+    # The logs have far more letters, and each program places them in its own way.
+    return ring < 20, table < 150
 
 
 @pytest.mark.parametrize("theme", [LIGHT, DARK], ids=["light", "dark"])
@@ -197,7 +197,7 @@ def test_the_stage_looks_like_that_of_the_window(browser, eventful, theme):
         browser.resize(LAPTOP, ratio=2)
         browser.open(eventful)
         session = session_of(EVENTFUL)
-        for time_us in (ms(8), ms(20), *random.Random(2).sample(range(ms(1200)), 8)):
+        for time_us in (ms(8), ms(20), *random.Random(2).sample(range(ms(1200)), 10)):
             browser.go_to(time_us)
             browser.rest()
             session.seek(time_us)
@@ -206,6 +206,10 @@ def test_the_stage_looks_like_that_of_the_window(browser, eventful, theme):
         browser.go_to(ms(8))
         session.seek(ms(10))
         assert shows(browser, frame_of(session), theme) == (False, True)
+        assert different_pixels(*diagrams(browser, frame_of(session), theme)) > 100
+        browser.go_to(ms(113))
+        session.seek(ms(116))
+        assert different_pixels(*logs(browser, frame_of(session), theme)) > 500
     finally:
         if theme.dark:
             browser.close()
