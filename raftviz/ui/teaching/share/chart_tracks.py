@@ -21,7 +21,7 @@ from raftviz.ui.stage.timeline.branches_and_bookmarks import TimelineContext
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
-from raftviz.ui.stage.timeline.scene import arrows, legs_in
+from raftviz.ui.stage.timeline.scene import TimelinePicture, arrows, legs_in
 from raftviz.ui.stage.timeline.shown_messages import shown_at, shown_rows
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings
 
@@ -70,6 +70,23 @@ def rows_without_hints(index: TimelineIndex, rows: Ints, asked: Sequence[int]) -
     return rows
 
 
+def _for_page(
+    picture: TimelinePicture, index: TimelineIndex, stretch: Stretch, run: SharedRun
+) -> TimelinePicture:
+    """Return the picture with the messages and actions that a page shows. A page cannot zoom."""
+    scale, end_us = picture.scale, int(stretch.end.time_us)
+    asked = [one.asked.count for one in run.passages if isinstance(one, Prediction)]
+    rows = legs_in(index, stretch.start.time_us, end_us, end_us)
+    shown = shown_at(scale, len(rows), can_zoom=False)
+    rows = rows_without_hints(index, shown_rows(index, rows, shown, NEVER), asked)
+    return attrs.evolve(
+        picture,
+        shown=shown,
+        arrows=arrows(index, rows, scale, picture.lanes, end_us),
+        marks=tuple(mark for mark in picture.marks if mark.event >= stretch.start.count),
+    )
+
+
 def _timeline(
     symbols: ChartSymbols,
     stretch: Stretch,
@@ -86,16 +103,7 @@ def _timeline(
     picture = picture_of(
         index, scale, lanes, end_us, style, TimelineContext(marked=tuple(bookmarks))
     )
-    asked = [one.asked.count for one in run.passages if isinstance(one, Prediction)]
-    rows = legs_in(index, start_us, end_us, end_us)
-    shown = shown_at(scale, len(rows), can_zoom=False)
-    rows = rows_without_hints(index, shown_rows(index, rows, shown, NEVER), asked)
-    picture = attrs.evolve(
-        picture,
-        shown=shown,
-        arrows=arrows(index, rows, scale, lanes, end_us),
-        marks=tuple(mark for mark in picture.marks if mark.event >= stretch.start.count),
-    )
+    picture = _for_page(picture, index, stretch, run)
     violations = [
         (one.time_us, sorted(one.servers), run.secrecy.property_name(one.property.title))
         for one in stretch.violations
