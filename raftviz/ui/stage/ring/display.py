@@ -21,7 +21,7 @@ from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.ring.screen_reader_text import summary
-from raftviz.ui.stage.ring.touch.drag_effects import target_at
+from raftviz.ui.stage.ring.touch.drag_actions import target_at
 
 
 class RingDisplay(QWidget):

@@ -22,7 +22,7 @@ from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.stage.ring.display import RingDisplay
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
-from raftviz.ui.stage.ring.touch import drag_effects as effects
+from raftviz.ui.stage.ring.touch import drag_actions as effects
 from raftviz.ui.stage.ring.touch.placement import beside
 
 
