@@ -501,6 +501,13 @@ def test_during_playback_only_the_end_of_the_chart_is_painted(
     assert min(begins) > 0.5 * view.scale.width
 
 
+def cursor_x(view: TimelineView) -> int:
+    """Return the last column of pixels in which the cursor's line crosses the lanes."""
+    image, accent, y = grabbed(view), LIGHT.accent.lower(), round(view._shown().picture.lanes.y(3))
+    # The frame of the keyboard focus has the same color.
+    return max(x for x in range(image.width() - 5) if image.pixelColor(x, y).name() == accent)
+
+
 @pytest.mark.slow
 def test_the_cursor_moves_during_playback_if_no_messages_are_shown(
     view: TimelineView, world: World
@@ -509,12 +516,10 @@ def test_the_cursor_moves_during_playback_if_no_messages_are_shown(
     view.show_moment(now(world))
     view.fit_all()
     assert view._shown().hint != HINT
-    world.run_until(ms(20_040))
-    view.show_moment(now(world))
-
-    image = grabbed(view)
-    column = {image.pixel(600, y) for y in range(40, 190)}
-    assert len(column) > 5
+    view.show_moment(at(world, ms(10_000)))
+    before = cursor_x(view)
+    view.show_moment(at(world, ms(10_040)))
+    assert cursor_x(view) > before
 
 
 def test_the_selected_server_has_a_ring_around_its_name(view: TimelineView) -> None:
