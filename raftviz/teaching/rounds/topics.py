@@ -1,6 +1,6 @@
 """The rules that students practice in rounds, each with its recipes."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import partial
 
 from raftviz.core.sim.decisions import decision as d
@@ -121,3 +121,25 @@ _TOPICS = (
 
 TOPICS = {topic.id: topic for topic in _TOPICS}
 """All topics by their ids, in the order of the course."""
+
+SUBJECTS = {
+    "elections": ("Elections", ("up-to-date", "one-vote", "majority")),
+    "terms": ("Terms", ("terms", "step-down")),
+    "replication": ("Log replication", ("consistency", "conflicts")),
+    "commit": ("Committing entries", ("figure-8", "leader-commit", "follower-commit")),
+    "persistence": ("Persistence", ("saving",)),
+}
+"""The broad topics that teachers choose for exams and tests, by name: a title and the ids of ``TOPICS``."""
+
+
+def topics_of(names: Iterable[str]) -> tuple[str, ...]:
+    """Return the ids of the topics that names of ``SUBJECTS`` or ``TOPICS`` stand for, each once.
+
+    Raises ValueError with a message for the user if a name is unknown.
+    """
+    found: list[str] = []
+    for name in names:
+        if name not in SUBJECTS and name not in TOPICS:
+            raise ValueError(f"there is no topic “{name}”. The topics are {', '.join(SUBJECTS)}")
+        found += SUBJECTS[name][1] if name in SUBJECTS else (name,)
+    return (*dict.fromkeys(found),)
