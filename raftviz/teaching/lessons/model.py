@@ -482,6 +482,8 @@ class Lesson:
     """The contents of the file. They determine the lesson's edition (``editions.py``)."""
     embedded_name: str = ""
     """See ``GeneratedLesson.embedded_name``."""
+    has_cluster: bool = True
+    """False for a teacher's question without a run. Its cluster is unrelated, so nothing shows it."""
 
     @property
     def draw(self) -> int:

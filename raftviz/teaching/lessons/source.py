@@ -34,6 +34,8 @@ class GeneratedLesson:
     """The contents of the lesson's pictures, by their names in the text."""
     embedded_name: str = ""
     """For a lesson of raftviz in an assignment, the name under which progress of version 5 has its work."""
+    has_cluster: bool = True
+    """See ``Lesson.has_cluster``."""
 
     def __str__(self) -> str:
         return self.name
@@ -138,6 +140,7 @@ class LessonText:
             data=self.data,
             embedded_pictures=self.source.pictures,
             embedded_name=self.source.embedded_name,
+            has_cluster=self.source.has_cluster,
         )
 
     def parse(self) -> Lesson:

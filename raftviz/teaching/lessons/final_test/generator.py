@@ -15,7 +15,13 @@ import attrs
 from raftviz.core.sim.keyed_random import KeyedRandom
 from raftviz.raft.addresses import name, names
 from raftviz.raft.server import Leader
-from raftviz.teaching.lessons.final_test.numbers import QUESTIONS, WITH_ROUNDS, title_of_test
+from raftviz.teaching.lessons.final_test.numbers import (
+    MOST_QUESTIONS,
+    WITH_ROUNDS,
+    Selection,
+    selection_of,
+    title_of_test,
+)
 from raftviz.teaching.lessons.final_test.question import (
     MAJORITY,
     SERVERS,
@@ -468,7 +474,12 @@ def repeated_request(build: ScenarioBuilder) -> GeneratedQuestion:
 
 # The test
 
-_KINDS: tuple[Callable[[ScenarioBuilder], GeneratedQuestion], ...] = (
+_Question = GeneratedQuestion | RoundQuestion
+
+_Kind = Callable[[ScenarioBuilder], GeneratedQuestion] | str
+"""A function that creates a question, or the topic of a round."""
+
+_KINDS: tuple[_Kind, ...] = (
     remaining_crashes,
     partition,
     deleted_entries,
@@ -480,36 +491,52 @@ _KINDS: tuple[Callable[[ScenarioBuilder], GeneratedQuestion], ...] = (
     restarted_server,
     repeated_request,
 )
-"""The functions that create the questions of the test, in the order of the lessons that explain
-them.
-"""
+"""The questions of a final test, in the order of the lessons that explain them."""
 
-_ROUNDS = {
-    2: ("consistency", "repairing-a-follower"),
-    3: ("conflicts", "repairing-a-follower"),
-    5: ("up-to-date", "who-may-lead"),
+_ROUNDS = {2: "consistency", 3: "conflicts", 5: "up-to-date"}
+"""The places at which new final tests have a round instead."""
+
+_KINDS_OF_TOPICS: dict[str, tuple[_Kind, ...]] = {
+    "elections": (next_leader, "up-to-date", partition, "one-vote", votes, "majority"),
+    "terms": ("terms", "step-down"),
+    "replication": (deleted_entries, "consistency", remaining_crashes, "conflicts"),
+    "commit": (lost_entries, "figure-8", "leader-commit", entries_of_previous_terms, "follower-commit"),
+    "persistence": (restarted_server, "saving"),
+}  # fmt: skip
+"""The questions that a test takes in turn for each chosen topic."""
+
+_LESSONS = {
+    "terms": "terms-and-heartbeats",
+    "step-down": "terms-and-heartbeats",
+    "one-vote": "a-leader-falls",
+    "majority": "a-leader-falls",
+    "up-to-date": "who-may-lead",
+    "consistency": "repairing-a-follower",
+    "conflicts": "repairing-a-follower",
+    "leader-commit": "replicating-a-command",
+    "follower-commit": "replicating-a-command",
+    "figure-8": "what-is-committed",
+    "saving": "what-must-be-on-disk",
 }
-"""The places at which new tests have a round instead, each with its topic and the lesson that explains it."""
-
-_Question = GeneratedQuestion | RoundQuestion
+"""The lesson that explains each topic of a round."""
 
 
-def final_test(number: int, checked: Container[int] = range(QUESTIONS)) -> str:
-    """Return the final test with this number, in the format of a lesson file.
+def final_test(number: int, checked: Container[int] = range(MOST_QUESTIONS)) -> str:
+    """Return the test with this number, in the format of a lesson file.
 
     Most of the time goes into checking that the questions are clear. Only the places in ``checked`` are
     checked. The result is the same if they include ``unclear_places``.
     """
     questions = [
         (_question if place in checked else _first_draft)(number, place)
-        for place in range(QUESTIONS)
+        for place in _places(number)
     ]
     return lesson_text(title_of_test(number), questions)
 
 
 def unclear_places(number: int) -> tuple[int, ...]:
     """Return the places, from 0, at which the first draft of a question was unclear and was replaced."""
-    return tuple(at for at in range(QUESTIONS) if _question(number, at) != _first_draft(number, at))
+    return tuple(at for at in _places(number) if _question(number, at) != _first_draft(number, at))
 
 
 def prepare_questions(number: int) -> Generator[None, None, None]:
@@ -517,30 +544,46 @@ def prepare_questions(number: int) -> Generator[None, None, None]:
 
     The window stays responsive between two questions.
     """
-    for place in range(QUESTIONS):
+    for place in _places(number):
         _question(number, place)
         yield
 
 
-@lru_cache(maxsize=4 * QUESTIONS)
+def _places(number: int) -> range:
+    return range(selection_of(number).questions)
+
+
+@lru_cache(maxsize=2 * MOST_QUESTIONS)
 def _question(number: int, place: int) -> _Question:
     """Return the first draft that has exactly one correct answer."""
     drafts = chain([_first_draft(number, place)], islice(_drafts(number, place), 1, None))
     return next(draft for draft in drafts if draft.is_clear())
 
 
-@lru_cache(maxsize=4 * QUESTIONS)
+@lru_cache(maxsize=2 * MOST_QUESTIONS)
 def _first_draft(number: int, place: int) -> _Question:
     return next(_drafts(number, place))
 
 
+def _kind(number: int, place: int) -> tuple[_Kind, int]:
+    """Return the kind of a question, and its number if it is a round. Each student gets the same kinds."""
+    chosen = selection_of(number)
+    if chosen == Selection():
+        return (_ROUNDS if number in WITH_ROUNDS else {}).get(place, _KINDS[place]), number
+    turn, topic = divmod(place, len(chosen.topics))
+    kinds = _KINDS_OF_TOPICS[chosen.topics[topic]]
+    kinds = tuple(one for one in kinds if isinstance(one, str) or not chosen.is_practice)
+    return kinds[turn % len(kinds)], 100 * number + place
+
+
 def _drafts(number: int, place: int) -> Iterator[_Question]:
     """Yield random questions without an end. A round is always clear, so it needs no second draft."""
-    if number in WITH_ROUNDS and place in _ROUNDS:
-        topic, lesson = _ROUNDS[place]
-        yield RoundQuestion(lesson, draw_round(topic, number, len(SERVERS)))
+    kind, draw = _kind(number, place)
+    if isinstance(kind, str):
+        yield RoundQuestion(_LESSONS[kind], draw_round(kind, draw, len(SERVERS)))
+        return
     random = RandomSource(KeyedRandom(number), place)
     while True:
         build = ScenarioBuilder(random)
         with suppress(UnsuitableScenarioError):
-            yield attrs.evolve(_KINDS[place](build), before=build.statements)
+            yield attrs.evolve(kind(build), before=build.statements)

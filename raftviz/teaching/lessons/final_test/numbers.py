@@ -1,4 +1,7 @@
-"""The numbers of final tests, and the names and ids under which students' progress is stored.
+"""The numbers of tests, and the names and ids under which students' progress is stored.
+
+A number above ``MAX_NUMBER`` contains the topics and the length that a teacher has chosen. So the number alone
+determines the questions of every test. Homework depends on this, so the meaning of a number must never change.
 
 The list of lessons imports this module. To open the list quickly, do not import the generator of the
 tests here.
@@ -6,6 +9,7 @@ tests here.
 
 import re
 
+from raftviz.system.immutable import value
 from raftviz.teaching.lessons.parsing.outline import LessonIds
 
 MAX_NUMBER = 19_999
@@ -18,10 +22,54 @@ WITHOUT_ROUNDS = range(1, WITH_ROUNDS.start)
 """The numbers of the tests of earlier releases. Stored answers and homework depend on their questions."""
 
 QUESTIONS = 10
-"""The number of questions in a test."""
+"""The number of questions in a final test."""
+
+MOST_QUESTIONS = 20
+
+TOPIC_NAMES = ("elections", "terms", "replication", "commit", "persistence")
+"""The names of ``rounds.topics.SUBJECTS``. Their order is part of the numbers."""
 
 MINUTES = 20
-"""The time in minutes that students need for a test."""
+"""The time in minutes that students need for a final test."""
+
+_DRAWS, _SETS_OF_TOPICS = MAX_NUMBER + 1, 32
+
+
+@value
+class Selection:
+    """The topics and the length of a test. With ``is_practice``, all questions are rounds.
+
+    The default stands for the final test.
+    """
+
+    topics: tuple[str, ...] = TOPIC_NAMES
+    questions: int = QUESTIONS
+    is_practice: bool = False
+
+    @property
+    def numbers(self) -> range:
+        """The numbers of the tests with this selection."""
+        if self == Selection():
+            return WITH_ROUNDS
+        topics = sum(1 << TOPIC_NAMES.index(name) for name in self.topics)
+        first = ((2 * self.questions + self.is_practice) * _SETS_OF_TOPICS + topics) * _DRAWS
+        return range(first, first + _DRAWS)
+
+
+def selection_of(number: int) -> Selection:
+    """Return the selection that the number of a test contains."""
+    if number < _DRAWS:
+        return Selection()
+    rest, topics = divmod(number // _DRAWS, _SETS_OF_TOPICS)
+    names = tuple(name for at, name in enumerate(TOPIC_NAMES) if topics >> at & 1)
+    return Selection(names, rest // 2, bool(rest % 2))
+
+
+def _is_test_number(number: int) -> bool:
+    """Return whether a test has this number."""
+    chosen = selection_of(number)
+    is_possible = bool(chosen.topics) and 0 < chosen.questions <= MOST_QUESTIONS
+    return number in WITHOUT_ROUNDS or (is_possible and number in chosen.numbers)
 
 
 def name_of_test(number: int) -> str:
@@ -31,13 +79,15 @@ def name_of_test(number: int) -> str:
 
 def title_of_test(number: int) -> str:
     """Return the title of the test with this number."""
-    return f"Final test {number}"
+    if number <= MAX_NUMBER:
+        return f"Final test {number}"
+    return "Practice" if selection_of(number).is_practice else "Personal test"
 
 
 def number_of_test(name: str) -> int:
     """Return the number of the test with this name. If this is not the name of a final test, return 0."""
-    match = re.fullmatch(r"final-test-([1-9]\d{0,3}|1\d{4})", name)
-    return int(match[1]) if match else 0
+    match = re.fullmatch(r"final-test-([1-9]\d{0,7})", name)
+    return int(match[1]) if match and _is_test_number(int(match[1])) else 0
 
 
 def question_id(place: int) -> str:
@@ -50,7 +100,7 @@ def question_id(place: int) -> str:
 
 def ids_of_test(number: int) -> LessonIds:
     """Return the ids under which raftviz stores a student's progress in this test."""
-    ids = tuple(map(question_id, range(1, QUESTIONS + 1)))
+    ids = tuple(map(question_id, range(1, selection_of(number).questions + 1)))
     return LessonIds(
         name_of_test(number), steps=ids, questions={id_: (at, 0) for at, id_ in enumerate(ids)}
     )

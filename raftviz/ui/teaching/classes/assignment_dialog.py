@@ -6,6 +6,7 @@ from functools import partial
 from pathlib import Path
 
 import attrs
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import (
     QDialog,
     QFileDialog,
@@ -52,6 +53,9 @@ _NEW = ClassPlan("Homework", ())
 
 class AssignmentDialog(Dialog):
     """Shows what students can do at the left, and the assignment with its points at the right."""
+
+    saved = Signal(Path)
+    """Emitted when the assignment has been written to this file."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__("Set homework", context.window, width=920, height=660)
@@ -245,6 +249,7 @@ class AssignmentDialog(Dialog):
             self._context.session.show_status(
                 f"The assignment was saved in {path}. Give this one file to your students."
             )
+            self.saved.emit(path)
 
         def failed(error: Exception) -> None:
             reason = getattr(error, "strerror", None) or getattr(error, "message", error)
