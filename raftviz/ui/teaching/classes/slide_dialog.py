@@ -226,7 +226,7 @@ def _settings_of(slide: Slide) -> dict[str, str]:
 
 
 def _ends(session: Session) -> dict[str, str]:
-    """Return the places at which a slide can end, and their settings. The most likely one is the first."""
+    """Return the places at which a slide can end, and their settings. The first one is always reached."""
     leader = leader_of(session.moment.state.hosts)
     end_us, server = session.end_of(session.branch), leader.server if leader else None
     ends = {_STILL: f"to: {instant_text(session.time_us)}"}
@@ -242,7 +242,7 @@ def _ends(session: Session) -> dict[str, str]:
     rest = {} if session.at_end else rest
     is_replicating = server is not None and server.commit_index < server.log.last_index
     first = elected if server is None else committed if is_replicating else rest
-    if session.is_recording and first is not rest and not _is_reached(session, *first.values()):
+    if first is not rest and not _is_reached(session, *first.values()):
         first = rest
     return (
         first
@@ -290,11 +290,11 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
     def writing() -> Generator[None, None, None]:
         nonlocal session
         runs.extend((yield from moments.run_directives(session)))
-        if runs[0].name == "recording":
-            # Offer only the ends that fit the part of the recording that the slide keeps.
-            settings.update(position)
-            stored = moments.moment_directive(position), *runs
-            session = (yield from moments.reading_moment(stored, None)).session
+        start = position if runs[0].name == "recording" else {}
+        settings.update(start)
+        # The dialog tries an end in the run that the slide keeps. The teacher's run gets no new event.
+        stored = moments.moment_directive(start), *runs
+        session = (yield from moments.reading_moment(stored, None)).session
 
     def ask() -> None:
         slide = Slide(2, title, directives=(moments.moment_directive(settings), *runs))
