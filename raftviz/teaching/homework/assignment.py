@@ -22,13 +22,11 @@ from raftviz.teaching.lessons.editions import (
     first_edition,
     work_keys,
 )
+from raftviz.teaching.lessons.final_test.links import numbers_of_link, read_selection
 from raftviz.teaching.lessons.final_test.numbers import (
-    WITH_ROUNDS,
-    WITHOUT_ROUNDS,
     ids_of_test,
     name_of_test,
     number_of_test,
-    title_of_test,
 )
 from raftviz.teaching.lessons.hidden_variants import draw_number
 from raftviz.teaching.lessons.model import Lesson
@@ -48,12 +46,6 @@ from raftviz.teaching.write_raft.exercises import EXERCISES
 
 OWN_LESSON = "homework-"
 """The beginning of the names of the lessons and questions that an assignment contains."""
-
-PERSONAL_TEST = "test:personal-2"
-"""The link to a test whose questions differ from student to student."""
-
-_TEST_NUMBERS = {PERSONAL_TEST: WITH_ROUNDS, "test:personal": WITHOUT_ROUNDS}
-"""The tests from which each link draws. Homework from earlier releases has the second link."""
 
 
 class ItemKind(StrEnum):
@@ -101,7 +93,7 @@ class AssignmentItem:
         if self.source is not None:
             return number_of_test(str(self.source))
         key = f"{self.assignment_id}\0{_normalized(student_id)}"
-        numbers = _TEST_NUMBERS[self.id]
+        numbers = numbers_of_link(self.id)
         return numbers[int.from_bytes(blake2b(key.encode(), digest_size=8).digest()) % len(numbers)]
 
     def source_for(self, student_id: str) -> LessonSource:
@@ -113,7 +105,7 @@ class AssignmentItem:
         number = self.test_number(student_id)
         test = final_test_source(number, self.unclear_places)
         # With the number from the title, a student could open the same test outside of the homework.
-        old, new = f"title: {title_of_test(number)}", "title: Personal test"
+        old, new = f"title: Final test {number}", "title: Personal test"
         return attrs.evolve(test, generate=lambda: test.generate().replace(old, new, 1))
 
     def work_keys(self, student_id: str) -> WorkKeys:
@@ -236,11 +228,13 @@ def _item(slide: Slide, assignment_id: str) -> AssignmentItem:
     prefix = f"{OWN_LESSON}{assignment_id}-"
     if slide.lesson:
         return _lesson_item(slide, item, prefix)
-    if slide.activity in _TEST_NUMBERS:
-        return item
     scheme, _, rule = slide.activity.partition(":")
     if scheme == "test":
-        raise ScriptError(f"write the link to a test as “{PERSONAL_TEST}”", slide.line, 1)
+        try:
+            read_selection(slide.activity)
+        except ValueError as error:
+            raise ScriptError(str(error), slide.line, 1) from error
+        return item
     if scheme and rule not in EXERCISES:
         message = f"there is no exercise for the rule “{rule}”" + did_you_mean(rule, EXERCISES)
         raise ScriptError(message, slide.line, 1)
@@ -256,7 +250,8 @@ def _item(slide: Slide, assignment_id: str) -> AssignmentItem:
     name = question.id[:100]
     # Progress stores the position of an answer, so a changed question must not take over old answers.
     lesson = f"{prefix}question-{name}-{_digest(_graded_text(slide))[:6]}"
-    source = GeneratedLesson(lesson, cache(partial(question_lesson, slide)))
+    text = cache(partial(question_lesson, slide))
+    source = GeneratedLesson(lesson, text, has_cluster=len(slide.directives) > 1)
     return attrs.evolve(item, id=f"question:{name}", kind=ItemKind.QUESTION, source=source)
 
 

@@ -49,8 +49,8 @@ class WrittenQuestion:
     def of(cls, slide: Slide) -> "WrittenQuestion | None":
         """Return the question of a slide, or None if the slide contains more than this class can store."""
         with suppress(ScriptError):
-            one = read_question(slide) if len(slide.directives) == 1 else None
-            if one is not None and not one.is_simulated and not one.lesson:
+            one = read_question(slide)
+            if one is not None and one.is_marked and not one.is_simulated and not one.lesson:
                 answers = tuple(
                     WrittenAnswer(each.text, each.condition is ALWAYS, each.because, each.belief)
                     for each in one.options

@@ -13,7 +13,6 @@ from raftviz.teaching.homework.code_checks import RuleCode
 from raftviz.teaching.homework.gradebook import AnswerResult, Effort, ItemScore, Score
 from raftviz.teaching.homework.submission import Submission
 from raftviz.teaching.lessons.answers import answer_words, belief_text
-from raftviz.teaching.lessons.final_test.numbers import QUESTIONS
 from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.evidence import Evidence, Forfeit, task_id
@@ -77,7 +76,7 @@ def score_item(item: AssignmentItem, evidence: Evidence, student_id: str) -> Ite
     if item.kind is ItemKind.EXERCISE:
         return ItemScore(item.id, item.points, 1, 0, is_checked=not evidence.code, effort=effort)
     if item.kind is ItemKind.TEST and effort is Effort.NONE:  # Generating a test is slow.
-        return ItemScore(item.id, item.points, QUESTIONS, 0)
+        return ItemScore(item.id, item.points, len(item.work_ids(student_id)), 0)
     lesson_of = partial(item.lesson_for, student_id)
     lesson = lesson_of(evidence.attempts[0].draw if evidence.attempts else None)
     steps = [lesson.steps[at] for at in item.steps_of(lesson)]

@@ -14,7 +14,7 @@ from raftviz.system.text_rules import (
     normal_id,
 )
 from raftviz.teaching.lessons.editions import first_steps
-from raftviz.teaching.lessons.final_test.numbers import QUESTIONS, number_of_test
+from raftviz.teaching.lessons.final_test.numbers import MAX_NUMBER, number_of_test
 from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
 from raftviz.teaching.lessons.progress.database_file import DatabaseFile, Statement
 from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore
@@ -213,7 +213,7 @@ class ProgressStore:
         ]
         where, of = _where(lesson, student)
         ((best,),) = self._file.execute(f"SELECT MIN(acts) FROM challenge {where}", *of)
-        asked = QUESTIONS if answers and number_of_test(lesson.name) else len(answers)
+        asked = len(lesson.questions) if answers and number_of_test(lesson.name) else len(answers)
         return LessonProgress(self._done(lesson, student), sum(answers), asked, best or 0)
 
     def _done(self, lesson: LessonIds, student: str) -> frozenset[str]:
@@ -290,7 +290,8 @@ class ProgressStore:
     def test_numbers(self) -> set[int]:
         """Return the numbers of the final tests in which any student has answered a question."""
         rows = self._file.execute("SELECT DISTINCT lesson FROM answer")
-        return {number_of_test(str(name)) for (name,) in rows} - {0}
+        numbers = {number_of_test(str(name)) for (name,) in rows}
+        return {number for number in numbers if 0 < number <= MAX_NUMBER}
 
     def found_bugs(self, lesson: LessonIds) -> set[str]:
         """Return the bugs of a lesson that the student has found."""

@@ -44,11 +44,16 @@ from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.classes.homework_choices import HomeworkChoices, target_of
 from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
+from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog
 from raftviz.ui.teaching.classes.step_preview import StepPreview
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 _KINDS = f"Assignments and class plans (*{ENDING})"
 _NEW = ClassPlan("Homework", ())
+
+
+def _is_test(slide: Slide) -> bool:
+    return slide.activity.startswith("test:")
 
 
 class AssignmentDialog(Dialog):
@@ -60,7 +65,8 @@ class AssignmentDialog(Dialog):
     def __init__(self, context: AppContext) -> None:
         super().__init__("Set homework", context.window, width=920, height=660)
         self._context, self._opened = context, _NEW
-        self._path: Path | None = None
+        self.path: Path | None = None
+        """The file that was opened or saved last."""
         self.slides: list[Slide] = []
         self.title = QLineEdit(_NEW.title, maxLength=200)
         self.choices = HomeworkChoices(context.get(LessonController).known_lessons())
@@ -74,9 +80,11 @@ class AssignmentDialog(Dialog):
         self.list.header().setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
         self.list.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
         self.list.currentItemChanged.connect(self._show_state)
-        self.list.itemDoubleClicked.connect(self.edit_question)
+        self.list.itemDoubleClicked.connect(self.edit)
         self.total, self.fault = text_label(tone="muted"), text_label(tone="broken")
-        self._edit = push_button("Edit…", self.edit_question, tip="Edit your own question.")
+        self._editing = push_button(
+            "Edit…", self.edit, tip="Edit your own question, or the topics of a test."
+        )
         self._up = push_button("Move up", self.move_up)
         self._remove = push_button("Remove", self.remove)
         self._save = push_button("Save…", self.ask_to_save)
@@ -94,7 +102,7 @@ class AssignmentDialog(Dialog):
             None,
             field_label("Set the points", self.list),
             (self.list, 1),
-            row_layout(None, self._edit, self._up, self._remove, None),
+            row_layout(None, self._editing, self._up, self._remove, None),
         )
         column_layout(
             self,
@@ -107,7 +115,7 @@ class AssignmentDialog(Dialog):
             margins=18,
             spacing=10,
         )
-        for button in (write, opening, self._edit, self._up, self._remove):
+        for button in (write, opening, self._editing, self._up, self._remove):
             button.setAutoDefault(False)
         self._save.setDefault(True)
         self._show_slides(-1)
@@ -146,7 +154,9 @@ class AssignmentDialog(Dialog):
         given = [slide.points for slide in self.slides if slide.points]
         self.total.setText(f"{counted(len(given), 'item')}, {points_text(sum(given))}")
         slide = self.slides[self._row] if 0 <= self._row < len(self.slides) else None
-        self._edit.setEnabled(slide is not None and WrittenQuestion.of(slide) is not None)
+        self._editing.setEnabled(
+            slide is not None and bool(_is_test(slide) or WrittenQuestion.of(slide))
+        )
         self._up.setEnabled(self._row > 0)
         self._remove.setEnabled(slide is not None)
         self._save.setEnabled(bool(given))
@@ -160,7 +170,9 @@ class AssignmentDialog(Dialog):
         self._show_slides(number)
 
     def _tick(self, slide: Slide, is_ticked: bool) -> None:  # noqa: FBT001 - a slot
-        if is_ticked:
+        if is_ticked and _is_test(slide):
+            self._ask_for_test(len(self.slides), slide)
+        elif is_ticked:
             self._put(len(self.slides), slide)
         else:
             self.slides = [one for one in self.slides if target_of(one) != target_of(slide)]
@@ -182,10 +194,24 @@ class AssignmentDialog(Dialog):
         """Ask for a new question."""
         self._ask_for_question(len(self.slides), Slide(0, "", points=1), WrittenQuestion())
 
-    def edit_question(self) -> None:
-        """If the selected item is a question without a moment, let the teacher change it."""
-        if self._row >= 0 and (old := WrittenQuestion.of(self.slides[self._row])):
-            self._ask_for_question(self._row, self.slides[self._row], old)
+    def edit(self) -> None:
+        """If the selected item is a test or a question with a marked answer, let the teacher change it."""
+        if self._row < 0:
+            return
+        slide = self.slides[self._row]
+        if _is_test(slide):
+            self._ask_for_test(self._row, slide)
+        elif old := WrittenQuestion.of(slide):
+            self._ask_for_question(self._row, slide, old)
+
+    def _ask_for_test(self, number: int, slide: Slide) -> None:
+        try:
+            dialog = QuizDialog(self, slide, partial(self._put, number))
+        except ValueError as error:
+            self._fail(f"“{slide.title}” has an error: {error}")
+            return
+        dialog.rejected.connect(lambda: self._show_slides(self._row))  # This removes a new tick.
+        self._context.open_dialog(dialog)
 
     def _ask_for_question(self, number: int, slide: Slide, old: WrittenQuestion) -> None:
         self._context.open_dialog(OwnQuestionDialog(self, slide, old, partial(self._put, number)))
@@ -209,12 +235,12 @@ class AssignmentDialog(Dialog):
         dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
         name = file_name_for(self._title) + ("-homework" if self._is_from_lecture else "") + ENDING
         is_same = self._opened.has_points and self._title == self._opened.title
-        dialog.selectFile(self._path.name if self._path and is_same else name)
+        dialog.selectFile(self.path.name if self.path and is_same else name)
         dialog.fileSelected.connect(lambda name: self.save(Path(name)))
         self._context.open_dialog(dialog)
 
     def _file_dialog(self, title: str) -> QFileDialog:
-        folder = self._path.parent if self._path else self._context.preferences.lesson_folder
+        folder = self.path.parent if self.path else self._context.preferences.lesson_folder
         return QFileDialog(self, title, str(folder or Path.cwd()), _KINDS)
 
     @property
@@ -223,7 +249,7 @@ class AssignmentDialog(Dialog):
 
     @property
     def _is_from_lecture(self) -> bool:
-        return self._path is not None and not self._opened.has_points
+        return self.path is not None and not self._opened.has_points
 
     def load(self, path: Path) -> None:
         """Show the slides of an assignment or a class plan. If the file has an error, say so."""
@@ -232,7 +258,7 @@ class AssignmentDialog(Dialog):
         except (OSError, ScriptError) as error:
             self._fail(f"{path.name} was not opened: {getattr(error, 'strerror', None) or error}")
             return
-        self._opened, self._path, self.slides = plan, path.absolute(), [*plan.slides]
+        self._opened, self.path, self.slides = plan, path.absolute(), [*plan.slides]
         self.title.setText(plan.title)
         self._show_slides(0)
 
@@ -266,10 +292,10 @@ class AssignmentDialog(Dialog):
     def _writing(self, path: Path) -> Generator[None, None, None]:
         old = self._opened
         # With another title in another file, an old assignment is only the model for a new one.
-        is_same = old.has_points and (self._title == old.title or path.absolute() == self._path)
+        is_same = old.has_points and (self._title == old.title or path.absolute() == self.path)
         own_id = old.assignment_id if is_same else secrets.token_hex(6)
         plan = ClassPlan(self._title, tuple(self.slides), id=own_id)
-        folder = self._path.parent if self._path else None
+        folder = self.path.parent if self.path else None
         folders = self._context.preferences.lesson_folders
         plan = packed(plan, folder, folders, old.slides if is_same else ())
         data = plan.text.encode()

@@ -1,4 +1,4 @@
-"""The tree in which a teacher ticks the lessons, steps, exercises and the test of an assignment."""
+"""The tree in which a teacher ticks the lessons, steps, exercises and tests of an assignment."""
 
 from collections.abc import Collection, Iterable, Sequence
 
@@ -12,20 +12,23 @@ from PySide6.QtWidgets import (
     QTreeWidgetItem,
 )
 
-from raftviz.teaching.homework.assignment import PERSONAL_TEST
-from raftviz.teaching.lessons.final_test.numbers import MINUTES, QUESTIONS
+from raftviz.teaching.lessons.final_test.numbers import Selection
 from raftviz.teaching.lessons.model import Lesson, LessonStep
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.teaching.classes.quiz_dialog import quiz_slide
 
 _POINTS = 3
 """The points that a lesson or an exercise gives, until the teacher changes them."""
 
 
 def target_of(slide: Slide) -> str:
-    """Return the lesson, exercise or test of a slide. For other slides, return an empty text."""
-    return slide.lesson or slide.activity
+    """Return the lesson, exercise or test of a slide. For other slides, return an empty text.
+
+    A test has the same target for all topics.
+    """
+    return slide.lesson or slide.activity.partition("?")[0]
 
 
 class _OutlinedTicks(QStyledItemDelegate):
@@ -71,10 +74,9 @@ class HomeworkChoices(QTreeWidget):
         self._slides: dict[QTreeWidgetItem, Slide] = {}
         self.contents: dict[QTreeWidgetItem, tuple[Lesson, Sequence[LessonStep]]] = {}
         """The lesson and the steps for which an entry stands."""
-        test = Slide(MINUTES, "Test", points=QUESTIONS, activity=PERSONAL_TEST)
-        self._offer(
-            self.invisibleRootItem(), test, "A test with different questions for each student"
-        )
+        root = self.invisibleRootItem()
+        self._offer(root, quiz_slide(Selection()), "A test on topics that you choose…")
+        self._offer(root, quiz_slide(Selection(is_practice=True)), "Rounds of Practice…")
         exercises = self._heading("Exercises of Write Raft")
         parts: dict[str, QTreeWidgetItem] = {}
         for lesson in lessons:

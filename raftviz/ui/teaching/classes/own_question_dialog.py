@@ -90,7 +90,8 @@ class OwnQuestionDialog(ScrollingDialog):
         try:
             written, title = self._written(), self._slide.title
             title = written.text[:200] if title == self._old.text[:200] else title
-            directives = (written.directive(),)
+            run = (one for one in self._slide.directives if one.name != "predict")
+            directives = (*run, written.directive())
             slide = attrs.evolve(self._slide, title=title, directives=directives, source="")
             read_question(slide)
         except (ScriptError, ShareError) as error:

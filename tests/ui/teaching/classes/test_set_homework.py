@@ -11,6 +11,7 @@ from raftviz.teaching.homework.own_question import WrittenQuestion
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
+from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog
 from tests.ui.teaching.classes.test_class import person
 from tests.ui.user import Person
 
@@ -26,6 +27,8 @@ def dialog(person: Person) -> AssignmentDialog:
 def tick(dialog: AssignmentDialog, *targets: str) -> None:
     for target in targets:
         dialog.choices.entries[target].setCheckState(0, Qt.CheckState.Checked)
+        if target.startswith("test:"):
+            dialog.findChildren(QuizDialog)[-1].accept()
 
 
 def saved(dialog: AssignmentDialog, path: Path, qtbot) -> Assignment:
@@ -106,7 +109,7 @@ def test_a_misconception_stays_with_its_answer_when_the_question_is_edited(dialo
     assert [one.isVisible() for one in asking.misconceptions[:4]] == [True, False, True, False]
     asking.misconceptions[2].setText("All must agree.")
     asking.submit()
-    dialog.edit_question()
+    dialog.edit()
     asking = dialog.findChildren(OwnQuestionDialog)[-1]
     asking.form.answers[0].clear()
     asking.submit()

@@ -1,0 +1,140 @@
+"""The dialog in which a teacher chooses the topics and the length of a test, and reads sample questions."""
+
+from collections.abc import Callable, Generator, Iterator
+from html import escape
+from time import monotonic
+
+import attrs
+from PySide6.QtWidgets import QWidget
+
+from raftviz.teaching.lessons.answers import SolvedLesson, solving_lesson
+from raftviz.teaching.lessons.final_test.generator import prepare_questions
+from raftviz.teaching.lessons.final_test.links import link_of, read_selection
+from raftviz.teaching.lessons.final_test.numbers import MOST_QUESTIONS, TOPIC_NAMES, Selection
+from raftviz.teaching.lessons.model import Lesson, LessonStep, Prose
+from raftviz.teaching.lessons.parsing.markdown import without_markup
+from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.lessons.source import LessonText, final_test_source
+from raftviz.teaching.rounds.topics import SUBJECTS
+from raftviz.ui.base.widgets.buttons import CheckBox, push_button
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.dialog import Dialog
+from raftviz.ui.base.widgets.labels import field_label, text_label
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.number_input import SpinBox
+from raftviz.ui.base.widgets.safe_html import PageBrowser, PageDocument
+from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html
+
+
+def quiz_slide(chosen: Selection) -> Slide:
+    """Return the item for a selection, with a point for each question."""
+    title = "Practice" if chosen.is_practice else "Test"
+    if chosen.topics != TOPIC_NAMES:
+        title += f": {', '.join(SUBJECTS[name][0] for name in chosen.topics)}"
+    minutes = chosen.questions * (1 if chosen.is_practice else 2)
+    return Slide(minutes, title, points=chosen.questions, activity=link_of(chosen))
+
+
+class QuizDialog(Dialog):
+    """Edits a slide with a test or with rounds. Calls ``save`` with the result. Raises ValueError."""
+
+    def __init__(self, parent: QWidget, slide: Slide, save: Callable[[Slide], object]) -> None:
+        old = read_selection(slide.activity)
+        super().__init__(
+            "Rounds of Practice" if old.is_practice else "Test", parent, width=980, height=660
+        )
+        self._slide, self._old, self._student = slide, old, 0
+        self.topics = {name: CheckBox(SUBJECTS[name][0]) for name in TOPIC_NAMES}
+        for name, box in self.topics.items():
+            box.setChecked(name in old.topics)
+            box.toggled.connect(self._show_sample)
+        self.count = SpinBox(1, MOST_QUESTIONS, old.questions, "The number of questions.")
+        self.count.valueChanged.connect(self._show_sample)
+        self.preview = PageBrowser("Preview")
+        self.preview.setDocument(PageDocument(self.preview))
+        self.preview.document().setDocumentMargin(10)
+        self._background = BackgroundSteps(self, monotonic, lambda _: None, ())
+        self.finished.connect(self._background.stop)
+        self.accepted.connect(lambda: save(self._result()))
+        self.ok = push_button("OK", self.accept)
+        self.ok.setProperty("primary", "true")
+        other = push_button("Another student", self._show_another)
+        other.setAutoDefault(False)
+        about = "The student id determines the clusters in the questions. Only first answers count."
+        left = column_layout(
+            None,
+            field_label("Topics", self.topics[TOPIC_NAMES[0]]),
+            *self.topics.values(),
+            row_layout(None, field_label("Questions", self.count), self.count, None),
+            text_label(about, tone="muted"),
+            None,
+            spacing=10,
+        )
+        heading = field_label("The questions of a sample student, with the answers", self.preview)
+        right = column_layout(None, row_layout(None, (heading, 1), other), (self.preview, 1))
+        column_layout(
+            self,
+            (row_layout(None, (left, 1), (right, 4), spacing=14), 1),
+            row_layout(None, None, push_button("Cancel", self.reject), self.ok),
+            margins=18,
+            spacing=10,
+        )
+        self.ok.setDefault(True)
+        self._show_sample()
+
+    @property
+    def _chosen(self) -> Selection:
+        topics = tuple(name for name, box in self.topics.items() if box.isChecked())
+        return attrs.evolve(self._old, topics=topics, questions=self.count.value())
+
+    def _result(self) -> Slide:
+        """Return the changed slide. It keeps a title and points that the teacher has set."""
+        slide, old, new = self._slide, quiz_slide(self._old), quiz_slide(self._chosen)
+        if self._chosen == self._old:
+            return slide
+        title = new.title if slide.title == old.title else slide.title
+        points = new.points if slide.points == old.points else slide.points
+        return attrs.evolve(new, title=title, points=points, note=slide.note)
+
+    def _show_another(self) -> None:
+        self._student += 1
+        self._show_sample()
+
+    def _show_sample(self) -> None:
+        chosen = self._chosen
+        self._background.stop()
+        self.ok.setEnabled(bool(chosen.topics))
+        self.preview.clear()
+        self.preview.setPlaceholderText(
+            "Preparing the questions …" if chosen.topics else "Tick at least one topic."
+        )
+        if chosen.topics:
+            self._background.begin(self._sampling(chosen.numbers[self._student]))
+
+    def _sampling(self, number: int) -> Generator[None, None, None]:
+        yield from prepare_questions(number)
+        lesson = LessonText.read(final_test_source(number)).parse()
+        solved = yield from solving_lesson(lesson, len(lesson.steps))
+        parts: list[str] = []
+        for step in lesson.steps:
+            parts += _question_html(lesson, step, solved)
+            yield
+        self.preview.setHtml("".join(parts))
+
+
+def _question_html(lesson: Lesson, step: LessonStep, solved: SolvedLesson) -> Iterator[str]:
+    """Yield what a student sees of a question, with the correct answer and its reason."""
+    line = step.predictions[0].line
+    question, moment = solved.questions[line], solved.moments[line]
+    facts = question.facts or [without_markup(one.text) for one in step.all(Prose)]
+    picture = picture_html(attrs.evolve(moment, secrecy=moment.secrecy.with_open_question))
+    yield f"<h3>{escape(step.title)}</h3><p>{picture}</p>"
+    yield f"<p>{escape(' '.join(facts))} <b>{escape(question.question)}</b></p><ul>"
+    for text in question.choices(lesson.settings.servers).values():
+        is_correct = text.rstrip(".") == solved.answers[line].rstrip(".")
+        yield (
+            f"<li><b>{escape(text)} (correct)</b></li>"
+            if is_correct
+            else f"<li>{escape(text)}</li>"
+        )
+    yield f"</ul><p>{escape(without_markup(question.because))}</p><hr>"
