@@ -15,13 +15,19 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.text_rules import without_control_characters
-from raftviz.teaching.homework.grade_table import TableForm, as_csv
-from raftviz.teaching.homework.gradebook import Cause, Gradebook, GradeRow
+from raftviz.teaching.homework.changed_points import changes_path, read_changes
+from raftviz.teaching.homework.grade_table import as_csv, import_hint, left_out
+from raftviz.teaching.homework.gradebook import Cause, FileChoice, Gradebook, GradeRow
+from raftviz.teaching.homework.roster import Roster, TableForm, read_roster
 
 if TYPE_CHECKING:
     from raftviz.teaching.homework.assignment import Assignment
+    from raftviz.teaching.homework.class_results import ClassResults
 
 _MOST_QUESTIONS = 3
+
+_NO_POINTS = (Cause.UNCHECKED_CODE, Cause.CHANGED_ITEM, Cause.REPLAY)
+"""The file is graded, but one of its items has no points."""
 
 
 @click.command()
@@ -37,6 +43,20 @@ _MOST_QUESTIONS = 3
     help="The program that reads the saved table. Moodle and Canvas get only the total of each student.",
 )
 @click.option(
+    "--roster",
+    type=FILE,
+    help="The students of your course, as a CSV table from Moodle or Canvas. Each student gets a row, and "
+    "files count for their uploader.",
+)
+@click.option(
+    "--count",
+    "choice",
+    type=click.Choice([choice.value for choice in FileChoice]),
+    default=FileChoice.BEST.value,
+    show_default=True,
+    help="The file that counts if a student has handed in several files.",
+)
+@click.option(
     "--run-code",
     is_flag=True,
     help="Run the Python code that students have written for exercises. It runs on your computer, with "
@@ -49,6 +69,8 @@ def grades(
     out: Path | None,
     form: str,
     *,
+    roster: Path | None,
+    choice: str,
     run_code: bool,
     json_wanted: bool,
 ) -> None:
@@ -56,17 +78,21 @@ def grades(
 
     ASSIGNMENT is the class plan with points that the students received. FILES are the files that they
     handed in, folders with these files, or zip archives from Moodle or Canvas. Each file that cannot be
-    graded is listed with its cause.
+    graded is listed with its cause. Points that you have changed in the window are used, too.
 
-    The exit code is 1 if a file was not graded or its code could not be checked, and 2 if no file was graded.
+    The exit code is 1 if a file or one of its items could not be graded, and 2 if no file was graded.
     """
-    table = out and output.checked(OutputFile(out, OutputKind.GRADES, [assignment, *files]))
-    book = _grade(_read(assignment), files, runs_code=run_code)
+    inputs = [assignment, *files, *filter(None, [roster])]
+    table = out and output.checked(OutputFile(out, OutputKind.GRADES, inputs))
+    homework, students = _read(assignment), _read_roster(roster) if roster else None
+    with output.exit_on(ScriptError):
+        changes = read_changes(changes_path(assignment), homework.id)
+    results = _grade(homework, files, runs_code=run_code)
+    book = results.gradebook(students, FileChoice(choice), changes)
     for one in book.problems:
-        output.print_warning(
-            f"{one.file}: {'graded' if one.is_graded else 'not graded'}: {one.sentence}"
-        )
-    if not book.rows:
+        start = f"{one.file}: {'graded' if one.is_graded else 'not graded'}: " if one.file else ""
+        output.print_warning(start + one.sentence)
+    if not any(row.file for row in book.rows):
         output.exit_with_error("none of the files is homework that can be graded")
     if book.has_unchecked_code and not run_code:
         output.print_warning(
@@ -77,13 +103,28 @@ def grades(
     elif not table:
         click.echo(_as_text(book))
     if table:
-        with output.writing(table) as path:
-            write_atomically(path, as_csv(book, TableForm(form)))
-        if not json_wanted:
-            students = counted(len(book.rows), "student")
-            output.print_saved(table, f"The points of {students} were saved to {out}.")
-    if any(not one.is_graded or one.cause is Cause.UNCHECKED_CODE for one in book.problems):
+        _save(book, table, TableForm(form), is_quiet=json_wanted)
+    if any(not one.is_graded or one.cause in _NO_POINTS for one in book.problems):
         raise SystemExit(1)
+
+
+def _save(book: Gradebook, table: OutputFile, form: TableForm, *, is_quiet: bool) -> None:
+    with output.writing(table) as path:
+        write_atomically(path, as_csv(book, form))
+    omitted = left_out(book, form)
+    for name, reason in omitted:
+        output.print_warning(f"the table omits {name}: {reason}")
+    if not is_quiet:
+        students = counted(len(book.rows) - len(omitted), "student")
+        saved = f"The points of {students} were saved to {table.path}. {import_hint(book, form)}"
+        output.print_saved(table, saved.rstrip())
+
+
+def _read_roster(path: Path) -> Roster:
+    try:
+        return read_roster(path)
+    except ScriptError as error:
+        output.exit_with_error(f"{path} cannot be used as the roster: {error}")
 
 
 def _read(path: Path) -> "Assignment":
@@ -98,18 +139,20 @@ def _read(path: Path) -> "Assignment":
         output.exit_with_error(f"{path} cannot be used as the assignment: {error}")
 
 
-def _grade(assignment: "Assignment", files: tuple[Path, ...], *, runs_code: bool) -> Gradebook:
+def _grade(assignment: "Assignment", files: tuple[Path, ...], *, runs_code: bool) -> "ClassResults":
+    from raftviz.teaching.homework.class_results import ClassResults  # noqa: PLC0415
     from raftviz.teaching.homework.grading import GradingError, grade_files  # noqa: PLC0415
 
+    results = ClassResults(assignment)
     with (
         output.exit_on(GradingError),
         progress_bar(desc="Grading", unit=" files", delay=1.0, leave=False, disable=None) as bar,
-        closing(grade_files(assignment, files, runs_code=runs_code)) as steps,
+        closing(grade_files(assignment, files, runs_code=runs_code, results=results)) as steps,
     ):
         while not isinstance(step := next(steps), Gradebook):
             bar.total = step.total
             bar.update(step.done - bar.n)
-    return step
+    return results
 
 
 def _as_json(book: Gradebook) -> dict[str, object]:
@@ -117,7 +160,10 @@ def _as_json(book: Gradebook) -> dict[str, object]:
         attrs.asdict(row) | {"total": row.total, "final_total": row.final_total}
         for row in book.rows
     ]
-    return attrs.asdict(book) | {"rows": rows, "possible": book.possible}
+    return attrs.asdict(book, filter=attrs.filters.exclude("roster")) | {
+        "rows": rows,
+        "possible": book.possible,
+    }
 
 
 def _total_text(row: GradeRow) -> str:

@@ -49,7 +49,8 @@ class OutputKind(Enum):
     GRADES = (
         "a table of grades that raftviz has written",
         (
-            r"\ufeff?(?:id,name,.*,total,possible points|ID number,Full name,(?:[^,\r]*|\".*\")"
+            r"\ufeff?(?:id,name,.*,total,possible points(?:,remarks)?"
+            r"|(?:ID number|Email address|Username),Full name,(?:[^,\r]*|\".*\")"
             r'|Student,ID,SIS User ID,SIS Login ID,Section,(?:[^,]*|".*")\r\nPoints Possible,.*)\r\n'
         ),
     )

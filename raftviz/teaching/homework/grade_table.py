@@ -4,52 +4,107 @@ import csv
 import io
 import re
 from collections.abc import Iterator
-from enum import StrEnum
 
-from raftviz.system.text_rules import as_spreadsheet_text
-from raftviz.teaching.homework.gradebook import Gradebook
+from raftviz.system.text_rules import as_spreadsheet_text, without_control_characters
+from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
+from raftviz.teaching.homework.roster import RosterStudent, TableForm
+
+__all__ = ["TableForm", "as_csv", "import_hint", "left_out"]
 
 Cell = str | float | None
 
-
-class TableForm(StrEnum):
-    """The program that reads the table."""
-
-    SPREADSHEET = "spreadsheet"
-    MOODLE = "moodle"
-    CANVAS = "canvas"
+_CANVAS_TOTALS = re.compile(r"(?:Current|Final|Override) (?:Score|Points|Grade)")
+"""Canvas ignores a column whose title contains these words with these capitals."""
 
 
 def as_csv(gradebook: Gradebook, form: TableForm = TableForm.SPREADSHEET) -> bytes:
-    """Return the table in UTF-8, with one row for each student."""
+    """Return the table in UTF-8, with one row for each student who is not ``left_out``."""
     text = io.StringIO()
     csv.writer(text).writerows(map(_cell_text, row) for row in _rows(gradebook, form))
     # Without a byte order mark, Excel reads the names in the encoding of the system.
     return text.getvalue().encode("utf-8-sig" if form is TableForm.SPREADSHEET else "utf-8")
 
 
+def left_out(book: Gradebook, form: TableForm) -> list[tuple[str, str]]:
+    """Return the names of the students whom the table omits, each with the reason."""
+    return [(row.name, reason) for row, _, reason in _students(book, form) if reason]
+
+
+def import_hint(book: Gradebook, form: TableForm) -> str:
+    """Return what the teacher must know to import the table. For a spreadsheet, it is empty."""
+    if form is TableForm.SPREADSHEET:
+        return ""
+    if book.roster is None:
+        return (
+            "The ids are as the students typed them. Add a roster to check them before the import."
+        )
+    if form is TableForm.MOODLE:
+        return f"In Moodle's import, map from and to “{_moodle_column(book)[0]}”."
+    return f"Canvas puts the points into the assignment “{book.title}”, or asks which assignment you mean."
+
+
 def _rows(book: Gradebook, form: TableForm) -> Iterator[list[Cell]]:
+    students = [(row, one) for row, one, reason in _students(book, form) if not reason]
     match form:
         case TableForm.SPREADSHEET:
-            yield ["id", "name", *(one.title for one in book.columns), "total", "possible points"]
+            titles = (one.title for one in book.columns)
+            remarks = ["remarks"] if any(any(row.changes) for row in book.rows) else []
+            yield ["id", "name", *titles, "total", "possible points", *remarks]
             for row in book.rows:
-                yield [
-                    _exact_id(row.student_id),
-                    row.name,
-                    *row.points,
-                    row.final_total,
-                    book.possible,
-                ]
+                start = _exact_id(row.student_id), row.name
+                end = [_remarks(book, row)] if remarks else []
+                yield [*start, *row.points, row.final_total, book.possible, *end]
         case TableForm.MOODLE:
-            yield ["ID number", "Full name", book.title]
-            for row in book.rows:
-                yield [row.student_id, row.name, row.final_total]
+            title, field = _moodle_column(book)
+            yield [title, "Full name", book.title]
+            for row, one in students:
+                yield [getattr(one, field), row.name, row.final_total]
         case TableForm.CANVAS:
             # Canvas requires these five columns in this order, but only one id for each student.
-            yield ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", book.title]
+            title = _CANVAS_TOTALS.sub(lambda words: words[0].capitalize(), book.title)
+            yield ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", title]
             yield ["Points Possible", "", "", "", "", book.possible]
-            for row in book.rows:
-                yield [row.name, "", row.student_id, "", "", row.final_total]
+            for row, one in students:
+                yield [row.name, *_canvas_ids(book, one), one.section, row.final_total]
+
+
+def _students(book: Gradebook, form: TableForm) -> Iterator[tuple[GradeRow, RosterStudent, str]]:
+    """Yield each row with its ids, and the reason why the platform cannot import it."""
+    listed = {one.id: one for one in book.roster.students} if book.roster else {}
+    title, field = _moodle_column(book)
+    for row in book.rows:
+        one, reason = listed.get(row.student_id, RosterStudent(row.name, row.student_id)), ""
+        if form is not TableForm.SPREADSHEET and row.is_unknown:
+            reason = f"the id {row.student_id} is not in the roster"
+        elif form is TableForm.MOODLE and getattr(one, field) in ("", "0"):
+            # Moodle would give these points to the student in the previous row.
+            reason = f"the student has no “{title}”"
+        elif form is TableForm.CANVAS and "Points Possible" in row.name:
+            reason = "Canvas would read this row as the possible points"
+        yield row, one, reason
+
+
+def _moodle_column(book: Gradebook) -> tuple[str, str]:
+    """Return the title and the field of the kind of id that identifies the most students."""
+    students = book.roster.students if book.roster else ()
+    columns = ("ID number", "number"), ("Email address", "email"), ("Username", "login")
+    return max(
+        columns, key=lambda column: len({getattr(one, column[1]) for one in students} - {""})
+    )
+
+
+def _canvas_ids(book: Gradebook, student: RosterStudent) -> tuple[str, str, str]:
+    is_canvas = book.roster is not None and book.roster.platform is TableForm.CANVAS
+    return student.upload_id if is_canvas else "", student.number, student.login or student.email
+
+
+def _remarks(book: Gradebook, row: GradeRow) -> str:
+    remarks = (
+        f"{column.title}: {change.remark or 'points changed'}"
+        for column, change in zip(book.columns, row.changes, strict=False)
+        if change
+    )
+    return without_control_characters(" | ".join(remarks))
 
 
 def _exact_id(student_id: str) -> str:

@@ -4,6 +4,7 @@ from enum import StrEnum
 
 import attrs
 
+from raftviz.teaching.homework.roster import Roster
 from raftviz.teaching.lessons.progress.evidence import Forfeit
 
 
@@ -42,11 +43,18 @@ class ItemScore:
     correct_parts: int
     answers: tuple[AnswerResult, ...] = ()
     is_checked: bool = True
-    """False if the item is an exercise whose code was not run, or whose check did not end."""
+    """False if the item has no points yet: it has changed, has a ``fault``, or its code was not checked."""
     fault: str = ""
     """Why the student's work could not be replayed to its end."""
     effort: Effort = Effort.NONE
     forfeits: tuple[Forfeit, ...] = ()
+    is_changed: bool = False
+    """Whether the item was added, or its meaning has changed, since the student worked."""
+
+    @property
+    def is_unchecked_code(self) -> bool:
+        """Whether only a check of the student's code is missing."""
+        return not (self.is_checked or self.is_changed or self.fault)
 
     @property
     def points(self) -> float:
@@ -80,6 +88,36 @@ class GradeColumn:
     possible: float
 
 
+class FileChoice(StrEnum):
+    """Which of a student's files counts."""
+
+    FIRST = "first"
+    LAST = "last"
+    BEST = "best"
+
+
+@attrs.frozen
+class PointChange:
+    """The points that the teacher gives one student for one item, instead of the computed points."""
+
+    student_id: str
+    item_id: str
+    points: float
+    possible: float
+    """The item's possible points at the time of the change."""
+    remark: str = ""
+    name: str = ""
+    """The student's name, for people who read the file."""
+
+    def __attrs_post_init__(self) -> None:
+        if not 0 <= self.points <= self.possible < float("inf"):
+            raise ValueError(f"the points must be between 0 and {self.possible:g}")
+
+    def points_of(self, possible: float) -> float:
+        """Return the same share of the points that the item has now."""
+        return round(self.points * possible / self.possible, 2) if self.possible else 0
+
+
 @attrs.frozen
 class GradeRow:
     """The points of one student."""
@@ -87,12 +125,22 @@ class GradeRow:
     student_id: str
     name: str
     points: tuple[float | None, ...]
-    """One number for each column. None stands for code that was not checked."""
+    """One number for each column. None stands for a missing file, or for work that was not checked."""
     file: str
+    """It is empty if no file of the student was graded."""
     efforts: tuple[Effort, ...] = ()
     """One value for each column."""
     forfeits: tuple[tuple[Forfeit, ...], ...] = ()
     """For each column, how the student has seen solutions first."""
+    computed: tuple[float | None, ...] = ()
+    """For each column, the points without the teacher's change."""
+    changes: tuple[PointChange | None, ...] = ()
+    outdated: tuple[bool, ...] = ()
+    """For each column, whether the item's meaning has changed since the student worked on it."""
+    has_unchecked_code: bool = False
+    is_late: bool = False
+    is_unknown: bool = False
+    """Whether there is a roster, and it lacks the student."""
 
     @property
     def total(self) -> float:
@@ -139,7 +187,7 @@ class QuestionSummary:
 
 
 class Cause(StrEnum):
-    """Why a file is listed."""
+    """Why a file, a student or an item is listed."""
 
     DUPLICATE = "duplicate"
     OTHER_ASSIGNMENT = "other assignment"
@@ -153,17 +201,28 @@ class Cause(StrEnum):
     LEFT_OUT = "left out"
     FAILED_CODE = "failed code"
     UNCHECKED_CODE = "unchecked code"
+    UNKNOWN_ID = "unknown id"
+    OTHER_ID = "other id"
+    MISSING = "missing"
+    LATE = "late"
+    IDENTICAL = "identical"
+    CHANGED_ITEM = "changed item"
+    CHANGED_POINTS = "changed points"
+    ROSTER = "roster"
 
 
 @attrs.frozen
 class FileProblem:
-    """A file that the teacher should know about. ``file`` also names the archive that contains the file."""
+    """A fact that the teacher should know about."""
 
     file: str
+    """The file, after the archive that contains it. It is empty if the fact is not about a file."""
     cause: Cause
     sentence: str
     is_graded: bool = False
-    """Whether the table contains the points of this file nevertheless."""
+    """False if the table lacks the points of this file."""
+    student_id: str = ""
+    """The id in the row that the fact is about, if there is one."""
 
 
 @attrs.frozen
@@ -177,6 +236,7 @@ class Gradebook:
     questions: tuple[QuestionSummary, ...]
     """The question with the most wrong answers comes first."""
     problems: tuple[FileProblem, ...]
+    roster: Roster | None = None
 
     @property
     def possible(self) -> float:
@@ -186,7 +246,7 @@ class Gradebook:
     @property
     def has_unchecked_code(self) -> bool:
         """Whether points are missing, because the code of students was not checked."""
-        return any(None in row.points for row in self.rows)
+        return any(row.has_unchecked_code for row in self.rows)
 
 
 @attrs.frozen

@@ -47,15 +47,17 @@ def grade_files(
     *,
     runs_code: bool = False,
     jobs: int | None = None,
+    results: ClassResults | None = None,
 ) -> Generator[GradingProgress | Gradebook, None, None]:
     """Grade files, folders and zip archives. Yield the progress after each short step, and last the result.
 
     To cancel, close the generator. The code of students runs only with ``runs_code``. ``jobs`` is the number
     of worker processes, by default one for each core. With 0, this process does the work, and a step can
-    take seconds. Raises GradingError.
+    take seconds. The graded files are added to ``results``, which can then build other gradebooks.
+    Raises GradingError.
     """
     jobs = usable_cpus() if jobs is None else jobs
-    total, done, results = 0, 0, ClassResults(assignment)
+    total, done, results = 0, 0, results or ClassResults(assignment)
     for total, _ in enumerate(find_files(paths), 1):
         if total % _COUNTED_AT_ONCE == 0:
             yield GradingProgress(0, total)

@@ -13,6 +13,7 @@ from raftviz.system.archives import MAX_UNPACKED, zip_members
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.packed_files import CHUNK, MAX_RATIO, LimitError
 from raftviz.system.text_rules import for_display
+from raftviz.teaching.homework.changed_points import SUFFIX as CHANGES_SUFFIX
 from raftviz.teaching.homework.gradebook import Cause, FileProblem
 
 MAX_FILES = 20_000
@@ -60,6 +61,8 @@ def find_files(paths: Sequence[Path]) -> Iterator[FoundFile | FileProblem]:
         for one in found:
             if isinstance(one, FileProblem):
                 yield one
+            elif one[0].endswith(CHANGES_SUFFIX):
+                continue
             elif (real := os.path.realpath(one[1])) not in seen:
                 seen.add(real)
                 yield from _contents_of(*one)

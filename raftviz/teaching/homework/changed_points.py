@@ -1,0 +1,104 @@
+"""The points that a teacher has changed, in a file beside the assignment.
+
+Each change first reads the file again. So it keeps the changes of another window, and never replaces a file
+that cannot be read.
+"""
+
+import json
+from collections.abc import Sequence
+from pathlib import Path
+
+import msgspec
+
+from raftviz.system.atomic_write import write_atomically
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_file import MAX_SIZE, decode_text
+from raftviz.teaching.homework.gradebook import GradeRow, PointChange
+from raftviz.teaching.homework.roster import id_key
+
+SUFFIX = ".changed-points.json"
+
+_FORMAT = "raftviz changed points"
+
+_VERSION = 1
+
+
+class _Content(msgspec.Struct, forbid_unknown_fields=True):
+    format: str
+    version: int
+    assignment: str
+    changes: tuple[PointChange, ...]
+
+
+def changes_path(assignment: Path) -> Path:
+    """Return the file with the changes, such as ``week-3.changed-points.json`` for ``week-3.plan.md``."""
+    return assignment.with_name(assignment.name.removesuffix(".md").removesuffix(".plan") + SUFFIX)
+
+
+def read_changes(path: Path, assignment_id: str) -> tuple[PointChange, ...]:
+    """Return the changes. If the file does not exist, there are none. Raises ScriptError."""
+    try:
+        if path.stat() and not path.is_file():  # Reading a named pipe could take forever.
+            raise ScriptError("this is not a regular file")
+        with path.open("rb") as file:
+            content = _parse(file.read(MAX_SIZE + 1))
+    except FileNotFoundError:
+        return ()
+    except OSError as error:
+        raise ScriptError(f"{path} cannot be read: {error.strerror or error}") from error
+    except (ValueError, RecursionError) as error:
+        cause = str(error).rstrip(".")
+        advice = "Correct the file, or move it away to grade without your changes"
+        raise ScriptError(
+            f"the changed points in {path} cannot be read: {cause}. {advice}"
+        ) from error
+    if content.changes and content.assignment != assignment_id:
+        raise ScriptError(
+            f"{path} has the changed points of another assignment. Move the file away"
+        )
+    return content.changes
+
+
+def save_change(
+    path: Path, assignment_id: str, row: GradeRow, change: PointChange
+) -> tuple[PointChange, ...]:
+    """Add or replace a change in a student's row, and return all changes. Raises ScriptError."""
+    return _write(path, assignment_id, [*_others(path, assignment_id, row, change.item_id), change])
+
+
+def remove_change(
+    path: Path, assignment_id: str, row: GradeRow, item_id: str
+) -> tuple[PointChange, ...]:
+    """Remove a change from a student's row, and return the other changes. Raises ScriptError."""
+    return _write(path, assignment_id, _others(path, assignment_id, row, item_id))
+
+
+def _others(path: Path, assignment_id: str, row: GradeRow, item_id: str) -> list[PointChange]:
+    """A change that was made before the roster was added can have another id than the row."""
+    ids = {id_key(one.student_id) for one in row.changes if one and one.item_id == item_id}
+    ids.add(id_key(row.student_id))
+    changes = read_changes(path, assignment_id)
+    return [one for one in changes if one.item_id != item_id or id_key(one.student_id) not in ids]
+
+
+def _parse(data: bytes) -> _Content:
+    values = json.loads(decode_text(data, kind="list of changed points"))
+    if not isinstance(values, dict) or values.get("format") != _FORMAT:
+        raise ValueError("raftviz has not written this file")
+    if values.get("version") != _VERSION:
+        raise ValueError("the file needs a newer version of raftviz")
+    return msgspec.convert(values, _Content)
+
+
+def _write(
+    path: Path, assignment_id: str, changes: Sequence[PointChange]
+) -> tuple[PointChange, ...]:
+    content = _Content(_FORMAT, _VERSION, assignment_id, tuple(changes))
+    text = json.dumps(msgspec.to_builtins(content), ensure_ascii=False, indent=2)
+    if len(data := f"{text}\n".encode(errors="replace")) > MAX_SIZE:
+        raise ScriptError(f"{path} would be too large. Write a shorter remark")
+    try:
+        write_atomically(path, data)
+    except OSError as error:
+        raise ScriptError(f"{path} cannot be saved: {error.strerror or error}") from error
+    return content.changes

@@ -1,0 +1,49 @@
+"""Find students whose work is identical, where chance does not explain this.
+
+Correct answers are equal for all good students, and so are actions at the moments at which a lesson pauses.
+Only wrong answers, moments that a student has chosen, and code tell students apart. The larger a class is,
+the more of these details must be equal.
+"""
+
+from collections.abc import Iterator, Mapping
+
+from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.gradebook import Score
+from raftviz.teaching.homework.submission import Submission
+from raftviz.teaching.lessons.progress.evidence import Evidence
+
+_SAME_MISTAKE, _SAME_CODE, _SAME_MOMENT = 0.25, 0.25, 0.1
+"""Rough estimates of the probability that another student has the same detail by chance."""
+
+_UNLIKELY = 0.05
+"""Work is listed if fewer students than this are expected to have the same work by chance."""
+
+
+def identical_groups(
+    assignment: Assignment, works: Mapping[str, tuple[Submission, Score]]
+) -> Iterator[list[str]]:
+    """Yield the groups of keys in ``works`` with equal work in all items, except for personal tests."""
+    ids = [item.id for item in assignment.items if not item.is_personal_test]
+    groups: dict[tuple[Evidence, ...], list[str]] = {}
+    for key, (submission, _) in works.items():
+        work = tuple(submission.evidence.get(id_, Evidence()) for id_ in ids)
+        groups.setdefault(work, []).append(key)
+    for work, keys in groups.items():
+        if len(keys) < 2:
+            continue
+        items = (one for one in works[keys[0]][1].items if one.item_id in ids)
+        mistakes = sum(bool(a.answer) and not a.is_correct for one in items for a in one.answers)
+        chance = (
+            _SAME_MISTAKE**mistakes
+            * _SAME_CODE ** sum(bool(one.code) for one in work)
+            * _SAME_MOMENT ** sum(map(_chosen_moments, work))
+        )
+        if chance * len(works) < _UNLIKELY:
+            yield keys
+
+
+def _chosen_moments(evidence: Evidence) -> int:
+    """Count the moments at which the student acted, and at which the lesson did nothing."""
+    moves = [move for attempt in evidence.attempts for move in attempt.moves]
+    pauses = {0, *(move.time_us for move in moves if move.kind != "observe")}
+    return len({action.time_us for move in moves for action in move.actions} - pauses)

@@ -1,0 +1,237 @@
+"""Read the list of a course's students from a CSV table.
+
+Moodle exports such tables as participants, as grades and as the grading worksheet of an assignment. Canvas
+exports its gradebook. Columns are found by their titles, so their order and all other columns do not matter.
+"""
+
+import csv
+import io
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from enum import StrEnum
+from itertools import islice
+from pathlib import Path
+
+import attrs
+
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_file import MAX_SIZE, decode_text, encoding_of
+from raftviz.system.text_rules import for_display, normal_id, words_in
+
+
+class TableForm(StrEnum):
+    """The program that writes or reads a table."""
+
+    SPREADSHEET = "spreadsheet"
+    MOODLE = "moodle"
+    CANVAS = "canvas"
+
+
+@attrs.frozen
+class RosterStudent:
+    """A student in a roster. Values that the roster lacks are empty."""
+
+    name: str
+    number: str = ""
+    """The id that the university has given: *ID number* in Moodle, and *SIS User ID* in Canvas."""
+    login: str = ""
+    email: str = ""
+    upload_id: str = ""
+    """The number that the platform puts into the names of the student's files."""
+    section: str = ""
+    is_late: bool = False
+
+    @property
+    def id(self) -> str:
+        """The id in the table of grades."""
+        return self.number or self.login or self.email or self.upload_id
+
+
+@attrs.frozen
+class Roster:
+    """The students of a course. ``name`` is the name of the file."""
+
+    name: str
+    platform: TableForm
+    students: tuple[RosterStudent, ...]
+    without_id: tuple[str, ...] = ()
+    """The names in the rows that have no id."""
+
+
+_TITLES = {
+    "number": "id number, sis user id, student id, student number, matriculation number, id nummer, "
+    "matrikelnummer, numéro d identification, número de id, número de identificação, codice identificativo",
+    "login": "sis login id, username, login, anmeldename, nom d utilisateur, nombre de usuario, gebruikersnaam",
+    "email": "email address, email, e mail, e mail adresse, adresse de courriel, dirección de correo, "
+    "endereço de email, indirizzo email, e mailadres",
+    "id": "id, identifier, identifiant, identificador, identificativo",
+    "name": "full name, student, name, student name, vollständiger name, nom complet, nombre completo, "
+    "nome completo, volledige naam",
+    "first": "first name, given name, vorname, prénom, nombre, nome, voornaam",
+    "last": "last name, surname, family name, nachname, nom, nom de famille, apellido s, apellidos, "
+    "sobrenome, cognome, achternaam",
+    "section": "section",
+    "status": "status, statut, estado, stato",
+}
+"""The titles of the columns in the most common languages of Moodle."""
+
+_FIELDS = {
+    title.replace(" ", ""): field
+    for field, titles in _TITLES.items()
+    for title in titles.split(", ")
+}
+
+_LATE = re.compile(r"\b(?:late|später|verspätet|retard|tarde?|atrasado|ritardo|laat)\b")
+"""A word in a status of Moodle's worksheet, such as “Submitted for grading - 2 days late”."""
+
+_PARTICIPANT = re.compile(r"(?:Participante? ?|Teilnehmer/in ?|Partecipante ?|Deelnemer ?)(\d+)")
+
+_ROUNDED = re.compile(r"\d(?:[.,]\d+)?E\+\d+", re.IGNORECASE)
+
+_WORKBOOKS = (".xlsx", ".xls", ".ods", ".numbers")
+
+_MOST_TITLE_ROWS = 20
+
+_HEAD = 1 << 14
+
+
+def is_roster(path: Path) -> bool:
+    """Return whether a file is meant as a roster. ``read_roster`` can still refuse it."""
+    if path.suffix.lower() in _WORKBOOKS:
+        return True
+    try:
+        head = _start_of(path, _HEAD)
+    except ScriptError:
+        return False
+    return _header(head.decode(encoding_of(head), "replace")) is not None
+
+
+def read_roster(path: Path) -> Roster:
+    """Read a roster. Raises ScriptError."""
+    data = _start_of(path, MAX_SIZE + 1)
+    if data.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
+        raise ScriptError(
+            "raftviz reads a roster only as CSV. Export it from your course as CSV or plain text, "
+            "or save it in your spreadsheet as “CSV UTF-8”"
+        )
+    text = decode_text(data, kind="roster")
+    if (header := _header(text)) is None:
+        raise ScriptError(
+            "no row has the titles of the columns. Call the column with the ids “ID number”, and the "
+            "column with the names “Full name”"
+        )
+    separator, header_line, columns = header
+    is_canvas = {"id", "section"} <= columns.keys() and "SIS Login ID".casefold() in text.casefold()
+    students: dict[str, RosterStudent] = {}
+    without_id = []
+    for line, row in _rows(text, separator):
+        cells = {field: _cell(row, at) for field, at in columns.items()}
+        if line <= header_line or _columns(row) == columns or _is_no_student(cells):
+            continue
+        student = _student(cells, line, is_canvas=is_canvas)
+        if not student.id:
+            without_id.append(student.name)
+        elif (other := students.setdefault(id_key(student.id), student)).name != student.name:
+            message = f"{other.name} and {student.name} have the same id {student.id}. Correct one of them"
+            raise ScriptError(message, line, 1)
+    if not students:
+        raise ScriptError("no student in this table has an id or an email address")
+    is_moodle = "id" not in columns or any(one.upload_id for one in students.values())
+    platform = TableForm.MOODLE if is_moodle else TableForm.SPREADSHEET
+    return Roster(
+        path.name,
+        TableForm.CANVAS if is_canvas else platform,
+        tuple(students.values()),
+        tuple(without_id),
+    )
+
+
+def id_key(student_id: str) -> str:
+    """Return the same text for ids that differ only in case and spaces."""
+    return "".join(normal_id(student_id).split()).casefold()
+
+
+def _start_of(path: Path, size: int) -> bytes:
+    try:
+        if path.stat() and not path.is_file():  # Reading a named pipe could take forever.
+            raise ScriptError("this is not a regular file")
+        with path.open("rb") as file:
+            return file.read(size)
+    except OSError as error:
+        raise ScriptError(f"the file cannot be read: {error.strerror or error}") from error
+
+
+def _header(text: str) -> tuple[str, int, dict[str, int]] | None:
+    """Return the separator, the line with the titles, and the place of each known column."""
+    found = []
+    for separator in ",;\t|":
+        try:
+            for line, row in islice(_rows(text, separator), _MOST_TITLE_ROWS):
+                columns = _columns(row)
+                has_name = not columns.keys().isdisjoint(("name", "first", "last"))
+                if has_name and not columns.keys().isdisjoint(("number", "login", "email", "id")):
+                    found.append((separator, line, columns))
+                    break
+        except ScriptError:
+            continue
+    return max(found, key=lambda one: len(one[2]), default=None)
+
+
+def _rows(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
+    reader = csv.reader(io.StringIO(text, newline=None), delimiter=separator, skipinitialspace=True)
+    try:
+        for row in reader:
+            yield reader.line_num, row
+    except csv.Error as error:
+        raise ScriptError(f"this is not valid CSV: {error}", reader.line_num, 1) from error
+
+
+def _columns(row: Sequence[str]) -> dict[str, int]:
+    columns: dict[str, int] = {}
+    for at, title in enumerate(row):
+        if field := _FIELDS.get("".join(words_in(normal_id(title))).casefold()):
+            columns.setdefault(field, at)
+    return columns
+
+
+def _cell(row: Sequence[str], at: int) -> str:
+    """Return a cell without the marks with which spreadsheets keep it as text."""
+    text = " ".join(for_display(row[at]).split()) if at < len(row) else ""
+    text = re.sub(r'^="(.*)"$', r"\1", text)
+    return "" if text == "-" else re.sub(r"^'(?=[\d=+@-])", "", text)
+
+
+def _is_no_student(cells: Mapping[str, str]) -> bool:
+    """Return whether a row is empty, or is the possible points or the test student of Canvas."""
+    name = _name(cells).casefold()
+    is_test = name in ("student, test", "test student") and not cells.get("number")
+    return is_test or name == "points possible" or not any(cells.values())
+
+
+def _name(cells: Mapping[str, str]) -> str:
+    # Beside a column with first names, the column “Name” has the last names.
+    return " ".join(filter(None, (cells.get("first"), cells.get("last") or cells.get("name"))))
+
+
+def _student(cells: Mapping[str, str], line: int, *, is_canvas: bool) -> RosterStudent:
+    number, login, other = (_id(cells.get(field, ""), line) for field in ("number", "login", "id"))
+    participant = _PARTICIPANT.fullmatch(other)
+    upload_id = participant[1] if participant else other if is_canvas else ""
+    if not upload_id and "number" not in cells:
+        number = other
+    return RosterStudent(
+        _name(cells),
+        number,
+        login,
+        cells.get("email", ""),
+        upload_id,
+        cells.get("section", ""),
+        _LATE.search(cells.get("status", "")) is not None,
+    )
+
+
+def _id(cell: str, line: int) -> str:
+    if _ROUNDED.fullmatch(cell):
+        message = f"a spreadsheet has rounded the id {cell}. Export the roster again, and use the file unchanged"
+        raise ScriptError(message, line, 1)
+    return re.sub(r"^(\d+)[.,]00?$", r"\1", cell)
