@@ -51,7 +51,7 @@ class LessonPanels(QObject):
         self._docks = {id_: dock for id_, dock in window.docks.items() if id_ != "lessons"}
         self._room = 0.0
         self._below_stage = frozenset[str]()
-        self._is_active = False
+        self._is_active, self._has_cluster = False, True
         self._named: set[str] = set()
         self._gap = QSpacerItem(0, 0)
         """Takes the reserved room in steps without a panel."""
@@ -67,7 +67,8 @@ class LessonPanels(QObject):
         self._room = sizes.reserved_room(lesson)
         self._below_stage = sizes.panels_below_stage(lesson)
         restore_state(self._window, _state(self._below_stage))
-        self._is_active = True
+        self._is_active, self._has_cluster = True, lesson.has_cluster
+        self._window.cluster_dock.setVisible(lesson.has_cluster)
 
     def leave(self) -> None:
         """Stop arranging the panels, because the window gets another layout."""
@@ -76,6 +77,7 @@ class LessonPanels(QObject):
                 if dock.titleBarWidget() is None:
                     dock.show_handle(shown=False)
         self._is_active, self._named = False, set()
+        self._window.docks["lessons"].widget().setContentsMargins(0, 0, 0, 0)
         self._set_gap(0)
         self._place_buttons(None)
 
@@ -119,7 +121,10 @@ class LessonPanels(QObject):
     def fit(self, width: int = 0) -> None:
         """Set the heights of the open panels. The text gets this width, or else keeps its width."""
         window, lesson = self._window, self._window.docks["lessons"]
-        width = width or lesson.width()
+        if width and not self._has_cluster:
+            side = (window.width() - width) // 2
+            lesson.widget().setContentsMargins(side, 0, side, 0)
+        width = (width or lesson.width()) if self._has_cluster else window.width()
         below_stage, below_text = self._open(below_stage=True), self._open(below_stage=False)
         room = round((self._room or sizes.FOR_CHART) * window.height())
         self._set_gap(room + SEPARATOR if self._room and not below_stage else 0)

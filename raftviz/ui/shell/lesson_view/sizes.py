@@ -25,9 +25,14 @@ _LEAST_WIDTH, _MOST_WIDTH = 380, 560
 _FOR_PROSE, _FOR_CODE, _MOST_SHARE = 0.345, 0.41, 0.46
 """The width of the text as a fraction of the window's width: without code, with code, and with large text."""
 
+_ALONE = 720
+"""The width of a question without a stage, in pixels at the normal text size."""
+
 
 def text_column_width(lesson: Lesson, window_width: int, text_scale: float = 1.0) -> int:
     """Return the width of the panel with the text of a lesson, in pixels."""
+    if not lesson.has_cluster:
+        return round(min(_ALONE * text_scale, window_width))
     has_code = any(one.about_bug == "code" for step in lesson.steps for one in step.predictions)
     width = (_FOR_CODE if has_code else _FOR_PROSE) * window_width
     width = min(max(_LEAST_WIDTH, width), _MOST_WIDTH) * text_scale

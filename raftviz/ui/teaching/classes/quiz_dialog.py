@@ -51,7 +51,8 @@ class QuizDialog(Dialog):
         self.count = SpinBox(1, MOST_QUESTIONS, old.questions, "The number of questions.")
         self.count.valueChanged.connect(self._show_sample)
         self.preview = PageBrowser("Preview")
-        self.preview.setDocument(PageDocument(self.preview))
+        # As the parent of the document, the browser would replace its pictures by empty ones.
+        self.preview.setDocument(PageDocument(self))
         self.preview.document().setDocumentMargin(10)
         self._background = BackgroundSteps(self, monotonic, lambda _: None, ())
         self.finished.connect(self._background.stop)
