@@ -280,18 +280,20 @@ def _without_bug(step: model.LessonStep) -> model.LessonStep:
 
 
 WAITING_US = 20 * US_PER_S
-"""The time in µs that the check of a challenge simulates without any action. If the goal is reached
-without actions, the challenge has an error.
-"""
+"""How long the checker simulates to find out whether a goal or a task needs only time."""
+
+
+def _wait(run: LessonRun) -> None:
+    until = run.session.time_us + WAITING_US
+    while run.session.time_us < until and not run.session.advance_to(until):
+        pass
+    run.observe()
 
 
 def _met_by_waiting(lesson: model.Lesson) -> LessonFault | None:
     """Return an error if the goal of a challenge is reached without any action."""
     run = LessonRun(lesson)
-    until = run.session.time_us + WAITING_US
-    while run.session.time_us < until and not run.session.advance_to(until):
-        pass
-    run.observe()
+    _wait(run)
     if not run.current.is_done:
         return None
     message = "the goal is reached without any action of the student"
@@ -321,15 +323,39 @@ def _check_step(
         message = f"{title} cannot be finished: the last question is not answered"
         yield LessonFault(left.question.line, message)
     elif not left.is_done:
-        tasks = [task.line for at, task in left.current_tasks.items() if at not in left.done_tasks]
-        has_solution = bool(step.all(model.Solution))
-        what = (
-            "the solution does not finish all tasks" if has_solution else "the step has no solution"
-        )
-        yield LessonFault([*tasks, step.line][0], f"{title} cannot be finished: {what}")
+        tasks = {at: task for at, task in left.current_tasks.items() if at not in left.done_tasks}
+        line = tasks[min(tasks)].line if tasks else step.line
+        yield LessonFault(line, f"{title} cannot be finished: {_missing_solution(run, tasks)}")
     elif number != run.number:
         message = f"the solution of {title} also finishes the next step; shorten it"
         yield LessonFault(step.line, message)
+
+
+def _missing_solution(run: LessonRun, tasks: Mapping[int, model.Task]) -> str:
+    """Return what the solution of the current step lacks for the open ``tasks``. This moves the run."""
+    step = run.current
+    _wait(run)
+    waits = [
+        f"“until {task.condition.text}”" for at, task in tasks.items() if at in step.done_tasks
+    ]
+    if not step.step.all(model.Solution):
+        lines = f"the line {waits[0]}" if waits else "the actions, such as “crash S1”"
+        return f"the step has no solution; add a “{{solution}}” with {lines}"
+    if waits:
+        return (
+            f"the solution ends too early; add the line {waits[0]} at its end, so that time passes"
+        )
+    return "the solution does not finish all tasks, even after some time; add the missing actions"
+
+
+def _without_until(question: model.Question) -> str:
+    """If a question is judged at a time instead of an event, return a sentence that says what to add."""
+    if question.until is not None or not question.is_simulated:
+        return ""
+    return (
+        f". The question is judged after {in_ms(question.within_us):g} ms. To judge it at an event, "
+        "add a line such as “until: any_leader”"
+    )
 
 
 def _check_answers(run: LessonRun) -> Iterator[LessonFault]:
@@ -350,13 +376,13 @@ def _check_answers(run: LessonRun) -> Iterator[LessonFault]:
             message = (
                 "the question needs exactly one correct answer; check the conditions of its answers"
             )
-            yield LessonFault(question.line, message)
+            yield LessonFault(question.line, message + _without_until(question))
         elif question.belief(value):
             option = question.options[int(value)]
             message = f"the answer “{option.text}” is correct; delete “believes: {option.belief}”"
             yield LessonFault(option.line, message)
         if answer.correct.is_visible:
-            yield LessonFault(question.line, VISIBLE_ANSWER)
+            yield LessonFault(question.line, VISIBLE_ANSWER + _without_until(question))
         end = min(answer.count, len(answer.branch))
         scene = StateCursor(run.session.history, answer.branch, end)
         for message in wrong_numbers(question, answer, scene):

@@ -32,12 +32,12 @@ class TestVisibleAnswers:
         ],
     )
     def test_a_question_about_the_displayed_state_is_reported(self, question: str) -> None:
-        assert faults(question) == [VISIBLE_ANSWER]
+        (fault,) = faults(question)
+        assert fault.startswith(VISIBLE_ANSWER)
 
     def test_an_answer_that_is_already_visible_is_reported_even_if_time_passes(self) -> None:
-        assert faults("Who leads?\nanswer: leader\nwithin: 1 ms", then="run 20ms") == [
-            VISIBLE_ANSWER
-        ]
+        (fault,) = faults("Who leads?\nanswer: leader\nwithin: 1 ms", then="run 20ms")
+        assert fault.startswith(VISIBLE_ANSWER)
 
     def test_a_question_can_ask_for_the_effect_of_an_action(self) -> None:
         question = "Who leads when S3 is down?\nanswer: leader\nwithin: 100 ms"
@@ -119,3 +119,27 @@ class TestBeliefs:
     def test_a_wrong_answer_can_imply_a_variant(self) -> None:
         question = self.QUESTION.format("", " `believes: no_log_check`")
         assert faults(question, then="crash S1") == []
+
+
+class TestAdvice:
+    @pytest.mark.parametrize(
+        "question",
+        [
+            "Will S2 receive a heartbeat?\n- [x] Yes\n- [ ] No\ncheck: in_flight(Heartbeat) == 9",
+            "Who asks for votes?\n- S2 `if S2.role == 'candidate'`\n- S3 `if S3.role == 'candidate'`",
+        ],
+    )
+    def test_a_missing_until_is_named(self, question: str) -> None:
+        (fault,) = faults(question)
+        assert "until:" in fault
+
+    @pytest.mark.parametrize(
+        ("solution", "needs_time"),
+        [("```{solution}\ncrash S1\n```\n", True), ("```{solution}\ncrash S3\n```\n", False)],
+    )
+    def test_a_solution_that_needs_time_gets_its_line(
+        self, solution: str, *, needs_time: bool
+    ) -> None:
+        text = f"{HEAD}\n# A step\n\nS1 leads.\n\n```{{until}} Elect.\nterm > 2\n```\n\n{solution}"
+        (fault,) = check_lesson(lambda seed: read_lesson(text, "test", seed=seed), {"test"})
+        assert ("until term > 2" in fault.sentence) == needs_time
