@@ -17,7 +17,7 @@ from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.types import Action, Crash, Partition, VariantAction
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import Branch, Record
+from raftviz.core.sim.history import Branch, Record, State
 from raftviz.core.sim.units import NEVER, ms_text
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.sharing.shared_run import (
@@ -125,8 +125,8 @@ class _ChoiceTree:
         near = [one for one in branches if one.shared_with(position.branch) >= count]
         known = [_action_at(one, count, time_us) for one in near]
         for server in sorted(state.hosts):
-            for act in (Crash(server), Partition(((server,),))):
-                if act not in known and not act.why_not(state):
+            for act in (Crash(server), _isolation(state, server)):
+                if act is not None and act not in known and not act.why_not(state):
                     self._open(position)
                     self._copy.dispatch(act)
                     yield self._copy.cursor
@@ -184,16 +184,29 @@ class _ChoiceTree:
     def _label(self, position: Cursor) -> str:
         """Return the text of the button that continues a branch at a position."""
         branch, count, time_us = position.branch, position.count, int(position.time_us)
+        state = self._history.state_at(branch, count, time_us)
         match _action_at(branch, count, time_us):
             case None:
                 return UNCHANGED
-            case Partition(groups=((int(server),),), one_way=False):
+            case Partition(groups=(*_, (int(server),))) as act if act == _isolation(state, server):
                 return f"Isolate {self._history.naming.name(server)}"
             case VariantAction(variant=variant) if variant in self._history.hidden_variants:
                 return "Enable or disable a bug"
             case act:
                 words = event_words(Acted(act), branch[count].part, naming=self._history.naming)
                 return words[:1].upper() + words[1:]
+
+
+def _isolation(state: State, server: int) -> Partition | None:
+    """Return the action that separates a server from all others, or None if it is already separated.
+
+    A partition replaces the existing one, so the action repeats the other groups.
+    """
+    network, others = state.network, state.hosts.keys() - {server}
+    if all(network.is_cut(server, one) and network.is_cut(one, server) for one in others):
+        return None
+    kept = (tuple(sorted(group - {server})) for group in network.groups)
+    return Partition((*filter(None, kept), (server,)))
 
 
 def _action_at(branch: Branch, count: int, time_us: int) -> Action | None:

@@ -67,6 +67,20 @@ def test_added_choices_omit_what_the_run_has_and_what_has_no_effect():
     }
 
 
+def test_isolating_a_server_keeps_the_existing_partition():
+    session = session_of(f"{QUIET}partition S1\nat 300ms")
+    choices = {one.label: one.stretch for one in with_faults(session, 200).played.forks[0].choices}
+    end = choices["Isolate S3"].end
+    assert len(choices["Isolate S3"].history.network_at(end.branch, end.count).groups) == 3
+    assert "Isolate S1" not in choices
+
+
+def test_a_partition_that_replaces_another_one_is_not_called_an_isolation():
+    session = session_of(f"{QUIET}partition S1\nat 200ms partition S3\nat 300ms")
+    labels = offers(with_faults(session, 200).played)[200]
+    assert labels.index("Isolate S3") > 0
+
+
 def test_an_added_choice_plays_what_the_action_does_in_the_window():
     session = session_of(QUIET)
     stretch = with_faults(session, 100).played.forks[0].choices[0].stretch
