@@ -1,6 +1,7 @@
 """Starts and ends the presenter mode, on one or two screens."""
 
 from collections.abc import Callable
+from math import inf
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QByteArray, QObject, QRect, Qt, QTimer
@@ -26,6 +27,9 @@ if TYPE_CHECKING:
 
 _WHY_SCALE = 1.5
 """In presenter mode, the text that explains an event below the cluster is larger by this factor."""
+
+_REST_S = 1.0
+"""How long the keys and the playback must rest before the forward key shows the answer to a question."""
 
 
 class PresenterMode(QObject):
@@ -67,6 +71,9 @@ class PresenterMode(QObject):
         self._own_theme = PROJECTOR
         self._shown_class: object = None
         session = window.context.session
+        self._moved_s = -inf
+        session.playback_changed.connect(self._note_movement)
+        self._plans.slide_shown.connect(self._note_movement)
         for signal in (session.state_changed, session.time_advanced, self._lessons.changed):
             signal.connect(self.update_note)
         self._plans.changed.connect(self.update_note)
@@ -76,12 +83,27 @@ class PresenterMode(QObject):
             plugged.connect(self._screens_changed)
 
     def forward(self) -> None:
-        """Go to the next important event, or to the next slide."""
-        controller = self._window.context.session
-        if self._plans.show is not None:
-            self._plans.show.forward()
+        """Go to the next important event, or to the next slide. Stop at an open question.
+
+        A slide shows the answer only after a rest, because a teacher who skips ahead presses once too often.
+        Without slides, time cannot pass the question, because the events would answer it.
+        """
+        controller, show, run = self._window.context.session, self._plans.show, self._lessons.run
+        is_asking = run is not None and run.current.question is not None
+        if show is not None:
+            is_hasty = controller.clock() - self._moved_s < _REST_S
+            is_shown = show.is_visible and not controller.session.playback.playing
+            if not (is_asking and is_shown and is_hasty):
+                show.forward()
+        elif is_asking:
+            controller.pause()
+            self._lessons.audience.ask_for_votes()
         else:
             controller.travel(controller.session.step_to_milestone)
+        self._note_movement()
+
+    def _note_movement(self) -> None:
+        self._moved_s = self._window.context.session.clock()
 
     def back(self) -> None:
         """Go to the previous important event, or to the previous slide."""

@@ -61,6 +61,8 @@ def begin(person: Person) -> SlideShow:
 
 def press(person: Person, *commands: str) -> None:
     for command in commands:
+        if command == "present-next":  # A hasty key does not pass a question.
+            person.clock.now_s += 2
         person.window.command_actions[command].trigger()
 
 

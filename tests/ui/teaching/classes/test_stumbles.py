@@ -1,14 +1,20 @@
 """What a teacher does without thinking must work: accept a default, type votes, press a key twice."""
 
+from pathlib import Path
+
 import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
 from raftviz.core.sim.actions.types import Crash
-from tests.ui.teaching.classes.test_class import dialog_of, person, press
+from raftviz.ui.teaching.lessons.polls.widgets import PollForm
+from tests.ui.teaching.classes.test_class import PLAN, begin, dialog_of, one_screen, person, press
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow
 
-__all__ = ["person"]
+__all__ = ["one_screen", "person"]
 
 
 @pytest.mark.parametrize("has_leader", [False, True])
@@ -22,3 +28,67 @@ def test_the_default_slide_needs_no_majority(person: Person, *, has_leader: bool
     dialog_of(person).submit()
     assert person.window.class_plans.plan is not None
     assert len(session.branch) == events
+
+
+def type_at(widget: QWidget, text: str) -> None:
+    """Give a widget the focus, and type a text. Each key goes to the widget that then has the focus."""
+    widget.activateWindow()
+    widget.setFocus()
+    for key in text:
+        QApplication.processEvents()
+        QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Return if key == "\n" else key)
+
+
+@pytest.mark.parametrize("place", ["only screen", "projector", "teacher's screen"])
+def test_typed_numbers_go_to_the_poll(
+    person: Person, request: pytest.FixtureRequest, place: str
+) -> None:
+    if place == "only screen":
+        request.getfixturevalue("one_screen")
+    begin(person)
+    press(person, "present")
+    window, run = person.window, person.window.lessons.run
+    is_console = place == "teacher's screen"
+    type_at(
+        window.presenter.console.cluster.stage.canvas if is_console else window.canvas, "12\n3\n"
+    )
+    assert run.progress.poll.hands == (12, 3)
+    assert (window.controller.selected, run.current.answers) == (None, {})
+
+
+def test_after_a_click_the_next_number_goes_to_the_next_answer(
+    person: Person, one_screen: None
+) -> None:
+    begin(person)
+    press(person, "present")
+    for text in ("12\n", "3"):
+        type_at(person.window.canvas, text)
+    assert [one.value() for one in person.window.findChild(PollForm).hands] == [12, 3]
+
+
+def test_another_field_keeps_its_digits(person: Person) -> None:
+    begin(person)
+    press(person, "poll")
+    field = QLineEdit(person.window)
+    field.show()
+    type_at(field, "12")
+    assert (field.text(), person.window.lessons.run.progress.poll.all) == ("12", 0)
+
+
+def test_a_held_key_stops_at_the_question_of_a_slide(person: Person, tmp_path: Path) -> None:
+    (tmp_path / "class.plan.md").write_text(PLAN.replace("#who-will-lead", ""))
+    begin(person)
+    run, forward = person.window.lessons.run, person.window.command_actions["present-next"]
+    for _ in range(12):
+        person.clock.now_s += 0.3
+        forward.trigger()
+    assert run.current.question is not None
+    press(person, "present-next")
+    assert run.current.question is None
+
+
+def test_without_slides_time_does_not_pass_a_question(person: Person) -> None:
+    person.window.lessons.ask_to_open("mine", "who-will-lead")
+    asked = person.session.cursor
+    press(person, "present", "present-next", "present-next")
+    assert person.session.cursor == asked

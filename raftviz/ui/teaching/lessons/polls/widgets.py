@@ -12,6 +12,7 @@ from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.number_input import DigitsInput, NumberInput
 from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.polls.vote_keys import VoteKeys
 
 _SHORT_ANSWER = 8
 
@@ -51,7 +52,6 @@ class PollForm(QWidget):
             hands.setValue(sum(run.progress.poll.hands[row : row + 1]))
             hands.setAccessibleName(f"Number of students for: {answer}")
             words.setBuddy(hands)
-            hands.returnPressed.connect(self.focusNextChild)
             hands.textChanged.connect(store)
             grid.addWidget(words, row, 0)
             if first is not None:
@@ -68,6 +68,7 @@ class PollForm(QWidget):
         self.again.setHidden(first is not None)
         for row, button in enumerate((self.done, self.again), len(answers)):
             grid.addWidget(button, row, 0, 1, 3)
+        VoteKeys(self, self.hands, self.done)
 
 
 def _grid(widget: QWidget, stretch: int) -> QGridLayout:
