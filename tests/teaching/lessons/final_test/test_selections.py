@@ -1,0 +1,89 @@
+"""Tests that a teacher limits to topics and to a number of questions, and rounds as homework."""
+
+import pytest
+
+from raftviz.teaching.homework.scoring import score
+from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.final_test.generator import final_test
+from raftviz.teaching.lessons.final_test.links import link_of, numbers_of_link, read_selection
+from raftviz.teaching.lessons.final_test.numbers import (
+    MOST_QUESTIONS,
+    TOPIC_NAMES,
+    Selection,
+    name_of_test,
+    number_of_test,
+    selection_of,
+)
+from raftviz.teaching.lessons.progress.evidence import Evidence
+from raftviz.teaching.rounds.topics import SUBJECTS
+from tests.teaching.homework.graded_class import HEAD, assignment, submission, work
+
+PRACTICE = f"{HEAD}- 6 points: [A](test:practice?topics=terms,commit&questions=3)\n"
+
+
+def test_tests_and_exams_have_the_same_topics():
+    assert (*SUBJECTS,) == TOPIC_NAMES
+
+
+@pytest.mark.parametrize(
+    "chosen",
+    [
+        Selection(),
+        Selection(("elections",), 1),
+        Selection(TOPIC_NAMES, MOST_QUESTIONS, is_practice=True),
+    ],
+)
+def test_a_selection_survives_its_link_and_the_name_of_a_test(chosen):
+    assert read_selection(link_of(chosen)) == chosen
+    for number in (chosen.numbers[0], chosen.numbers[-1]):
+        assert selection_of(number_of_test(name_of_test(number))) == chosen
+
+
+@pytest.mark.parametrize("number", [0, 20_000, 1_280_000, 13_420_000, 99_999_999])
+def test_a_number_without_a_selection_is_no_test(number):
+    assert number_of_test(name_of_test(number)) == 0
+
+
+@pytest.mark.parametrize(
+    "link",
+    [
+        "test:personal?questions=3",
+        "test:practice?topics=",
+        "test:practice?topics=comit",
+        "test:practice?topic=commit",
+        "test:practice?questions=0",
+        "test:practice?questions=21",
+        "test:practice?questions=2&questions=3",
+    ],
+)
+def test_a_wrong_link_is_refused(link):
+    with pytest.raises(ValueError, match="“"):
+        read_selection(link)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("link", "place", "edition"),
+    [
+        ("test:personal-2", 12, "ccc2740bf906a4c3"),
+        ("test:practice?questions=15", 7, "ed39bedba06c3b4a"),
+        ("test:personal-2?topics=elections&questions=6", 7, "a999d5df6f211fa8"),
+        ("test:personal-2?topics=commit&questions=5", 7, "a31f793be1832895"),
+        ("test:personal-2?topics=terms,replication,persistence&questions=12", 7, "0f6c38a33333e9e7"),
+    ],
+)  # fmt: skip
+def test_the_questions_of_a_link_never_change(link, place, edition):
+    assert edition_of(final_test(numbers_of_link(link)[place]).encode()) == edition
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("skill", "points"), [(1, 6), (0, 0)])
+def test_rounds_are_graded_by_their_first_answers(skill, points):
+    made = submission(evidence=work(skill, PRACTICE), text=PRACTICE)
+    (item,) = score(assignment(PRACTICE), made).items
+    assert (item.parts, item.points, item.fault) == (3, points, "")
+
+
+def test_an_untouched_test_has_the_chosen_number_of_questions():
+    made = submission(evidence=Evidence(), text=PRACTICE)
+    assert score(assignment(PRACTICE), made).items[0].parts == 3
