@@ -7,6 +7,7 @@ import attrs
 import click
 
 from raftviz.cli import output
+from raftviz.cli.exam import exam
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.grades import grades
 from raftviz.cli.open_window import open_lesson
@@ -38,6 +39,7 @@ def lessons() -> None:
     """List, check, create, print and open lessons, and report the answers of a class."""
 
 
+lessons.add_command(exam)
 lessons.add_command(grades)
 
 

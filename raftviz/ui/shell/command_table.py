@@ -17,6 +17,7 @@ from raftviz.ui.stage.playback import commands as time
 from raftviz.ui.stage.ring import commands as cluster
 from raftviz.ui.teaching.classes import commands as classes
 from raftviz.ui.teaching.decisions import commands as decisions
+from raftviz.ui.teaching.exams import commands as exams
 from raftviz.ui.teaching.home import commands as home
 from raftviz.ui.teaching.homework import commands as homework
 from raftviz.ui.teaching.lessons import commands as lessons
@@ -62,6 +63,7 @@ COMMANDS: tuple[Command, ...] = (
     *lessons.COMMANDS,
     *classes.COMMANDS,
     *homework.COMMANDS,
+    *exams.COMMANDS,
     *writing.COMMANDS,
     *lab.COMMANDS,
     *log.COMMANDS,

@@ -38,7 +38,7 @@ STAYING = frozenset((
     "larger", "smaller", "usual-size", "reduced-motion",
     "new", "new-live", "open", "open-folder", "recent", "paste-session", "import-log",
     "final-test", "weekly-bug", "class-plans",
-    "homework", "hand-in", "set-homework", "grade-homework",
+    "homework", "hand-in", "set-homework", "grade-homework", "exam",
     "students", "student-add", "student-remove", "forget-lessons", "class-report", "progress-table",
     "my-lessons", "own-lessons", "no-own-lessons",
 ))  # fmt: skip

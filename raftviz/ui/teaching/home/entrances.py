@@ -22,13 +22,13 @@ ENTRANCES = {
     ),
     "teach": Entrance(
         "Teach",
-        "Slides and pictures, homework, your own lessons",
+        "Slides, homework, exams, your own lessons",
         {
             "In a lecture": (
                 "export-picture", "class-plans", "add-slide", "present", "poll", "handout",
             ),
-            "Homework and progress": (
-                "set-homework", "grade-homework", "class-report", "progress-table", "students",
+            "Homework, exams and progress": (
+                "set-homework", "grade-homework", "exam", "class-report", "progress-table", "students",
             ),
             "Your own lessons": (
                 "write-lesson", "my-lessons", "record-acts", "own-lessons", "no-own-lessons",

@@ -1,0 +1,115 @@
+"""What a teacher chooses for an exam, and the questions that follow from it."""
+
+import secrets
+from collections.abc import Generator, Sequence
+from itertools import cycle, islice, zip_longest
+from pathlib import Path
+
+from raftviz.system.generators import result_of
+from raftviz.system.immutable import value
+from raftviz.system.plurals import counted
+from raftviz.teaching.exams.question import FORMS, QUESTION_POINTS, ExamQuestion, drawing_question
+from raftviz.teaching.rounds.topics import topics_of
+
+TITLE = "Exam: The Raft Consensus Algorithm"
+QUESTIONS, GROUPS = 3, 2
+"""The usual numbers of questions and groups."""
+MOST_QUESTIONS, MOST_SEED, LONGEST_TITLE = 10, 999_999_999, 120
+_MOST_FOR_A_RULE = 2
+
+QuestionCache = dict[tuple[str, str, int], ExamQuestion]
+"""The questions that were drawn, by the arguments of ``drawing_question``."""
+
+
+@value
+class ExamChoices:
+    """Everything that determines the questions of an exam.
+
+    ``topics`` are names for ``topics_of``. ``replaced`` has the numbers of the questions that the teacher has
+    replaced, in this order.
+    """
+
+    topics: tuple[str, ...]
+    questions: int
+    groups: int
+    seed: int
+    replaced: tuple[int, ...] = ()
+
+    @property
+    def options(self) -> str:
+        """The options with which ``raftviz lessons exam`` writes this exam again."""
+        text = (
+            f"--topics {','.join(self.topics)} --questions {self.questions} --groups {self.groups}"
+        )
+        return f"{text} --seed {self.seed}" + "".join(f" --replace {one}" for one in self.replaced)
+
+    def rules(self) -> list[str]:
+        """Return the id in ``TOPICS`` of each question. Raises ValueError with a message for the user."""
+        if self.questions > (most := most_questions(self.topics)):
+            raise ValueError(
+                f"these topics give at most {counted(most, 'question')}, not {self.questions}. "
+                "Choose more topics or fewer questions"
+            )
+        in_turn = zip_longest(
+            *(sorted(topics_of([name]), key=[*FORMS].index) for name in self.topics)
+        )
+        rules = [*dict.fromkeys(rule for turn in in_turn for rule in turn if rule)]
+        chosen = [*islice(cycle(rules), self.questions)]
+        for number in self.replaced:
+            if not 1 <= number <= self.questions:
+                raise ValueError(
+                    f"question {number} cannot be replaced, because the exam has {counted(self.questions, 'question')}"
+                )
+            after = rules.index(chosen[number - 1]) + 1
+            unused = (one for one in rules[after:] + rules[:after] if one not in chosen)
+            chosen[number - 1] = next(unused, chosen[number - 1])
+        return chosen
+
+
+@value
+class Exam:
+    """The questions of an exam, and the choices that led to them."""
+
+    choices: ExamChoices
+    questions: tuple[ExamQuestion, ...]
+
+    @property
+    def points(self) -> int:
+        """The possible points."""
+        return len(self.questions) * QUESTION_POINTS
+
+
+def most_questions(topics: Sequence[str]) -> int:
+    """Return how many questions an exam about these topics can have. Raises ValueError."""
+    return min(MOST_QUESTIONS, _MOST_FOR_A_RULE * len(topics_of(topics)))
+
+
+def random_seed() -> int:
+    """Return a seed that students cannot guess."""
+    return 1 + secrets.randbelow(MOST_SEED)
+
+
+def group_name(group: int) -> str:
+    """Return the name of a group, such as “Group A” for 0."""
+    return f"Group {chr(ord('A') + group)}"
+
+
+def key_path(path: Path) -> Path:
+    """Return the file of the key that belongs to the sheets in ``path``."""
+    return path.with_name(f"{path.stem}-key{path.suffix}")
+
+
+def drawing_exam(choices: ExamChoices, cache: QuestionCache) -> Generator[None, None, Exam]:
+    """Return an exam. Yield after each few milliseconds of work. Raises ValueError, as ``rules`` does."""
+    questions = []
+    for number, rule in enumerate(choices.rules(), 1):
+        drawn = rule, f"{choices.seed} {number} {choices.replaced.count(number)}", choices.groups
+        if drawn not in cache:
+            cache[drawn] = yield from drawing_question(*drawn)
+        questions.append(cache[drawn])
+    return Exam(choices, (*questions,))
+
+
+def draw_exam(choices: ExamChoices) -> Exam:
+    """Return the result of ``drawing_exam`` without pauses."""
+    return result_of(drawing_exam(choices, {}))

@@ -1,0 +1,193 @@
+"""Draw one question of an exam for all groups, from the recipes of the rounds.
+
+A question has three parts. In one or two of them the server acts, and in the others it holds back. So there are
+six patterns, and each group gets another one. Two groups that get neither the same nor the opposite pattern agree
+in a part with the probability 1/2: a neighbor's answer says nothing. This holds for up to three groups.
+"""
+
+from collections.abc import Generator
+from itertools import count
+from random import Random
+
+from raftviz.core.sim.decisions import decision as d
+from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.raft.algorithm import receive
+from raftviz.system.immutable import value
+from raftviz.teaching.exams.part import ExamPart, part_of
+from raftviz.teaching.rounds.situation import Situation, UnfitError
+from raftviz.teaching.rounds.topics import TOPICS, Recipe
+
+PARTS, PART_POINTS = 3, 3
+QUESTION_POINTS = PARTS * PART_POINTS
+MOST_GROUPS = 2 * PARTS
+MOST_ENTRIES = 8
+"""The length of the longest log that fits on a sheet."""
+
+_MOST_DRAWS = 200
+_DRAWS_FOR_VARIETY = 6
+"""After this number of draws, a part can have the same numbers as another part."""
+
+
+@value
+class QuestionForm:
+    """The heading and the task of the questions about a rule. Neither names the rule.
+
+    The topic ``related`` supplies situations, so that two parts are not alike. If ``asked`` is empty, each
+    part asks for the decision of its recipe.
+    """
+
+    title: str
+    task: str
+    related: str = ""
+    asked: str = ""
+
+
+_VOTE = "A server receives a RequestVote request. Decide whether it grants its vote."
+_COMMIT = "A leader receives a response from a follower. Give the leader's commitIndex afterwards."
+
+FORMS = {
+    "up-to-date": QuestionForm("Granting a vote", _VOTE),
+    "majority": QuestionForm(
+        "Winning an election",
+        "A candidate receives a response to its RequestVote request. Decide whether it becomes the leader.",
+    ),
+    "one-vote": QuestionForm("Requests for votes", _VOTE, "up-to-date"),
+    "terms": QuestionForm(
+        "Handling messages", "A server receives a message. Decide how it reacts."
+    ),
+    "step-down": QuestionForm(
+        "Remaining the leader", "A leader receives a message. Decide whether it remains the leader."
+    ),
+    "consistency": QuestionForm(
+        "Accepting entries",
+        "A server receives an AppendEntries request. Decide whether it accepts the request (success = true).",
+    ),
+    "conflicts": QuestionForm(
+        "Updating the log",
+        "A server receives an AppendEntries request. Write the terms of its whole log afterwards into the boxes.",
+        "consistency",
+        d.DELETE,
+    ),
+    "figure-8": QuestionForm("Committing at the leader", _COMMIT, "leader-commit"),
+    "follower-commit": QuestionForm(
+        "Committing at a follower",
+        "A server receives an AppendEntries request. Give the server's commitIndex afterwards.",
+    ),
+    "leader-commit": QuestionForm("Advancing the commit index", _COMMIT, "figure-8"),
+    "saving": QuestionForm(
+        "Persistent state",
+        "A server receives a request. Decide whether it must write to its disk (stable storage) before it responds.",
+    ),
+}
+"""The form for each id of ``TOPICS``. Within a broad topic, an exam takes them in this order."""
+
+
+@value
+class ExamQuestion:
+    """A question with the ``parts`` of each group."""
+
+    form: QuestionForm
+    parts: tuple[tuple[ExamPart, ...], ...]
+
+
+class _LongSituation(Situation):
+    """A situation with a longer past than in a round, so that its logs and terms vary more."""
+
+    def begin(self, leader: int) -> None:
+        everyone = self.me, self.a, self.b
+        for entries in (self.chance.randint(1, 2), self.chance.randint(0, 1)):
+            server = self.chance.choice(everyone)
+            self.elect(server, *everyone)
+            self.write(server, *everyone, times=entries)
+        self._values = [*range(1, 10)]
+        super().begin(leader)
+
+
+def drawing_question(topic: str, seed: str, groups: int) -> Generator[None, None, ExamQuestion]:
+    """Return a question about a topic. Yield after each few milliseconds of work.
+
+    Equal arguments give equal questions. Further groups do not change the parts of the first groups.
+    """
+    chance, form = Random(f"{topic} {seed}"), FORMS[topic]
+    own, related = TOPICS[topic], TOPICS[form.related or topic]
+    recipes = {
+        True: _two_recipes(chance, own.acts, related.acts),
+        False: _two_recipes(chance, own.holds_back, related.holds_back),
+    }
+    drawn: list[tuple[ExamPart, ...]] = []
+    seen: set[object] = set()
+    for pattern in _patterns(chance)[:groups]:
+        unused = {
+            acts: chance.sample(two[: pattern.count(acts)], pattern.count(acts))
+            for acts, two in recipes.items()
+        }
+        chosen = [unused[acts].pop() for acts in pattern]
+        parts: list[ExamPart] = []
+        while not parts or _answers(parts) in [_answers([*other]) for other in drawn]:
+            parts = []
+            for recipe in chosen:
+                parts.append(_draw_part(chance, recipe, form, seen))
+                yield
+        drawn.append((*parts,))
+    return ExamQuestion(form, (*drawn,))
+
+
+def _answers(parts: list[ExamPart]) -> list[object]:
+    return [part.answer for part in parts]
+
+
+def _patterns(chance: Random) -> list[tuple[bool, ...]]:
+    """Return for each group in which parts the server acts. Opposite patterns are three groups apart."""
+    first = []
+    for odd_part in chance.sample(range(PARTS), PARTS):
+        acts = chance.random() < 1 / 2
+        first.append(tuple(acts == (part == odd_part) for part in range(PARTS)))
+    opposite = [tuple(not acts for acts in pattern) for pattern in first]
+    return first + chance.sample(opposite, PARTS)
+
+
+def _two_recipes(
+    chance: Random, own: tuple[Recipe, ...], related: tuple[Recipe, ...]
+) -> list[Recipe]:
+    """Return the recipe that every group gets, and one for a second part, if possible with another reason."""
+    first = chance.choice(own)
+    others = [one for one in (*own, *related) if one is not first]
+    return [
+        first,
+        chance.choice([one for one in others if one.case is not first.case] or others or own),
+    ]
+
+
+def _draw_part(chance: Random, recipe: Recipe, form: QuestionForm, seen: set[object]) -> ExamPart:
+    """Return a part whose numbers are not in ``seen``, and add them."""
+    for attempt in count():
+        situation = _LongSituation(chance, chance.choice(recipe.sizes), chance.randrange(1, 10**6))
+        try:
+            part = _prepared(situation, recipe, form)
+        except UnfitError:
+            if attempt >= _MOST_DRAWS:
+                raise
+            continue
+        given = part.given
+        numbers = (recipe.case, given.servers, given.state[0], given.log, given.fields)
+        if numbers not in seen or attempt >= _DRAWS_FOR_VARIETY:
+            seen.add(numbers)
+            return part
+    raise AssertionError
+
+
+def _prepared(situation: Situation, recipe: Recipe, form: QuestionForm) -> ExamPart:
+    """Return the part of a recipe. Raises UnfitError if a sheet cannot show all that it depends on."""
+    decision, world = recipe.prepare(situation), situation.world
+    me, flight = decision.server, decision.flight
+    after = receive(world.cluster_of(me.id), me, flight.source, flight.message).server
+    is_saved = world.hosts[me.id].disk.durable == me.persistent
+    is_too_long = (
+        max(me.log.last_index, getattr(flight.message, "last_new_index", 0)) > MOST_ENTRIES
+    )
+    if decision.case is not recipe.case or is_too_long or not is_saved:
+        raise UnfitError
+    asked = form.asked or decision.name
+    return part_of(
+        asked, open_decisions(world, flight).get(asked, decision), after, len(world.hosts)
+    )

@@ -1,0 +1,19 @@
+"""The command with which a teacher prepares an exam."""
+
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import Command
+
+
+def _create_exam(context: AppContext) -> None:
+    from raftviz.ui.teaching.exams.dialog import ExamDialog  # noqa: PLC0415 - rarely needed
+
+    context.open_dialog(ExamDialog(context))
+
+
+COMMANDS: tuple[Command, ...] = (
+    Command(
+        "exam", "Create an exam…", "Lessons", ("Ctrl+Alt+X",),
+        "Choose topics, and save sheets to print for several groups, with a separate key.",
+        _create_exam,
+    ),
+)  # fmt: skip

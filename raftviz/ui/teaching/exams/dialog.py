@@ -1,0 +1,173 @@
+"""The dialog in which a teacher chooses an exam, looks at it, and saves it."""
+
+from collections.abc import Generator
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QFormLayout, QLineEdit, QWidget
+
+from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.system.atomic_write import write_atomically
+from raftviz.teaching.exams import exam as exams
+from raftviz.teaching.exams.question import MOST_GROUPS
+from raftviz.teaching.rounds.topics import SUBJECTS
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.buttons import CheckBox, push_button
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.combo_box import ComboBox
+from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
+from raftviz.ui.base.widgets.labels import field_label, text_label
+from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
+from raftviz.ui.base.widgets.number_input import SpinBox
+from raftviz.ui.base.widgets.plain_text import set_plain
+from raftviz.ui.teaching.exams.pages import PAPERS, ExamSheet, local_paper
+from raftviz.ui.teaching.exams.pdf_writer import exam_pdf
+from raftviz.ui.teaching.exams.preview import ExamPreview
+
+_TWO_FILES = "Saves two PDF files: the sheets of all groups, and the key."
+
+
+class ExamDialog(Dialog):
+    """Shows the choices at the left, and the pages of one group at the right."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__("Create an exam", context.window, width=1060, height=720)
+        self._context, self._replaced = context, list[int]()
+        self._cache: exams.QuestionCache = {}
+        self._drawing = BackgroundSteps(self, context.session.clock, lambda _: self._show(), ())
+        self.exam: exams.Exam | None = None
+        self.title = QLineEdit(exams.TITLE, maxLength=exams.LONGEST_TITLE)
+        self.topics = {name: CheckBox(title) for name, (title, _) in SUBJECTS.items()}
+        self.questions = SpinBox(1, exams.MOST_QUESTIONS, exams.QUESTIONS, "Each has three parts.")
+        self.groups = SpinBox(
+            1, MOST_GROUPS, exams.GROUPS, "Groups get other numbers and different answers."
+        )
+        self.seed = SpinBox(
+            0, exams.MOST_SEED, exams.random_seed(), "The same seed gives the same exam."
+        )
+        self.paper = ComboBox("Paper", ((one, one) for one in PAPERS), local_paper())
+        self.group, self.key = ComboBox("Preview"), CheckBox("Show the key")
+        self.preview, self.note = ExamPreview(self.replace), text_label()
+        self._save = push_button("Save…", self.ask_to_save)
+        self._save.setProperty("primary", "true")
+        self._arrange()
+        for box in self.topics.values():
+            box.setChecked(True)
+            box.toggled.connect(self._start_again)
+        for number in (self.questions, self.groups, self.seed):
+            number.valueChanged.connect(self._start_again if number is self.seed else self._draw)
+        shown = (self.title.textChanged, self.paper.activated, self.group.activated)
+        for changed in (*shown, self.key.toggled):
+            changed.connect(self._show)
+        self.finished.connect(self._drawing.stop)
+        self._draw()
+
+    def _arrange(self) -> None:
+        form, choices, pages = QFormLayout(), PageArea(), PageArea()
+        fields = {"Questions": self.questions, "Groups": self.groups, "Paper": self.paper}
+        for text, field in (fields | {"Seed": self.seed}).items():
+            form.addRow(field_label(text, field), field)
+        left = QWidget()
+        topics = (text_label("Topics", bold=True), *self.topics.values())
+        column_layout(left, *topics, 8, form, None, margins=(0, 0, 4, 0), spacing=8)
+        choices.setWidget(left)
+        choices.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        choices.setFixedWidth(left.sizeHint().width() + 20)
+        pages.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
+        pages.setAccessibleName("Pages")
+        pages.setWidget(self.preview)
+        shown = row_layout(None, field_label("Preview", self.group), self.group, self.key, None)
+        cancel = push_button("Cancel", self.reject)
+        column_layout(
+            self,
+            row_layout(None, field_label("Title", self.title), (self.title, 1)),
+            (row_layout(None, choices, (column_layout(None, shown, (pages, 1)), 1)), 1),
+            row_layout(None, (self.note, 1), cancel, self._save),
+            margins=18,
+            spacing=10,
+        )
+        cancel.setAutoDefault(False)
+        self._save.setDefault(True)
+        self.title.selectAll()
+        self.title.setFocus()
+
+    def replace(self, number: int) -> None:
+        """Replace the question with this number in all groups."""
+        self._replaced.append(number)
+        self._draw()
+
+    def _start_again(self) -> None:
+        self._replaced.clear()
+        self._draw()
+
+    def _draw(self) -> None:
+        """Draw the questions in the background. The previous pages stay visible meanwhile."""
+        topics = tuple(name for name, box in self.topics.items() if box.isChecked())
+        self.exam = None
+        self._drawing.stop()
+        self._save.setEnabled(False)
+        if not topics:
+            self.preview.show_sheet(None)
+            self._tell("Choose at least one topic.", "broken")
+            return
+        self.questions.setMaximum(exams.most_questions(topics))
+        count, groups = self.questions.value(), self.groups.value()
+        replaced = tuple(number for number in self._replaced if number <= count)
+        choices = exams.ExamChoices(topics, count, groups, self.seed.value(), replaced)
+
+        def drawing() -> Generator[None, None, None]:
+            self.exam = yield from exams.drawing_exam(choices, self._cache)
+
+        self._tell("Preparing the questions …")
+        self._drawing.begin_now(drawing())
+
+    def _show(self) -> None:
+        if self.exam is None:
+            return
+        groups = self.exam.choices.groups
+        group = max(0, min(self.group.currentIndex(), groups - 1))
+        if self.group.count() != groups:
+            self.group.clear()
+            self.group.addItems([*map(exams.group_name, range(groups))])
+            self.group.setCurrentIndex(group)
+        title, paper = self.title.text(), self.paper.currentText()
+        self.preview.show_sheet(ExamSheet(self.exam, title, paper, group, self.key.isChecked()))
+        self._save.setEnabled(True)
+        self._tell(_TWO_FILES)
+
+    def _tell(self, text: str, tone: str = "muted") -> None:
+        set_plain(self.note, text)
+        self.note.setProperty("tone", tone)
+        self.note.style().polish(self.note)
+
+    def ask_to_save(self) -> None:
+        """Ask for the file of the sheets, and save the exam."""
+        self._context.ask_for_new_file("Save exam", "PDF (*.pdf)", "exam.pdf", self.save, self)
+
+    def save(self, path: Path) -> None:
+        """Save the sheets and the key. Ask before replacing a key whose sheets do not exist."""
+        if path.suffix.lower() != ".pdf":
+            path = path.with_name(f"{path.name}.pdf")
+        key = exams.key_path(path)
+        if key.exists() and not path.exists():
+            replace = ("replace", "Replace", partial(self._write, path))
+            answers = (replace, ("cancel", "Cancel", lambda: None))
+            details = "The key of this exam is saved under this name."
+            ConfirmDialog(f"Replace {key.name}?", details, answers, self).open()
+        else:
+            self._write(path)
+
+    def _write(self, path: Path) -> None:
+        assert self.exam is not None
+        key, title, paper = exams.key_path(path), self.title.text(), self.paper.currentText()
+        try:
+            for file in (path, key):
+                OutputFile(file, OutputKind.PDF).check()
+            for file in (path, key):
+                write_atomically(file, exam_pdf(self.exam, title, paper, is_key=file is key))
+        except OSError as error:
+            self._tell(f"{file} cannot be written: {error.strerror or error}.", "broken")
+        else:
+            self.accept()
+            self._context.session.show_saved_file(path)

@@ -1,0 +1,68 @@
+"""Paints black text, lines and boxes on paper, in pixels of 1/96 inch.
+
+Each text gets a box, and becomes smaller if it does not fit. So the pages are the same with every font.
+"""
+
+from PySide6.QtCore import QPointF, QRectF, Qt
+from PySide6.QtGui import QFont, QPainter, QPen
+
+LEFT = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
+RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
+TOP = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignTop
+CENTER = Qt.AlignmentFlag.AlignCenter
+
+_FAMILIES = ("Helvetica", "Arial", "Liberation Sans", "Nimbus Sans", "sans-serif")
+_SMALLEST = 6
+
+
+class Paper:
+    """A painter that uses only black."""
+
+    def __init__(self, painter: QPainter) -> None:
+        self._painter = painter
+        self._font = QFont()
+        self._font.setFamilies(_FAMILIES)
+        self._font.setHintingPreference(QFont.HintingPreference.PreferNoHinting)
+
+    def text(
+        self,
+        box: QRectF,
+        text: str,
+        size: int = 13,
+        align: Qt.AlignmentFlag = LEFT,
+        *,
+        bold: bool = False,
+    ) -> QRectF:
+        """Paint a text in a box, and return the area that it covers."""
+        painter, flags = self._painter, align.value | Qt.TextFlag.TextWordWrap.value
+        self._font.setBold(bold)
+        for pixels in range(size, _SMALLEST - 1, -1):
+            self._font.setPixelSize(pixels)
+            painter.setFont(self._font)
+            needed = painter.boundingRect(box, flags, text)
+            if needed.height() <= box.height() + 1 and needed.width() <= box.width() + 1:
+                break
+        self._use_pen(1)
+        painter.drawText(box, flags | Qt.TextFlag.TextDontClip.value, text)
+        return needed
+
+    def line(self, left: float, right: float, y: float, width: float = 0.5) -> None:
+        """Paint a horizontal line."""
+        self._use_pen(width)
+        self._painter.drawLine(QPointF(left, y), QPointF(right, y))
+
+    def frame(self, box: QRectF, width: float = 1, radius: float = 0) -> None:
+        """Paint the outline of a box."""
+        self._use_pen(width)
+        self._painter.drawRoundedRect(box, radius, radius)
+
+    def cross(self, box: QRectF) -> None:
+        """Paint the diagonals of a box."""
+        self._use_pen(1.6)
+        self._painter.drawLine(box.topLeft(), box.bottomRight())
+        self._painter.drawLine(box.topRight(), box.bottomLeft())
+
+    def _use_pen(self, width: float) -> None:
+        pen = QPen(Qt.GlobalColor.black, width)
+        pen.setJoinStyle(Qt.PenJoinStyle.MiterJoin)
+        self._painter.setPen(pen)

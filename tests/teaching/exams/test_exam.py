@@ -1,0 +1,102 @@
+"""The key of an exam is Raft's answer to what the sheet shows, and neighbors cannot use each other's answers."""
+
+from collections import Counter
+from random import Random
+
+import pytest
+
+from raftviz.core.sim.decisions.decision import CASES
+from raftviz.teaching.exams.exam import ExamChoices, draw_exam
+from raftviz.teaching.exams.part import RULES, Given
+from raftviz.teaching.exams.question import FORMS, MOST_GROUPS, _patterns
+from raftviz.teaching.rounds.topics import SUBJECTS, TOPICS, topics_of
+
+
+def solve(given: Given) -> object:
+    """Answer a part with the paper's Figure 2, from the values on the sheet alone."""
+    shown = {
+        name: int(text) if text.isdigit() else text for name, text in (*given.state, *given.fields)
+    }
+    term, current, log = shown["term"], shown["currentTerm"], given.log
+    if given.decision == "step-down":
+        return term <= current
+    if given.decision == "lead":
+        votes = {*shown["votes so far"].strip("{}").split(", "), given.sender}
+        return term == current and shown["voteGranted"] == "true" and 2 * len(votes) > given.servers
+    if given.message == "RequestVote":
+        is_free = term > current or (
+            term == current and shown["votedFor"] in ("null", given.sender)
+        )
+        grants = is_free and (shown["lastLogTerm"], shown["lastLogIndex"]) >= (log[-1], len(log))
+        is_changed = term > current or (grants and shown["votedFor"] == "null")
+        return {"vote": grants, "save": is_changed}[given.decision]
+    if given.message == "AppendEntries response":
+        assert (term, shown["success"]) == (current, "true")
+        match = dict(given.progress) | {given.sender: shown["last confirmed index"]}
+        stored = sorted([len(log), *map(int, match.values())])[given.servers // 2]
+        is_own = stored and log[stored - 1] == current
+        return max(shown["commitIndex"], stored if is_own else 0)
+    before, after = shown["prevLogIndex"], log
+    accepts = term >= current and log[before - 1 : before] == (shown["prevLogTerm"],)
+    last_new = before + len(given.entries)
+    if accepts and log[before:last_new] != given.entries:
+        after = log[:before] + given.entries
+    if given.decision == "commit":
+        assert accepts
+        return max(shown["commitIndex"], min(shown["leaderCommit"], last_new))
+    return {"accept": accepts, "delete": after, "save": term > current or after != log}[
+        given.decision
+    ]
+
+
+def test_every_rule_has_a_topic_a_form_and_a_sentence_for_the_key() -> None:
+    assert {*topics_of(SUBJECTS)} == {*FORMS} == {*TOPICS}
+    assert {*RULES} == {*CASES.values()}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("topic", TOPICS)
+def test_the_sheet_determines_the_key_which_differs_between_groups(topic: str) -> None:
+    (question,) = draw_exam(ExamChoices((topic,), 1, 4, seed=1)).questions
+    keys = [tuple(part.answer for part in parts) for parts in question.parts]
+    assert keys == [tuple(solve(part.given) for part in parts) for parts in question.parts]
+    assert len({*keys}) == 4
+
+
+def test_each_group_has_its_own_pattern_with_both_outcomes() -> None:
+    patterns = _patterns(Random(1))
+    assert len({*patterns}) == MOST_GROUPS
+    assert all({*pattern} == {True, False} for pattern in patterns)
+
+
+def test_the_answer_of_a_neighbor_is_right_half_of_the_time() -> None:
+    drawn = [_patterns(Random(seed)) for seed in range(1000)]
+    agreed = Counter(
+        (group, part)
+        for patterns in drawn
+        for group in range(3)
+        for part in range(3)
+        if patterns[group][part] == patterns[(group + 1) % 3][part]
+    )
+    assert len(agreed) == 9
+    assert all(440 < count < 560 for count in agreed.values())
+
+
+def test_the_topics_take_turns() -> None:
+    rules = ExamChoices(("elections", "commit"), 3, 2, seed=1).rules()
+    assert rules == ["up-to-date", "figure-8", "majority"]
+
+
+def test_a_replaced_question_is_about_a_rule_that_the_exam_lacks() -> None:
+    rules = ExamChoices(("elections", "commit"), 3, 2, seed=1, replaced=(2,)).rules()
+    assert rules == ["up-to-date", "follower-commit", "majority"]
+
+
+@pytest.mark.slow
+def test_the_same_seed_gives_the_same_questions_except_a_replaced_one() -> None:
+    first, second = (
+        draw_exam(ExamChoices(("replication",), 2, 1, 7, replaced)).questions
+        for replaced in ((), (2,))
+    )
+    assert first[0] == second[0]
+    assert first[1] != second[1]
