@@ -611,7 +611,7 @@
       const tell = (told, weight, waiting = []) => Object.assign(this, { told, weight, waiting, since: now });
       if (!playing) {
         const [told, weight] = milestones[read - 1] ?? [0, data.plainWeight];
-        const isOwn = (isOnEvent || this.stops.includes(count)) && time === this.times[count];
+        const isOwn = isDeciding() || ((isOnEvent || this.stops.includes(count)) && time === this.times[count]);
         if (isOwn && count !== told) tell(count, data.plainWeight);
         else tell(told, weight);
       } else if (this.waiting.push(...milestones.slice(this.read, read))) {
@@ -634,14 +634,18 @@
       this.why.classList.toggle("broken", this.levels[told] === levels.VIOLATION);
       this.reached = Math.max(this.reached ?? 0, count);
       // A violation stays visible after the reader has gone back to its causes.
-      const newest = this.violations.findLastIndex(({ at }) => at[0] <= this.reached);
+      const newest = isAsking() ? -1 : this.violations.findLastIndex(({ at }) => at[0] <= this.reached);
       if (this.changes("cards", newest)) this.cards.forEach((card, at) => Object.assign(card, { hidden: at > newest, open: at === newest }));
       this.allWell.hidden = this.cards.length > 0 || !!question() || !panes.some((pane) => pane.cards.length);
       this.why.classList.toggle("playing", playing);
       const current = this.chapters.findLastIndex(([first]) => first <= count);
       if (this.changes("chapters", current, stage())) {
         const [last, end] = limit();
-        const isOpen = ([first, at]) => !question() || (at <= end && (this !== panes[0] || first <= last));
+        const isFact = (kind) => !isDeciding() && (kind === "event" || kind === "term");
+        const isPast = (first, at) => at <= end && (this !== panes[0] || first <= last);
+        const isOpen = ([first, at, , , kind]) => !question() || (isPast(first, at) && (!isAsking() || isFact(kind)));
+        this.parts.timeline.style.visibility = isDeciding() ? "hidden" : "";
+        this.parts.cluster.style.visibility = isDeciding() && this !== panes[0] ? "hidden" : "";
         this.links.forEach((link, at) => {
           link.hidden = !isOpen(this.chapters[at]);
           link.classList.toggle("current", at === current);
@@ -665,7 +669,11 @@
 
   /** The first question whose answer the reader cannot see yet. */
   const question = () => slide.passages.find((passage) => passage.question && !passage.isRevealed);
-  const stage = () => `${slide.passages.indexOf(question())} ${question()?.answer}`;
+  /** Whether a question waits for its answer. Then the page shows only facts. */
+  const isAsking = () => !!question() && question().answer === undefined;
+  /** Whether the reader decides for a server. Then the page shows only what this server knows now. */
+  const isDeciding = () => isAsking() && !!question().isDecision && !!question().isReached;
+  const stage = () => `${slide.passages.indexOf(question())} ${question()?.answer} ${isDeciding()}`;
   /** The number of events and the time up to which the reader can go now. */
   function limit() {
     const open = question();
@@ -805,6 +813,7 @@
   /** Go to a time. `pane` shows the state after `count` events, because several events can have one time. */
   function moveTo(at, pane, count) {
     const [last, end] = limit();
+    if (isDeciding()) [at, pane, count] = [end, panes[0], last];
     time = clamp(at, 0, end);
     isOnEvent = false;
     for (const one of panes) one.count = one === pane && at <= end ? count : one.countAt(time);
@@ -829,6 +838,7 @@
   /** Go to the next or the previous event of any branch. With `least`, skip less important events. */
   function step(direction, least = 0) {
     if (direction < 0 && trail.length && !panes[0].count) return offer(trail.at(-1)[1]);
+    if (isDeciding()) return;
     for (;;) {
       const fork = direction > 0 && forkAhead();
       if (fork && fork.at[0] === panes[0].count) return offer(fork);

@@ -9,6 +9,7 @@ from functools import partial
 
 from raftviz.core.explain.action_text import event_words
 from raftviz.core.explain.event_text import event_sentence
+from raftviz.core.explain.facts import fact_sentence
 from raftviz.core.explain.milestone_text import MilestoneText
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestones import Milestone, Topic, milestone_at
@@ -150,7 +151,7 @@ def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline
     """Return the sentence about the last event before a moment, or about a property that it violated."""
     if viewpoint := moment.secrecy.viewpoint:
         return Headline(_arrival(moment, viewpoint), "")
-    for violation in violations:
+    for violation in () if moment.secrecy.shows_only_facts else violations:
         if violation.event == moment.count - 1:
             sentence = f"{violation.property.title} is violated: {violation.explanation}"
             return Headline(sentence, "", is_violation=True)
@@ -174,6 +175,8 @@ def _arrival(moment: Moment, viewpoint: Viewpoint) -> str:
 def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
     """Return the sentence about the last event before a moment. ``milestone`` is that of this event."""
     record = moment.branch[moment.count - 1]
+    if moment.secrecy.shows_only_facts:
+        return Headline(fact_sentence(record, milestone, moment), "")
     if milestone and (sentence := MilestoneText(milestone, moment).sentence):
         section = _section(_main_reason(record)) if record.because else ""
         return Headline(sentence, _SECTIONS.get(milestone.kind, section))

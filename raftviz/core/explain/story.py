@@ -12,6 +12,7 @@ import attrs
 
 from raftviz.core.compare.leaderless_time import WorkingLeaders
 from raftviz.core.explain.action_text import act_sentence
+from raftviz.core.explain.facts import fact_sentence, is_told, status_change
 from raftviz.core.explain.milestone_text import MilestoneText, duration_words
 from raftviz.core.explain.outcomes import headline
 from raftviz.core.session.milestone_index import Milestones
@@ -20,7 +21,7 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, Moment, Record
-from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.host import Host
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 
@@ -36,7 +37,6 @@ _UNLISTED = frozenset({Topic.VOTE, Topic.DETOUR, Topic.COPY, Topic.REPAIR})
 _ON_THE_WAY = frozenset(
     {Topic.REQUEST, Topic.RETRY, Topic.APPEND, Topic.FIRST_COPY, Topic.MAJORITY}
 )
-_STATUS_WORDS = {"crashed": "crashed", "stopped": "was shut down", "paused": "was paused"}
 
 
 @value
@@ -88,7 +88,7 @@ class Story:
         self._leaders = WorkingLeaders(milestones.history, milestones.history.start)
         self._leaderless_us: int | None = None
         self._leaderless_terms = 0
-        self._texts: dict[tuple[int, bool], str] = {}
+        self._texts: dict[tuple[int, bool, bool], str] = {}
 
     def lines(self, moment: Moment) -> list[StoryLine]:
         """Return the story up to a moment of the branch."""
@@ -97,7 +97,8 @@ class Story:
             for milestone in self.milestones.between(self.branch, self._read, count):
                 self._add(milestone, self.branch[milestone.number])
             self._read = count
-        shown = [*islice(self._listed(count), MOST_LINES + 1)]
+        told = (item for item in self._listed(count) if is_told(item.milestones[0], moment))
+        shown = [*islice(told, MOST_LINES + 1)]
         lines = [(item.chapter, self._line(item, moment)) for item in shown]
         lines.sort(key=lambda pair: pair[1].number)
         story, chapter = [], None
@@ -198,7 +199,11 @@ class Story:
         if milestone.weight is Weight.BACKGROUND:
             text = f"{counted(total, 'background command')} {'was' if total == 1 else 'were'} committed."
         else:
-            key = milestone.number, moment.secrecy.hides_conclusions
+            key = (
+                milestone.number,
+                moment.secrecy.hides_conclusions,
+                moment.secrecy.shows_only_facts,
+            )
             text = self._texts.get(key) or self._texts.setdefault(
                 key, self._text(milestone, moment)
             )
@@ -209,7 +214,9 @@ class Story:
 
     def _text(self, milestone: Milestone, moment: Moment) -> str:
         record, naming = self.branch[milestone.number], moment.naming
-        before, after, event = record.before, record.after, record.event
+        after, event = record.after, record.event
+        if moment.secrecy.shows_only_facts:
+            return fact_sentence(record, milestone, moment)
         if milestone.kind is Topic.VIOLATION:
             violations = self.milestones.checker.violations_at(self.branch, milestone.number + 1)
             titles = dict.fromkeys(
@@ -218,15 +225,8 @@ class Story:
             return " ".join(f"{title} was violated." for title in titles)
         if milestone.kind is not Topic.ACTION:
             return MilestoneText(milestone, moment).line or headline(record, naming).sentence
-        if (
-            isinstance(before, Host)
-            and isinstance(after, Host)
-            and before.status is not after.status
-        ):
-            if "status" in after.unknown:
-                return f"The state of {naming.name(after.id)} is unknown from here on."
-            started = "restarted" if before.status is Status.CRASHED else "was resumed"
-            return f"{naming.name(after.id)} {_STATUS_WORDS.get(after.status_word, started)}."
+        if change := status_change(record, naming):
+            return change
         is_decision = any(one.reason is DECIDED for one in record.because)
         if isinstance(event, Acted) and not (isinstance(after, Host) or is_decision):
             return act_sentence(event, record.part, naming=naming)

@@ -49,6 +49,8 @@ def milestone_subject(
     """Return ``subject_of`` a moment after at least one event. ``milestone`` is that of the last event."""
     if viewpoint := explained.secrecy.viewpoint:
         return SentenceSubject(actors=(viewpoint.server,))
+    if explained.secrecy.shows_only_facts:
+        return NO_SUBJECT
     number = explained.count - 1
     record = explained.branch[number]
     actors = () if record.part == NETWORK or type(record.event) is Lost else (record.part,)

@@ -2,6 +2,7 @@
 
 import re
 from functools import partial
+from itertools import filterfalse
 
 import attrs
 
@@ -58,7 +59,11 @@ def _headline_without_terms(told: Headline, record: Record, moment: Moment) -> H
 
 
 def text_without_terms(text: str, moment: Moment) -> str:
-    """If a lesson hides terms, remove them from a text. Omit the sentences that need them."""
+    """If a lesson hides terms or servers, remove them from a text. Omit the sentences that need them."""
+    if "other_servers" not in moment.secrecy.details:
+        lines = (_BETWEEN_SENTENCES.split(line) for line in text.split("\n"))
+        kept = (" ".join(filterfalse(_NAMES_DETAIL["other_servers"].search, one)) for one in lines)
+        text = "\n".join(filter(None, kept))
     if not moment.secrecy.hides_terms:
         return text
     return "\n".join(filter(None, map(_line_without_terms, text.split("\n"))))

@@ -118,7 +118,7 @@ def server_lines(
         wait = "waits" if len(host.backlog) == 1 else "wait"
         yield f"{counted(len(host.backlog), 'message')} {wait} until the server resumes"
     if host.disk.writes:
-        yield "a disk write is not finished: in a crash, the server would lose this data"
+        yield "a disk write is not finished"
 
 
 def _partly_known(host: Host, naming: Naming) -> Iterator[str]:

@@ -57,6 +57,7 @@ class HeldEvent:
         secrecy = self._secrecy
         hidden = (
             secrecy.hides_conclusions,
+            secrecy.shows_only_facts,
             secrecy.shows_terms,
             secrecy.details,
             secrecy.unmarked_servers,

@@ -134,8 +134,9 @@ class HistoryCursor:
 
     @property
     def violations(self) -> list[Violation]:
-        """The violations of properties that happened before the displayed time."""
-        return self.checker.violations_at(self.branch, self.count)
+        """The violations of properties that happened before the displayed time. A question hides them."""
+        found = self.checker.violations_at(self.branch, self.count)
+        return [] if found and self.spoilers.secrecy.shows_only_facts else found
 
     def is_violation(self, number: int) -> bool:
         """Return whether the event with the index ``number`` has violated a property."""

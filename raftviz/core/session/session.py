@@ -135,10 +135,12 @@ class Session(HistoryCursor):
 
     @property
     def known_bookmarks(self) -> tuple[Bookmark, ...]:
-        """The bookmarks that can be shown. The name of a later bookmark could answer an open question."""
+        """The bookmarks that can be shown. The name of a bookmark could answer an open question."""
         moment = self.moment
         if not moment.secrecy.awaits_prediction:
             return self.bookmarks
+        if moment.secrecy.shows_only_facts:
+            return ()
         return tuple(one for one in self.bookmarks if one.time_us <= moment.known_us)
 
     @property
@@ -147,6 +149,8 @@ class Session(HistoryCursor):
         moment = self.moment
         if not moment.secrecy.awaits_prediction:
             return self.checker.violations
+        if moment.secrecy.shows_only_facts:
+            return []
         return self.checker.violations_at(self.branch, moment.known_count)
 
     @property

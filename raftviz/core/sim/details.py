@@ -35,6 +35,11 @@ BASIC_DETAILS: Details = frozenset({"other_servers", "roles", "timers", "heartbe
 
 USUAL_DETAILS: Details = BASIC_DETAILS | {"terms", "votes", "commits"}
 
+FACT_DETAILS: Details = BASIC_DETAILS | {
+    "terms", "votes", "voted_for", "commit_index", "indexes", "disks", "sessions", "snapshots",
+}  # fmt: skip
+"""The details that show what servers store and send. All others are conclusions, which a question hides."""
+
 LEVELS: tuple[Details, ...] = (BASIC_DETAILS, USUAL_DETAILS, frozenset(get_args(Detail)))
 """The levels of detail, from the fewest details to all of them."""
 

@@ -1,17 +1,20 @@
 """What raftviz must not show of a run, because it would answer an open question.
 
-Each ``Moment`` carries this value, so a function that describes a moment needs no other argument:
+Each ``Moment`` carries this value. Facts are what servers store and send, and what has happened. Everything
+that raftviz derives from them is a conclusion. There are three degrees:
 
-- Before it states a conclusion, such as “cannot commit”, it reads ``moment.secrecy.hides_conclusions``.
-- If it reads events after the moment, it stops at ``moment.known_count``, or reads ``moment.known``.
+1. ``hides_conclusions``, while a step leads to a question or plays its answer: no hints such as “cannot commit”.
+2. ``shows_only_facts``, while a question is asked. Its subject can be anything, so the inputs of all pictures
+   are reduced: the details to ``FACT_DETAILS``, the sentences to those of ``explain/facts.py``, and the
+   subject, the violations and the bookmarks to nothing. A mark that is made from them needs no check of its own.
+3. A ``Viewpoint``, while a student decides for a server: only what ``as_seen`` (``viewpoint.py``) returns.
 
-The state of the cluster and its past are not secret, because students need them to find the answer. The one
-exception is a ``Viewpoint``: then show only what ``as_seen`` (``viewpoint.py``) returns.
+Code that reads events after the moment stops at ``moment.known_count``, or reads ``moment.known``.
 """
 
 import attrs
 
-from raftviz.core.sim.details import USUAL_DETAILS, Details
+from raftviz.core.sim.details import FACT_DETAILS, USUAL_DETAILS, Details
 from raftviz.core.sim.units import NEVER
 from raftviz.system.immutable import value
 
@@ -50,6 +53,16 @@ class Secrecy:
     """The server whose knowledge is all that can be shown. Set it with ``seen_from``."""
     own_server: int = 0
     """The server for which the student has decided, or 0. The stage labels it “you”."""
+    shows_only_facts: bool = False
+    """Whether a question waits for its answer. Set it with ``only_facts``."""
+    given: Details = frozenset()
+    """The details that a step asks for by name. They stay visible, because its questions build on them."""
+
+    @property
+    def only_facts(self) -> "Secrecy":
+        """This secrecy while a question is asked."""
+        details = self.details & (FACT_DETAILS | self.given)
+        return attrs.evolve(self, hides_conclusions=True, shows_only_facts=True, details=details)
 
     def seen_from(self, viewpoint: Viewpoint) -> "Secrecy":
         """Return the secrecy of an open decision, with the same details."""
@@ -65,14 +78,14 @@ class Secrecy:
         return "terms" in self.details and not self.hides_terms
 
     @property
+    def before_answer(self) -> "Secrecy":
+        """This secrecy without hints and later events, for the time in which a run plays an answer."""
+        return attrs.evolve(self, hides_conclusions=True, known_count=0, known_us=0)
+
+    @property
     def with_open_question(self) -> "Secrecy":
-        """``OPEN_QUESTION`` with the same details and the same viewpoint."""
-        return attrs.evolve(
-            OPEN_QUESTION,
-            hides_terms=self.hides_terms,
-            details=self.details,
-            viewpoint=self.viewpoint,
-        )
+        """This secrecy for a picture that can be seen before its question is answered."""
+        return self.before_answer.only_facts
 
     @property
     def hides_later_events(self) -> bool:
@@ -87,5 +100,5 @@ class Secrecy:
 
 NO_SECRETS = Secrecy()
 
-OPEN_QUESTION = Secrecy(hides_conclusions=True, known_count=0, known_us=0)
+OPEN_QUESTION = NO_SECRETS.with_open_question
 """For a picture that can be seen before any of its questions is answered, for example on paper."""

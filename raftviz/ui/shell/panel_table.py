@@ -41,6 +41,8 @@ class PanelRow:
     """Whether the panel needs most of the width when a lesson shows it beside the timeline."""
     shows_run: bool = False
     """Whether the panel shows the state or the events of the run, so that an open decision must cover it."""
+    concludes: bool = False
+    """Whether the panel says why events happen or how the run ends, so that any question must cover it."""
 
     def create_view(self, context: AppContext) -> View:
         """Create the widget of the panel, and connect the signals that all panels have."""
@@ -197,10 +199,10 @@ PANELS = (
     PanelRow("inspector", _BESIDE, _inspector, shows_run=True),
     PanelRow("lessons", _BESIDE, _lesson),
     PanelRow("next-events", _BESIDE, _next_events, shows_run=True),
-    PanelRow("why", _BESIDE, _why, shows_run=True),
-    PanelRow("branches", _BESIDE, _branches, shows_run=True),
+    PanelRow("why", _BESIDE, _why, shows_run=True, concludes=True),
+    PanelRow("branches", _BESIDE, _branches, shows_run=True, concludes=True),
     PanelRow("what-happened", _BESIDE, _log_report),
-    PanelRow("rules", _BESIDE, _rules, shows_run=True),
+    PanelRow("rules", _BESIDE, _rules, shows_run=True, concludes=True),
     PanelRow("variants", _BESIDE, _variants),
     PanelRow("counterexample-search", _BESIDE, _search),
     PanelRow("election-timeouts", _BESIDE, _election_timeouts, is_wide=True),

@@ -47,6 +47,8 @@ class ViewUpdater(QObject):
     def _show_state(self) -> None:
         """Update all panels after an event, an edit, or a change of the displayed time."""
         window, session = self._window, self._controller.session
+        if self._compare.showing and session.spoilers.secrecy.viewpoint:
+            self._compare.toggle()  # A comparison shows more than the deciding server knows.
         if self._compare.showing:
             self._compare.show_moment()
         else:
@@ -59,12 +61,15 @@ class ViewUpdater(QObject):
         window.context.update_actions()
 
     def _cover_panels(self, session: Session) -> None:
-        """While a student decides for a server, cover the panels that show more than it knows."""
-        viewpoint, text = session.spoilers.secrecy.viewpoint, ""
-        if viewpoint:
-            name = session.history.naming.name(viewpoint.server)
-            text = f"Until you have decided, you see only what {name} knows."
+        """Cover the panels that could answer a question, or that show more than a deciding server knows."""
+        secrecy = session.spoilers.secrecy
         for row in PANELS:
+            text = ""
+            if secrecy.viewpoint:
+                name = session.history.naming.name(secrecy.viewpoint.server)
+                text = f"Until you have decided, you see only what {name} knows."
+            elif secrecy.shows_only_facts and row.concludes:
+                text = "Answer the question first. This panel could reveal the answer."
             if row.shows_run:
                 self._window.docks[row.id].cover(text)
 

@@ -23,11 +23,13 @@ def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
         if isinstance(block, Question) and not progress.is_revealed(at)
     }
     # A step can also hide what would answer a later question, or what students have not learned yet.
-    change = progress.step.details
-    hides = bool(questions) or any(
-        one.hides_conclusions for one in progress.step.all(ViewDirective)
+    change, directives = progress.step.details, [*progress.step.all(ViewDirective)]
+    secrecy = Secrecy(
+        bool(questions) or any(one.hides_conclusions for one in directives),
+        hides_terms="terms" in change.hidden,
+        details=change.applied_to(level),
+        given=frozenset(detail for one in directives for detail in one.details.shown),
     )
-    secrecy = Secrecy(hides, hides_terms="terms" in change.hidden, details=change.applied_to(level))
     if not questions:
         return secrecy
     secrecy = without_answers(secrecy, questions.values())
@@ -36,6 +38,8 @@ def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
     # To find a bug, students experiment and move freely in time.
     if asked is None or asked.about_bug:
         return attrs.evolve(secrecy, unmarked_servers=unmarked)
+    if progress.block_index not in progress.answers:
+        secrecy = secrecy.only_facts
     position = progress.position
     return attrs.evolve(
         secrecy,

@@ -53,6 +53,12 @@ class Prediction:
         decision = question.decision if isinstance(question, model.DecisionQuestion) else None
         return decision.viewpoint if decision else None
 
+    def is_asked_after(self, moment: Moment) -> bool:
+        """Return whether readers can see a moment before they answer."""
+        if moment.branch is self.known.branch:
+            return moment.count <= self.asked.count
+        return moment.time_us <= self.asked.time_us
+
     def is_open_at(self, moment: Moment) -> bool:
         """Return whether readers can see a moment before they see the answer."""
         if moment.branch is self.known.branch:
@@ -110,14 +116,16 @@ class SharedRun:
     def moments(self, stretch: Stretch) -> Iterator[Moment]:
         """Yield the moments of a stretch. Those that readers can see before an answer keep it secret."""
         questions = [one for one in self.passages if isinstance(one, Prediction)]
-        secret = self.secrecy.with_open_question
+        asking, playing = self.secrecy.with_open_question, self.secrecy.before_answer
         for moment in stretch.moments(self.secrecy):
             unanswered = [one for one in questions if one.is_open_at(moment)]
             views = (one.viewpoint for one in unanswered if one.asked.count == moment.count)
             if viewpoint := next(filter(None, views), None):
-                yield attrs.evolve(moment, secrecy=secret.seen_from(viewpoint))
+                yield attrs.evolve(moment, secrecy=asking.seen_from(viewpoint))
+            elif any(one.is_asked_after(moment) for one in unanswered):
+                yield attrs.evolve(moment, secrecy=asking)
             else:
-                yield attrs.evolve(moment, secrecy=secret) if unanswered else moment
+                yield attrs.evolve(moment, secrecy=playing) if unanswered else moment
 
 
 def sides_of(session: Session) -> tuple[HistoryCursor, ...]:
@@ -280,7 +288,8 @@ def predicted(cursor: HistoryCursor, asked: Cursor, question: model.Question) ->
     record = branch[known.count - 1] if is_due else None
     because = f"This has not happened by {ms_text(int(known.time_us), 0)} ms." if until else ""
     if record is not None:
-        violated = [one for one in simulator.violations if one.event == known.count - 1]
+        found = cursor.checker.violations_at(branch, known.count)
+        violated = [one for one in found if one.event == known.count - 1]
         sentences = [one.sentence for one in record.because] or [
             headline(record, cursor.history.naming).sentence
         ]

@@ -209,11 +209,13 @@ class CompareView(QWidget):
         comparison, sides = beside.comparison, self._names(beside)
         left, right = (beside.cursor(kind).moment for kind in BOTH_SIDES)
         passed = beside.passed_differences
-        groups = difference_groups(left, right)
+        is_asking = left.secrecy.shows_only_facts or right.secrecy.shows_only_facts
+        groups = {} if is_asking else difference_groups(left, right)
         broken = [beside.cursor(kind).violations for kind in BOTH_SIDES]
         violated = tuple(found[-1].property.title if found else "" for found in broken)
         text = summary(left, right, groups, sides, violated, have_diverged=passed > 0)
         text = text_without_terms(text, left)
+        text = "The differences appear after the answer." if is_asking else text
         cursors = [beside.cursor(kind) for kind in BOTH_SIDES]
         can_be_played = any(cursor.is_recording and not cursor.at_end for cursor in cursors)
         self.summary.setText(
@@ -227,12 +229,13 @@ class CompareView(QWidget):
         if text and all(cursor.at_end and not cursor.is_recording for cursor in cursors):
             text += " Press Space to continue both branches."
         self.divergence.setText(text)
-        self.divergence.setVisible(bool(text))
+        self.divergence.setVisible(bool(text) and not is_asking)
+        self._details.setVisible(not is_asking)
         self.differences.show_differences(groups, sides)
         servers = frozenset(
             part for rows in groups.values() for row in rows for part in row.parts if part > 0
         )
-        label = text_without_terms(divergence_label(comparison, sides), left)
+        label = "" if is_asking else text_without_terms(divergence_label(comparison, sides), left)
         for kind, pane in self.panes.items():
             pane.show_differences(servers, beside.cursor(kind.other).moment, comparison, label)
         if self._chosen is not None and self._explained != _version(beside):
@@ -343,7 +346,7 @@ def _violation_to_explain(cursor: HistoryCursor) -> Violation | None:
     """
     if cursor.violations:
         return cursor.violations[-1]
-    if not cursor.is_recording:
+    if not cursor.is_recording or cursor.moment.secrecy.shows_only_facts:
         return None
     return next(iter(cursor.checker.violations_at(cursor.branch, cursor.moment.known_count)), None)
 

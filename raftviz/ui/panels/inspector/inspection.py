@@ -77,7 +77,10 @@ def field_row(part: Host | Client, field: PartField, text: str, title: str = "")
 
 
 def without_terms(inspection: Inspection, moment: Moment) -> Inspection:
-    """If a lesson hides terms, remove them from all texts, and omit the rows about them."""
+    """Omit what a lesson hides: commits while it asks a question, and terms with the rows about them."""
+    if moment.secrecy.shows_only_facts and "commits" not in moment.secrecy.details:
+        facts = tuple(row for row in inspection.rows if row.title != "committed")
+        inspection = attrs.evolve(inspection, rows=facts)
     if not moment.secrecy.hides_terms:
         return inspection
     plain = partial(text_without_terms, moment=moment)

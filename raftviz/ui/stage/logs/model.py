@@ -363,6 +363,7 @@ def _row(state: StageState, committed: Committed, inputs: _Inputs, server: int) 
         snapshot_state(host) if "snapshots" in details else "",
         is_crashed,
         host.unknown,
+        state.moment.secrecy.shows_only_facts,
     )
     return LogRow(server, _head(state, host), body, band_end, tuple(arrivals))
 

@@ -19,7 +19,8 @@ def table_words(state: StageState, table: LogsTable) -> str:
     naming, leaders = state.moment.naming, leaders_of(state.cluster.hosts)
     leader = f"Leader: {naming.name(leaders[0].id)}" if leaders else "No leader"
     committed = state.moment.committed.last_index
-    words = f"{leader}. Last committed entry: {committed or 'none'}. Last entry: {table.last_index or 'none'}."
+    commits = f" Last committed entry: {committed or 'none'}." * ("commits" in table.details)
+    words = f"{leader}.{commits} Last entry: {table.last_index or 'none'}."
     counts = [
         tally.words(tally.next_to_commit, naming)
         if tally.leader == leaders[0].id or tally.next_to_commit > committed
@@ -106,14 +107,17 @@ def _title(entry: Entry, naming: Naming) -> str:
 
 def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[str]:
     naming, index, server = state.moment.naming, entry.index, host.server
-    lines = [_title(entry, naming), _commit_words(state, host, entry)]
+    lines, concludes = [_title(entry, naming)], not state.moment.secrecy.shows_only_facts
+    if "commits" in state.details:
+        lines.append(_commit_words(state, host, entry))
     if "durable" in host.unknown:
         lines.append("The recording does not show whether the entry is on disk.")
     elif index <= durable_index(host):
         lines.append("On disk.")
     else:
-        lines.append("Not on disk yet. The entry would be lost if the server crashed now.")
-    for leader in leaders_of(state.cluster.hosts)[:1]:
+        loss = " The entry would be lost if the server crashed now." * concludes
+        lines.append(f"Not on disk yet.{loss}")
+    for leader in leaders_of(state.cluster.hosts)[:1] if concludes else ():
         term = leader.server.log.term_at(index)
         if index > leader.server.log.snapshot_index and term != entry.term:
             held = "no entry" if term is None else f"an entry from term {term}"

@@ -121,7 +121,9 @@ def stage_state(
     If a student decides for a server, the state and its moment contain only what this server knows.
     """
     if moment.secrecy.viewpoint:
-        moment, broken, preview = as_seen(moment), NOTHING_BROKEN, None
+        moment, preview = as_seen(moment), None
+    if moment.secrecy.shows_only_facts or moment.secrecy.viewpoint:
+        broken = NOTHING_BROKEN
     whole, history, secrecy = moment.state, moment.history, moment.secrecy
     cluster = _shown_part(whole, secrecy.details)
     network, hosts = preview or cluster.network, cluster.hosts

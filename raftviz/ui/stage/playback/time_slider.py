@@ -4,6 +4,7 @@ from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
+from raftviz.core.explain.facts import is_told
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.termless_text import without_terms
 from raftviz.core.session.milestone_index import moment_after
@@ -93,10 +94,12 @@ class TimeSlider(QWidget):
         """Return the marks with their positions, from left to right. Of close marks, the heaviest stays."""
         branch, gap = self._controller.session.branch, 3.5 * _MARK * self._scale
         marks: list[tuple[float, Milestone]] = []
-        is_deciding = self._controller.session.spoilers.secrecy.viewpoint
-        for one in () if is_deciding else self._milestones:
+        moment = self._controller.session.moment
+        for one in () if moment.secrecy.viewpoint else self._milestones:
             if one.number >= len(branch):
                 break
+            if not is_told(one, moment):
+                continue
             x = self.x_of(branch[one.number].time_us)
             if not marks or x - marks[-1][0] >= gap:
                 marks.append((x, one))

@@ -18,6 +18,7 @@ from raftviz.raft.server import role_name
 from raftviz.system.plurals import counted
 from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.model.state import is_shown
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.touch.offers import suitable_offers
 
@@ -92,6 +93,8 @@ def accessible_things(
     signs = {sign.id: sign for sign in picture.messages}
     # A still picture omits the background traffic. Screen readers find it at its sender.
     for number, flight in sorted(state.flights.items()):
+        if not is_shown(flight, moment.secrecy.details):
+            continue
         sign, picked = signs.get(number), PickedMessage(number)
         _, *rest = item_lines(moment, time_us, picked).split("\n")
         says = sign.way.look.says if sign and not sign.face.is_routine else ""

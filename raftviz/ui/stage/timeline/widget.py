@@ -150,9 +150,9 @@ class TimelineView(TimeChart):
         head = max(end_us, moment.time_us if at_end else 0, self.head_us if same else 0)
         self._window.begins_us = moment.branch.begins_us
         self._window.show(moment.time_us, head, self._grain())
-        key = (
-            context_key(moment.history, moment.branch, self._marked) if self.shows_branches else ()
-        )
+        # The name of another branch often says how the run ends.
+        has_context = self.shows_branches and not moment.secrecy.shows_only_facts
+        key = context_key(moment.history, moment.branch, self._marked) if has_context else ()
         if key != self._company_of:  # Other branches or bookmarks have changed.
             self._company_of = key
             self._context = (

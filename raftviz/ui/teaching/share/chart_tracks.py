@@ -104,10 +104,11 @@ def _timeline(
         index, scale, lanes, end_us, style, TimelineContext(marked=tuple(bookmarks))
     )
     picture = _for_page(picture, index, stretch, run)
+    asked = [one.asked.count for one in run.passages if isinstance(one, Prediction)]
     violations = [
         (one.time_us, sorted(one.servers), run.secrecy.property_name(one.property.title))
         for one in stretch.violations
-        if one.event >= stretch.start.count
+        if one.event >= max([stretch.start.count, *asked])
     ]
     pills, words = placed_labels(index, picture, style, violations, terms=run.secrecy.shows_terms)
 

@@ -57,8 +57,8 @@ class SentenceTracks:
         self._repeated: dict[object, _Texts] = {}
         self._silence = Track()
         self._before_us = int(stretch.start.time_us)
-        self._secret: Moment | None = None
-        """The last moment that readers can see before they know the answer to a question."""
+        self._secret: dict[bool, Moment] = {}
+        """The last moments that readers can see before they give an answer (True), and before they know it."""
 
     @property
     def data(self) -> dict[str, object]:
@@ -81,7 +81,7 @@ class SentenceTracks:
         """Add the texts after the first ``count`` events of the page. The last one ``violated`` properties."""
         last = moment.last
         if moment.secrecy.hides_conclusions:
-            self._secret = moment
+            self._secret[moment.secrecy.shows_only_facts] = moment
         if not count:
             texts = self._about(self._milestones.told_moment(moment), violated, has_steps=True)
         elif last and self._is_repeated(moment, last) and not violated:
@@ -105,14 +105,14 @@ class SentenceTracks:
         return is_routine and len(because) == 1 and because[0].reason.id in _REPEATED
 
     def _about(self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool) -> _Texts:
-        # The reasons of the last event can be those of a server that the reader must not see.
-        last, number = None if moment.secrecy.viewpoint else moment.last, self._texts.number
+        secrecy, number = moment.secrecy, self._texts.number
+        last = None if secrecy.shows_only_facts or secrecy.viewpoint else moment.last
         if last is None or has_steps or violated:
             told = moment_headline(moment, violated)
         else:
             told = milestone_headline(moment, self._by_count.get(moment.count))
         details = " ".join([one.sentence for one in last.because]) if last else ""
-        if not moment.secrecy.shows_terms:
+        if not secrecy.shows_terms:
             told, details = without_terms(told, moment), text_without_terms(details, moment)
             has_steps = False
         level = notability(last) if last else Notability.ROUTINE
@@ -121,14 +121,14 @@ class SentenceTracks:
             number(told.sentence),
             number(told.section),
             number(details),
-            number(decision_line(moment)) if has_steps and not moment.secrecy.viewpoint else 0,
+            number(decision_line(moment)) if has_steps and last else 0,
         )
 
     def story(self, secrecy: Secrecy) -> Iterator[StoryLine]:
         """Yield the lines of the story that are about events of the page, with the headings of their terms."""
-        stretch, secret, heading = self._stretch, self._secret, None
+        stretch, heading = self._stretch, None
         lines = self._lines(stretch.moment(stretch.end.count))
-        if secret is not None:
+        for secret in sorted(self._secret.values(), key=lambda one: -one.count):
             lines = [*self._lines(secret), *(one for one in lines if one.number >= secret.count)]
         for line in lines:
             if line.is_heading:

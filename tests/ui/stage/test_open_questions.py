@@ -1,0 +1,247 @@
+"""What the stage draws and says while a question is asked contains facts, and no conclusion."""
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+import attrs
+import pytest
+
+from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.story import Story
+from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.tooltips import item_lines
+from raftviz.core.session.selection import PickedClient, PickedMessage, PickedServer
+from raftviz.core.session.session import Session
+from raftviz.core.sim.history import Moment
+from raftviz.system.generators import result_of
+from raftviz.teaching.homework.own_question import question_lesson
+from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.final_test.generator import final_test
+from raftviz.teaching.lessons.final_test.question import RoundQuestion
+from raftviz.teaching.lessons.model import Lesson, ViewDirective
+from raftviz.teaching.lessons.parsing.parser import decode_lesson
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.slides.class_plan import read_plan
+from raftviz.teaching.lessons.slides.slides import PreparedSlide, preparing
+from raftviz.teaching.lessons.source import final_test_source
+from raftviz.teaching.rounds.round import draw_round
+from raftviz.teaching.rounds.topics import TOPICS
+from raftviz.ui.base.theme.entry_tile import TileLook
+from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.model import logs_table
+from raftviz.ui.stage.logs.pieces import BandLook, Piece, SignLook, TextLook
+from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.logs.words import cell_words, row_words, table_words
+from raftviz.ui.stage.model.frame import still_frame
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.screen_reader_text import summary
+from tests.core.session.stories import shipped as played
+from tests.course import shipped_lessons
+from tests.random_runs import runs
+from tests.ui.teaching.share.pages import block_of, write_page
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped", "qapp")]
+
+NUMBERS = range(1, 1 + runs(1, 30))
+
+PLANS = sorted((Path(__file__).parents[3] / "lessons").glob("*.plan.md"))
+
+OWN_QUESTION = """---
+title: Figure 8
+---
+
+- 2 min: **A vote**
+
+  ```{moment}
+  scenario: figure-8
+  at: TIME
+  ```
+
+  ```{predict} x=2 is on three of five servers. Is it committed?
+  - [ ] Yes
+  - [x] No
+  ```
+"""
+
+CONCLUSION = re.compile(
+    r"\bcommit(ted|s)?\b(?! index)|majority|violat|overwr|deleted|\b(cannot|will|safe)\b|would (be )?los"
+    r"|confirmed,|old term|because (?!the link|S\d (had crashed|is paused))",
+    re.IGNORECASE,
+)
+
+SETTING = re.compile(r"the bug “[^”]*”|between commit and apply|applies committed entries after")
+"""The names of settings are facts."""
+
+FACT_SIGNS = {
+    "crown", "crashed", "paused", "border", "slot", "memory", "row", "unknown",
+    "commit_index", "match_index", "next_index",
+}  # fmt: skip
+
+
+def own_plan() -> bytes:
+    """Return a plan with a teacher's question about part (c) of Figure 8."""
+    time_us = next(one.time_us for one in played("figure-8").bookmarks if "(c)" in one.name)
+    return OWN_QUESTION.replace("TIME", f"{time_us / 1000:.3f}ms").encode()
+
+
+def drawn_logs(moment: Moment) -> list[Piece]:
+    table = logs_table(still_frame(moment).state)
+    return logs_pieces(table, grid_for(table, LogsRoom(600, 400, 13, 13)))
+
+
+def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
+    """Yield the marks and the texts that conclude, even if the stage is told about all violations."""
+    violations = session.checker.violations_at(moment.branch, moment.count)
+    told = session.milestones.told_moment(moment)
+    frame = still_frame(moment, violations, subject_of(told, violations))
+    state, ring = frame.state, cluster_picture(frame, (500, 400), 1.0)
+    yield from (one for one in ring.islands if one.island.can_commit is not None)
+    yield from (one for one in state.servers if one.is_broken)
+    table = logs_table(state, frame.subject)
+    looks = [one.look for one in logs_pieces(table, grid_for(table, LogsRoom(600, 400, 13, 13)))]
+    texts = [one.text for one in looks if isinstance(one, TextLook)]
+    texts += [moment_headline(one, violations).sentence for one in (told, moment)]
+    texts += [summary(moment), table_words(state, table)]
+    if (
+        not moment.secrecy.viewpoint
+    ):  # A deciding server has a halo, and knows its own commit index.
+        yield from ring.halos
+        yield from (one for one in looks if isinstance(one, BandLook))
+        yield from (one for one in looks if isinstance(one, TileLook) and one.is_dashed)
+        yield from (
+            one for one in looks if isinstance(one, SignLook) and one.shape not in FACT_SIGNS
+        )
+        texts += [one.text for one in Story(session.milestones, moment.branch).lines(moment)]
+        texts += tooltips(moment)
+        texts += [
+            cell_words(state, table, row, index)
+            for row in table.rows
+            for index in range(1, table.last_index + 1)
+        ]
+    yield from (text for text in texts if CONCLUSION.search(SETTING.sub("", text)))
+
+
+def tooltips(moment: Moment) -> list[str]:
+    state = still_frame(moment).state
+    cluster, table = state.cluster, logs_table(state)
+    picked = [
+        *map(PickedServer, cluster.hosts),
+        *map(PickedClient, cluster.clients),
+        *map(PickedMessage, cluster.flights),
+    ]
+    rows = [text_without_terms(row_words(state, row), moment) for row in table.rows]
+    return [*rows, *(item_lines(moment, moment.time_us, one) for one in picked)]
+
+
+def run_conclusions(run: LessonRun) -> list[object]:
+    """Return the conclusions at the asked question. To find a bug, students need them."""
+    question, session = run.current.question, run.session
+    if question is None or question.about_bug or run.current.block_index in run.current.answers:
+        return []
+    if any("commits" in one.details.shown for one in run.current.step.all(ViewDirective)):
+        return []
+    shown = *session.violations, *session.known_violations, *session.known_bookmarks
+    return [
+        (question.question, one) for one in (*shown, *stage_conclusions(session, session.moment))
+    ]
+
+
+def lesson_conclusions(lesson: Lesson) -> list[object]:
+    run, found, asked = LessonRun(lesson), [], set()
+    for number, step in enumerate(lesson.steps):
+        if number and not run.next():
+            run.begin(number)
+        solving = run.solving(step)
+        while True:
+            if run.current.question is not None and (number, run.current.block_index) not in asked:
+                asked.add((number, run.current.block_index))
+                found += run_conclusions(run)
+            if next(solving, True):
+                break
+    return found
+
+
+def slides_of(plan: bytes, folder: Path | None = None) -> list[PreparedSlide]:
+    return [
+        *filter(None, (result_of(preparing(one, folder, ())) for one in read_plan(plan).slides))
+    ]
+
+
+def test_the_lessons_ask_without_conclusions() -> None:
+    found = [one for file in shipped_lessons() for one in lesson_conclusions(file.lesson)]
+    assert not found, "\n".join(map(str, found))
+
+
+@pytest.mark.parametrize("number", NUMBERS)
+def test_a_final_test_asks_without_conclusions(number: int) -> None:
+    for test in (number, 3336 + number, 10_000 + number):
+        assert lesson_conclusions(read_file(final_test_source(test, ()))) == []
+
+
+@pytest.mark.parametrize("number", NUMBERS)
+def test_rounds_ask_without_conclusions(number: int) -> None:
+    steps = [
+        RoundQuestion("why-agree", draw_round(topic, number, 5)).step(at)
+        for at, topic in enumerate(TOPICS, 1)
+    ]
+    head = final_test(number, ()).partition("\n# ")[0]
+    text = "\n".join((head, *steps))
+    assert lesson_conclusions(decode_lesson(text.encode(), "")) == []
+
+
+@pytest.mark.parametrize("plan", [*PLANS, None], ids=lambda plan: plan.name if plan else "own")
+def test_slides_ask_without_conclusions(plan: Path | None) -> None:
+    found = []
+    for slide in slides_of(plan.read_bytes(), plan.parent) if plan else slides_of(own_plan()):
+        at = 0
+        while slide.run is not None and slide.has_stop(at):
+            slide.restore(slide.stops[at])
+            found += run_conclusions(slide.run)
+            at += 1
+    assert found == []
+
+
+def test_an_own_question_in_homework_asks_without_conclusions() -> None:
+    (slide,) = read_plan(own_plan()).slides
+    assert lesson_conclusions(decode_lesson(question_lesson(slide).encode(), "")) == []
+
+
+def test_a_page_asks_without_conclusions(tmp_path: Path) -> None:
+    (slide,) = slides_of(own_plan())
+    (run,) = slide.shared_runs("A vote")
+    assert [*stage_conclusions(slide.session, next(run.moments(run.stretches[0])))] == []
+    data = block_of(write_page(tmp_path / "page.html", run), "data")
+    _, _, *columns = data["slides"][0]["panes"][0]["events"]
+    assert not CONCLUSION.search(" ".join(data["texts"][column[0]] for column in columns))
+
+
+def test_a_question_leaves_each_entry_with_its_term() -> None:
+    (slide,) = slides_of(own_plan())
+    moment = slide.session.moment
+    tiles = [one.look for one in drawn_logs(moment) if isinstance(one.look, TileLook)]
+    entries = sum(host.server.log.last_index for host in moment.state.hosts.values())
+    assert sum(one.has_term for one in tiles) == entries > 0
+
+
+def test_the_conclusions_return_with_the_answer() -> None:
+    (slide,) = slides_of(own_plan())
+    slide.restore(slide.stops[-1])
+    assert [*stage_conclusions(slide.session, slide.session.moment)]
+
+
+def test_a_step_can_keep_the_commits_for_its_question() -> None:
+    lesson = read_file(find_lesson("replicating-a-command"))
+    run = LessonRun(lesson)
+    run.go(lesson.ids.step_index("committed"))
+    assert run.secrecy.shows_only_facts
+    assert any(isinstance(one.look, BandLook) for one in drawn_logs(run.session.moment))
+
+
+def test_no_text_names_a_server_that_the_stage_hides() -> None:
+    moment = LessonRun(read_file(find_lesson("why-agree"))).session.moment
+    assert "other_servers" not in moment.secrecy.details
+    with_terms = attrs.evolve(moment, secrecy=attrs.evolve(moment.secrecy, hides_terms=False))
+    texts = [text for one in (moment, with_terms) for text in (summary(one), *tooltips(one))]
+    assert not re.findall(r"S[2-9]|\d servers", " ".join(texts))
