@@ -73,7 +73,7 @@ def test_a_wrong_name_is_an_error_in_its_line(head, watch, line, named):
 
 def test_the_page_of_a_step_has_its_details_also_at_an_open_question():
     shared = shared_step(lesson_with("", "show: disks"), 0)
-    assert shared.secrecy.with_open_question.details == NORMAL | {"disks"}
+    assert shared.secrecy.with_open_question.details == NORMAL - {"commits"} | {"disks"}
 
 
 def test_the_page_of_a_session_has_its_level():
