@@ -8,7 +8,9 @@ from click.testing import CliRunner
 
 from raftviz.cli.lessons import lessons
 from raftviz.teaching.homework import grading
-from tests.teaching.homework.graded_class import PLAN, hand_in, submission
+from raftviz.teaching.homework.changed_points import changes_path, save_change
+from raftviz.teaching.homework.gradebook import GradeRow, PointChange
+from tests.teaching.homework.graded_class import PLAN, assignment, hand_in, submission
 
 
 @pytest.fixture
@@ -47,3 +49,21 @@ def test_without_homework_no_table_is_written(grades, tmp_path):
 
 def test_a_submission_in_place_of_the_assignment_is_refused(grades, tmp_path):
     assert grades(str(hand_in(tmp_path, submission())), "class").exit_code == 2
+
+
+def test_a_roster_and_changed_points_are_used_also_among_the_students_files(grades, tmp_path):
+    plan = (tmp_path / "week.plan.md").rename(tmp_path / "class" / "week.plan.md")
+    change = PointChange("17", assignment().items[0].id, 2, 6)
+    save_change(changes_path(plan), assignment().id, GradeRow("17", "", (), ""), change)
+    (tmp_path / "class" / "all.csv").write_text("Name,ID number\nLi,17\nMo,18\n", encoding="utf-8")
+    book = json.loads(grades(str(plan), "class", "--roster", "class/all.csv", "--json").stdout)
+    assert [(row["name"], row["final_total"]) for row in book["rows"]] == [("Li", 2), ("Mo", None)]
+    assert [one["file"] for one in book["problems"]] == ["class/week.plan.md", ""]
+
+
+@pytest.mark.parametrize("name", ["all.csv", "week.changed-points.json"])
+def test_an_unreadable_roster_or_list_of_changes_gives_the_exit_code_2(grades, tmp_path, name):
+    (tmp_path / "all.csv").write_text("Name,ID number\nLi,17\n", encoding="utf-8")
+    (tmp_path / name).write_bytes(b"{")
+    result = grades("week.plan.md", "class", "--roster", "all.csv")
+    assert (result.exit_code, name in result.stderr) == (2, True)

@@ -74,7 +74,7 @@ def remove_change(
 
 
 def _others(path: Path, assignment_id: str, row: GradeRow, item_id: str) -> list[PointChange]:
-    """A change that was made before the roster was added can have another id than the row."""
+    # A change that was made before the roster was added can have another id than the row.
     ids = {id_key(one.student_id) for one in row.changes if one and one.item_id == item_id}
     ids.add(id_key(row.student_id))
     changes = read_changes(path, assignment_id)
@@ -85,7 +85,7 @@ def _parse(data: bytes) -> _Content:
     values = json.loads(decode_text(data, kind="list of changed points"))
     if not isinstance(values, dict) or values.get("format") != _FORMAT:
         raise ValueError("raftviz has not written this file")
-    if values.get("version") != _VERSION:
+    if isinstance(version := values.get("version"), int) and version > _VERSION:
         raise ValueError("the file needs a newer version of raftviz")
     return msgspec.convert(values, _Content)
 

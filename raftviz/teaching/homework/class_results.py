@@ -109,11 +109,9 @@ class ClassResults:
         """
         problems = [one for one in self._problems if not _is_about(one, roster)]
         if roster:
-            original, roster = (
-                roster,
-                with_leading_zeros(roster, [f.student_id for f in self._files]),
-            )
-            problems += _roster_facts(original, has_lost_zeros=roster != original)
+            roster, zeros = with_leading_zeros(roster, [one.student_id for one in self._files])
+            sentences = filter(None, (zeros, _ignored_rows(roster)))
+            problems += (problem("", Cause.ROSTER, one, is_graded=True) for one in sentences)
         index = roster and RosterIndex(roster)
         students = self._students(roster, index)
         for student in students:
@@ -161,7 +159,7 @@ class ClassResults:
     def _assign_changes(
         self, students: list[_Student], index: RosterIndex | None, changes: Sequence[PointChange]
     ) -> list[FileProblem]:
-        """A change that was made without the roster has the id that the student has typed."""
+        # A change that was made without the roster has the id that the student has typed.
         by_id = {id_key(file.student_id): one for one in students for file in one.files}
         by_id |= {id_key(one.id): one for one in students}
         facts = []
@@ -212,10 +210,14 @@ class ClassResults:
             for file in one.files[:1]
             if file.submission
         }
+        has_test = any(item.is_personal_test for item in self._assignment.items)
+        exception = ", except for the test" if has_test else ""
         for ids in identical_groups(self._assignment, works):
             for id_ in ids:
                 others = ", ".join(by_id[other].label for other in ids if other != id_)
-                words = f"{by_id[id_].label} has the same answers, actions and code as {others}"
+                words = (
+                    f"the work of {by_id[id_].label} is identical to that of {others}{exception}"
+                )
                 yield by_id[id_].fact(Cause.IDENTICAL, words)
 
     def _with_checks(self, file: GradedFile) -> GradedFile:
@@ -310,10 +312,12 @@ def _row(student: _Student, columns: Sequence[GradeColumn], *, has_roster: bool)
 
 
 def _is_late(student: _Student) -> bool:
-    return any(
-        upload_of(file.file).is_late or (student.listed and student.listed.is_late)
-        for file in student.files[:1]
-    )
+    if not student.files:
+        return False
+    upload, listed = upload_of(student.files[0].file), student.listed
+    # In Moodle, the worksheet of another assignment has other numbers.
+    is_marked = listed is not None and listed.is_late and upload.upload_id in ("", listed.upload_id)
+    return upload.is_late or is_marked
 
 
 def _is_about(one: FileProblem, roster: Roster | None) -> bool:
@@ -322,16 +326,9 @@ def _is_about(one: FileProblem, roster: Roster | None) -> bool:
     return is_roster and one.cause is Cause.OTHER_FILE
 
 
-def _roster_facts(roster: Roster, *, has_lost_zeros: bool) -> Iterator[FileProblem]:
-    if has_lost_zeros:
-        words = (
-            f"the ids in {roster.name} lack the leading zeros that the students have typed, so raftviz "
-            "has added them. A spreadsheet removes these zeros when it saves a roster"
-        )
-        yield problem("", Cause.ROSTER, words, is_graded=True)
-    if roster.without_id:
-        words = f"these rows of {roster.name} have no id, and are ignored: {'; '.join(roster.without_id)}"
-        yield problem("", Cause.ROSTER, words, is_graded=True)
+def _ignored_rows(roster: Roster) -> str:
+    rows = "; ".join(roster.ignored)
+    return rows and f"these rows of {roster.name} lack a name or an id, and are ignored: {rows}"
 
 
 def _student_facts(student: _Student, index: RosterIndex | None) -> Iterator[FileProblem]:

@@ -54,8 +54,8 @@ class Roster:
     name: str
     platform: TableForm
     students: tuple[RosterStudent, ...]
-    without_id: tuple[str, ...] = ()
-    """The names in the rows that have no id."""
+    ignored: tuple[str, ...] = ()
+    """The name or the id in each row that lacks the other."""
 
 
 _TITLES = {
@@ -121,28 +121,31 @@ def read_roster(path: Path) -> Roster:
             "column with the names “Full name”"
         )
     separator, header_line, columns = header
-    is_canvas = {"id", "section"} <= columns.keys() and "SIS Login ID".casefold() in text.casefold()
+    is_canvas = {"id", "section"} <= columns.keys() and "sis login id" in text.casefold()
     students: dict[str, RosterStudent] = {}
-    without_id = []
+    ignored = []
     for line, row in _rows(text, separator):
         cells = {field: _cell(row, at) for field, at in columns.items()}
         if line <= header_line or _columns(row) == columns or _is_no_student(cells):
             continue
+        if any("\n" in row[at].strip() for at in columns.values() if at < len(row)):
+            message = "a cell has several lines. Look for a missing quotation mark above this line"
+            raise ScriptError(message, line, 1)
         student = _student(cells, line, is_canvas=is_canvas)
-        if not student.id:
-            without_id.append(student.name)
+        if not (student.id and student.name):
+            ignored.append(student.name or student.id or f"line {line}")
         elif (other := students.setdefault(id_key(student.id), student)).name != student.name:
             message = f"{other.name} and {student.name} have the same id {student.id}. Correct one of them"
             raise ScriptError(message, line, 1)
     if not students:
-        raise ScriptError("no student in this table has an id or an email address")
+        raise ScriptError("no student in this table has both a name and an id")
     is_moodle = "id" not in columns or any(one.upload_id for one in students.values())
     platform = TableForm.MOODLE if is_moodle else TableForm.SPREADSHEET
     return Roster(
         path.name,
         TableForm.CANVAS if is_canvas else platform,
         tuple(students.values()),
-        tuple(without_id),
+        tuple(ignored),
     )
 
 

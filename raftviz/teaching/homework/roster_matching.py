@@ -6,6 +6,7 @@ id in the file, and last the name in the file. Each match needs exactly one stud
 
 import re
 from collections.abc import Callable, Iterable, Sequence
+from statistics import multimode
 from typing import NamedTuple
 
 import attrs
@@ -57,8 +58,8 @@ class RosterIndex:
 
     def uploader(self, upload: Upload) -> RosterStudent | None:
         """Return the student who has uploaded a file. Only some rosters have the numbers of uploads."""
-        if self._uploads and upload.platform is self._platform:
-            return self._uploads.get(upload.upload_id)
+        if upload.platform is self._platform and upload.upload_id in self._uploads:
+            return self._uploads[upload.upload_id]
         return self.with_name(upload.name) or self._joined_names.get(_joined(upload.name))
 
     def with_id(self, student_id: str) -> RosterStudent | None:
@@ -70,20 +71,34 @@ class RosterIndex:
         return self._names.get(_name_key(name))
 
 
-def with_leading_zeros(roster: Roster, typed_ids: Sequence[str]) -> Roster:
-    """Restore the zeros that a spreadsheet has removed, if all typed ids have the same length."""
+def with_leading_zeros(roster: Roster, typed_ids: Sequence[str]) -> tuple[Roster, str]:
+    """Restore the zeros that a spreadsheet has removed, if most students have typed them.
+
+    Also return what the teacher should know about this, or an empty text.
+    """
     numbers = {one.number for one in roster.students if one.number.isdecimal()}
-    widths = {len(key) for key in map(id_key, typed_ids) if key.lstrip("0") in numbers}
-    if len(widths) != 1 or any(number.startswith("0") for number in numbers):
-        return roster
-    (width,) = widths
-    if not any(len(key) == width and key[0] == "0" for key in map(id_key, typed_ids)):
-        return roster
-    students = (
-        attrs.evolve(one, number=one.number.zfill(width)) if one.number in numbers else one
-        for one in roster.students
+    if not numbers or any(number.startswith("0") for number in numbers):
+        return roster, ""
+    typed = [key for key in map(id_key, typed_ids) if key.lstrip("0") in numbers]
+    width = max(multimode(map(len, typed)), default=0)
+    short = sorted(number for number in numbers if len(number) < width)
+    padded = sum(len(key) == width and key.startswith("0") for key in typed)
+    exact = sum(key in short for key in typed)
+    if padded > exact:
+        students = (
+            attrs.evolve(one, number=one.number.zfill(width)) if one.number in numbers else one
+            for one in roster.students
+        )
+        return attrs.evolve(roster, students=tuple(students)), (
+            f"the ids in {roster.name} lack the leading zeros that the students have typed, so raftviz "
+            "has added them. A spreadsheet removes these zeros when it saves a roster"
+        )
+    if not short or exact > padded:
+        return roster, ""
+    return roster, (
+        f"some ids in {roster.name} are shorter than the others, such as {short[0]}. If a spreadsheet has "
+        "removed leading zeros, export the roster again, and use the file unchanged"
     )
-    return attrs.evolve(roster, students=tuple(students))
 
 
 def _index(

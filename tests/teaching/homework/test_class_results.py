@@ -15,21 +15,11 @@ from raftviz.teaching.homework.gradebook import (
     Score,
     WrongAnswer,
 )
+from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, Move, TimedAction
 from raftviz.teaching.write_raft.exercises import NOT_CHECKED, SURVIVED, VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult
-from tests.teaching.homework.graded_class import assignment
-
-
-def graded(name, *answers, correct_parts=0, student_id=None, **changes):
-    item = ItemScore("item", 6, 3, correct_parts, answers, **changes)
-    return GradedFile(f"{name}.file", student_id or name, name, Score((item,)), {}, ())
-
-
-def gradebook_of(*files):
-    results = ClassResults(assignment())
-    for file in files:
-        results.add(file)
-    return results.gradebook()
+from tests.teaching.homework.given_scores import gradebook_of, graded
+from tests.teaching.homework.graded_class import assignment, submission
 
 
 def answer(text, key="first", **changes):
@@ -126,3 +116,28 @@ def test_a_file_with_unchecked_code_is_not_said_to_have_fewer_points():
     unchecked = graded("Ada", student_id="x", is_checked=False)
     problems = gradebook_of(unchecked, graded("Bob", student_id="x", correct_parts=1)).problems
     assert "2 here, and up to 6 there" in problems[0].sentence
+
+
+def test_a_file_that_was_handed_in_again_counts_instead_of_one_with_a_changed_item():
+    old = graded("Ada", file="a", is_changed=True, is_checked=False)
+    assert gradebook_of(old, graded("Ada", file="b")).rows[0].file == "b"
+
+
+@pytest.mark.parametrize(
+    ("answers", "times_us", "is_listed"),
+    [
+        (["right"] * 5, (), False),
+        (["wrong"], (), False),
+        (["wrong"] * 3, (), True),
+        ([], (0, 9), False),
+        ([], (3, 5), True),
+    ],
+)
+def test_equal_work_is_listed_only_if_chance_does_not_explain_it(answers, times_us, is_listed):
+    actions = tuple(TimedAction(1, time_us, "crash S1") for time_us in times_us)
+    work = Evidence((Attempt((), (Move("answer", actions=actions, time_us=9),)),))
+    files = (
+        attrs.evolve(graded(name, *map(answer, answers)), submission=submission(evidence=work))
+        for name in ("Ada", "Bob")
+    )
+    assert [one.cause for one in gradebook_of(*files).problems] == [Cause.IDENTICAL] * 2 * is_listed

@@ -1,0 +1,178 @@
+"""Reading rosters, and the rows, facts and tables that they give."""
+
+import pytest
+
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.homework.grade_table import as_csv, left_out
+from raftviz.teaching.homework.gradebook import Cause, FileChoice
+from raftviz.teaching.homework.roster import TableForm, is_roster, read_roster
+from tests.teaching.homework.given_scores import gradebook_of, graded
+
+PARTICIPANTS = """"First name","Last name","ID number","Email address",Groups
+Ada,Lovelace,007,ada@example.org,
+Jörg,Bär,120,jb@example.org,
+"""
+
+WORKSHEET = """Identifier,"Full name","ID number","Email address",Status,Grade
+"Participant 51","Ada Lovelace",007,ada@example.org,"Submitted for grading - 2 days late -  - ",
+"Participant 52","Jörg Bär",120,jb@example.org,"No submission - Assignment is overdue by: 2 days",
+"""
+
+CANVAS = """Student,ID,SIS User ID,SIS Login ID,Section,Week 1 (9),Final Score
+,,,,,Manual Posting,
+    Points Possible,,,,,6.00,(read only)
+"Lovelace, Ada",51,007,ada,A,,
+"Bär, Jörg",52,120,jb,B,,
+"Student, Test",53,,4c96f8dbf95063694a3d07b5f26dd8587cba9ab0,A,,
+"""
+
+
+@pytest.fixture
+def roster(tmp_path):
+    def read(content):
+        path = tmp_path / "roster.csv"
+        path.write_bytes(content if isinstance(content, bytes) else content.encode())
+        return read_roster(path)
+
+    return read
+
+
+def causes(book):
+    return sorted((one.student_id, one.cause) for one in book.problems)
+
+
+def lines(book, form):
+    return as_csv(book, form).decode().splitlines()
+
+
+@pytest.mark.parametrize(
+    ("text", "platform"), [(PARTICIPANTS, "moodle"), (WORKSHEET, "moodle"), (CANVAS, "canvas")]
+)
+def test_an_export_gives_its_students_and_no_other_rows(roster, text, platform):
+    read = roster(text)
+    assert (read.platform, read.ignored) == (platform, ())
+    assert [one.id for one in read.students] == ["007", "120"]
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        PARTICIPANTS.replace(",", ";").encode("cp1252"),
+        PARTICIPANTS.replace(",", "\t").encode("utf-16"),
+        f"Students, winter term\n\n{PARTICIPANTS}".replace("\n", "\r"),
+        PARTICIPANTS.replace("007", "'007").replace("120", "120.0"),
+        "ID-Nummer;E-Mail-Adresse;Nachname;Vorname\n007;ada@example.org;Lovelace;Ada\n120;jb@example.org;Bär;Jörg",
+    ],
+)
+def test_another_form_gives_the_same_roster(roster, content):
+    assert roster(content) == roster(PARTICIPANTS)
+
+
+@pytest.mark.parametrize(
+    ("content", "cause"),
+    [
+        (b"PK\x03\x04", "CSV"),
+        ("Ada,7\n", "ID number"),
+        (PARTICIPANTS.replace("120", "1.2E+11"), "1.2E"),
+        (PARTICIPANTS.replace("120", "007"), "Jörg"),
+        (PARTICIPANTS.replace("Ada", '"Ada'), "line 3"),
+    ],
+)
+def test_an_unusable_roster_is_refused_with_the_cause(roster, content, cause):
+    with pytest.raises(ScriptError, match=cause):
+        roster(content)
+
+
+@pytest.mark.parametrize(("text", "expected"), [(CANVAS, True), ("time,name,message\n", False)])
+def test_a_roster_is_recognized_by_its_titles(tmp_path, text, expected):
+    (tmp_path / "file").write_bytes(text.encode())
+    assert is_roster(tmp_path / "file") is expected
+
+
+def test_a_student_without_a_file_has_a_row_without_a_grade(roster):
+    book = gradebook_of(graded("Ada", student_id="007"), roster=roster(PARTICIPANTS))
+    assert [row.final_total for row in book.rows] == [0, None]
+    assert (causes(book), book.has_unchecked_code) == ([("120", Cause.MISSING)], False)
+
+
+@pytest.mark.parametrize(
+    ("text", "file"),
+    [
+        (WORKSHEET, "all.zip/J B_52_assignsubmission_file/work"),
+        (WORKSHEET, "all.zip/Jörg Bär_99_assignsubmission_file/work"),
+        (PARTICIPANTS, "all/Bär Jörg_52_assignsubmission_file_work"),
+        (CANVAS, "all.zip/jb_52_900_work"),
+    ],
+)
+def test_the_uploader_counts_before_the_typed_id(roster, text, file):
+    book = gradebook_of(graded("Ada", student_id="007", file=file), roster=roster(text))
+    assert causes(book) == [("007", Cause.MISSING), ("120", Cause.OTHER_ID)]
+
+
+def test_a_mistyped_id_is_listed_and_the_name_decides(roster):
+    book = gradebook_of(graded("ada lovelace", student_id="0O7"), roster=roster(CANVAS))
+    assert causes(book) == [("007", Cause.UNKNOWN_ID), ("120", Cause.MISSING)]
+
+
+@pytest.mark.parametrize(
+    ("text", "file", "is_late"),
+    [
+        (WORKSHEET, "Ada Lovelace_51_assignsubmission_file/work", True),
+        (WORKSHEET, "Ada Lovelace_99_assignsubmission_file/work", False),
+        (CANVAS, "lovelaceada_LATE_51_900_work", True),
+        (CANVAS, "lovelaceada_51_900_LATE_work", False),
+    ],
+)
+def test_only_the_platform_marks_a_file_as_late(roster, text, file, is_late):
+    book = gradebook_of(graded("Ada", student_id="007", file=file), roster=roster(text))
+    assert (("007", Cause.LATE) in causes(book)) is is_late
+
+
+@pytest.mark.parametrize(("typed", "ids"), [("007", ["007", "120"]), ("120", ["7", "120"])])
+def test_lost_zeros_are_listed_and_restored_if_a_student_has_typed_them(roster, typed, ids):
+    stripped = roster(PARTICIPANTS.replace("007", "7"))
+    book = gradebook_of(graded("Ada", student_id=typed), roster=stripped)
+    assert ([row.student_id for row in book.rows], causes(book)[0]) == (ids, ("", Cause.ROSTER))
+
+
+def test_a_table_for_canvas_has_the_ids_of_the_roster_and_no_unknown_id(roster):
+    files = graded("Ada", student_id="ADA"), graded("Eve", student_id="9")
+    book = gradebook_of(*files, roster=roster(CANVAS))
+    assert lines(book, TableForm.CANVAS)[2:] == [
+        '"Bär, Jörg",52,120,jb,B,',
+        '"Lovelace, Ada",51,007,ada,A,0',
+    ]
+    assert [[name for name, _ in left_out(book, form)] for form in TableForm] == [
+        [],
+        ["Eve"],
+        ["Eve"],
+    ]
+
+
+def test_moodle_gets_email_addresses_if_a_student_has_no_id_number(roster):
+    book = gradebook_of(roster=roster(PARTICIPANTS.replace("120", "")))
+    firsts = [line.split(",")[0] for line in lines(book, TableForm.MOODLE)]
+    assert firsts == ["Email address", "ada@example.org", "jb@example.org"]
+
+
+def test_moodle_gets_no_row_with_an_empty_id(roster):
+    book = gradebook_of(roster=roster("Name,ID number,Email\nAda,1,\nBob,,b@example.org\n"))
+    assert lines(book, TableForm.MOODLE)[1:] == ["1,Ada,"]
+
+
+@pytest.mark.parametrize(
+    ("choice", "times", "files", "points"),
+    [
+        (FileChoice.FIRST, (1, 2, 3), "abc", 2),
+        (FileChoice.LAST, (1, 2, 3), "abc", 4),
+        (FileChoice.BEST, (1, 2, 3), "abc", 6),
+        (FileChoice.LAST, (0, 2, 3), "abc", 6),
+        (FileChoice.LAST, (1, 2, 3), ("a_1_30_x", "a_1_9_x", "a_1_20_x"), 2),
+    ],
+)
+def test_the_chosen_file_counts_or_the_best_if_the_order_is_unknown(choice, times, files, points):
+    files = [
+        graded("Ada", correct_parts=parts, file=file, handed_in_s=time)
+        for parts, time, file in zip((1, 3, 2), times, files, strict=True)
+    ]
+    assert gradebook_of(*files, choice=choice).rows[0].total == points
