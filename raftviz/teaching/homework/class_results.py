@@ -112,7 +112,7 @@ class ClassResults:
             roster, zeros = with_leading_zeros(roster, [one.student_id for one in self._files])
             sentences = filter(None, (zeros, _ignored_rows(roster)))
             problems += (problem("", Cause.ROSTER, one, is_graded=True) for one in sentences)
-        index = roster and RosterIndex(roster)
+        index = RosterIndex(roster) if roster else None
         students = self._students(roster, index)
         for student in students:
             problems += _choose_file(student, choice)

@@ -5,7 +5,8 @@ Only wrong answers, moments that a student has chosen, and code tell students ap
 the more of these details must be equal.
 """
 
-from collections.abc import Iterator, Mapping
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 
 from raftviz.teaching.homework.assignment import Assignment
 from raftviz.teaching.homework.gradebook import Score
@@ -28,6 +29,8 @@ def identical_groups(
     for key, (submission, _) in works.items():
         work = tuple(submission.evidence.get(id_, Evidence()) for id_ in ids)
         groups.setdefault(work, []).append(key)
+    # If students with different work act at the same moment, the lesson has led them there.
+    uses = Counter(moment for work in groups for moment in _chosen_moments(work))
     for work, keys in groups.items():
         if len(keys) < 2:
             continue
@@ -36,14 +39,19 @@ def identical_groups(
         chance = (
             _SAME_MISTAKE**mistakes
             * _SAME_CODE ** sum(bool(one.code) for one in work)
-            * _SAME_MOMENT ** sum(map(_chosen_moments, work))
+            * _SAME_MOMENT ** sum(uses[moment] == 1 for moment in _chosen_moments(work))
         )
         if chance * len(works) < _UNLIKELY:
             yield keys
 
 
-def _chosen_moments(evidence: Evidence) -> int:
-    """Count the moments at which the student acted, and at which the lesson did nothing."""
-    moves = [move for attempt in evidence.attempts for move in attempt.moves]
-    pauses = {0, *(move.time_us for move in moves if move.kind != "observe")}
-    return len({action.time_us for move in moves for action in move.actions} - pauses)
+def _chosen_moments(work: Sequence[Evidence]) -> set[tuple[int, int]]:
+    """Return the item and the time of each action at a moment at which the lesson did not pause."""
+    moments = set()
+    for at, evidence in enumerate(work):
+        for attempt in evidence.attempts:
+            pauses = {0, *(move.time_us for move in attempt.moves if move.kind != "observe")}
+            for move in attempt.moves:
+                moments |= {(at, one.time_us) for one in move.actions if one.time_us not in pauses}
+                pauses.add(move.time_us)
+    return moments
