@@ -31,7 +31,7 @@ def causes(book):
     "name",
     [
         f"Bob Smith_4711_assignsubmission_file/Bob-2{SUFFIX}",
-        f"smithbob_LATE_4711_990_Bob-2-1{SUFFIX}",
+        f"smithbob_4711_990_Bob-2-1{SUFFIX}",
         f"../../Bob-2{SUFFIX}",
     ],
 )
