@@ -727,7 +727,7 @@
     }
     const names = (sum) => choices.filter(([value]) => has(sum, value)).map(([, text]) => text).join(", ");
     const row = (value) => choices.find((choice) => choice[0] === value) ?? [value, names(value) || `${value}`, ""];
-    let verdict = answer === undefined ? "Answer first. Then the run shows what happens." : "Watch the run. The correct answer will appear here.";
+    let verdict = answer === undefined ? (slide.hasCluster ? "Answer first. Then the run shows what happens." : "Choose an answer.") : "Watch the run. The correct answer will appear here.";
     if (isRevealed) {
       const right = passage.isCode ? "The answer with the check mark is correct." : `Correct answer: ${row(correct)[1].replace(/\.$/, "")}.`;
       const wrong = correct === null ? "None of the answers is correct in this run." : `${row(answer)[2]} ${right}`;
@@ -949,8 +949,9 @@
     const whole = ({ parts, cards, allWell }) => column(parts.cluster, parts.chapters, element("div.cards", ...cards.toReversed(), allWell), parts.timeline);
     const { cluster, timeline, chapters } = only.parts;
     const parts = other ? [...panes.flatMap((pane) => pane.bugCards), story, ...panes.map(whole)] : [column(cluster, timeline), column(chooser, ...only.bugCards, story, ...only.cards.toReversed(), chapters)];
-    Object.assign($("main"), { className: other ? "pair" : "" }).replaceChildren(...parts);
+    Object.assign($("main"), { className: other ? "pair" : slide.hasCluster ? "" : "alone" }).replaceChildren(...parts);
     write($("title"), slide.title);
+    $("controls").hidden = $("legend").hidden = !slide.hasCluster;
     $("position").max = slide.duration;
     for (const control of $("controls").children) control.disabled = only.times.length < 2 && !slide.duration;
     playing = false;

@@ -112,6 +112,8 @@ class SharedRun:
     """If readers can choose, the first stretch with its forks. It can end later than in ``stretches``."""
     omitted_choices: int = 0
     """The number of branches and faults that readers cannot choose, because of the limits of a page."""
+    has_cluster: bool = True
+    """See ``Lesson.has_cluster``."""
 
     def moments(self, stretch: Stretch) -> Iterator[Moment]:
         """Yield the moments of a stretch. Those that readers can see before an answer keep it secret."""
@@ -194,7 +196,8 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
     stretch = Stretch(session, on_branch(start), end)
     title = f"{lesson.title}: {step.title}"
     shared = SharedRun(title, (stretch,), tuple(passages), lesson.pictures, shows_notes=False)
-    return attrs.evolve(shared, secrecy=without_answers(run.secrecy, step.predictions))
+    secrecy = without_answers(run.secrecy, step.predictions)
+    return attrs.evolve(shared, secrecy=secrecy, has_cluster=lesson.has_cluster)
 
 
 def _text_of(block: model.Block) -> str:

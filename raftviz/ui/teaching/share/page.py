@@ -158,6 +158,7 @@ class PageExport:
             "duration": end_us - start_us,
             "auto": speeds,
             "panes": panes,
+            "hasCluster": run.has_cluster,
             "forks": forks,
             "passages": [
                 _question(one, first)

@@ -97,7 +97,9 @@ def solution_html(block: model.Block) -> str:
     return ""
 
 
-def answer_form(question: model.Question, servers: int, *, is_brief: bool = False) -> str:
+def answer_form(
+    question: model.Question, servers: int, *, is_brief: bool = False, has_run: bool = True
+) -> str:
     """Return the options of a question, and lines for the answer. A brief form asks for no reason."""
     if question.about_bug == "code":
         # Do not print the versions of the code from which students choose. They would reveal the
@@ -113,7 +115,7 @@ def answer_form(question: model.Question, servers: int, *, is_brief: bool = Fals
     return (
         form
         + empty_lines(2, "Why? ")
-        + ("" if question.about_bug else empty_lines(1, "What happened? "))
+        + ("" if question.about_bug or not has_run else empty_lines(1, "What happened? "))
     )
 
 

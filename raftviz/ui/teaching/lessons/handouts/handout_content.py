@@ -48,6 +48,9 @@ _Cluster = tuple[int, int] | None
 None stands for a part with texts, which can state the answer to a question about any cluster.
 """
 
+_NO_CLUSTER = 0, 0
+"""Stands for a question without a run. No later picture can show its answer."""
+
 
 @attrs.frozen
 class HandoutPart:
@@ -180,7 +183,8 @@ class _Composer:
                 self._add_omitted(block, lesson, solved)
             elif isinstance(block, model.Question):
                 # Students have different bugs, and a picture would show the effect of only one.
-                asked = None if block.about_bug else solved.moments.get(block.line)
+                has_picture = lesson.has_cluster and not block.about_bug
+                asked = solved.moments.get(block.line) if has_picture else None
                 sheet += self._new_picture([asked] if asked else [])
                 sheet += messages_html(asked) if asked and _needs_inspector(step) else ""
                 answer = solved.answers.get(block.line)
@@ -255,6 +259,8 @@ class _Composer:
     def _run_picture(
         self, run: SharedRun, moments: Sequence[Moment], viewpoint: Viewpoint | None = None
     ) -> str:
+        if not run.has_cluster:
+            return ""
         secrecy = attrs.evolve(run.secrecy, viewpoint=viewpoint)
         return self._new_picture([attrs.evolve(one, secrecy=secrecy) for one in moments])
 
@@ -285,8 +291,10 @@ class _Composer:
         if question.about_bug == "code":
             # This question has only empty lines, which cannot reveal the previous answer.
             self._open.clear()
-        self._add_to_sheets(introduction + head + answer_form(question, servers))
-        self._open.add(self._cluster)
+        has_run = self._cluster != _NO_CLUSTER
+        self._add_to_sheets(introduction + head + answer_form(question, servers, has_run=has_run))
+        if has_run:
+            self._open.add(self._cluster)
         self.solutions.add(head + answer_html(question, answer))
 
     def _add_to_sheets(self, html: str) -> None:
@@ -303,7 +311,7 @@ def _cluster_of(part: HandoutPart) -> _Cluster:
     ):
         return None
     settings = part.content.stretches[0].history.settings
-    return settings.servers, settings.seed
+    return (settings.servers, settings.seed) if part.content.has_cluster else _NO_CLUSTER
 
 
 def _asks(part: HandoutPart) -> bool:
