@@ -91,7 +91,7 @@ class StepController(QObject):
             self._controller.refresh()
             return
         run.reveals.expect(answer)
-        is_decision = answer.decision is not None and not run.is_slide
+        is_decision = answer.decision is not None
         if is_decision:  # The lesson may already wait at the next decision.
             run.reveals.show_stop(answer)
         for variant in self._beliefs.implied_by(answer):
@@ -103,7 +103,7 @@ class StepController(QObject):
         self._controller.refresh()
         if not answer.is_revealed:
             self._controller.play()
-        elif is_decision:
+        elif is_decision and not run.is_slide:
             is_mistake = answer.is_own and not answer.is_right and answer.departure is None
             (self._side_trips.show if is_mistake else self.watch_again)(answer)
 

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
 from raftviz.core.sim.actions.types import Crash
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
+from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.classes.test_class import PLAN, begin, dialog_of, one_screen, person, press
 from tests.ui.user import Person
 
@@ -92,3 +93,19 @@ def test_without_slides_time_does_not_pass_a_question(person: Person) -> None:
     asked = person.session.cursor
     press(person, "present", "present-next", "present-next")
     assert person.session.cursor == asked
+
+
+def test_after_a_vote_the_answer_comes_before_the_next_decision(
+    person: Person, tmp_path: Path
+) -> None:
+    messages = "RequestVote S2 -> S3", "RequestVoteResponse S3 -> S2"
+    blocks = ["{do}\ncrash S1\ntimeout S2", *(f"{{decide}}\nmessage: {one}" for one in messages)]
+    text = "\n# Who will lead?\n\nS2 times out.\n" + "".join(f"\n```{one}\n```\n" for one in blocks)
+    (tmp_path / "mine.md").write_text(HEAD + text)
+    begin(person)
+    press(person, "present")
+    person.window.presenter.console.poll.done.click()
+    run = person.window.lessons.run
+    assert run.shown_decision is None
+    press(person, "present-next", "present-next")
+    assert run.shown_decision is not None
