@@ -157,15 +157,17 @@ class PresenterMode(QObject):
     def arrange(self) -> None:
         """Show the lesson or the title of the slide, and hide all other panels."""
         window, show = self._window, self._plans.show
-        teaches = self._lessons.run is not None
+        run = self._lessons.run
+        teaches = run is not None
         for panel, dock in window.docks.items():
             dock.setVisible(panel == "lessons" and teaches)
+        window.cluster_dock.setVisible(run is None or run.lesson.has_cluster)
         # A student who shows the homework on the whole screen still answers alone.
         polls = teaches and not self._lessons.hides_solutions
         self._lessons.audience.set_polling(polling=polls, enlarged=teaches)
         window.headline.setText(show.slide.title if show else "")
         # The panel *Lessons* shows the title of the lesson, or of a question about a moment.
-        in_panel = self._lessons.run.lesson.title if self._lessons.run else None
+        in_panel = run.lesson.title if run else None
         window.headline.setVisible(show is not None and show.slide.title != in_panel)
         title = show.slide.title if show and show.is_only_title else ""
         # The status bar is hidden, so say here why a slide has no cluster.

@@ -139,7 +139,8 @@ class Console(QWidget):
         self.following.setText(later[0].title[:80] if later else "This is the last slide.")
         preview = show.previews.get(later[0].content) if later else None
         self._preview.setPixmap(self._fitted(preview) if preview else QPixmap())
-        self.cluster.setVisible(not show.is_only_title)
+        run = self._lessons.run
+        self.cluster.setVisible(not show.is_only_title and (run is None or run.lesson.has_cluster))
         self._show_poll()
         self._show_answer()
         self._copying.start()

@@ -191,7 +191,8 @@ class SlideShow(QObject):
             yield from self._preparing(slide)
             yield
             prepared = self._prepared.get(slide.content)
-            if prepared is not None and slide.content not in self.previews:
+            has_cluster = prepared and (prepared.run is None or prepared.run.lesson.has_cluster)
+            if prepared is not None and has_cluster and slide.content not in self.previews:
                 self.previews[slide.content] = _preview(prepared)
                 if prepared.session.compared is not None:
                     self._context.get(CompareController).prepared_view()
