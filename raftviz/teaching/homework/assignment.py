@@ -13,6 +13,7 @@ from hashlib import blake2b
 import attrs
 
 from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.teaching.homework.item_versions import AssignmentVersion, read_version
 from raftviz.teaching.homework.own_question import question_lesson, read_question
 from raftviz.teaching.lessons import weekly_bug
 from raftviz.teaching.lessons.editions import (
@@ -47,6 +48,9 @@ from raftviz.teaching.write_raft.exercises import EXERCISES
 OWN_LESSON = "homework-"
 """The beginning of the names of the lessons and questions that an assignment contains."""
 
+FORMER_VERSION = "# former version: "
+"""The beginning of a line in the front matter that describes a version which students may have."""
+
 
 class ItemKind(StrEnum):
     """What a student must do for an item."""
@@ -80,6 +84,8 @@ class AssignmentItem:
     line: int = attrs.field(default=0, eq=False)
     text_hash: str = ""
     """Makes items with different texts unequal, for caches."""
+    is_embedded: bool = False
+    """Whether the assignment contains the text, so that the teacher can correct it."""
     unclear_places: tuple[int, ...] | None = None
     """For a personal test, what the student's file says about it. See ``Submission.unclear_places``."""
 
@@ -165,6 +171,8 @@ class Assignment:
     fingerprint: str
     data: bytes = attrs.field(eq=False, repr=False)
     """The contents of the file. Send these to another process, because items cannot be pickled."""
+    former_versions: tuple[AssignmentVersion, ...] = attrs.field(default=(), eq=False, repr=False)
+    """The versions that this file has replaced, the oldest first. See ``corrections.py``."""
 
     @property
     def points(self) -> int:
@@ -192,14 +200,20 @@ def read_assignment(data: bytes) -> Assignment:
         if first := items.get(item.id):
             message = f"“{item.title}” is the same homework as “{first.title}”; delete one of them"
             raise ScriptError(message, slide.line, 1)
-        items[item.id] = attrs.evolve(item, text_hash=_digest(slide.content))
+        items[item.id] = attrs.evolve(
+            item,
+            text_hash=_digest(slide.content),
+            is_embedded=bool(item.source and slide.directives),
+        )
         text = _graded_text(slide)
         if slide.lesson and lessons.setdefault(slide.lesson_name, text) != text:
             message = f"the file contains two different lessons “{slide.lesson_name}”; rename one"
             raise ScriptError(message, slide.line, 1)
         contents.append((item.id, item.points, text))
     fingerprint = _digest(sorted(contents))
-    return Assignment(own_id, plan.title, tuple(items.values()), fingerprint, data)
+    lines = (line for line in plan.head.splitlines() if line.startswith(FORMER_VERSION))
+    former = tuple(filter(None, (read_version(one.removeprefix(FORMER_VERSION)) for one in lines)))
+    return Assignment(own_id, plan.title, tuple(items.values()), fingerprint, data, former)
 
 
 def _digest(value: object) -> str:
@@ -248,7 +262,7 @@ def _item(slide: Slide, assignment_id: str) -> AssignmentItem:
         )
         raise ScriptError(message, slide.line, 1)
     name = question.id[:100]
-    # Progress stores the position of an answer, so a changed question must not take over old answers.
+    # Progress stores the position of an answer, so each version has its own. See ``carry_over``.
     lesson = f"{prefix}question-{name}-{_digest(_graded_text(slide))[:6]}"
     text = cache(partial(question_lesson, slide))
     source = GeneratedLesson(lesson, text, has_cluster=len(slide.directives) > 1)

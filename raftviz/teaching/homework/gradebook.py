@@ -191,7 +191,6 @@ class Cause(StrEnum):
 
     DUPLICATE = "duplicate"
     OTHER_ASSIGNMENT = "other assignment"
-    OTHER_VERSION = "other version"
     RENAMED = "renamed"
     DAMAGED = "damaged"
     OTHER_FILE = "other file"

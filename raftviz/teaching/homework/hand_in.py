@@ -1,5 +1,6 @@
 """Collect a student's stored work on an assignment, and write the file that the student hands in."""
 
+import time
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
@@ -14,6 +15,7 @@ from raftviz.system.text_rules import normal_id
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, ItemKind
 from raftviz.teaching.homework.scoring import score_item
 from raftviz.teaching.homework.submission import SeenResult, Submission, submission_bytes
+from raftviz.teaching.homework.translation import version_of
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, step_ids
 from raftviz.teaching.lessons.progress.evidence_replay import replay
@@ -61,13 +63,20 @@ def submission_with(
         if item.is_personal_test and item.id in evidence
     }
     return Submission(
-        assignment.id, assignment.title, assignment.fingerprint, name, student_id, evidence, unclear
+        assignment.id,
+        assignment.title,
+        assignment.fingerprint,
+        name,
+        student_id,
+        evidence,
+        unclear,
+        version=version_of(assignment).text,
     )
 
 
 def write_submission(submission: Submission, path: Path) -> None:
-    """Write the file. Raises SubmissionError or OSError."""
-    write_atomically(path, submission_bytes(submission))
+    """Write the file with the current time. Raises SubmissionError or OSError."""
+    write_atomically(path, submission_bytes(attrs.evolve(submission, handed_in_s=int(time.time()))))
 
 
 def evidence_of(store: ProgressStore, item: AssignmentItem, student_id: str) -> Evidence:

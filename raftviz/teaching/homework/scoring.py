@@ -12,6 +12,7 @@ from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, Ite
 from raftviz.teaching.homework.code_checks import RuleCode
 from raftviz.teaching.homework.gradebook import AnswerResult, Effort, ItemScore, Score
 from raftviz.teaching.homework.submission import Submission
+from raftviz.teaching.homework.translation import FormerWork, former_work
 from raftviz.teaching.lessons.answers import answer_words, belief_text
 from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
@@ -23,29 +24,55 @@ _CACHED_ITEMS = 32
 _WRONG_IN_TEST = "a wrong answer (each student has other answers)"
 
 
-def score(assignment: Assignment, submission: Submission) -> Score:
+def score(
+    assignment: Assignment, submission: Submission, known: Mapping[str, ItemScore] | None = None
+) -> Score:
     """Return a student's points, without those for exercises. Raises LessonNotFoundError.
 
     An item has a ``fault`` if its replay fails, or differs from what the student's raftviz has shown.
+    ``known`` has the results of earlier replays by the ids of their items. These items get only new points.
     """
-    return Score(tuple(_confirmed_score(item, submission) for item in assignment.items))
-
-
-def _confirmed_score(item: AssignmentItem, submission: Submission) -> ItemScore:
-    item = attrs.evolve(item, unclear_places=submission.unclear_places.get(item.id))
-    student_id, seen = submission.student_id, submission.results.get(item.id)
-    result = score_item(item, submission.evidence.get(item.id, Evidence()), student_id)
-    if seen is None or result.fault or item.kind is ItemKind.EXERCISE:
-        return result
-    if seen.edition != item.edition(student_id):
-        return attrs.evolve(result, fault="the student's raftviz has asked other questions")
-    if seen.correct_parts != result.correct_parts:
-        fault = (
-            f"the student's raftviz has counted {seen.correct_parts} correct questions and tasks, "
-            f"but the replay counts {result.correct_parts}"
+    return Score(
+        tuple(
+            attrs.evolve(known[item.id], possible=item.points)
+            if known and item.id in known
+            else _confirmed_score(item, submission, former_work(assignment, submission, item))
+            for item in assignment.items
         )
-        return attrs.evolve(result, fault=fault)
-    return result
+    )
+
+
+def _confirmed_score(item: AssignmentItem, submission: Submission, work: FormerWork) -> ItemScore:
+    if work.version is None or work.evidence is None:
+        effort = Effort.OWN if work.version else Effort.NONE
+        return ItemScore(
+            item.id, item.points, 1, 0, is_checked=False, effort=effort, is_changed=True
+        )
+    item = attrs.evolve(item, unclear_places=submission.unclear_places.get(item.id))
+    student_id, seen = submission.student_id, submission.results.get(work.version.id)
+    result = score_item(item, work.evidence, student_id)
+    fault = result.fault
+    if seen and not fault and item.kind is not ItemKind.EXERCISE:
+        if seen.edition != (work.version.edition or item.edition(student_id)):
+            fault = "the student's raftviz has asked other questions"
+        elif seen.correct_parts not in (counts := _former_counts(item, result, work)):
+            fault = (
+                f"the student's raftviz has counted {seen.correct_parts} correct questions and "
+                f"tasks, but the replay counts {counts[0]}"
+            )
+    return attrs.evolve(result, correct_parts=0, fault=fault, is_checked=False) if fault else result
+
+
+def _former_counts(item: AssignmentItem, result: ItemScore, work: FormerWork) -> range:
+    """Return how many parts can have been correct before the teacher changed keys."""
+    least = most = result.correct_parts
+    is_correct = {one.key: one.is_correct for one in result.answers}
+    for question, was_right in work.change.regraded(work.original) if work.change else ():
+        if item.kind is ItemKind.CHALLENGE:
+            return range(2)
+        least += (was_right is True) - is_correct.get(question, False)
+        most += (was_right is not False) - is_correct.get(question, False)
+    return range(least, most + 1)
 
 
 def codes_of(assignment: Assignment, submission: Submission) -> dict[str, RuleCode]:

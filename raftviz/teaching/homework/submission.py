@@ -64,9 +64,13 @@ class Submission:
     A false value gains no points: it only selects an unclear question, whose answer is still replayed.
     """
     results: Mapping[str, SeenResult] = attrs.field(factory=dict)
-    """By the id of the item. If the teacher's replay has another result, the file is not graded."""
+    """By the id of the item. If the teacher's replay has another result, the item is not graded."""
     left_out: Mapping[str, int] = attrs.field(factory=dict)
     """By the id of the item, the number of failed tries that the evidence omits: ``EvidenceStore.left_out``."""
+    version: str = ""
+    """The ``AssignmentVersion.text`` of the student's version. Files of earlier releases lack it."""
+    handed_in_s: int = attrs.field(default=0, eq=False)
+    """When the file was written, as Unix time on the student's clock, or 0."""
 
     @property
     def file_name(self) -> str:
@@ -95,6 +99,8 @@ def submission_bytes(submission: Submission) -> bytes:
         "unclear_places": dict(submission.unclear_places),
         "results": dict(submission.results),
         "left_out": dict(submission.left_out),
+        "assignment_version": submission.version,
+        "handed_in_s": submission.handed_in_s,
     }
     content["checksum"] = _checksum(content)
     lines = (
@@ -128,17 +134,29 @@ def read_submission(data: bytes) -> Submission:
         unclear = _optional(content, "unclear_places", dict[str, tuple[int, ...]])
         results = _optional(content, "results", dict[str, SeenResult])
         left_out = _optional(content, "left_out", dict[str, int])
+        known = _optional(content, "assignment_version", str)
+        time_s = _optional(content, "handed_in_s", int)
     except ValueError as error:
         raise SubmissionError(f"the file is invalid: {error}") from error
     return Submission(
-        assignment, title, fingerprint, name, id_, evidence, unclear, results, left_out
+        assignment,
+        title,
+        fingerprint,
+        name,
+        id_,
+        evidence,
+        unclear,
+        results,
+        left_out,
+        known,
+        time_s,
     )
 
 
 def _optional(content: Mapping[str, object], key: str, kind: type[_T]) -> _T:
-    """Return a JSON object that older files lack. Raises ValueError."""
+    """Return a value that older files lack. Raises ValueError."""
     try:
-        return msgspec.convert(content.get(key, {}), kind)
+        return msgspec.convert(content.get(key, kind()), kind)
     except msgspec.ValidationError:
         raise ValueError(f"“{key}” has the wrong form") from None
 

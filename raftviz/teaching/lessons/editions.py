@@ -36,12 +36,14 @@ WorkKeys = tuple[str, ...]
 
 
 @lru_cache(maxsize=64)
-def edition_of(data: bytes) -> str:
+def edition_of(data: bytes, *, with_questions: bool = True) -> str:
     """Return a hash of what affects the replay of a lesson. Other prose or other shown details keep the hash.
 
     Progress and handed-in files contain this hash. So the result for a text must never change.
+    Without ``with_questions``, only the places of questions affect the hash.
     """
-    lines = _replayed_lines(_WATCH.sub(_without_show, decode_text(data, len(data), "lesson")))
+    text = _WATCH.sub(_without_show, decode_text(data, len(data), "lesson"))
+    lines = _replayed_lines(text, () if with_questions else ("predict", "point"))
     return blake2b(" ".join(" ".join(lines).split()).encode(), digest_size=8).hexdigest()
 
 
@@ -51,7 +53,7 @@ def _without_show(watch: re.Match[str]) -> str:
     return "" if found and not rest.strip() else watch[1] + rest + watch[3]
 
 
-def _replayed_lines(text: str) -> Iterator[str]:
+def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
     """Yield the settings, a mark for each step, and the directives without their sentences."""
     fence, name, is_kept, marks = "", "", True, 0
     for line in text.splitlines():
@@ -62,7 +64,9 @@ def _replayed_lines(text: str) -> Iterator[str]:
             fence = ""
         elif fence:
             is_view = name in ("predict", "point") and line.startswith("stop_at:")
-            yield EXPLANATION.sub("", line) if is_kept and not is_view else ""
+            yield (
+                EXPLANATION.sub("", line) if is_kept and not is_view and name not in emptied else ""
+            )
         elif found := _DIRECTIVE.match(line):
             fence, name = found[1], found[2].lower()
             is_kept, rest = name not in ("hint", "notes"), found[3]

@@ -189,22 +189,24 @@ class TestAnotherRelease:
 class TestImpossibleReplays:
     def problems(self, tmp_path, made):
         book = grade(hand_in(tmp_path, made))
-        return book.rows, [(one.cause, one.is_graded) for one in book.problems]
+        return [row.points for row in book.rows], [
+            (one.cause, one.is_graded) for one in book.problems
+        ]
 
     @pytest.mark.slow
-    def test_a_file_with_an_impossible_move_is_not_graded(self, tmp_path):
+    def test_an_item_with_an_impossible_move_is_not_graded(self, tmp_path):
         evidence = Evidence((*work().attempts, Attempt((), (Move("next", 99),))))
         assert self.problems(tmp_path, submission(evidence=evidence)) == (
-            (),
-            [(Cause.REPLAY, False)],
+            [(None,)],
+            [(Cause.REPLAY, True)],
         )
 
     @pytest.mark.parametrize("change", [{"edition": "0"}, {"correct_parts": 99}])
-    def test_a_file_whose_student_saw_another_result_is_not_graded(self, tmp_path, change):
+    def test_an_item_whose_student_saw_another_result_is_not_graded(self, tmp_path, change):
         made = submission_of(do_homework(PLAN), assignment(), "Ada", "1")
         results = {id_: SeenResult(**one._asdict() | change) for id_, one in made.results.items()}
         found = self.problems(tmp_path, attrs.evolve(made, results=results))
-        assert found == ((), [(Cause.REPLAY, False)])
+        assert found == ([(None,)], [(Cause.REPLAY, True)])
 
 
 class TestSecondTries:

@@ -49,7 +49,6 @@ BAD_FILES = {
     f"empty{SUFFIX}": (b"", Cause.DAMAGED),
     f"huge{SUFFIX}": (b" " * (MAX_SIZE + 1), Cause.LIMIT),
     f"other{SUFFIX}": (submission_bytes(submission(assignment_id="x")), Cause.OTHER_ASSIGNMENT),
-    f"older{SUFFIX}": (submission_bytes(submission(fingerprint="0")), Cause.OTHER_VERSION),
     "essay.pdf": (b"%PDF-\xff", Cause.OTHER_FILE),
     "essay.docx": (b"PK\x03\x04", Cause.OTHER_FILE),
 }
@@ -102,7 +101,7 @@ def test_a_cut_archive_and_a_missing_file_are_listed(tmp_path):
 
 def test_an_error_in_one_replay_does_not_stop_the_others(tmp_path, monkeypatch):
     score = grading.score
-    monkeypatch.setattr(grading, "score", lambda a, s: score(a, s) if s.name == "Ada" else 1 / 0)
+    monkeypatch.setattr(grading, "score", lambda a, s, _: score(a, s) if s.name == "Ada" else 1 / 0)
     hand_in(tmp_path, submission())
     hand_in(tmp_path, submission("2", "Bob"))
     book = grade(tmp_path)

@@ -34,6 +34,7 @@ class FirstAnswer:
     question: Question
     value: float
     is_right: bool
+    correct: float | None = None
 
 
 @attrs.define
@@ -59,12 +60,15 @@ REPLAY_ERRORS = (ReplayError, ScriptError, ActionError)
 """The errors that invalid moves cause."""
 
 
-def replay(evidence: Evidence, lesson_of: Callable[[int], Lesson]) -> ReplayResult:
+def replay(
+    evidence: Evidence, lesson_of: Callable[[int], Lesson], runs: list[LessonRun] | None = None
+) -> ReplayResult:
     """Replay the evidence. ``lesson_of`` returns the lesson for a value of ``LessonText.draw``.
 
     The same arguments always give the same result. Invalid moves raise no error, but earn nothing.
+    ``runs`` receives the run of each attempt.
     """
-    result, player = ReplayResult(), MovePlayer()
+    result, player = ReplayResult(), MovePlayer(extends=runs is not None)
     for attempt in evidence.attempts:
         run = _new_run(lesson_of(attempt.draw), attempt)
         try:
@@ -72,6 +76,8 @@ def replay(evidence: Evidence, lesson_of: Callable[[int], Lesson]) -> ReplayResu
         except REPLAY_ERRORS as error:
             result.problem = result.problem or f"the work cannot be replayed: {error}"
         _add_results(result, run, attempt)
+        if runs is not None:
+            runs.append(run)
     if evidence.chosen:
         _add_chosen(result, lesson_of(0), dict(evidence.chosen))
     return result
@@ -105,7 +111,8 @@ def _add_results(result: ReplayResult, run: LessonRun, attempt: Attempt) -> None
         for answer in step.answers.values():
             question = answer.question
             if question.is_offered(answer.value) and question.id in attempt.ids:
-                first = FirstAnswer(question, answer.value, answer.is_right)
+                correct = answer.departure.expected if answer.departure else answer.correct.value
+                first = FirstAnswer(question, answer.value, answer.is_right, correct)
                 result.answers.setdefault(question.id, first)
 
 
@@ -118,7 +125,9 @@ def _add_chosen(result: ReplayResult, lesson: Lesson, chosen: dict[str, str]) ->
             question = answer.question
             text = chosen.get(question.id)
             if text is not None and (value := _value_of(question, text)) is not None:
-                result.answers[question.id] = FirstAnswer(question, value, value == answer.value)
+                result.answers[question.id] = FirstAnswer(
+                    question, value, value == answer.value, answer.value
+                )
         if not run.next():
             return
 

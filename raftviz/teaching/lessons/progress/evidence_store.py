@@ -5,7 +5,7 @@ forfeit says that the student saw the solution first. So a later try earns nothi
 """
 
 import json
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -79,6 +79,12 @@ class EvidenceStore:
             failed = f"SELECT id FROM attempt WHERE {_OF_LESSON} AND NOT right"
             rows += self._execute(f"{reset} UNION {failed}", *unnamed, *unnamed)
         return {id_ for (id_,) in rows}
+
+    def copy_resets(self, old: "WorkKeys", new: "WorkKeys", ids: Mapping[str, str]) -> None:
+        """Let ``left_out`` find the reset tries in a corrected lesson. ``ids`` has their ids in this lesson."""
+        for (id_,) in self._execute(f"SELECT id FROM reset WHERE {_OF_LESSON}", *self._of(old)):
+            row = self._student, new[0], ids.get(id_, id_)
+            self._execute("INSERT OR IGNORE INTO reset VALUES (?, ?, ?)", *row)
 
     def _of(self, keys: "WorkKeys") -> tuple[str, str]:
         return self._student, json.dumps(keys)

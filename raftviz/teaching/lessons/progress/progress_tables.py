@@ -4,7 +4,7 @@ Version 1 of the tables had no table of students. Version 2 stored steps and que
 changed when a teacher edited the lesson. Version 3 stores them by id. Version 4 also stores the chosen answers.
 Version 5 adds the ids of students, and the evidence for homework. Version 6 stores this evidence for each edition of
 a lesson, with the first answer or the forfeit. Version 7 adds the place at which a student has left a lesson.
-Version 8 adds the reviews, from which the schedule of practice follows.
+Version 8 adds the reviews, from which the schedule of practice follows. Version 9 adds the versions of opened assignments.
 """
 
 import json
@@ -19,7 +19,7 @@ from raftviz.teaching.lessons.progress.evidence import Forfeit
 if TYPE_CHECKING:
     import sqlite3
 
-VERSION = 8
+VERSION = 9
 """The current version of the tables. Files with a later version are never changed."""
 
 _FIRST_TRY = (
@@ -45,13 +45,22 @@ _TABLES = {
     "run TEXT NOT NULL, PRIMARY KEY (student, lesson, edition)",
     "review": "student TEXT NOT NULL, topic TEXT NOT NULL, right INTEGER NOT NULL, "
     "time_s INTEGER NOT NULL, lesson TEXT NOT NULL",
+    "assignment": "id TEXT NOT NULL PRIMARY KEY, version TEXT NOT NULL",
 }
 """The columns of each table."""
 
-_SINCE = {"student_id": 5, "attempt": 5, "code": 5, "reset": 6, "place": 7, "review": 8}
+_SINCE = {
+    "student_id": 5,
+    "attempt": 5,
+    "code": 5,
+    "reset": 6,
+    "place": 7,
+    "review": 8,
+    "assignment": 9,
+}
 """The version that added a table."""
 
-STUDENT_TABLES = tuple(table for table in _TABLES if table != "student")
+STUDENT_TABLES = tuple(table for table in _TABLES if table not in ("student", "assignment"))
 """The tables that have the column ``student``."""
 
 _FROM_VERSION_3 = "ALTER TABLE answer ADD COLUMN chosen TEXT NOT NULL DEFAULT ''"
@@ -132,7 +141,7 @@ def prepare(base: "sqlite3.Connection") -> None:
             _migrate(base)
         for name, since in _SINCE.items():
             if 3 <= version < since:
-                base.execute(f"CREATE TABLE {name} ({_TABLES[name]})")
+                base.execute(f"CREATE TABLE IF NOT EXISTS {name} ({_TABLES[name]})")
         for statement in _FIRST_TRIES_OF_VERSION_5 if version < 6 else ():
             base.execute(statement)
         if version < 8:

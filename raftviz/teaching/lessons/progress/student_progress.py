@@ -105,6 +105,19 @@ class ProgressStore:
         """The evidence of the current student's work, from which homework is graded."""
         return EvidenceStore(self._file.execute, self.student)
 
+    def all_evidence(self) -> list[EvidenceStore]:
+        """Return the evidence of each student on this computer, also of the student without a name."""
+        return [EvidenceStore(self._file.execute, one) for one in {"", *self.students()}]
+
+    def opened_version(self, assignment_id: str) -> str:
+        """Return the text that describes the version of an assignment that was opened last, if any."""
+        rows = self._file.execute("SELECT version FROM assignment WHERE id = ?", assignment_id)
+        return "".join(str(text) for (text,) in rows)
+
+    def set_opened_version(self, assignment_id: str, text: str) -> None:
+        """Store the result of ``opened_version``."""
+        self._file.execute("INSERT OR REPLACE INTO assignment VALUES (?, ?)", assignment_id, text)
+
     @property
     def reviews(self) -> ReviewStore:
         """The current student's answers that determine the schedule of practice."""

@@ -1,0 +1,247 @@
+"""Describe the versions of an assignment's items, and translate a student's work from one version to another.
+
+Work consists of moves, in which an answer is the position of a choice. An ``ItemVersion`` has what is needed
+to give these moves a meaning in a corrected text. If a counterpart is not certain, nothing is guessed: the
+teacher decides. The assignment, the handed-in file and the student's progress each store versions.
+"""
+
+import base64
+import re
+import zlib
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from difflib import SequenceMatcher
+from typing import Annotated, NamedTuple
+
+import attrs
+import msgspec
+
+from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, Move
+
+_MAX_UNPACKED = 4_000_000
+_WORD = re.compile(r"\w+|[^\w\s]")
+
+
+class Choice(NamedTuple):
+    """An answer to choose, and the text of the condition under which it is correct."""
+
+    text: str
+    condition: str
+
+    @property
+    def is_marked(self) -> bool:
+        """Whether the answer is correct in every run."""
+        return self.condition == "True"
+
+
+@attrs.frozen
+class QuestionVersion:
+    """A question in the step with the index ``step``. ``answer`` is the key of a question without choices."""
+
+    id: str
+    step: int
+    text: str
+    choices: Annotated[tuple[Choice, ...], msgspec.Meta(max_length=50)]
+    answer: str = ""
+
+
+@attrs.frozen
+class ItemVersion:
+    """An item in one version. If the assignment does not contain the item's text, only ``id`` is set."""
+
+    id: str
+    edition: str = ""
+    frame: str = ""
+    """What affects the replay, apart from the texts, the choices and the keys of questions."""
+    work_keys: tuple[str, ...] = ()
+    questions: tuple[QuestionVersion, ...] = ()
+    tasks: tuple[str, ...] = ()
+
+
+@attrs.frozen
+class AssignmentVersion:
+    """The items that an assignment had when it had this fingerprint."""
+
+    fingerprint: str
+    items: tuple[ItemVersion, ...]
+
+    @property
+    def text(self) -> str:
+        """One word for ``read_version``. A search and replace in a text editor leaves it as it is."""
+        return base64.b64encode(zlib.compress(msgspec.json.encode(self))).decode()
+
+    def earlier(self, item: ItemVersion, current: "AssignmentVersion") -> ItemVersion | None:
+        """Return what an item of ``current`` was in this version, or None if it was added.
+
+        An id can come from a text. So an item whose id has gone counts if the ids differ by a typo.
+        """
+        if same := next((one for one in self.items if one.id == item.id), None):
+            return same
+        current_ids = {one.id for one in current.items}
+        gone = (one for one in self.items if one.frame and one.id not in current_ids)
+        found = [one for one in gone if is_same_text(one.id, item.id)]
+        return found[0] if len(found) == 1 else None
+
+
+def read_version(text: str) -> AssignmentVersion | None:
+    """Return the version with this ``AssignmentVersion.text``, or None if the text is damaged."""
+    with suppress(ValueError, zlib.error, msgspec.DecodeError, RecursionError):
+        data = zlib.decompressobj().decompress(base64.b64decode(text), _MAX_UNPACKED)
+        return msgspec.json.decode(data, type=AssignmentVersion)
+    return None
+
+
+def is_same_text(old: str, new: str) -> bool:
+    """Return whether two texts differ only in case, spaces, their last sign, and typos in some words."""
+    first, second = (_WORD.findall(text.casefold().rstrip(".?! ")) for text in (old, new))
+    if "".join(first) == "".join(second):
+        return True
+    return len(first) == len(second) and all(map(_is_same_word, first, second))
+
+
+def _is_same_word(old: str, new: str) -> bool:
+    """Allow one wrong, missing or displaced letter. Numbers and short names, such as S1, must be equal."""
+    longest = max(len(old), len(new))
+    if old == new or not 3 <= longest <= 40 or not (old + new).isalpha():
+        return old == new
+    blocks = SequenceMatcher(None, old, new).get_matching_blocks()
+    return longest - sum(block.size for block in blocks) <= 1
+
+
+@attrs.frozen
+class QuestionChange:
+    """A question in two versions. ``places`` has the current position of each former choice that still exists."""
+
+    old: QuestionVersion
+    new: QuestionVersion
+    places: dict[int, int]
+
+    @classmethod
+    def of(cls, old: QuestionVersion, new: QuestionVersion) -> "QuestionChange":
+        """Find the choices by their texts, wherever they are."""
+        texts, others = ([choice.text for choice in one.choices] for one in (old, new))
+        pairs = [(at, to) for at in range(len(texts)) for to in range(len(others))]
+        places = {at: to for at, to in pairs if at == to and texts[at] == others[to]}
+        for is_same in (str.__eq__, is_same_text):
+            free = ((at, to) for at, to in pairs if at not in places and to not in places.values())
+            found = [(at, to) for at, to in free if is_same(texts[at], others[to])]
+            # A text that fits several choices has no certain counterpart.
+            places |= {at: to for at, to in found if sum(at == a or to == b for a, b in found) == 1}
+        return cls(old, new, places)
+
+    @property
+    def has_other_key(self) -> bool:
+        """Whether an answer can be correct in only one of the versions."""
+        old, new = self.old, self.new
+        pairs = ((old.choices[at], new.choices[to]) for at, to in self.places.items())
+        return old.answer != new.answer or any(a.condition != b.condition for a, b in pairs)
+
+    @property
+    def lacked_key(self) -> bool:
+        """Whether the former version lacks a choice that can be the correct one."""
+        added = (one for to, one in enumerate(self.new.choices) if to not in self.places.values())
+        has_mark = any(one.is_marked for one in self.new.choices)
+        return any(one.is_marked or not has_mark for one in added)
+
+    @property
+    def is_replaced(self) -> bool:
+        """Whether no former answer counts. With another text and another key, it is another question."""
+        is_other = self.has_other_key and not is_same_text(self.old.text, self.new.text)
+        return is_other or self.lacked_key
+
+    def value(self, old: float) -> float | None:
+        """Return a former answer as an answer to the current question, or None if its choice has gone."""
+        return self.places.get(int(old)) if old in range(len(self.old.choices)) else old
+
+    def words(self, old: str) -> str | None:
+        """Do the same as ``value`` with the text of an answer."""
+        for at, choice in enumerate(self.old.choices):
+            if choice.text.rstrip(".") == old:
+                to = self.places.get(at)
+                return None if to is None else self.new.choices[to].text.rstrip(".")
+        return None if self.old.choices else old
+
+    def was_right(self, old: float) -> bool | None:
+        """Return whether an answer was correct in the former version. None if only a run can tell."""
+        marked = [at for at, one in enumerate(self.old.choices) if one.is_marked]
+        return old in marked if marked else None
+
+
+@attrs.frozen
+class ItemChange:
+    """An item in two versions whose runs are the same. ``ids`` has the current ids of questions and tasks."""
+
+    questions: tuple[QuestionChange, ...]
+    ids: dict[str, str]
+
+    @classmethod
+    def of(cls, old: ItemVersion, new: ItemVersion) -> "ItemChange | None":
+        """Return the change, or None if the actions, the tasks or the order of the questions differ."""
+        before, after = ([*(q.id for q in one.questions), *one.tasks] for one in (old, new))
+        sizes = {(len(one.questions), len(one.tasks)) for one in (old, new)}
+        if old.frame != new.frame or len(sizes) > 1:
+            return None
+        ids = dict(zip(before, after, strict=True))
+        if any(id_ != to and (id_ in after or to in before) for id_, to in ids.items()):
+            return None
+        return cls(tuple(map(QuestionChange.of, old.questions, new.questions)), ids)
+
+    def question(self, old_id: str) -> QuestionChange | None:
+        """Return the change of the question with this former id. Tasks have none."""
+        return next((one for one in self.questions if one.old.id == old_id), None)
+
+    def evidence(self, old: Evidence) -> Evidence | None:
+        """Return the work as work on the current version, or None if a first answer has lost its meaning."""
+        answers = self.first_answers(old.attempts)
+        if any(one.is_replaced or one.value(value) is None for one, value in answers):
+            return None
+        chosen = []
+        for id_, text in old.chosen:
+            change = self.question(id_)
+            if change is None:
+                continue
+            if change.is_replaced or (words := change.words(text)) is None:
+                return None
+            chosen.append((change.new.id, words))
+        attempts = (
+            Attempt(
+                tuple(self.ids.get(id_, id_) for id_ in one.ids), self.moves(one.moves), one.draw
+            )
+            for one in old.attempts
+        )
+        forfeits = tuple((self.ids.get(id_, id_), cause) for id_, cause in old.forfeits)
+        return Evidence(tuple(attempts), tuple(chosen), old.code, forfeits)
+
+    def first_answers(self, attempts: Iterable[Attempt]) -> Iterator[tuple[QuestionChange, float]]:
+        """Yield each question whose answer counts, with this answer in the former version."""
+        for attempt in attempts:
+            for move, change in self._with_questions(attempt.moves):
+                if change and change.old.id in attempt.ids:
+                    yield change, move.value
+
+    def regraded(self, old: Evidence) -> Iterator[tuple[str, bool | None]]:
+        """Yield the id of each answered question with another key, and the result of ``was_right``."""
+        given = {
+            one.old.id: one.was_right(value) for one, value in self.first_answers(old.attempts)
+        }
+        given = {id_: None for id_, _ in old.chosen} | given
+        for one in self.questions:
+            if one.has_other_key and one.old.id in given:
+                yield one.new.id, given[one.old.id]
+
+    def moves(self, old: Sequence[Move]) -> tuple[Move, ...]:
+        """Return the moves with the current positions of the choices. Any choice replaces one that has gone."""
+        return tuple(
+            move._replace(value=change.value(move.value) or 0) if change else move
+            for move, change in self._with_questions(old)
+        )
+
+    def _with_questions(
+        self, moves: Sequence[Move]
+    ) -> Iterator[tuple[Move, QuestionChange | None]]:
+        """Yield each move, with its question if it is an answer. A step asks its questions in order."""
+        waiting = [one for one in self.questions if one.new.step == 0]
+        for move in moves:
+            if move.kind == "next":
+                waiting = [one for one in self.questions if one.new.step == move.value]
+            yield move, waiting.pop(0) if move.kind == "answer" and waiting else None

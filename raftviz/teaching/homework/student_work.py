@@ -1,0 +1,148 @@
+"""Replay one student's work on one item, so that the teacher can see each answer and each run."""
+
+from collections.abc import Iterator
+from functools import partial
+
+import attrs
+
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, ItemKind
+from raftviz.teaching.homework.class_results import GradedFile
+from raftviz.teaching.homework.item_versions import ItemChange
+from raftviz.teaching.homework.translation import FormerWork, former_work
+from raftviz.teaching.lessons.answers import SolvedLesson, answer_words, solving_lesson
+from raftviz.teaching.lessons.model import Lesson, Question, Task
+from raftviz.teaching.lessons.progress.evidence import Evidence, task_id
+from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer, replay
+from raftviz.teaching.lessons.running.runner import LessonRun
+
+_ADDED = "This item was not in the student's version of the assignment."
+_CHANGED = "This item has changed since the student worked on it."
+
+
+@attrs.frozen
+class AnsweredQuestion:
+    """A question with the student's first answer, which can be empty, and the correct answer."""
+
+    question: str
+    given: str
+    right: str
+    is_correct: bool = False
+    is_shown: bool = False
+    """Whether the student saw the solution first."""
+
+
+@attrs.frozen
+class TaskRun:
+    """A task. A file has only the runs that finish a task: from ``start`` to ``end`` in ``session``."""
+
+    task: str
+    is_done: bool = False
+    is_shown: bool = False
+    session: Session | None = None
+    start: Cursor | None = None
+    end: Cursor | None = None
+
+
+@attrs.frozen
+class ItemWork:
+    """The questions and tasks of an item in their order, or the code of an exercise."""
+
+    parts: tuple[AnsweredQuestion | TaskRun, ...] = ()
+    code: str = ""
+    note: str = ""
+    """Why the item has no points, if it has changed or cannot be replayed."""
+
+
+def work_on(assignment: Assignment, file: GradedFile, item_id: str) -> ItemWork:
+    """Return the work in a graded file. Raises LessonNotFoundError."""
+    item, submission = assignment.item(item_id), file.submission
+    assert item is not None
+    assert submission is not None
+    work = former_work(assignment, submission, item)
+    if work.evidence is None:
+        return ItemWork(tuple(_former_answers(work)), note=_CHANGED if work.version else _ADDED)
+    if item.kind is ItemKind.EXERCISE:
+        return ItemWork(code=work.evidence.code)
+    item = attrs.evolve(item, unclear_places=submission.unclear_places.get(item.id))
+    fault = "".join(one.fault for one in file.score.items if one.item_id == item_id)
+    parts = tuple(_parts(item, work.evidence, submission.student_id))
+    return ItemWork(parts, note=fault and f"{fault[0].upper()}{fault[1:]}.")
+
+
+def _former_answers(work: FormerWork) -> Iterator[AnsweredQuestion]:
+    """Yield the questions as the student saw them, with the correct answers of the current version."""
+    change = work.change or (work.version and ItemChange.of(work.version, work.version))
+    if change is None:
+        return
+    given = dict(work.original.chosen)
+    for one, value in change.first_answers(work.original.attempts):
+        is_choice = value in range(len(one.old.choices))
+        given[one.old.id] = one.old.choices[int(value)].text if is_choice else f"{value:g}"
+    for one in change.questions:
+        if words := given.get(one.old.id):
+            right = "".join(each.text for each in one.new.choices if each.is_marked and work.change)
+            yield AnsweredQuestion(one.old.text, words, right, bool(right) and words == right)
+
+
+def _parts(
+    item: AssignmentItem, evidence: Evidence, student_id: str
+) -> Iterator[AnsweredQuestion | TaskRun]:
+    lesson_of = partial(item.lesson_for, student_id)
+    lesson = lesson_of(evidence.attempts[0].draw if evidence.attempts else None)
+    runs: list[LessonRun] = []
+    replayed, shown = replay(evidence, lesson_of, runs), dict(evidence.forfeits)
+    steps = item.steps_of(lesson)
+    asked = {one.id for at in steps for one in lesson.steps[at].predictions}
+    solved = _solved(lesson, steps.stop) if asked - replayed.answers.keys() else SolvedLesson()
+    for at in steps:
+        step = lesson.steps[at]
+        ids = (task_id(step.id, number) for number in range(len(step.tasks)))
+        for index, block in enumerate(step.blocks):
+            if isinstance(block, Question):
+                yield _question(block, replayed.answers.get(block.id), solved, block.id in shown)
+            elif isinstance(block, Task) and (id_ := next(ids)) not in replayed.tasks:
+                yield TaskRun(block.sentence, is_shown=id_ in shown)
+            elif isinstance(block, Task):
+                own = (
+                    run for run, one in zip(runs, evidence.attempts, strict=True) if id_ in one.ids
+                )
+                run = next(
+                    one for one in own if at in one.steps and index in one.steps[at].done_tasks
+                )
+                yield _task_run(block, run, at, index)
+
+
+def _question(
+    question: Question,
+    first: FirstAnswer | None,
+    solved: SolvedLesson,
+    is_shown: bool,  # noqa: FBT001
+) -> AnsweredQuestion:
+    asked = first.question if first else solved.questions.get(question.line, question)
+    text = " ".join((*asked.facts, asked.question))
+    if first is None:
+        return AnsweredQuestion(text, "", solved.answers.get(question.line, ""), is_shown=is_shown)
+    right = "" if first.correct is None else answer_words(asked, first.correct)
+    return AnsweredQuestion(text, answer_words(asked, first.value), right, first.is_right)
+
+
+def _task_run(task: Task, run: LessonRun, step: int, block: int) -> TaskRun:
+    begun, end = run.steps[step].student_start, run.steps[step].done_tasks[block]
+    count = min(begun.count, end.count, begun.branch.shared_with(end.branch))
+    time_us = begun.time_us if count == begun.count else end.branch.time_at(count)
+    start = Cursor(end.branch, count, min(time_us, end.time_us))
+    run.session.spoilers.of_lesson = None  # A later question of the run can be open.
+    run.session.restore_cursor(start)
+    return TaskRun(task.sentence, is_done=True, session=run.session, start=start, end=end)
+
+
+def _solved(lesson: Lesson, steps: int) -> SolvedLesson:
+    solving = solving_lesson(lesson, steps)
+    while True:
+        try:
+            next(solving)
+        except StopIteration as done:
+            solved: SolvedLesson = done.value
+            return solved

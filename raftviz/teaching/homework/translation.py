@@ -1,0 +1,184 @@
+"""Find the work in a student's file or progress that counts for the current version of an assignment."""
+
+from collections.abc import Iterable
+from functools import lru_cache
+
+import attrs
+
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
+from raftviz.teaching.homework.item_versions import (
+    AssignmentVersion,
+    Choice,
+    ItemChange,
+    ItemVersion,
+    QuestionVersion,
+    is_same_text,
+    read_version,
+)
+from raftviz.teaching.homework.submission import Submission
+from raftviz.teaching.lessons.editions import edition_of, work_keys
+from raftviz.teaching.lessons.model import Question
+from raftviz.teaching.lessons.pointing import PointQuestion
+from raftviz.teaching.lessons.progress.evidence import Evidence, is_task_id, step_ids
+from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore, FirstTry
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.source import LessonNotFoundError
+
+_UNKNOWN = "unknown"
+"""The frame of an item whose text is not known."""
+
+
+@lru_cache(maxsize=4)
+def version_of(assignment: Assignment) -> AssignmentVersion:
+    """Describe the current version of an assignment."""
+    return AssignmentVersion(assignment.fingerprint, tuple(map(_item_version, assignment.items)))
+
+
+def _item_version(item: AssignmentItem) -> ItemVersion:
+    if not item.is_embedded:
+        return ItemVersion(item.id)
+    try:
+        lesson = item.lesson_for("", 0)
+    except (LessonNotFoundError, ScriptError):
+        return ItemVersion(item.id, frame=_UNKNOWN)
+    asked = [(at, one) for at, step in enumerate(lesson.steps) for one in step.predictions]
+    frame = (edition_of(lesson.data, with_questions=False), *(_form(one) for _, one in asked))
+    return ItemVersion(
+        item.id,
+        edition_of(lesson.data),
+        " ".join(frame),
+        work_keys(lesson),
+        tuple(_question_version(one, at) for at, one in asked),
+        tuple(id_ for step in lesson.steps for id_ in step_ids(step) if is_task_id(id_)),
+    )
+
+
+def _form(question: Question) -> str:
+    """Return what determines the run after an answer, and the values that an answer can have."""
+    targets = question.options if isinstance(question, PointQuestion) else ()
+    until = question.until.text if question.until else ""
+    parts = (question.kind, question.about_bug, until, str(question.within_us))
+    return ",".join((*parts, *(one.text for one in targets)))
+
+
+def _question_version(question: Question, step: int) -> QuestionVersion:
+    if isinstance(question, PointQuestion):
+        return QuestionVersion(question.id, step, question.question, (), question.where.text)
+    choices = tuple(Choice(one.text, one.condition.text) for one in question.options)
+    answer = question.answer.text if question.answer else ""
+    return QuestionVersion(question.id, step, question.question, choices, answer)
+
+
+@attrs.frozen
+class FormerWork:
+    """What a file contains for an item. ``version`` is None if the item was added later."""
+
+    version: ItemVersion | None
+    original: Evidence = attrs.Factory(Evidence)
+    evidence: Evidence | None = None
+    """The work as work on the current version. It is None if the meaning of the item has changed."""
+    change: ItemChange | None = None
+
+
+def former_work(assignment: Assignment, submission: Submission, item: AssignmentItem) -> FormerWork:
+    """Return a student's work on an item, whichever version of the assignment the student had."""
+    if submission.fingerprint == assignment.fingerprint:
+        evidence = submission.evidence.get(item.id, Evidence())
+        if not (
+            evidence.chosen and item.is_embedded
+        ):  # ``carry_over`` keeps answers that have gone.
+            return FormerWork(ItemVersion(item.id), evidence, evidence)
+    current = version_of(assignment)
+    new = next(one for one in current.items if one.id == item.id)
+    former = _known(assignment, submission.fingerprint, submission.version) or _guessed(
+        current, submission
+    )
+    if (old := former.earlier(new, current)) is None:
+        return FormerWork(None)
+    evidence = submission.evidence.get(old.id, Evidence())
+    if evidence == Evidence():
+        return FormerWork(old, evidence, evidence)
+    change = ItemChange.of(old, new)
+    translated = change.evidence(evidence) if change and item.is_embedded else change and evidence
+    return FormerWork(old, evidence, translated, change)
+
+
+def _known(assignment: Assignment, fingerprint: str, text: str) -> AssignmentVersion | None:
+    """Prefer what the assignment remembers, because it includes what the teacher has called a rewording."""
+    versions = (version_of(assignment), *assignment.former_versions)
+    found = next((one for one in versions if one.fingerprint == fingerprint), None)
+    return found or read_version(text)
+
+
+def _guessed(current: AssignmentVersion, submission: Submission) -> AssignmentVersion:
+    """Describe the version of a file from an earlier release, if the assignment was edited by hand.
+
+    The file has only ids and editions. An equal edition means equal choices, keys and actions.
+    """
+    named = AssignmentVersion("", tuple(ItemVersion(id_, frame="?") for id_ in submission.evidence))
+    found = {new.id: old.id for new in current.items if (old := named.earlier(new, current))}
+    has_other_work = bool(submission.evidence.keys() - found.values())
+    items = []
+    for new in current.items:
+        old_id = found.get(new.id, "")
+        seen = submission.results.get(old_id)
+        if (
+            not old_id
+        ):  # The other work can be for this item, under an id that came from its wording.
+            items += [] if has_other_work and new.frame else [new]
+        elif not new.frame or (seen and seen.edition == new.edition):
+            items.append(_with_ids(attrs.evolve(new, id=old_id), submission.evidence[old_id]))
+        else:
+            items.append(ItemVersion(old_id, frame=_UNKNOWN))
+    return AssignmentVersion(submission.fingerprint, tuple(items))
+
+
+def _with_ids(item: ItemVersion, evidence: Evidence) -> ItemVersion:
+    """Give the questions and tasks the ids that they have in the evidence, apart from typos."""
+    own = {*(one.id for one in item.questions), *item.tasks}
+    others = {id_ for attempt in evidence.attempts for id_ in attempt.ids} - own
+    ids = {id_: old for old in sorted(others) for id_ in own if is_same_text(old, id_)}
+    if item.frame and sorted(ids.values()) != sorted(others):
+        return ItemVersion(item.id, frame=_UNKNOWN)
+    questions = tuple(attrs.evolve(one, id=ids.get(one.id, one.id)) for one in item.questions)
+    return attrs.evolve(item, questions=questions, tasks=tuple(ids.get(t, t) for t in item.tasks))
+
+
+def carry_over(store: ProgressStore, assignment: Assignment) -> None:
+    """Let all work on this computer count for this version, too. Call this function before it is shown."""
+    current, last = version_of(assignment), read_version(store.opened_version(assignment.id))
+    if last and last.fingerprint == current.fingerprint:
+        return
+    formers: Iterable[AssignmentVersion] = assignment.former_versions
+    if last:
+        formers = [_known(assignment, last.fingerprint, "") or last]
+    for former in formers:
+        for new in current.items:
+            old = former.earlier(new, current)
+            if old and old.work_keys and old != new and (change := ItemChange.of(old, new)):
+                for evidence in store.all_evidence():
+                    _copy_tries(evidence, old, new, change)
+    store.set_opened_version(assignment.id, current.text)
+
+
+def _copy_tries(
+    store: EvidenceStore, old: ItemVersion, new: ItemVersion, change: ItemChange
+) -> None:
+    """Only a replaced question is open again. If a chosen answer has gone, its text stays for the teacher."""
+    attempts = {one.ids[0]: one for one in store.attempts(old.work_keys)}
+    for id_, stored in store.stored(old.work_keys).items():
+        question, attempt, first = change.question(id_), attempts.get(id_), stored
+        if id_ not in change.ids or (question and question.is_replaced):
+            continue
+        moves = change.moves(attempt.moves) if attempt else ()
+        for asked, given in change.first_answers([attempt] if attempt else []):
+            if (value := asked.value(given)) is None:
+                first, moves = FirstTry(is_right=False, chosen=first.chosen), ()
+            elif any(one.is_marked for one in asked.new.choices) and asked.old != asked.new:
+                choice = asked.new.choices[int(value)]
+                first = FirstTry(choice.is_marked, choice.text.rstrip("."))
+        if question and not attempt and first.chosen:
+            first = first._replace(chosen=question.words(first.chosen) or first.chosen)
+        store.add(new.work_keys, change.ids[id_], first, moves, attempt.draw if attempt else 0)
+    store.copy_resets(old.work_keys, new.work_keys, change.ids)
