@@ -83,6 +83,7 @@ class HomeworkController(QObject):
     def _read(self, path: Path) -> bool:
         """Make this file the open assignment. If it has an error, say so and return False."""
         from raftviz.teaching.homework.assignment import read_assignment
+        from raftviz.teaching.homework.translation import carry_over
         from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 
         was_at_stake = self._lessons.hides_solutions
@@ -104,6 +105,7 @@ class HomeworkController(QObject):
             )
             return False
         self._preferences.homework = str(path)
+        carry_over(self._lessons.progress.store, self.assignment)
         if was_at_stake and not self._lessons.hides_solutions:
             self._lessons.close()  # It belongs to the previous assignment. See ``close``.
         self._show_bar(self.assignment.title)
