@@ -74,11 +74,12 @@ def remove_change(
 
 
 def _others(path: Path, assignment_id: str, row: GradeRow, item_id: str) -> list[PointChange]:
-    # A change that was made before the roster was added can have another id than the row.
-    ids = {id_key(one.student_id) for one in row.changes if one and one.item_id == item_id}
-    ids.add(id_key(row.student_id))
+    # The row's change has other ids if it was made before a roster was added or the item was corrected.
+    keys = {(id_key(row.student_id), item_id)}
+    if shown := dict(zip(row.item_ids, row.changes, strict=True)).get(item_id):
+        keys.add((id_key(shown.student_id), shown.item_id))
     changes = read_changes(path, assignment_id)
-    return [one for one in changes if one.item_id != item_id or id_key(one.student_id) not in ids]
+    return [one for one in changes if (id_key(one.student_id), one.item_id) not in keys]
 
 
 def _parse(data: bytes) -> _Content:

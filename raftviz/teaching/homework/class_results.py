@@ -7,7 +7,7 @@ from pathlib import PurePosixPath
 import attrs
 
 from raftviz.system.text_rules import alphabetical, for_display, without_control_characters
-from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.code_checks import RuleCode
 from raftviz.teaching.homework.gradebook import (
     AnswerResult,
@@ -24,6 +24,7 @@ from raftviz.teaching.homework.gradebook import (
     WrongAnswer,
 )
 from raftviz.teaching.homework.identical_work import identical_groups
+from raftviz.teaching.homework.item_versions import is_same_text
 from raftviz.teaching.homework.roster import Roster, RosterStudent, id_key
 from raftviz.teaching.homework.roster_matching import RosterIndex, upload_of, with_leading_zeros
 from raftviz.teaching.homework.scoring import with_checked_code
@@ -166,13 +167,14 @@ class ClassResults:
         for change in changes:
             listed = index and index.with_id(change.student_id)
             student = by_id.get(id_key(listed.id if listed else change.student_id))
-            item = self._assignment.item(change.item_id)
+            item = self._item_of(change)
             if item and student:
                 student.changes[item.id] = change
-            elif item:
+            else:
+                reason = "no row has this student" if item else "the assignment lacks this item"
                 words = (
-                    f"your change in “{item.title}” is not used, because no row has the student "
-                    f"{change.name} ({change.student_id})"
+                    f"your change for {change.name} ({change.student_id}) in "
+                    f"“{item.title if item else change.item_id}” is not used, because {reason}"
                 )
                 facts.append(problem("", Cause.CHANGED_POINTS, words, is_graded=True))
         for item in self._assignment.items:
@@ -184,6 +186,16 @@ class ClassResults:
                     )
                     facts.append(student.fact(Cause.CHANGED_POINTS, words))
         return facts
+
+    def _item_of(self, change: PointChange) -> AssignmentItem | None:
+        """Return the item of a change. If an id comes from a text, correcting a typo changes the id."""
+        if item := self._assignment.item(change.item_id):
+            return item
+        versions = ({one.id for one in old.items} for old in self._assignment.former_versions)
+        siblings = {id_ for ids in versions if change.item_id in ids for id_ in ids}
+        items = (one for one in self._assignment.items if one.id not in siblings)
+        found = [one for one in items if is_same_text(one.id, change.item_id)]
+        return found[0] if len(found) == 1 else None
 
     def _outdated_items(self, students: list[_Student]) -> Iterator[FileProblem]:
         for at, item in enumerate(self._assignment.items):
@@ -302,6 +314,7 @@ def _row(student: _Student, columns: Sequence[GradeColumn], *, has_roster: bool)
         computed,
         changes,
         tuple(item.is_changed for item in file.score.items),
+        item_ids=tuple(one.item_id for one in columns),
         has_unchecked_code=any(
             item.is_unchecked_code and item.item_id not in student.changes
             for item in file.score.items

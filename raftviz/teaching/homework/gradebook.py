@@ -137,6 +137,8 @@ class GradeRow:
     changes: tuple[PointChange | None, ...] = ()
     outdated: tuple[bool, ...] = ()
     """For each column, whether the item's meaning has changed since the student worked on it."""
+    item_ids: tuple[str, ...] = ()
+    """The ids of the columns. A change can have a former id of its item."""
     has_unchecked_code: bool = False
     is_late: bool = False
     is_unknown: bool = False

@@ -48,8 +48,15 @@ def test_a_change_keeps_its_share_of_other_possible_points_and_is_listed():
     assert (book.rows[0].total, book.problems[0].cause) == (3, Cause.CHANGED_POINTS)
 
 
-def test_a_change_without_a_row_is_listed():
-    [problem] = gradebook_of(graded("Bob"), changes=[CHANGE]).problems
+def test_a_change_survives_the_correction_of_a_typo_in_the_id_of_its_item(tmp_path):
+    change = attrs.evolve(CHANGE, item_id=ITEM.replace("leader", "leeder"))
+    [row] = gradebook_of(ADA, changes=save_change(tmp_path / "a", "week", ROW, change)).rows
+    assert (row.total, remove_change(tmp_path / "a", "week", row, ITEM)) == (4.5, ())
+
+
+@pytest.mark.parametrize("other", [{"student_id": "2"}, {"item_id": "dropped"}])
+def test_a_change_without_a_row_or_an_item_is_listed(other):
+    [problem] = gradebook_of(ADA, changes=[attrs.evolve(CHANGE, **other)]).problems
     assert problem.cause is Cause.CHANGED_POINTS
 
 
