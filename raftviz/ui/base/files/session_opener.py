@@ -40,6 +40,9 @@ if TYPE_CHECKING:
 PASTED = "pasted text"
 """The name of a log from the clipboard."""
 
+_TABLES = (".csv", ".tsv", ".txt", ".xlsx", ".xls", ".ods")
+"""The endings of the files that can be rosters."""
+
 # Reasons why a session was not opened
 NO_TEXT = "the clipboard contains no text"
 CANCELLED = "you chose Cancel"
@@ -58,7 +61,7 @@ class SessionOpener(QObject):
     """Emitted when the user opens logs of a Raft cluster, with the names of their files."""
 
     homework_wanted = Signal(object)
-    """Emitted when the user opens the homework of students, with the names of the files or folders."""
+    """Emitted when the user opens homework or a roster, with the names of the files or folders."""
 
     def __init__(self, context: AppContext, filing: DocumentController) -> None:
         super().__init__(context.window)
@@ -105,8 +108,8 @@ class SessionOpener(QObject):
         self._context.open_dialog(dialog)
 
     def open_paths(self, paths: Sequence[InputName]) -> None:
-        """Open a file, several logs of one cluster, or the homework of students."""
-        if contains_homework(paths):
+        """Open a file, several logs of one cluster, or the homework or the roster of students."""
+        if contains_homework(paths) or any(map(_is_roster, paths)):
             self.homework_wanted.emit(paths)
         elif len(paths) == 1 and isinstance(paths[0], str):
             self.open_path(paths[0])
@@ -260,6 +263,14 @@ class SessionOpener(QObject):
 
     def _show_error(self, sentence: str) -> None:
         self._controller.show_status(with_full_stop(f"Nothing was opened: {sentence}"))
+
+
+def _is_roster(name: InputName) -> bool:
+    if not isinstance(name, str) or not name.lower().endswith(_TABLES):
+        return False
+    from raftviz.teaching.homework.roster import is_roster
+
+    return is_roster(Path(name))
 
 
 def dropped_files(data: QMimeData) -> list[str]:

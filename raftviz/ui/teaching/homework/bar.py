@@ -1,9 +1,9 @@
-"""The row at the top of the window that leads back to the list of the homework."""
+"""The rows at the top of the window that lead back to the list of the homework, or to the grades."""
 
 from collections.abc import Callable
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QSizePolicy, QToolBar, QWidget
+from PySide6.QtWidgets import QPushButton, QSizePolicy, QToolBar, QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -13,33 +13,72 @@ from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.teaching.classes.plans import ClassPlans
 
 
-class HomeworkBar(QToolBar):
-    """Names the open homework. It is a toolbar, so that it stays when an item changes the panels."""
+class _Bar(QToolBar):
+    """A title between buttons. It is a toolbar, so that it stays when the panels change."""
 
-    def __init__(self, context: AppContext, close: Callable[[], object]) -> None:
-        super().__init__("Homework", context.window, movable=False)
+    def __init__(self, context: AppContext, name: str) -> None:
+        super().__init__(name, context.window, movable=False)
         self._context = context
-        self.setObjectName("homework")
+        self.setObjectName(name.lower())
         self.setStyleSheet("QToolBar { border: none; }")
-        listing, handing = context.actions["homework"], context.actions["hand-in"]
-        self.list = push_button("‹ Homework", listing.trigger, tip=listing.statusTip())
-        self.list.setProperty("primary", "true")
-        self.hand_in = push_button("Hand in…", handing.trigger, tip=handing.statusTip())
-        self.closing = link_button("Close homework", close, tip="Your work stays saved.")
-        for button in (self.list, self.hand_in, self.closing):
-            button.setProperty("small", "true")
         self.title = ElidedLabel()
+
+    def _fill(self, back: QPushButton, *others: QPushButton) -> None:
+        back.setProperty("primary", "true")
+        for button in (back, *others):
+            button.setProperty("small", "true")
         row = QWidget()
         row.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
-        parts = self.list, (self.title, 1), self.hand_in, self.closing
-        row_layout(row, *parts, margins=(6, 0, 6, 0), spacing=10)
+        row_layout(row, back, (self.title, 1), *others, margins=(6, 0, 6, 0), spacing=10)
         self.addWidget(row)
-        context.window.addToolBar(Qt.ToolBarArea.TopToolBarArea, self)
+        self._context.window.addToolBar(Qt.ToolBarArea.TopToolBarArea, self)
+
+
+class HomeworkBar(_Bar):
+    """Names the open homework."""
+
+    def __init__(self, context: AppContext, close: Callable[[], object]) -> None:
+        super().__init__(context, "Homework")
+        self.is_replaced = False
+        """Whether the ``RunBar`` has taken its place."""
+        listing, handing = context.actions["homework"], context.actions["hand-in"]
+        self.list = push_button("‹ Homework", listing.trigger, tip=listing.statusTip())
+        self.hand_in = push_button("Hand in…", handing.trigger, tip=handing.statusTip())
+        self.closing = link_button("Close homework", close, tip="Your work stays saved.")
+        self._fill(self.list, self.hand_in, self.closing)
         context.get(ClassPlans).changed.connect(self.show)
 
     @guarded
     def setVisible(self, visible: bool) -> None:  # noqa: ARG002, FBT001 - a method of Qt
         """Ignore saved layouts. Show the row if there is homework, except during a presentation."""
         context = self._context
-        is_presenting = context.get(ClassPlans).is_presenting
-        super().setVisible(bool(context.preferences.homework) and not is_presenting)
+        is_covered = self.is_replaced or context.get(ClassPlans).is_presenting
+        super().setVisible(bool(context.preferences.homework) and not is_covered)
+
+
+class RunBar(_Bar):
+    """Names the student and the task while the window shows a student's run."""
+
+    _is_wanted = False
+
+    def __init__(self, context: AppContext, go_back: Callable[[], object]) -> None:
+        super().__init__(context, "Grades")
+        self.back = push_button(
+            "‹ Back to the grades", go_back, tip="Show the student's work (Esc)."
+        )
+        self._fill(self.back)
+        self.hide()
+
+    def show_run(self, title: str) -> None:
+        """Show the row with this title. If the title is empty, hide the row."""
+        self._is_wanted = bool(title)
+        self.title.show_text(title)
+        for other in self._context.window.findChildren(HomeworkBar):
+            other.is_replaced = self._is_wanted
+            other.show()
+        self.show()
+
+    @guarded
+    def setVisible(self, visible: bool) -> None:  # noqa: ARG002, FBT001 - a method of Qt
+        """Ignore saved layouts."""
+        super().setVisible(self._is_wanted)

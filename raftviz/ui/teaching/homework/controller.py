@@ -1,7 +1,7 @@
 """Stores the open assignment, and opens its items, its list and the dialogs for handing in and grading."""
 
 from collections.abc import Callable, Generator, Sequence
-from functools import partial
+from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
     from raftviz.teaching.lessons.model import Lesson
     from raftviz.ui.teaching.homework.bar import HomeworkBar
+    from raftviz.ui.teaching.homework.grading_controller import GradingController
     from raftviz.ui.teaching.homework.model import ItemState
 
 # Imports inside functions make the window open faster.
@@ -287,10 +288,15 @@ class HomeworkController(QObject):
 
     def grade(self, files: Sequence[str] = ()) -> None:
         """Ask which assignment and which files to grade. ``files`` is a suggestion."""
-        from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
-
         self._context.session.pause()
-        self._context.open_dialog(GradingDialog(self._context, files))
+        self.grading.open(files)
+
+    @cached_property
+    def grading(self) -> "GradingController":
+        """The teacher's side of homework, which is created when it is first needed."""
+        from raftviz.ui.teaching.homework.grading_controller import GradingController
+
+        return GradingController(self._context)
 
 
 def _title_of(path: Path) -> str:

@@ -1,254 +1,249 @@
-"""Shows the grades of a class, its wrong answers, and the files that were not graded."""
+"""Shows the grades of a class, and the work of one student in their place."""
 
-import textwrap
-from collections.abc import Iterable, Sequence
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import Qt
-from PySide6.QtWidgets import (
-    QHeaderView,
-    QMenu,
-    QPushButton,
-    QTableWidget,
-    QTableWidgetItem,
-    QTabWidget,
-)
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QMenu, QPushButton, QStackedLayout, QTabWidget, QWidget
 
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
-from raftviz.system.text_rules import alphabetical
-from raftviz.teaching.homework.grade_table import TableForm, as_csv
-from raftviz.teaching.homework.gradebook import Effort, Gradebook, QuestionSummary
-from raftviz.teaching.lessons.progress.evidence import Forfeit
+from raftviz.teaching.homework.grade_table import TableForm, as_csv, import_hint, left_out
+from raftviz.teaching.homework.gradebook import FileChoice, Gradebook
+from raftviz.ui.base.files.controller import nothing
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import push_button
-from raftviz.ui.base.widgets.dialog import Dialog
+from raftviz.ui.base.widgets.combo_box import ComboBox
+from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.base.widgets.plain_text import as_sentence
+from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.teaching.homework.file_choosers import FileDrops, ask_for_files
+from raftviz.ui.teaching.homework.grade_tables import (
+    FIRST_ITEM,
+    FactTable,
+    MistakeTable,
+    StudentTable,
+)
+from raftviz.ui.teaching.homework.grading_job import ROSTER_KINDS, GradingJob
+from raftviz.ui.teaching.homework.work_page import WorkPage
 
-_FORMS = {
-    TableForm.SPREADSHEET: "For a spreadsheet…",
-    TableForm.MOODLE: "For Moodle…",
-    TableForm.CANVAS: "For Canvas…",
+_READERS = {
+    TableForm.SPREADSHEET: "a spreadsheet",
+    TableForm.MOODLE: "Moodle",
+    TableForm.CANVAS: "Canvas",
 }
-
-_HEADING_LETTERS = range(14, 41)
-"""The lengths of a line in the title of a column. The shortest with which the whole title fits is used."""
-_HEADING_LINES = 3
-
-
-class _Item(QTableWidgetItem):
-    """A cell that is sorted by its number, if it has one, and then alphabetically."""
-
-    def __init__(self, text: str, number: float = -1, tip: str = "") -> None:
-        super().__init__(text)
-        self.setToolTip(tip)
-        self.key = number, alphabetical(text)
-
-    @guarded(default=False)
-    def __lt__(self, other: QTableWidgetItem) -> bool:
-        return isinstance(other, _Item) and self.key < other.key
-
-
-Cell = str | float | _Item
 
 
 class GradesDialog(Dialog):
-    """Has three tables: ``grades``, ``mistakes`` and ``problems``. ``save`` writes the first one."""
+    """Has three tables: ``grades``, ``mistakes`` and ``facts``. A student's row leads to the page ``work``."""
 
-    def __init__(self, context: AppContext, book: Gradebook) -> None:
+    correction_wanted = Signal()
+    """Emitted when the teacher wants to edit the assignment."""
+    files_dropped = Signal(list)
+
+    def __init__(self, context: AppContext, job: GradingJob) -> None:
         super().__init__("Grades", context.window, width=980, height=600)
-        self._context, self.book = context, book
-        self.grades = _grade_table(book)
-        self.mistakes = _table(
-            (
-                "Item",
-                "Question",
-                "Wrong",
-                "Solution\nseen",
-                "No answer",
-                "Wrong answers and\nmisconceptions",
-            ),
-            (_mistake_row(one) for one in book.questions if one.wrong or one.shown),
-            stretched=(0, 1, 5),
-        )
-        self.problems = _table(
-            ("File", "Graded", "Cause"),
-            (
-                (one.file, "yes" if one.is_graded else "no", as_sentence(one.sentence))
-                for one in book.problems
-            ),
-            stretched=(0, 2),
-        )
+        self._context, self.job, self.book = context, job, job.gradebook()
+        self.grades, self.mistakes, self.facts = StudentTable(), MistakeTable(), FactTable()
         self.tabs = QTabWidget(documentMode=True)
-        for title, table in (
-            ("Students", self.grades),
-            ("Questions with mistakes", self.mistakes),
-            ("Files to check", self.problems),
-        ):
-            table.setAccessibleName(title)
-            self.tabs.addTab(table, f"{title} ({table.rowCount()})")
-        if not book.rows:
-            self.tabs.setCurrentWidget(self.problems)
-        self.saving = QPushButton("Save as CSV")
+        for table in (self.grades, self.mistakes, self.facts):
+            self.tabs.addTab(table, "")
+        self.grades.student_chosen.connect(lambda id_, at: self.show_student(id_, at - FIRST_ITEM))
+        self.facts.student_chosen.connect(lambda id_, _: self.show_student(id_))
+        self.work = WorkPage(context)
+        self.work.changed.connect(self.refresh)
+        self.work.left.connect(self.show_tables)
+        self.work.moved.connect(self._show_neighbor)
+        self._pages = QStackedLayout(self)
+        self._pages.addWidget(self._tables_page())
+        self._pages.addWidget(self.work)
+        FileDrops(self, self.files_dropped.emit)
+        self.refresh()
+        if not any(row.file for row in self.book.rows):
+            self.tabs.setCurrentWidget(self.facts)
+        self.tabs.currentWidget().setFocus()
+
+    def _tables_page(self) -> QWidget:
+        self._title, self._summary = text_label(scale=1.3, bold=True), text_label(tone="muted")
+        self.warning, self.message = text_label(tone="broken"), text_label(tone="muted")
+        self.correcting = push_button(
+            "Correct assignment…",
+            self.correction_wanted.emit,
+            tip="Change texts, points or correct answers, or remove an item. Then raftviz grades again.",
+        )
+        self.roster = push_button("", self._ask_for_roster)
+        choices = ((f"The {one} file counts", one.value) for one in FileChoice)
+        self.choice = ComboBox("Which file counts", choices, self.job.choice.value)
+        self.choice.setToolTip("Choose which file counts if a student has handed in several.")
+        self.choice.currentIndexChanged.connect(self._use_choice)
+        self.saving = push_button("", lambda: self._ask_for_file(self._form))
         self.saving.setProperty("primary", "true")
-        self.saving.setEnabled(bool(book.rows))
-        self.forms = QMenu(self.saving)
-        for form, text in _FORMS.items():
+        self._others = QPushButton("Other formats")
+        self.forms = QMenu(self._others)
+        for form, reader in _READERS.items():
+            text = f"Save for {reader}…"
             self.forms.addAction(text, partial(self._ask_for_file, form)).setObjectName(form)
-        self.saving.setMenu(self.forms)
-        self.warning = text_label(_warning(book), tone="broken")
-        self.warning.setHidden(not self.warning.text())
-        self.saved = text_label(tone="muted")
+        self._others.setMenu(self.forms)
+        page = QWidget()
         column_layout(
-            self,
-            text_label(book.title, scale=1.3, bold=True),
-            text_label(_summary(book), tone="muted"),
+            page,
+            row_layout(None, (self._title, 1), self.correcting, self.roster),
+            row_layout(None, (self._summary, 1), self.choice),
             self.warning,
             (self.tabs, 1),
-            row_layout(None, (self.saved, 1), push_button("Close", self.reject), self.saving),
+            row_layout(
+                None,
+                (self.message, 1),
+                push_button("Close", self.reject),
+                self._others,
+                self.saving,
+            ),
             margins=(20, 18, 20, 18),
             spacing=8,
         )
+        return page
+
+    def refresh(self) -> None:
+        """Show the current grades of ``job``."""
+        job = self.job
+        book = self.book = job.gradebook()
+        self._title.setText(book.title)
+        self._summary.setText(_summary(book))
+        self.warning.setText(" ".join(filter(None, (job.roster_fault, *_warnings(book)))))
+        self.warning.setHidden(not self.warning.text())
+        self.message.setText("Click a student to see the work, and to change points.")
+        self.roster.setText("Change roster…" if job.roster else "Add roster…")
+        self.roster.setToolTip(
+            job.roster_text or "Choose the list of your students from Moodle or Canvas, as CSV."
+        )
+        for at, table in enumerate((self.grades, self.mistakes, self.facts)):
+            table.show_book(book)
+            self.tabs.setTabText(at, f"{table.accessibleName()} ({table.rowCount()})")
+        self.saving.setText(f"Save for {_READERS[self._form]}…")
+        for button in (self.saving, self._others):
+            button.setEnabled(bool(book.rows))
+        if self._pages.currentWidget() is self.work:
+            self.work.show_points(book)
+
+    def show_job(self, job: GradingJob) -> None:
+        """Show the tables after the files, the assignment or the roster have changed."""
+        self.job = job
+        self.show_tables()
+        self.refresh()
+
+    # Choose the roster, and the files that count
+
+    def _ask_for_roster(self) -> None:
+        def take(names: list[str]) -> None:
+            self.use_roster(Path(names[0]))
+
+        folder = self.job.path.parent
+        ask_for_files(self._context, self, "Choose the roster", folder, ROSTER_KINDS, take)
+
+    def use_roster(self, path: Path) -> None:
+        """Match the files with the students in a roster, or say why the roster cannot be read."""
+        self.job.use_roster(path)
+        self.show_job(self.job)
+
+    def _use_choice(self) -> None:
+        self.job.use_choice(FileChoice(self.choice.currentData()))
+        self.refresh()
+
+    # Show one student
+
+    def show_student(self, student_id: str, item: int = 0) -> None:
+        """Show a student's work, and scroll to the item with this index."""
+        ids = self.grades.student_ids
+
+        def show() -> None:
+            self.work.show_place(ids.index(student_id), len(ids))
+            self._pages.setCurrentWidget(self.work)
+
+        self.work.load(self.job, self.book, student_id, item, show)
+
+    def _show_neighbor(self, step: int) -> None:
+        ids = self.grades.student_ids
+        self.show_student(ids[(ids.index(self.work.student_id) + step) % len(ids)])
+
+    def show_tables(self) -> None:
+        """Leave a student's work, and select the student's row."""
+        self._pages.setCurrentIndex(0)
+        if self.work.student_id in (ids := self.grades.student_ids):
+            self.grades.selectRow(ids.index(self.work.student_id))
+        self.tabs.currentWidget().setFocus()
+
+    @guarded
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Esc leaves a student's work. The dialog has no default button."""
+        if event.key() == Qt.Key.Key_Escape and self._pages.currentWidget() is self.work:
+            self.show_tables()
+        elif event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            super().keyPressEvent(event)
+
+    # Save a table
+
+    @property
+    def _form(self) -> TableForm:
+        return self.job.roster.platform if self.job.roster else TableForm.SPREADSHEET
 
     def _ask_for_file(self, form: TableForm) -> None:
         ending = "grades" if form is TableForm.SPREADSHEET else form
-        name = f"{file_name_for(self.book.title)}-{ending}.csv"
+        path = self.job.path.with_name(f"{file_name_for(self.book.title)}-{ending}.csv")
         save = partial(self.save, form)
-        self._context.ask_for_new_file("Save grades", "CSV table (*.csv)", name, save, self)
+        self._context.ask_for_new_file("Save grades", "CSV table (*.csv)", str(path), save, self)
 
     def save(self, form: TableForm, path: Path) -> None:
-        """Write the grades to a file. Show the result here, because the dialog can cover the status bar."""
+        """Write the grades to a file. Then say how to import it, and which students get no grade from it."""
         try:
             write_atomically(path, as_csv(self.book, form))
         except OSError as error:
-            self.saved.setText(
-                f"The table could not be saved to {path}: {error.strerror or error}."
-            )
+            result, details = f"The table was not saved to {path}.", f"{error.strerror or error}."
         else:
-            self.saved.setText(f"The table was saved as {path.name}.")
+            result, details = f"The table was saved as {path.name}.", _import_notes(self.book, form)
             self._context.session.show_saved_file(path)
+        self.message.setText(result)
+        if details:
+            ConfirmDialog(result, details, [("close", "Close", nothing)], self).open()
 
 
 def _summary(book: Gradebook) -> str:
-    if not book.rows:
+    rows = [row for row in book.rows if row.file]
+    if not rows:
         return "No homework for this assignment was found."
-    students = counted(len(book.rows), "student")
-    if book.has_unchecked_code:
-        return students
-    average = sum(row.total for row in book.rows) / len(book.rows)
-    return f"{students}, on average {round(average, 1):g} of {book.possible:g} points"
+    words = f"{counted(len(rows), 'student')} handed in"
+    if book.roster:
+        listed = sum(not row.is_unknown for row in rows)
+        words = f"{listed} of {counted(len(book.roster.students), 'student')} in {book.roster.name} handed in"
+    if any(row.final_total is None for row in rows):
+        return f"{words}."
+    average = sum(row.total for row in rows) / len(rows)
+    return f"{words}. The average is {round(average, 1):g} of {book.possible:g} points."
 
 
-def _warning(book: Gradebook) -> str:
+def _warnings(book: Gradebook) -> list[str]:
     sentences = []
     if skipped := sum(not one.is_graded for one in book.problems):
-        sentences.append(f"Not graded: {counted(skipped, 'file')}. See “Files to check”.")
-    if book.has_unchecked_code:
-        sentences.append("Empty cells stand for code that was not checked.")
-    return " ".join(sentences)
+        sentences.append(f"Not graded: {counted(skipped, 'file')}. See “To check”.")
+    if waiting := sum(bool(row.file) and row.final_total is None for row in book.rows):
+        cause = "code was not checked" if book.has_unchecked_code else "an item has no points"
+        sentences.append(f"The total is empty for {counted(waiting, 'student')}, because {cause}.")
+    return sentences
 
 
-def _grade_table(book: Gradebook) -> QTableWidget:
-    items = [_heading(column.title, column.possible) for column in book.columns]
-    table = _table(
-        ("Student id", "Name", _heading("Total", book.possible), *items),
-        (
-            (
-                row.student_id,
-                row.name,
-                "" if row.final_total is None else row.total,
-                *map(_points_cell, row.points, row.efforts, row.forfeits),
-            )
-            for row in book.rows
-        ),
+def _import_notes(book: Gradebook, form: TableForm) -> str:
+    omitted = left_out(book, form)
+    empty = [
+        (row.name, "an item has no points yet" if row.file else "no file was handed in")
+        for row in book.rows
+        if row.final_total is None and row.name not in dict(omitted)
+    ]
+    lists = (
+        "\n".join((title, *(with_full_stop(f"{name}: {reason}") for name, reason in students)))
+        for title, students in (("Not in the table:", omitted), ("With an empty grade:", empty))
+        if students
     )
-    for at, column in enumerate(book.columns, 3):
-        if header := table.horizontalHeaderItem(at):
-            header.setToolTip(column.title)
-    table.horizontalHeader().setSortIndicator(-1, Qt.SortOrder.AscendingOrder)
-    table.setSortingEnabled(True)
-    _narrow_columns(table)
-    return table
-
-
-def _narrow_columns(table: QTableWidget) -> None:
-    """Fit the columns to their texts. Qt would add the height of the header for the arrow of the order."""
-    header = table.horizontalHeader()
-    header.setSectionResizeMode(QHeaderView.ResizeMode.Interactive)
-    table.ensurePolished()
-    metrics = header.fontMetrics()
-    for at in range(table.columnCount()):
-        title = metrics.size(0, table.model().headerData(at, Qt.Orientation.Horizontal)).width()
-        table.setColumnWidth(at, max(title + 2 * metrics.height(), table.sizeHintForColumn(at) + 4))
-
-
-def _heading(title: str, possible: float) -> str:
-    """Return the title of a narrow column. Only a very long title is shortened."""
-    for width in _HEADING_LETTERS:
-        lines = textwrap.wrap(title, width, break_long_words=False)
-        if len(lines) <= _HEADING_LINES and all(len(line) <= width for line in lines):
-            break
-    else:
-        lines = textwrap.wrap(title, width, max_lines=_HEADING_LINES, placeholder="…")
-    return "\n".join((*lines, f"of {possible:g}"))
-
-
-def _points_cell(points: float | None, effort: Effort, forfeits: Sequence[Forfeit]) -> Cell:
-    if points is None:
-        return _Item("", tip="The student's code was not checked.")
-    if effort is Effort.NONE:
-        return _Item(
-            "no work", tip="The file contains no answer, finished task or code for this item."
-        )
-    if forfeits:
-        tip = "The student saw a solution before answering a question or finishing a task."
-        return _Item(f"{points:g} ({', '.join(forfeits)})", points, tip)
-    return points
-
-
-def _mistake_row(question: QuestionSummary) -> tuple[Cell, ...]:
-    answers = (
-        f"{one.count} × “{one.answer}”" + (one.misconception and f": {one.misconception}")
-        for one in question.wrong_answers
-    )
-    wrong = f"{question.wrong} of {question.asked}"
-    counts = wrong, question.shown, question.unanswered - question.shown
-    return question.item_title, question.question, *counts, "\n".join(answers)
-
-
-def _table(
-    headings: Sequence[str], rows: Iterable[Sequence[Cell]], stretched: Sequence[int] = ()
-) -> QTableWidget:
-    """Return a table that cannot be edited. The texts of the columns in ``stretched`` are wrapped."""
-    listed = [*rows]
-    table = QTableWidget(len(listed), len(headings))
-    table.setHorizontalHeaderLabels(headings)
-    table.setEditTriggers(QTableWidget.EditTrigger.NoEditTriggers)
-    table.setSelectionBehavior(QTableWidget.SelectionBehavior.SelectRows)
-    table.setVerticalScrollMode(QTableWidget.ScrollMode.ScrollPerPixel)
-    table.setStyleSheet("QTableView::item { padding: 3px 6px; }")
-    table.setTabKeyNavigation(False)
-    table.setWordWrap(bool(stretched))
-    table.verticalHeader().hide()
-    for row, cells in enumerate(listed):
-        for column, cell in enumerate(cells):
-            table.setItem(row, column, _item(cell))
-    header = table.horizontalHeader()
-    header.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignBottom)
-    header.setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
-    if stretched:
-        table.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
-    for column in stretched:
-        header.setSectionResizeMode(column, QHeaderView.ResizeMode.Stretch)
-    return table
-
-
-def _item(cell: Cell) -> _Item:
-    if isinstance(cell, _Item):
-        return cell
-    return _Item(cell) if isinstance(cell, str) else _Item(f"{cell:g}", cell)
+    return "\n\n".join(filter(None, (import_hint(book, form), *lists)))

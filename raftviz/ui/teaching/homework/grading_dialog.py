@@ -1,7 +1,7 @@
-"""Asks for an assignment and for the files of the students, and grades them."""
+"""Asks for an assignment, for the files of the students and for a roster."""
 
-from collections.abc import Callable, Generator, Iterator, Sequence
-from contextlib import closing
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from pathlib import Path
 
 from PySide6.QtWidgets import QFileDialog
@@ -9,124 +9,166 @@ from PySide6.QtWidgets import QFileDialog
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
-from raftviz.teaching.homework.assignment import Assignment, ItemKind, read_assignment
-from raftviz.teaching.homework.gradebook import Gradebook, GradingProgress
-from raftviz.teaching.homework.grading import GradingError, grade_files
+from raftviz.teaching.homework.assignment import ItemKind
 from raftviz.teaching.homework.submission import SUFFIX
-from raftviz.teaching.lessons.slides.class_plan import ENDING, read_plan_bytes
+from raftviz.teaching.lessons.slides.class_plan import ENDING
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.buttons import push_button
+from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
-from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
+from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
+from raftviz.ui.teaching.homework.file_choosers import FileDrops, Take, ask_for_files
+from raftviz.ui.teaching.homework.grading_job import ROSTER_KINDS, GivenFiles, GradingJob
 
 
 class GradingDialog(ScrollingDialog):
-    """Suggests the assignment that the teacher used last.
+    """Suggests the assignment that the teacher used last, with its files and its roster. Calls ``grade``.
 
     It never looks for the assignment among the students' files, because a student could add one.
     """
 
-    def __init__(self, context: AppContext, files: Sequence[str]) -> None:
-        super().__init__("Grade homework", context.window, width=560)
-        self._context = context
-        self.assignment: Assignment | None = None
+    def __init__(
+        self, context: AppContext, files: Sequence[str], grade: Callable[[GradingJob], object]
+    ) -> None:
+        super().__init__("Grade homework", context.window, width=580)
+        self._context, self._grade = context, grade
+        self.job: GradingJob | None = None
         self._files: list[Path] = []
-        self._assignment_label = text_label("Choose the file that you gave to your students.")
-        self._files_label = text_label("Choose a folder, a zip archive or several files.")
-        self.error = text_label(tone="broken")
+        self._roster: Path | None = None
+        self._assignment_label, self._files_label = text_label(), text_label()
+        self._roster_label, self.error = text_label(), text_label(tone="broken")
         self.start = push_button("Grade", self._start)
         self.start.setProperty("primary", "true")
         self.start.setDefault(True)
+        self._no_roster = link_button("Remove", partial(self._use_roster, None))
         mode = QFileDialog.FileMode
-        plans, homework = f"Assignments (*{ENDING} *.md)", f"Homework (*.zip *{SUFFIX})"
+        plan = partial(
+            self._ask, "Choose the assignment", f"Assignments (*{ENDING} *.md)", self._choose_plan
+        )
+        roster = partial(self._ask, "Choose the roster", ROSTER_KINDS, self._choose_roster)
+        work = partial(self._ask, "Choose the files of the students", take=self.take_files)
+        archive = partial(work, f"Homework (*.zip *{SUFFIX})", mode=mode.ExistingFiles)
         self.fill(
             text_label("Assignment", bold=True),
-            row_layout(
-                None,
-                (self._assignment_label, 1),
-                push_button(
-                    "Choose…",
-                    lambda: self._ask(mode.ExistingFile, plans, lambda names: self.choose(*names)),
-                ),
-            ),
+            row_layout(None, (self._assignment_label, 1), push_button("Choose…", plan)),
             6,
             text_label("Files of the students", bold=True),
             row_layout(
                 None,
                 (self._files_label, 1),
-                push_button("Folder…", lambda: self._ask(mode.Directory, "", self.take_files)),
-                push_button(
-                    "Zip or files…",
-                    lambda: self._ask(mode.ExistingFiles, homework, self.take_files),
-                ),
+                push_button("Folder…", partial(work, "", mode=mode.Directory)),
+                push_button("Zip or files…", archive),
+            ),
+            6,
+            text_label("Roster", bold=True),
+            row_layout(
+                None, (self._roster_label, 1), self._no_roster, push_button("Roster…", roster)
             ),
             self.error,
-            foot=(None, push_button("Cancel", self.reject), self.start),
+            foot=(
+                text_label("You can also drop the files here.", tone="muted", wraps=False),
+                None,
+                push_button("Cancel", self.reject),
+                self.start,
+            ),
         )
-        any(self.choose(name) for name in _known_plans(context))
-        self.error.clear()
+        FileDrops(self, self.take_files)
+        any(self.choose(Path(name)) for name in _known_plans(context))
+        self._show()
         self.take_files(files)
 
     def _ask(
-        self, mode: QFileDialog.FileMode, kinds: str, take: Callable[[list[str]], object]
+        self,
+        title: str,
+        kinds: str,
+        take: Take,
+        mode: QFileDialog.FileMode = QFileDialog.FileMode.ExistingFile,
     ) -> None:
-        folder = self._context.get(DocumentController).folder
-        dialog = QFileDialog(self, self.windowTitle(), folder, kinds and f"{kinds};;All files (*)")
-        dialog.setFileMode(mode)
-        dialog.filesSelected.connect(take)
-        self._context.open_dialog(dialog)
+        near = [*self._files, *filter(None, (self._roster, self.job and self.job.path))]
+        folder = near[0].parent if near else self._context.get(DocumentController).folder
+        ask_for_files(self._context, self, title, folder, kinds, take, mode)
 
-    def choose(self, name: str) -> bool:
+    def _choose_plan(self, names: Sequence[str]) -> None:
+        self.choose(Path(names[0]))
+
+    def _choose_roster(self, names: Sequence[str]) -> None:
+        self._use_roster(Path(names[0]))
+
+    def choose(self, path: Path) -> bool:
         """Use the assignment in this file. If the file has an error, show the error and return False."""
-        path = Path(name)
         try:
-            self.assignment = found = read_assignment(read_plan_bytes(path))
+            self.job = GradingJob(self._context.preferences, path)
         except (OSError, ScriptError) as error:
-            reason = getattr(error, "strerror", None) or error
-            self.error.setText(with_full_stop(f"{path.name}: {reason}"))
+            self._show(with_full_stop(f"{path.name}: {getattr(error, 'strerror', None) or error}"))
             return False
-        self.error.clear()
-        self._assignment_label.setText(
-            f"{found.title}, {counted(found.points, 'point')}\n{path.name}"
-        )
-        self._assignment_label.setToolTip(name)
-        self.start.setEnabled(bool(self._files))
+        if self._roster:
+            self.job.use_roster(self._roster)
+        self._show()
         return True
 
     def take_files(self, names: Sequence[str]) -> None:
-        """Use these files, folders and archives."""
-        self._files = [*map(Path, names)]
-        if names:
-            words = self._files[0].name if len(names) == 1 else counted(len(names), "file")
-            self._files_label.setText(words)
-        self.start.setEnabled(bool(names) and self.assignment is not None)
+        """Use these files, folders and archives. An assignment and a roster can be among them."""
+        given = GivenFiles.of(names)
+        self._files = given.work or self._files
+        self._roster = given.roster or self._roster
+        if given.plan:
+            self.choose(given.plan)
+        elif given.roster:
+            self._use_roster(given.roster)
+        else:
+            self._show()
+
+    def _use_roster(self, path: Path | None) -> None:
+        self._roster = path
+        if self.job:
+            self.job.use_roster(path)
+        self._show()
+
+    def _show(self, error: str = "") -> None:
+        job, files = self.job, self._files
+        plan = "Choose the file that you gave to your students."
+        roster = self._roster and self._roster.name
+        if job:
+            points = counted(job.assignment.points, "point")
+            plan = f"{job.assignment.title}, {points}\n{job.path.name}"
+            files = job.files = files or job.files
+            roster, error = job.roster_text, error or job.roster_fault
+            self._assignment_label.setToolTip(str(job.path))
+        work = files[0].name if len(files) == 1 else counted(len(files), "file")
+        self._assignment_label.setText(plan)
+        self._files_label.setText(
+            work if files else "Choose a folder, a zip archive or several files."
+        )
+        self._roster_label.setText(
+            roster or "Optional: the list of your students from Moodle or Canvas, as CSV."
+        )
+        self._no_roster.setVisible(bool(roster or (job and job.roster_fault)))
+        self.error.setText(error)
+        self.error.setVisible(bool(error))
+        self.start.setEnabled(bool(job and files))
 
     def _start(self) -> None:
-        context, assignment, files = self._context, self.assignment, self._files
-        assert assignment is not None
+        job, grade = self.job, self._grade
+        assert job is not None
+        self._context.preferences.add_recent(str(job.path))
         self.accept()
-        if all(item.kind is not ItemKind.EXERCISE for item in assignment.items):
-            _grade(context, assignment, files, runs_code=False)
+
+        def run_code() -> None:
+            job.runs_code = True
+            grade(job)
+
+        if all(item.kind is not ItemKind.EXERCISE for item in job.assignment.items):
+            grade(job)
             return
-        context.get(DocumentController).ask(
+        self._context.get(DocumentController).ask(
             "Run the code of your students?",
             "To grade the exercises, raftviz must run the Python code in the students' files. It limits this "
             "code, but code that is written to get around the limits could read or change your files.",
-            (
-                "skip-code",
-                "Grade without code",
-                lambda: _grade(context, assignment, files, runs_code=False),
-            ),
-            (
-                "run-code",
-                "Run the code",
-                lambda: _grade(context, assignment, files, runs_code=True),
-            ),
+            ("skip-code", "Grade without code", partial(grade, job)),
+            ("run-code", "Run the code", run_code),
             ("cancel", "Cancel", nothing),
         )
 
@@ -137,40 +179,3 @@ def _known_plans(context: AppContext) -> Iterator[str]:
     for name in (*preferences.recent, preferences.homework, str(edited or "")):
         if name and kind_of_file(name) is DocumentKind.CLASS_PLAN:
             yield name
-
-
-def _grade(
-    context: AppContext, assignment: Assignment, files: Sequence[Path], *, runs_code: bool
-) -> None:
-    """Grade the files with a progress dialog, and then show the grades."""
-    books: list[Gradebook] = []
-    progress = GradingProgress(0, 0)
-
-    def steps() -> Generator[None, None, None]:
-        nonlocal progress
-        with closing(grade_files(assignment, files, runs_code=runs_code)) as grading:
-            for news in grading:
-                if isinstance(news, Gradebook):
-                    books.append(news)
-                else:
-                    progress = news
-                yield
-
-    def cancel() -> None:
-        working.close()  # The worker processes end after the few files that they already have.
-        context.session.show_status("You canceled the grading.")
-
-    def fail(error: Exception) -> None:
-        ask = context.get(DocumentController).ask
-        ask("The homework was not graded.", as_sentence(str(error)), ("close", "Close", nothing))
-
-    working = steps()
-    context.run_task(
-        "Grading the homework …",
-        working,
-        done=lambda: context.open_dialog(GradesDialog(context, books[0])),
-        cancelled=cancel,
-        failed=fail,
-        failures=(GradingError,),
-        progress=lambda: progress.done / max(1, progress.total),
-    )

@@ -23,7 +23,7 @@ _FORFEITS = {
 }
 
 _NO_REPLAY = (
-    "This work cannot be replayed, so your file cannot be graded. Open the item, choose “Reset progress in "
+    "This work cannot be replayed, so this item cannot be graded. Open the item, choose “Reset progress in "
     "this lesson…”, and do it again."
 )
 

@@ -1,35 +1,195 @@
-"""The window with the grades of a class."""
+"""The window with the grades of a class, and with the work of one student."""
 
+from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 
+import attrs
 import pytest
 from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QDialog, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.homework.grade_table import as_csv
-from raftviz.teaching.homework.hand_in import evidence_of
+from raftviz.teaching.homework.gradebook import FileChoice
+from raftviz.teaching.homework.grading import grade_files
+from raftviz.teaching.homework.hand_in import evidence_of, submission_of
 from raftviz.teaching.lessons.progress.evidence import Evidence
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
+from raftviz.ui.teaching.homework import grading_job
 from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
-from tests.teaching.homework.graded_class import HEAD, PLAN, assignment, grade, hand_in, submission
-from tests.ui.teaching.homework.test_homework import cells
-from tests.ui.user import SharedWindow
+from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
+from raftviz.ui.teaching.homework.points_dialog import PointsDialog
+from tests.teaching.homework.graded_class import HEAD, PLAN, assignment, hand_in, submission, work
+from tests.ui.teaching.homework.test_homework import cells, save_in, shown
+from tests.ui.user import Person, open_window
+
+pytestmark = pytest.mark.slow
+
+QUESTION = f"""{HEAD}- 2 points: **Terms**
+
+  ```{{predict}} How many leaders can a term have?
+  - [x] At most one
+  - [ ] <b>Two</b>
+  ```
+"""
+
+ROSTER = "First name,Last name,ID number\nAda,Lovelace,1\nBob,Kahn,2\n"
 
 
 @pytest.fixture
-def grades_of(shared_window: SharedWindow, qtbot, tmp_path: Path):
-    context = shared_window.open(Session.of_settings(Settings())).window.context
+def person(qtbot, monkeypatch: pytest.MonkeyPatch) -> Iterator[Person]:
+    monkeypatch.setattr(grading_job, "grade_files", partial(grade_files, jobs=0))
+    with open_window(qtbot, Session.of_settings(Settings())) as one:
+        yield one
+        for dialog in one.window.findChildren(QDialog):
+            dialog.reject()
 
-    def grades(*students: tuple[str, str, Evidence], text: str = PLAN) -> GradesDialog:
-        files = [hand_in(tmp_path, submission(*one, text=text)) for one in students]
-        dialog = GradesDialog(context, grade(*files, text=text))
-        qtbot.addWidget(dialog)
-        return dialog
+
+@pytest.fixture
+def grades_of(person: Person, tmp_path: Path):
+    """Drop an assignment together with the files of these students, and grade them."""
+
+    def grades(*students: tuple[str, str, Evidence], text: str = QUESTION) -> GradesDialog:
+        own = assignment(text)
+        (tmp_path / "week.plan.md").write_text(text, encoding="utf-8")
+        (tmp_path / "roster.csv").write_text(ROSTER, encoding="utf-8")
+        (tmp_path / "class").mkdir()
+        for student_id, name, evidence in students:
+            made = submission_of(ProgressStore(), own, name, student_id)
+            hand_in(tmp_path / "class", attrs.evolve(made, evidence={own.items[0].id: evidence}))
+        person.drop(tmp_path / "week.plan.md", tmp_path / "class")
+        return start(person)
 
     return grades
+
+
+def start(person: Person) -> GradesDialog:
+    shown(person, GradingDialog).start.click()
+    return shown(person, GradesDialog)
+
+
+def open_again(person: Person) -> GradesDialog:
+    shown(person, GradesDialog).reject()
+    person.window.homework.grade()
+    return start(person)
+
+
+def open_first_student(dialog: GradesDialog) -> None:
+    place = dialog.grades.visualItemRect(dialog.grades.item(0, 1)).center()
+    QTest.mouseClick(dialog.grades.viewport(), Qt.MouseButton.LeftButton, pos=place)
+
+
+def change_points(person: Person, points: str) -> PointsDialog:
+    shown(person, GradesDialog).work.cards[0].changing.click()
+    dialog = shown(person, PointsDialog)
+    dialog.points.setText(points)
+    dialog.remark.setText("Unclear")
+    QTest.keyClick(dialog.remark, Qt.Key.Key_Return)
+    return dialog
+
+
+def totals(dialog: GradesDialog) -> list[str]:
+    return [row[2] for row in cells(dialog.grades)]
+
+
+@pytest.fixture
+def wrong(grades_of) -> GradesDialog:
+    """The grades of one student who has chosen the wrong answer."""
+    return grades_of(("1", "Ada Lovelace", work(0, QUESTION)))
+
+
+def test_a_click_shows_the_given_and_the_correct_answer_as_plain_text(wrong: GradesDialog) -> None:
+    open_first_student(wrong)
+    (label,) = (one for one in wrong.work.findChildren(QLabel) if "At most one" in one.text())
+    assert label.isVisible()
+    assert "<b>Two</b>" in label.text()
+    assert label.textFormat() is Qt.TextFormat.PlainText
+
+
+def test_enter_opens_a_student_and_esc_leads_back(wrong: GradesDialog) -> None:
+    QTest.keyClick(wrong.grades, Qt.Key.Key_Down)
+    QTest.keyClick(wrong.grades, Qt.Key.Key_Return)
+    assert wrong.work.isVisible()
+    QTest.keyClick(wrong.work, Qt.Key.Key_Escape)
+    assert wrong.grades.isVisible()
+
+
+def test_changed_points_stay_until_they_are_undone(person: Person, wrong: GradesDialog) -> None:
+    open_first_student(wrong)
+    change_points(person, "1,5")
+    again = open_again(person)
+    assert totals(again) == ["1.5"]
+    assert "Unclear" in again.grades.item(0, 3).toolTip()
+    open_first_student(again)
+    again.work.cards[0].undoing.click()
+    assert totals(again) == ["0"]
+
+
+def test_impossible_points_are_refused(person: Person, wrong: GradesDialog) -> None:
+    open_first_student(wrong)
+    for points in ("3", "-1", "nan", ""):
+        dialog = change_points(person, points)
+        assert dialog.fault.isVisible()
+        dialog.reject()
+    assert totals(wrong) == ["0"]
+
+
+def test_a_corrected_key_changes_the_table(person: Person, wrong: GradesDialog) -> None:
+    wrong.correcting.click()
+    editor, path = shown(person, AssignmentDialog), wrong.job.path
+    path.write_text(QUESTION.replace("[x]", "[ ]").replace("[ ] <", "[x] <"), encoding="utf-8")
+    editor.accept()
+    editor.saved.emit(path)
+    assert totals(wrong) == ["2"]
+
+
+def test_a_run_plays_and_leads_back_without_progress(person: Person, grades_of) -> None:
+    dialog = grades_of(("1", "Ada", work()), text=PLAN)
+    open_first_student(dialog)
+    dialog.work.cards[0].playing[0].click()
+    assert person.session.playback.playing
+    assert not dialog.isVisible()
+    assert person.window.lessons.run is None
+    assert not person.window.filing.is_modified
+    person.window.homework.grading.bar.back.click()
+    assert dialog.work.isVisible()
+
+
+def test_the_roster_and_the_choice_are_remembered(person: Person, wrong: GradesDialog) -> None:
+    wrong.files_dropped.emit([str(wrong.job.path.with_name("roster.csv"))])
+    wrong.choice.setCurrentIndex(wrong.choice.findData(FileChoice.LAST.value))
+    again = open_again(person)
+    assert (again.grades.student_ids, again.job.choice) == (["1", "2"], FileChoice.LAST)
+
+
+def test_a_roster_can_be_dropped_first(person: Person, wrong: GradesDialog, tmp_path: Path) -> None:
+    wrong.reject()
+    person.drop(tmp_path / "roster.csv")
+    dialog = start(person)
+    dialog.facts.cellClicked.emit(0, 1)
+    assert dialog.work.student_id == "2"
+
+
+def test_saving_uses_the_roster_and_names_who_is_left_out(
+    person: Person, grades_of, tmp_path: Path
+) -> None:
+    dialog = grades_of(("9", "Eve", Evidence()))
+    dialog.use_roster(tmp_path / "roster.csv")
+    dialog.saving.click()
+    assert save_in(person, tmp_path).read_bytes().startswith(b"ID number,")
+    assert "Eve" in person.question().details
+
+
+def test_a_plan_among_the_files_of_students_is_no_assignment(tmp_path: Path) -> None:
+    (tmp_path / "week.plan.md").write_text(PLAN, encoding="utf-8")
+    hand_in(tmp_path, submission(evidence=Evidence()))
+    assert grading_job.GivenFiles.of([*map(str, tmp_path.iterdir())]).plan is None
 
 
 def after_show_me() -> Evidence:
@@ -42,15 +202,13 @@ def after_show_me() -> Evidence:
     return evidence_of(store, item, "1")
 
 
-@pytest.mark.slow
 def test_only_the_window_tells_show_me_from_no_work(grades_of) -> None:
-    dialog = grades_of(("1", "Ada", after_show_me()), ("2", "Bob", Evidence()))
+    dialog = grades_of(("1", "Ada", after_show_me()), ("2", "Bob", Evidence()), text=PLAN)
     assert [row[3] for row in cells(dialog.grades)] == ["0 (Show me)", "no work"]
     assert {tuple(row[2:5]) for row in cells(dialog.mistakes)} == {("0 of 2", "1", "1")}
     assert as_csv(dialog.book).splitlines()[1:] == [b"1,Ada,0,0,6", b"2,Bob,0,0,6"]
 
 
-@pytest.mark.slow
 def test_names_and_ids_are_sorted_as_people_expect(grades_of) -> None:
     names = ["ada", "Ærø", "Bob", "Émile", "Łukasz", "Mallory", "O'Neil", "Øystein", "Zoë", "李明"]
     table = grades_of(*((str(14 - at), one, Evidence()) for at, one in enumerate(names))).grades

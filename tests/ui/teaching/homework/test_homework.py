@@ -126,7 +126,7 @@ def test_homework_gets_from_the_assignment_to_the_table(
     assert cells(grades.grades) == [["1815", "Zoë Ångström", "2", "2", "0", *["no work"] * 3]]
     assert "Each partition elects a leader." in cells(grades.mistakes)[0][-1]
     assert [row[2] for row in cells(grades.mistakes)] == ["1 of 1"]
-    assert [row[:2] for row in cells(grades.problems)] == [["moodle.zip/notes.txt", "no"]]
+    assert [row[0] for row in cells(grades.facts)] == ["notes.txt"]
     grades.forms.actions()[[*TableForm].index(TableForm.MOODLE)].trigger()
     table = save_in(person, tmp_path).read_text(encoding="utf-8")
     assert [*csv.reader(table.splitlines())][1] == ["1815", "Zoë Ångström", "2"]

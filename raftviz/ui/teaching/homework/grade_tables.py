@@ -1,0 +1,238 @@
+"""The tables of the grades: the students' points, the wrong answers of the class, and what to check."""
+
+import textwrap
+from collections.abc import Iterable, Sequence
+from pathlib import PurePosixPath
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QHeaderView, QTableWidget, QTableWidgetItem
+
+from raftviz.system.text_rules import alphabetical
+from raftviz.teaching.homework.gradebook import Effort, Gradebook, GradeRow, QuestionSummary
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.widgets.plain_text import as_sentence
+
+FIRST_ITEM = 3
+"""The index of the first item's column in the table of the students."""
+
+_STUDENT = Qt.ItemDataRole.UserRole
+_OPENING_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space)
+
+_EFFORTS = {
+    Effort.NONE: "The file contains no answer, finished task or code for this item.",
+    Effort.SHOWN: "The student saw a solution before answering a question or finishing a task.",
+}
+
+_HEADING_LETTERS = range(14, 41)
+"""The lengths of a line in the title of a column. The shortest with which the whole title fits is used."""
+_HEADING_LINES = 3
+_SUBJECT_LETTERS = 28
+
+
+class _Item(QTableWidgetItem):
+    """A cell that is sorted by its number, if it has one, and then alphabetically."""
+
+    def __init__(self, text: str, number: float = -1, tip: str = "") -> None:
+        super().__init__(text)
+        self.setToolTip(tip)
+        self.key = number, alphabetical(text)
+
+    @guarded(default=False)
+    def __lt__(self, other: QTableWidgetItem) -> bool:
+        return isinstance(other, _Item) and self.key < other.key
+
+
+Cell = str | float | _Item
+
+
+class _Table(QTableWidget):
+    """A table that cannot be edited. The texts of the columns in ``stretched`` are wrapped."""
+
+    student_chosen = Signal(str, int)
+    """Emitted after a click or Enter in a student's row, with the student's id and the column."""
+
+    def __init__(self, name: str, stretched: Sequence[int] = ()) -> None:
+        super().__init__()
+        self._stretched = stretched
+        self.setAccessibleName(name)
+        self.setEditTriggers(QTableWidget.EditTrigger.NoEditTriggers)
+        self.setSelectionBehavior(QTableWidget.SelectionBehavior.SelectRows)
+        self.setSelectionMode(QTableWidget.SelectionMode.SingleSelection)
+        self.setVerticalScrollMode(QTableWidget.ScrollMode.ScrollPerPixel)
+        self.setStyleSheet("QTableView::item { padding: 3px 6px; }")
+        self.setTabKeyNavigation(False)
+        self.setWordWrap(bool(stretched))
+        self.verticalHeader().hide()
+        if stretched:
+            self.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
+        header = self.horizontalHeader()
+        header.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignBottom)
+        header.setHighlightSections(False)
+        header.setSortIndicator(-1, Qt.SortOrder.AscendingOrder)
+        self.cellClicked.connect(self._choose)
+
+    @property
+    def student_ids(self) -> list[str]:
+        """The id of the student in each row, or an empty text, in the displayed order."""
+        return [self.model().index(row, 0).data(_STUDENT) for row in range(self.rowCount())]
+
+    def _fill(self, headings: Sequence[str], rows: Iterable[tuple[str, Sequence[Cell]]]) -> None:
+        """Replace the contents. Each row is a student's id and the cells."""
+        listed, header = [*rows], self.horizontalHeader()
+        # Otherwise, Qt would measure all rows again after each cell.
+        self.setRowCount(0)
+        header.setSectionResizeMode(QHeaderView.ResizeMode.Interactive)
+        self.setColumnCount(len(headings))
+        self.setRowCount(len(listed))
+        self.setHorizontalHeaderLabels(headings)
+        for row, (student_id, cells) in enumerate(listed):
+            for column, item in enumerate(map(_item, cells)):
+                item.setData(_STUDENT, student_id)
+                self.setItem(row, column, item)
+        if self._stretched:
+            header.setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
+        for column in self._stretched:
+            header.setSectionResizeMode(column, QHeaderView.ResizeMode.Stretch)
+
+    def _choose(self, row: int, column: int) -> None:
+        if row >= 0 and (student_id := self.student_ids[row]):
+            self.student_chosen.emit(student_id, column)
+
+    @guarded
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() in _OPENING_KEYS:
+            self._choose(self.currentRow(), self.currentColumn())
+        else:
+            super().keyPressEvent(event)
+
+
+class StudentTable(_Table):
+    """Has a row for each student, and a column for each item."""
+
+    def __init__(self) -> None:
+        super().__init__("Students")
+        self.viewport().setCursor(Qt.CursorShape.PointingHandCursor)
+
+    def show_book(self, book: Gradebook) -> None:
+        """Show these grades in the order that the teacher has chosen."""
+        items = [_heading(column.title, column.possible) for column in book.columns]
+        self.setSortingEnabled(False)
+        self._fill(
+            ("Student id", "Name", _heading("Total", book.possible), *items),
+            ((row.student_id, _student_row(row)) for row in book.rows),
+        )
+        for at, column in enumerate(book.columns, FIRST_ITEM):
+            if header := self.horizontalHeaderItem(at):
+                header.setToolTip(column.title)
+        self.setSortingEnabled(True)
+        _narrow_columns(self)
+
+
+class MistakeTable(_Table):
+    """Has a row for each question that a student has not answered correctly."""
+
+    def __init__(self) -> None:
+        super().__init__("Questions with mistakes", stretched=(0, 1, 5))
+
+    def show_book(self, book: Gradebook) -> None:
+        """Show the questions of these grades."""
+        counts = "Wrong", "Solution\nseen", "No answer"
+        self._fill(
+            ("Item", "Question", *counts, "Wrong answers and\nmisconceptions"),
+            (("", _mistake_row(one)) for one in book.questions if one.wrong or one.shown),
+        )
+
+
+class FactTable(_Table):
+    """Lists what the teacher should know about students, files and items."""
+
+    def __init__(self) -> None:
+        super().__init__("To check", stretched=(1,))
+        self.setShowGrid(False)
+        self.setAlternatingRowColors(True)
+        self.horizontalHeader().hide()
+
+    def show_book(self, book: Gradebook) -> None:
+        """Show the facts of these grades. Each begins with its student, or else with its file."""
+        names, rows = {row.student_id: row.name for row in book.rows}, []
+        for one in book.problems:
+            subject = names.get(one.student_id) or PurePosixPath(one.file).name
+            sentence = ("" if one.is_graded else "Not graded. ") + as_sentence(one.sentence)
+            cells = textwrap.fill(subject, _SUBJECT_LETTERS), sentence
+            rows.append((one.student_id, [_Item(text, tip=one.file) for text in cells]))
+        self._fill(("Student or file", "Fact"), rows)
+
+
+def _narrow_columns(table: QTableWidget) -> None:
+    """Fit the columns to their texts. Qt would add the height of the header for the arrow of the order."""
+    header = table.horizontalHeader()
+    table.ensurePolished()
+    metrics = header.fontMetrics()
+    for at in range(table.columnCount()):
+        title = metrics.size(0, table.model().headerData(at, Qt.Orientation.Horizontal)).width()
+        table.setColumnWidth(at, max(title + 2 * metrics.height(), table.sizeHintForColumn(at) + 4))
+
+
+def _heading(title: str, possible: float) -> str:
+    """Return the title of a narrow column. Only a very long title is shortened."""
+    for width in _HEADING_LETTERS:
+        lines = textwrap.wrap(title, width, break_long_words=False)
+        if len(lines) <= _HEADING_LINES and all(len(line) <= width for line in lines):
+            break
+    else:
+        lines = textwrap.wrap(title, width, max_lines=_HEADING_LINES, placeholder="…")
+    return "\n".join((*lines, f"of {possible:g}"))
+
+
+def _student_row(row: GradeRow) -> tuple[Cell, ...]:
+    total: Cell = ("" if row.file else "no file") if row.final_total is None else row.total
+    return (
+        row.student_id,
+        row.name,
+        total,
+        *(_points_cell(row, at) for at in range(len(row.points))),
+    )
+
+
+def _points_cell(row: GradeRow, at: int) -> Cell:
+    points, tip = row.points[at], points_note(row, at)
+    if points is None:
+        return _Item("item changed" if row.outdated[at] else "", tip=tip)
+    if row.changes[at]:
+        return _Item(f"{points:g} (changed)", points, tip)
+    if row.efforts[at] is Effort.NONE:
+        return _Item("no work", tip=tip)
+    forfeits = ", ".join(row.forfeits[at])
+    return _Item(f"{points:g}" + (forfeits and f" ({forfeits})"), points, tip)
+
+
+def points_note(row: GradeRow, at: int) -> str:
+    """Return what the teacher must know about a student's points for an item, or an empty text."""
+    if change := row.changes[at]:
+        computed = row.computed[at]
+        start = "You set these points" + ("" if computed is None else f" instead of {computed:g}")
+        return f"{start}: {change.remark}" if change.remark else f"{start}."
+    if not row.file:
+        return ""
+    if row.outdated[at]:
+        return "This item was added, or its meaning has changed, since the student worked."
+    if row.points[at] is None:
+        return "This work was not checked, so it has no points yet."
+    return _EFFORTS.get(row.efforts[at], "")
+
+
+def _mistake_row(question: QuestionSummary) -> tuple[Cell, ...]:
+    answers = (
+        f"{one.count} × “{one.answer}”" + (one.misconception and f": {one.misconception}")
+        for one in question.wrong_answers
+    )
+    wrong = f"{question.wrong} of {question.asked}"
+    counts = wrong, question.shown, question.unanswered - question.shown
+    return question.item_title, question.question, *counts, "\n".join(answers)
+
+
+def _item(cell: Cell) -> _Item:
+    if isinstance(cell, _Item):
+        return cell
+    return _Item(cell) if isinstance(cell, str) else _Item(f"{cell:g}", cell)

@@ -1,0 +1,240 @@
+"""The page with one student's answers, runs and code, on which the teacher can change the points."""
+
+from collections.abc import Callable, Generator
+from functools import partial
+
+from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QPushButton, QWidget
+
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.homework.assignment import AssignmentItem
+from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
+from raftviz.teaching.homework.student_work import AnsweredQuestion, ItemWork, TaskRun, work_on
+from raftviz.teaching.lessons.source import LessonNotFoundError
+from raftviz.ui.base.files.controller import nothing
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.widgets.buttons import link_button, push_button
+from raftviz.ui.base.widgets.dialog import ConfirmDialog
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import StretchingPageArea, column_layout, row_layout
+from raftviz.ui.base.widgets.plain_text import as_sentence
+from raftviz.ui.teaching.homework.grade_tables import points_note
+from raftviz.ui.teaching.homework.grading_job import GradingJob
+from raftviz.ui.teaching.homework.points_dialog import PointsDialog
+
+_TOP = Qt.AlignmentFlag.AlignTop
+
+
+class ItemCard(QFrame):
+    """Shows one item: its points, the teacher's change, and the student's work."""
+
+    play_wanted = Signal(object)
+    """Emitted with the ``TaskRun`` that the teacher wants to watch."""
+
+    def __init__(
+        self,
+        item: AssignmentItem,
+        work: ItemWork,
+        change: Callable[[], object],
+        undo: Callable[[], object],
+    ) -> None:
+        super().__init__()
+        self.setProperty("card", "true")
+        self._item, self._work = item, work
+        self.points, self.note = text_label(bold=True, wraps=False), text_label()
+        self.changing = push_button("Change points…", change)
+        self.changing.setProperty("small", "true")
+        self.changing.setAccessibleDescription(item.title)
+        self.undoing = link_button("Undo change", undo, tip="Use the computed points again.")
+        self.playing: list[QPushButton] = []
+        self._grid = QGridLayout()
+        self._grid.setColumnStretch(1, 1)
+        self._grid.setVerticalSpacing(8)
+        for row, part in enumerate(work.parts):
+            self._add_part(row, part)
+        column = column_layout(
+            self,
+            row_layout(
+                None, (text_label(item.title, bold=True), 1), self.points, self.changing, spacing=12
+            ),
+            row_layout(None, (self.note, 1), self.undoing),
+            self._grid,
+            margins=(14, 10, 14, 12),
+            spacing=6,
+        )
+        if work.code:
+            code = _selectable(text_label(work.code.expandtabs(4).strip()))
+            code.setFont(mono_font(CODE_POINTS))
+            code.setMinimumWidth(1)  # A long line must not widen the page.
+            column.addWidget(code)
+
+    def _add_part(self, row: int, part: AnsweredQuestion | TaskRun) -> None:
+        if isinstance(part, TaskRun):
+            is_good, title = part.is_done, part.task
+            detail = "" if is_good else _missing_text(part, "The task was not finished.")
+            if part.session is not None:
+                play = push_button("Play run", partial(self.play_wanted.emit, part))
+                play.setProperty("small", "true")
+                play.setAccessibleDescription(title)
+                self.playing.append(play)
+                self._grid.addWidget(play, row, 2, _TOP)
+        else:
+            is_good, title, detail = part.is_correct, part.question, _answer_text(part)
+        mark = text_label(
+            "✓" if is_good else "✗", tone="good" if is_good else "broken", wraps=False
+        )
+        mark.setAccessibleName("correct" if is_good else "no points")
+        texts = (title if title != self._item.title else "", detail)
+        self._grid.addWidget(mark, row, 0, _TOP)
+        self._grid.addWidget(_selectable(text_label("\n".join(filter(None, texts)))), row, 1, _TOP)
+
+    def show_points(self, row: GradeRow, at: int) -> None:
+        """Show the points of the item, which has this index in the row."""
+        points, is_changed = row.points[at], row.changes[at] is not None
+        self.points.setText(f"{'–' if points is None else f'{points:g}'} of {self._item.points}")
+        note = points_note(row, at) if is_changed else self._work.note or points_note(row, at)
+        self.note.setText(note)
+        self.note.setVisible(bool(note))
+        set_style_property(self.note, "tone", "accent" if is_changed else "muted")
+        if self.undoing.hasFocus():
+            self.changing.setFocus()
+        self.undoing.setVisible(is_changed)
+
+
+def _selectable(label: QLabel) -> QLabel:
+    label.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
+    return label
+
+
+def _missing_text(part: AnsweredQuestion | TaskRun, otherwise: str) -> str:
+    return "The student saw the solution first." if part.is_shown else otherwise
+
+
+def _answer_text(part: AnsweredQuestion) -> str:
+    given = f"Answer: {part.given}" if part.given else _missing_text(part, "No answer.")
+    return given if part.is_correct or not part.right else f"{given}\nCorrect answer: {part.right}"
+
+
+class WorkPage(QWidget):
+    """Shows a card for each item of the assignment."""
+
+    changed = Signal()
+    """Emitted when the teacher has changed points."""
+    left = Signal()
+    """Emitted when the teacher wants to see all students again."""
+    moved = Signal(int)
+    """Emitted with 1 or -1 when the teacher wants to see the next or the previous student."""
+    play_wanted = Signal(str, object)
+    """Emitted with the student's name and the ``TaskRun`` that the teacher wants to watch."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context = context
+        self.student_id = ""
+        self.cards: list[ItemCard] = []
+        self._name, self._total = text_label(scale=1.3, bold=True), text_label(scale=1.3, bold=True)
+        self._total.setWordWrap(False)
+        self._place = text_label(tone="muted", wraps=False)
+        self.back = push_button("‹ All students", self.left.emit, tip="Show the table (Esc).")
+        self.previous = push_button("Previous", partial(self.moved.emit, -1))
+        self.next = push_button("Next", partial(self.moved.emit, 1))
+        self._area = StretchingPageArea()
+        column_layout(
+            self,
+            row_layout(None, self.back, None, self._place, self.previous, self.next),
+            row_layout(None, (self._name, 1), self._total),
+            (self._area, 1),
+            margins=(20, 18, 20, 18),
+            spacing=8,
+        )
+
+    def load(
+        self,
+        job: GradingJob,
+        book: Gradebook,
+        student_id: str,
+        item: int,
+        then: Callable[[], object],
+    ) -> None:
+        """Replay a student's work and call ``then``. Show the item with this index."""
+        file, items = job.results.graded_file(_row_of(book, student_id)), job.assignment.items
+        works: list[ItemWork] = []
+
+        def steps() -> Generator[None, None, None]:
+            for one in items:
+                works.append(work_on(job.assignment, file, one.id) if file else ItemWork())
+                yield
+
+        def done() -> None:
+            self.student_id = student_id
+            self._show_cards(job, works)
+            self.show_points(book)
+            is_browsing = self.isVisible()
+            then()
+            if not is_browsing:
+                self._area.setFocus()
+            if item > 0:
+                QTimer.singleShot(0, card := self.cards[item], lambda: self._scroll_to(card))
+
+        self._context.run_task(
+            "Replaying the student's work …",
+            steps(),
+            done=done,
+            failed=partial(self._show_error, "The work cannot be shown."),
+            failures=(LessonNotFoundError,),
+            progress=lambda: len(works) / len(items),
+        )
+
+    def _show_cards(self, job: GradingJob, works: list[ItemWork]) -> None:
+        self.cards = [
+            ItemCard(item, work, partial(self._ask, job, at), partial(self._undo, job, at))
+            for at, (item, work) in enumerate(zip(job.assignment.items, works, strict=True))
+        ]
+        for card in self.cards:
+            card.play_wanted.connect(lambda run: self.play_wanted.emit(self._row.name, run))
+        page, self.facts = QWidget(), _selectable(text_label(tone="muted"))
+        column_layout(page, self.facts, *self.cards, None, margins=0, spacing=8)
+        self._area.show_page(page)
+
+    def _scroll_to(self, card: ItemCard) -> None:
+        self._area.verticalScrollBar().setValue(card.y())
+
+    def show_place(self, at: int, count: int) -> None:
+        """Show which of the students this is."""
+        self._place.setText(f"Student {at + 1} of {count}")
+
+    def show_points(self, book: Gradebook) -> None:
+        """Show the student's points and facts in these grades."""
+        row = self._row = _row_of(book, self.student_id)
+        total = "–" if row.final_total is None else f"{row.total:g}"
+        self._name.setText(f"{row.name} ({row.student_id})")
+        self._name.setToolTip(row.file)
+        self._total.setText(f"{total} of {book.possible:g}")
+        facts = (one.sentence for one in book.problems if one.student_id == row.student_id)
+        self.facts.setText("\n".join(map(as_sentence, facts)))
+        self.facts.setVisible(bool(self.facts.text()))
+        for at, card in enumerate(self.cards):
+            card.show_points(row, at)
+
+    def _ask(self, job: GradingJob, at: int) -> None:
+        dialog = PointsDialog(self.window(), job, self._row, at)
+        dialog.accepted.connect(self.changed)
+        self._context.open_dialog(dialog)
+
+    def _undo(self, job: GradingJob, at: int) -> None:
+        try:
+            job.change(self._row, at, None)
+        except ScriptError as error:
+            self._show_error("The change was not undone.", error)
+        else:
+            self.changed.emit()
+
+    def _show_error(self, result: str, error: Exception) -> None:
+        close = "close", "Close", nothing
+        ConfirmDialog(result, as_sentence(str(error)), [close], self.window()).open()
+
+
+def _row_of(book: Gradebook, student_id: str) -> GradeRow:
+    return next(row for row in book.rows if row.student_id == student_id)
