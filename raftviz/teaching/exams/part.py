@@ -31,7 +31,7 @@ _UP_TO_DATE = "The candidate's log must be at least as up-to-date as the voter's
 _HIGHER = "A leader steps down if a message has a higher term than its own (§5.1)."
 _MATCH = "The log must have an entry at prevLogIndex with the term prevLogTerm (§5.3)."
 _COPIES = "A leader commits an entry of its own term once a majority stores it (§5.3)."
-_FOLLOW = "commitIndex is at most leaderCommit, and at most prevLogIndex plus the number of entries (§5.3)."
+_FOLLOW = "commitIndex advances to the minimum of leaderCommit and the index of the last new entry (Figure 2)."
 _SAVE = (
     "Changes of currentTerm, votedFor and the log must be on disk before the response (Figure 2)."
 )
@@ -114,21 +114,36 @@ def part_of(asked: str, decision: OpenDecision, after: Server, servers: int) -> 
     if asked == d.DELETE:
         answer = _terms(after)
     elif asked == d.COMMIT:
-        answer = decision.right
+        answer = after.commit_index
     else:
         answer = decision.right == (d.NO if asked == d.STEP_DOWN else d.YES)
-    reason = decision.reason(as_you=False)
-    if asked != decision.name:
-        reason += f". So {name(after.id)} rejected the request, and its log did not change"
-    elif decision.case is d.NO_CONFLICT:
-        is_longer = after.log.last_index > decision.server.log.last_index
-        reason = (
-            f"the previous entry matched, and the log ended at index {decision.server.log.last_index}. So the new entry was appended"
-            if is_longer
-            else f"{name(after.id)} already had the entry of the request, with the same term. So the later entries stayed"
-        )
-    given = _given(asked, decision, servers)
+    given, reason = _given(asked, decision, servers), _reason(asked, decision, after)
     return ExamPart(given, answer, RULES[decision.case], f"{reason[0].upper()}{reason[1:]}.")
+
+
+def _reason(asked: str, decision: OpenDecision, after: Server) -> str:
+    before, me = decision.server, name(after.id)
+    is_longer = after.log.last_index > before.log.last_index
+    if asked != decision.name:
+        unchanged = "log" if asked == d.DELETE else "commitIndex"
+        return f"{decision.reason(as_you=False)}. So {me} rejected the request, and its {unchanged} did not change"
+    if decision.case is d.NO_CONFLICT and is_longer:
+        return f"the request followed the last entry of {me}, at index {before.log.last_index}. So {me} appended the new entry"
+    if decision.case is d.NO_CONFLICT:
+        return f"{me} already had the entry of the request, with the same term. So {me} kept the entries after it"
+    if decision.case is d.ALL_SAVED:
+        is_vote = isinstance(decision.flight.message, messages.RequestVoteRequest)
+        why = (
+            f"{me} had already voted for {name(before.voted_for)}"
+            if is_vote
+            else f"the request had no entry that {me} lacked"
+        )
+        return f"the term stayed {after.current_term}, and {why}. So no persistent state changed"
+    if decision.case is d.UNSAVED and not is_longer:
+        return f"{me} granted its vote. So currentTerm became {after.current_term}, and votedFor became {name(after.voted_for)}"
+    if decision.case is d.UNSAVED:
+        return f"{me} accepted the request, and appended entry {after.log.last_index} to its log"
+    return decision.reason(as_you=False)
 
 
 def _terms(server: Server) -> tuple[int, ...]:

@@ -11,6 +11,7 @@ from random import Random
 
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.core.sim.world import World
 from raftviz.raft.algorithm import receive
 from raftviz.system.immutable import value
 from raftviz.teaching.exams.part import ExamPart, part_of
@@ -71,7 +72,9 @@ FORMS = {
     "figure-8": QuestionForm("Committing at the leader", _COMMIT, "leader-commit"),
     "follower-commit": QuestionForm(
         "Committing at a follower",
-        "A server receives an AppendEntries request. Give the server's commitIndex afterwards.",
+        "Give the server's commitIndex after the request. If there are no entries, the last new entry is the one at prevLogIndex.",
+        "consistency",
+        d.COMMIT,
     ),
     "leader-commit": QuestionForm("Advancing the commit index", _COMMIT, "figure-8"),
     "saving": QuestionForm(
@@ -92,6 +95,10 @@ class ExamQuestion:
 
 class _LongSituation(Situation):
     """A situation with a longer past than in a round, so that its logs and terms vary more."""
+
+    def __init__(self, chance: Random, servers: int) -> None:
+        super().__init__(chance, servers, chance.randrange(1, 10**6))
+        self.world = World.at(self.world.branch)  # Without the checker, it is faster.
 
     def begin(self, leader: int) -> None:
         everyone = self.me, self.a, self.b
@@ -149,19 +156,26 @@ def _patterns(chance: Random) -> list[tuple[bool, ...]]:
 def _two_recipes(
     chance: Random, own: tuple[Recipe, ...], related: tuple[Recipe, ...]
 ) -> list[Recipe]:
-    """Return the recipe that every group gets, and one for a second part, if possible with another reason."""
+    """Return the recipe that every group gets, and one for a second part that is as different as possible."""
     first = chance.choice(own)
-    others = [one for one in (*own, *related) if one is not first]
-    return [
-        first,
-        chance.choice([one for one in others if one.case is not first.case] or others or own),
-    ]
+    second = (
+        [one for one in own if one.case is not first.case]
+        or [one for one in related if one.case is not first.case]
+        or [one for one in own if _function(one) is not _function(first)]
+        or [one for one in own if one is not first]
+        or own
+    )
+    return [first, chance.choice(second)]
+
+
+def _function(recipe: Recipe) -> object:
+    return getattr(recipe.prepare, "func", recipe.prepare)
 
 
 def _draw_part(chance: Random, recipe: Recipe, form: QuestionForm, seen: set[object]) -> ExamPart:
     """Return a part whose numbers are not in ``seen``, and add them."""
     for attempt in count():
-        situation = _LongSituation(chance, chance.choice(recipe.sizes), chance.randrange(1, 10**6))
+        situation = _LongSituation(chance, chance.choice(recipe.sizes))
         try:
             part = _prepared(situation, recipe, form)
         except UnfitError:

@@ -42,8 +42,7 @@ def solve(given: Given) -> object:
     if accepts and log[before:last_new] != given.entries:
         after = log[:before] + given.entries
     if given.decision == "commit":
-        assert accepts
-        return max(shown["commitIndex"], min(shown["leaderCommit"], last_new))
+        return max(shown["commitIndex"], min(shown["leaderCommit"], last_new) if accepts else 0)
     return {"accept": accepts, "delete": after, "save": term > current or after != log}[
         given.decision
     ]

@@ -25,7 +25,7 @@ from raftviz.ui.teaching.exams.pages import PAPERS, ExamSheet, local_paper
 from raftviz.ui.teaching.exams.pdf_writer import exam_pdf
 from raftviz.ui.teaching.exams.preview import ExamPreview
 
-_TWO_FILES = "Saves two PDF files: the sheets of all groups, and the key."
+_TWO_FILES = "You get two files: the sheets of all groups (exam.pdf), and the key (exam-key.pdf)."
 
 
 class ExamDialog(Dialog):

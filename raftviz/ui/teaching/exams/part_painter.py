@@ -68,7 +68,7 @@ def _paint_message(paper: Paper, box: QRectF, given: Given) -> None:
     if given.entries is not None:
         title.setWidth(_CELLS_AT - 14)
         rest = QRectF(box.left() + _CELLS_AT, title.top(), 150, _CELL_HEIGHT)
-        label = paper.text(rest, "entries =" if given.entries else "entries = none", 12)
+        label = paper.text(rest, "entries (terms) =" if given.entries else "no entries", 12)
         _paint_cells(paper, label.right() + 6, title.top(), given.entries, has_indexes=False)
     paper.text(title, f"{given.message} from {given.sender}", 12, bold=True)
 

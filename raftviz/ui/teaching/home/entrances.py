@@ -11,7 +11,13 @@ class Entrance(NamedTuple):
     sections: dict[str, tuple[str, ...]]
 
 
-EXPLORE, TESTS, OWN_LESSONS, PRACTICE = "explore", "tests", "own-lessons", "practice"
+EXPLORE, TEACH, TESTS, OWN_LESSONS, PRACTICE = (
+    "explore",
+    "teach",
+    "tests",
+    "own-lessons",
+    "practice",
+)
 """The ids of pages that show more than commands. The id of a chapter's page is its title."""
 
 ENTRANCES = {
@@ -20,7 +26,7 @@ ENTRANCES = {
         "Choose the number of servers, crash them, rewind",
         {"Experiments": ("election-timeouts", "find", "new-live")},
     ),
-    "teach": Entrance(
+    TEACH: Entrance(
         "Teach",
         "Slides, homework, exams, your own lessons",
         {

@@ -7,8 +7,10 @@ from PySide6.QtGui import QAction
 
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.system.plurals import counted
+from raftviz.teaching.lessons import catalog
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.teaching.home.entrances import ENTRANCES, EXPLORE
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.home.entrances import ENTRANCES, EXPLORE, TEACH
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet
 from raftviz.ui.teaching.home.tiles import Miniature, Tile
 
@@ -27,6 +29,13 @@ SCENARIOS = {
     "figure-8": ("The paper's Figure 8", "An entry on a majority can still be replaced."),
 }
 """A title and a sentence for each scenario that comes with raftviz, the simplest first."""
+
+PLANS = {
+    "figure-8": ("Slides: Figure 8", "An entry on a majority is replaced. With a vote."),
+    "figure-7": ("Slides: Figure 7", "A new leader repairs six different logs."),
+    "class-of-45-minutes": ("Slides: a class of 45 minutes", "Elections and log replication."),
+}
+"""A title and a sentence for each class plan that comes with raftviz."""
 
 
 def command_tile(action: QAction, wanted: HomeRequests) -> Tile:
@@ -52,6 +61,8 @@ def job_sheet(
         sheet.add_section("Start a cluster", [*sizes, other], narrowest=215, most=4)
         sheet.main_button = sizes[_SIZES.index(5)]
         sheet.add_section("Watch a scenario", _scenario_tiles(wanted), narrowest=270, most=4)
+    if id_ == TEACH:
+        sheet.add_section("Ready to present", _plan_tiles(context.get(ClassPlans)))
     for heading, commands in entrance.sections.items():
         sheet.add_section(heading, [command_tile(context.actions[one], wanted) for one in commands])
     sheet.column.addStretch(1)
@@ -71,4 +82,12 @@ def _scenario_tiles(wanted: HomeRequests) -> list[Tile]:
             left=Miniature(files[name], 64)
         )
         for name, texts in SCENARIOS.items()
+    ]
+
+
+def _plan_tiles(plans: ClassPlans) -> list[Tile]:
+    folder = catalog.shipped_folder()
+    return [
+        Tile(name, *texts, partial(plans.open, str(folder / f"{name}.plan.md"))).arrange()
+        for name, texts in PLANS.items()
     ]
