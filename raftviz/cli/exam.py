@@ -20,7 +20,8 @@ from raftviz.teaching.rounds.topics import SUBJECTS
     "--topics",
     metavar="NAMES",
     default="",
-    help=f"The topics, separated by commas: {', '.join(SUBJECTS)}. The default is all topics.",
+    help=f"The topics, separated by commas: {', '.join(SUBJECTS)}. "
+    f"The default is {','.join(exams.USUAL_TOPICS)}.",
 )
 @click.option(
     "--questions",
@@ -72,12 +73,12 @@ def exam(
         output.exit_with_error(f"the title can have at most {exams.LONGEST_TITLE} characters")
     if replace and seed is None:
         output.exit_with_error("--replace needs the --seed of the exam, which its key shows")
-    names = (*dict.fromkeys(topics.lower().replace(",", " ").split() or SUBJECTS),)
+    names = (*dict.fromkeys(topics.lower().replace(",", " ").split() or exams.USUAL_TOPICS),)
     with output.exit_on(ValueError):
         questions = questions or min(exams.QUESTIONS, exams.most_questions(names))
         seed = exams.random_seed() if seed is None else seed
         choices = exams.ExamChoices(names, questions, groups, seed, replace)
-        choices.rules()
+        omitted = choices.omitted_topics()
     sheets, key = (
         output.checked(OutputFile(path, OutputKind.PDF)) for path in (out, exams.key_path(out))
     )
@@ -91,6 +92,8 @@ def exam(
     for file in (sheets, key):
         with output.writing(file) as path:
             write_atomically(path, exam_pdf(drawn, title, paper, is_key=file is key))
+    if omitted:
+        output.print_warning(f"no question is about {', '.join(omitted)}; increase --questions")
     output.print_saved(
         sheets,
         f"The exam for {counted(groups, 'group')} was saved to {out} ({paper}, seed {seed}).\n"

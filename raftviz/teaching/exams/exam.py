@@ -12,6 +12,7 @@ from raftviz.teaching.exams.question import FORMS, QUESTION_POINTS, ExamQuestion
 from raftviz.teaching.rounds.topics import topics_of
 
 TITLE = "Exam: The Raft Consensus Algorithm"
+USUAL_TOPICS = ("elections", "replication", "commit")
 QUESTIONS, GROUPS = 3, 2
 """The usual numbers of questions and groups."""
 MOST_QUESTIONS, MOST_SEED, LONGEST_TITLE = 10, 999_999_999, 120
@@ -26,7 +27,7 @@ class ExamChoices:
     """Everything that determines the questions of an exam.
 
     ``topics`` are names for ``topics_of``. ``replaced`` has the numbers of the questions that the teacher has
-    replaced, in this order.
+    replaced, in this order. A replacement keeps the topic, and asks about its next unused rule, if there is one.
     """
 
     topics: tuple[str, ...]
@@ -50,20 +51,24 @@ class ExamChoices:
                 f"these topics give at most {counted(most, 'question')}, not {self.questions}. "
                 "Choose more topics or fewer questions"
             )
-        in_turn = zip_longest(
-            *(sorted(topics_of([name]), key=[*FORMS].index) for name in self.topics)
-        )
-        rules = [*dict.fromkeys(rule for turn in in_turn for rule in turn if rule)]
-        chosen = [*islice(cycle(rules), self.questions)]
+        by_topic = [sorted(topics_of([name]), key=[*FORMS].index) for name in self.topics]
+        in_turn = dict.fromkeys(rule for turn in zip_longest(*by_topic) for rule in turn if rule)
+        chosen = [*islice(cycle(in_turn), self.questions)]
         for number in self.replaced:
             if not 1 <= number <= self.questions:
                 raise ValueError(
                     f"question {number} cannot be replaced, because the exam has {counted(self.questions, 'question')}"
                 )
+            rules = next(one for one in by_topic if chosen[number - 1] in one)
             after = rules.index(chosen[number - 1]) + 1
             unused = (one for one in rules[after:] + rules[:after] if one not in chosen)
             chosen[number - 1] = next(unused, chosen[number - 1])
         return chosen
+
+    def omitted_topics(self) -> list[str]:
+        """Return the topics that get no question, because the exam has too few questions."""
+        rules = {*self.rules()}
+        return [name for name in self.topics if rules.isdisjoint(topics_of([name]))]
 
 
 @value

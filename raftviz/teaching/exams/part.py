@@ -131,19 +131,18 @@ def _reason(asked: str, decision: OpenDecision, after: Server) -> str:
         return f"the request followed the last entry of {me}, at index {before.log.last_index}. So {me} appended the new entry"
     if decision.case is d.NO_CONFLICT:
         return f"{me} already had the entry of the request, with the same term. So {me} kept the entries after it"
+    return _saving_reason(decision, after) if asked == d.SAVE else decision.reason(as_you=False)
+
+
+def _saving_reason(decision: OpenDecision, after: Server) -> str:
+    me, term, vote = name(after.id), after.current_term, name(after.voted_for)
+    is_vote = isinstance(decision.flight.message, messages.RequestVoteRequest)
     if decision.case is d.ALL_SAVED:
-        is_vote = isinstance(decision.flight.message, messages.RequestVoteRequest)
-        why = (
-            f"{me} had already voted for {name(before.voted_for)}"
-            if is_vote
-            else f"the request had no entry that {me} lacked"
-        )
-        return f"the term stayed {after.current_term}, and {why}. So no persistent state changed"
-    if decision.case is d.UNSAVED and not is_longer:
-        return f"{me} granted its vote. So currentTerm became {after.current_term}, and votedFor became {name(after.voted_for)}"
-    if decision.case is d.UNSAVED:
-        return f"{me} accepted the request, and appended entry {after.log.last_index} to its log"
-    return decision.reason(as_you=False)
+        why = f"had already voted for {vote}" if is_vote else "received no entry that it lacked"
+        return f"the term stayed {term}, and {me} {why}. So no persistent state changed"
+    if is_vote:
+        return f"{me} granted its vote. So currentTerm became {term}, and votedFor became {vote}"
+    return f"{me} accepted the request, and appended entry {after.log.last_index} to its log"
 
 
 def _terms(server: Server) -> tuple[int, ...]:

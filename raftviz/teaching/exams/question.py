@@ -25,7 +25,7 @@ MOST_ENTRIES = 8
 """The length of the longest log that fits on a sheet."""
 
 _MOST_DRAWS = 200
-_DRAWS_FOR_VARIETY = 6
+_DRAWS_FOR_VARIETY = 3
 """After this number of draws, a part can have the same numbers as another part."""
 
 
@@ -98,7 +98,7 @@ class _LongSituation(Situation):
 
     def __init__(self, chance: Random, servers: int) -> None:
         super().__init__(chance, servers, chance.randrange(1, 10**6))
-        self.world = World.at(self.world.branch)  # Without the checker, it is faster.
+        self.world = World.at(self.world.history)  # Without the checker, it is faster.
 
     def begin(self, leader: int) -> None:
         everyone = self.me, self.a, self.b

@@ -86,9 +86,13 @@ def test_the_topics_take_turns() -> None:
     assert rules == ["up-to-date", "figure-8", "majority"]
 
 
-def test_a_replaced_question_is_about_a_rule_that_the_exam_lacks() -> None:
-    rules = ExamChoices(("elections", "commit"), 3, 2, seed=1, replaced=(2,)).rules()
-    assert rules == ["up-to-date", "follower-commit", "majority"]
+def test_a_replaced_question_is_about_an_unused_rule_of_its_topic() -> None:
+    rules = ExamChoices(("elections", "commit"), 3, 2, seed=1, replaced=(1, 2, 2)).rules()
+    assert rules == ["one-vote", "leader-commit", "majority"]
+
+
+def test_topics_without_a_question_are_named() -> None:
+    assert ExamChoices(("elections", "commit"), 1, 2, seed=1).omitted_topics() == ["commit"]
 
 
 @pytest.mark.slow

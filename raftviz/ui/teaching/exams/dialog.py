@@ -5,7 +5,7 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QFormLayout, QLineEdit, QWidget
+from PySide6.QtWidgets import QGridLayout, QLineEdit
 
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.system.atomic_write import write_atomically
@@ -52,8 +52,8 @@ class ExamDialog(Dialog):
         self._save = push_button("Save…", self.ask_to_save)
         self._save.setProperty("primary", "true")
         self._arrange()
-        for box in self.topics.values():
-            box.setChecked(True)
+        for name, box in self.topics.items():
+            box.setChecked(name in exams.USUAL_TOPICS)
             box.toggled.connect(self._start_again)
         for number in (self.questions, self.groups, self.seed):
             number.valueChanged.connect(self._start_again if number is self.seed else self._draw)
@@ -64,16 +64,13 @@ class ExamDialog(Dialog):
         self._draw()
 
     def _arrange(self) -> None:
-        form, choices, pages = QFormLayout(), PageArea(), PageArea()
+        form, pages = QGridLayout(), PageArea()
         fields = {"Questions": self.questions, "Groups": self.groups, "Paper": self.paper}
-        for text, field in (fields | {"Seed": self.seed}).items():
-            form.addRow(field_label(text, field), field)
-        left = QWidget()
+        for row, (text, field) in enumerate((fields | {"Seed": self.seed}).items()):
+            form.addWidget(field_label(text, field), row, 0)
+            form.addWidget(field, row, 1)
         topics = (text_label("Topics", bold=True), *self.topics.values())
-        column_layout(left, *topics, 8, form, None, margins=(0, 0, 4, 0), spacing=8)
-        choices.setWidget(left)
-        choices.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        choices.setFixedWidth(left.sizeHint().width() + 20)
+        choices = column_layout(None, *topics, 6, form, None, margins=(0, 6, 8, 0), spacing=6)
         pages.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
         pages.setAccessibleName("Pages")
         pages.setWidget(self.preview)
@@ -134,7 +131,8 @@ class ExamDialog(Dialog):
         title, paper = self.title.text(), self.paper.currentText()
         self.preview.show_sheet(ExamSheet(self.exam, title, paper, group, self.key.isChecked()))
         self._save.setEnabled(True)
-        self._tell(_TWO_FILES)
+        omitted = ", ".join(SUBJECTS[name][0] for name in self.exam.choices.omitted_topics())
+        self._tell(f"Add questions to cover these topics: {omitted}." if omitted else _TWO_FILES)
 
     def _tell(self, text: str, tone: str = "muted") -> None:
         set_plain(self.note, text)
