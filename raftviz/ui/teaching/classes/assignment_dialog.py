@@ -21,6 +21,7 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.teaching.homework.assignment import read_assignment
+from raftviz.teaching.homework.corrections import Correction, correction_of
 from raftviz.teaching.homework.own_question import WrittenQuestion, question_lesson, question_of
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.lessons.slides.class_plan import (
@@ -37,7 +38,7 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.buttons import push_button
-from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
+from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog, Dialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
@@ -64,7 +65,7 @@ class AssignmentDialog(Dialog):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__("Set homework", context.window, width=920, height=660)
-        self._context, self._opened = context, _NEW
+        self._context, self._opened, self._opened_data = context, _NEW, b""
         self.path: Path | None = None
         """The file that was opened or saved last."""
         self.slides: list[Slide] = []
@@ -87,10 +88,15 @@ class AssignmentDialog(Dialog):
         )
         self._up = push_button("Move up", self.move_up)
         self._remove = push_button("Remove", self.remove)
-        self._save = push_button("Save…", self.ask_to_save)
+        self._save_as = push_button("Save as…", self.ask_to_save)
+        self._save = push_button("Save…", self.save_changes)
         self._save.setProperty("primary", "true")
         write = push_button("Write a question…", self.write_question)
-        opening = push_button("Open…", self.ask_to_open, tip="Edit an assignment or a class plan.")
+        tip = (
+            "Correct an assignment, also after students have handed in, or begin with a class plan."
+        )
+        opening = push_button("Open an assignment…", self.ask_to_open, tip=tip)
+        cancel = push_button("Cancel", self.reject)
         left = column_layout(
             None,
             field_label("Tick what students must do", self.choices),
@@ -109,13 +115,11 @@ class AssignmentDialog(Dialog):
             row_layout(None, field_label("Title", self.title), (self.title, 1)),
             (row_layout(None, (left, 1), (right, 1), spacing=14), 1),
             self.fault,
-            row_layout(
-                None, opening, (self.total, 1), push_button("Cancel", self.reject), self._save
-            ),
+            row_layout(None, opening, (self.total, 1), cancel, self._save_as, self._save),
             margins=18,
             spacing=10,
         )
-        for button in (write, opening, self._editing, self._up, self._remove):
+        for button in (write, opening, self._editing, self._up, self._remove, self._save_as):
             button.setAutoDefault(False)
         self._save.setDefault(True)
         self._show_slides(-1)
@@ -159,7 +163,10 @@ class AssignmentDialog(Dialog):
         )
         self._up.setEnabled(self._row > 0)
         self._remove.setEnabled(slide is not None)
-        self._save.setEnabled(bool(given))
+        for button in (self._save, self._save_as):
+            button.setEnabled(bool(given))
+        self._save_as.setVisible(self._opened.has_points)
+        self._save.setText("Save changes…" if self._opened.has_points else "Save…")
 
     def _set_points(self, number: int, points: int) -> None:
         self.slides[number] = attrs.evolve(self.slides[number], points=points, source="")
@@ -229,6 +236,13 @@ class AssignmentDialog(Dialog):
 
         self._after_discarding(ask)
 
+    def save_changes(self) -> None:
+        """Save an opened assignment in its file. For a new one, ask for the name of a file."""
+        if self.path is not None and self._opened.has_points:
+            self.save(self.path)
+        else:
+            self.ask_to_save()
+
     def ask_to_save(self) -> None:
         """Ask for the name of the file, and save the assignment."""
         dialog = self._file_dialog("Save assignment")
@@ -254,42 +268,39 @@ class AssignmentDialog(Dialog):
     def load(self, path: Path) -> None:
         """Show the slides of an assignment or a class plan. If the file has an error, say so."""
         try:
-            plan = read_plan(read_plan_bytes(path))
+            plan = read_plan(data := read_plan_bytes(path))
         except (OSError, ScriptError) as error:
             self._fail(f"{path.name} was not opened: {getattr(error, 'strerror', None) or error}")
             return
         self._opened, self.path, self.slides = plan, path.absolute(), [*plan.slides]
+        self._opened_data = data
+        self.setWindowTitle(f"Correct {path.name}" if plan.has_points else "Set homework")
         self.title.setText(plan.title)
         self._show_slides(0)
 
     def save(self, path: Path) -> None:
-        """Check the assignment, write it and close the dialog. If this fails, say why."""
+        """Check the assignment, write it and close the dialog. If this fails, say why.
+
+        If students can have another version, first say what happens to their files.
+        """
         if not path.name.lower().endswith(ENDING):
             path = path.with_name(path.name.removesuffix(".md").removesuffix(".plan") + ENDING)
             if path.exists():  # The file dialog has not asked about this name.
                 self._fail(f"{path.name} already exists; to replace it, choose its whole name")
                 return
 
-        def done() -> None:
-            self.accept()
-            self._context.session.show_status(
-                f"The assignment was saved in {path}. Give this one file to your students."
-            )
-            self.saved.emit(path)
-
-        def failed(error: Exception) -> None:
-            reason = getattr(error, "strerror", None) or getattr(error, "message", error)
-            self._fail(f"The assignment was not saved: {reason}")
-
+        found: list[Correction] = []
         self._context.run_task(
             "Saving the assignment …",
-            self._writing(path),
-            done=done,
-            failed=failed,
+            self._checking(path, found.append),
+            done=lambda: self._confirm(path, found[0]),
+            failed=self._report,
             failures=(OSError, ScriptError),
         )
 
-    def _writing(self, path: Path) -> Generator[None, None, None]:
+    def _checking(
+        self, path: Path, take: Callable[[Correction], None]
+    ) -> Generator[None, None, None]:
         old = self._opened
         # With another title in another file, an old assignment is only the model for a new one.
         is_same = old.has_points and (self._title == old.title or path.absolute() == self.path)
@@ -307,8 +318,38 @@ class AssignmentDialog(Dialog):
                     question_lesson(slide)
                 except ScriptError as error:
                     raise ScriptError(f"“{slide.title}”: {error.message}") from error
-        write_atomically(path, data)
+        replaced = read_plan_bytes(path) if path.is_file() else b""
+        take(correction_of(self._opened_data if is_same else replaced, data))
+
+    def _confirm(self, path: Path, correction: Correction) -> None:
+        write = partial(self._write, path)
+        if not correction.sentences:
+            write(correction.data)
+            return
+        answers: list[Answer] = [("save", "Save", partial(write, correction.data))]
+        if correction.reworded is not None:
+            answers.append(("reword", "Save as rewording", partial(write, correction.reworded)))
+        answers.append(("keep", "Keep editing", nothing))
+        details = "\n\n".join(correction.sentences)
+        ConfirmDialog(f"Save the changes in {path.name}?", details, answers, self).open()
+
+    def _write(self, path: Path, data: bytes) -> None:
+        try:
+            write_atomically(path, data)
+        except OSError as error:
+            self._report(error)
+            return
+        self.path = path.absolute()
         self._context.preferences.add_recent(str(path))
+        self.accept()
+        self._context.session.show_status(
+            f"The assignment was saved in {path}. Give this one file to your students."
+        )
+        self.saved.emit(path)
+
+    def _report(self, error: Exception) -> None:
+        reason = getattr(error, "strerror", None) or getattr(error, "message", error)
+        self._fail(f"The assignment was not saved: {reason}")
 
     def _fail(self, words: str) -> None:
         self.fault.setText(with_full_stop(words))

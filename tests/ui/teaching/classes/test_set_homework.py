@@ -34,6 +34,9 @@ def tick(dialog: AssignmentDialog, *targets: str) -> None:
 def saved(dialog: AssignmentDialog, path: Path, qtbot) -> Assignment:
     with qtbot.waitSignal(dialog.accepted):
         dialog.save(path)
+        qtbot.waitUntil(lambda: dialog.isHidden() or bool(dialog.findChild(ConfirmDialog)))
+        if question := dialog.findChild(ConfirmDialog):
+            question.buttons[0].click()
     return read_assignment(path.read_bytes())
 
 
@@ -70,6 +73,72 @@ def test_only_another_title_in_another_file_is_another_assignment(
     dialog.load(path)
     dialog.title.setText(title)
     assert (saved(dialog, tmp_path / f"{name}.plan.md", qtbot).id == "x1") == is_same
+
+
+OUT = """---
+title: A
+---
+- 1 point: **How mny?**
+
+  ```{moment}
+  scenario: leader-crashes
+  ```
+
+  ```{predict} How mny?
+  - [x] Two
+  - [ ] Three
+  ```
+"""
+
+
+@pytest.mark.slow
+def test_a_corrected_question_keeps_its_identity_and_its_run(dialog, tmp_path: Path, qtbot) -> None:
+    path = tmp_path / "a.plan.md"
+    path.write_text(OUT, "utf-8")
+    dialog.load(path)
+    dialog.edit()
+    asking = dialog.findChild(OwnQuestionDialog)
+    asking.form.text.setText("How many?")
+    asking.form.marks[1].click()
+    asking.submit()
+    (item,) = saved(dialog, path, qtbot).items
+    assert (item.id, item.title, item.lesson_for("1").has_cluster) == (
+        "question:how-mny", "How many?", True,
+    )  # fmt: skip
+
+
+@pytest.mark.slow
+def test_saving_over_an_assignment_asks_before_it_writes(dialog, tmp_path: Path, qtbot) -> None:
+    path = tmp_path / "a.plan.md"
+    path.write_text(OUT, "utf-8")
+    dialog.load(path)
+    tick(dialog, "mine")
+    dialog.save_changes()
+    qtbot.waitUntil(lambda: bool(dialog.findChild(ConfirmDialog)))
+    dialog.findChild(ConfirmDialog).buttons[-1].click()
+    assert (path.read_text("utf-8"), dialog.isVisible()) == (OUT, True)
+
+
+@pytest.mark.slow
+def test_a_test_gets_the_chosen_topics_and_shows_their_questions(dialog, qtbot) -> None:
+    dialog.choices.entries["test:practice"].setCheckState(0, Qt.CheckState.Checked)
+    quiz = dialog.findChild(QuizDialog)
+    for name, box in quiz.topics.items():
+        box.setChecked(name == "commit")
+    quiz.count.setValue(2)
+    qtbot.waitUntil(lambda: quiz.preview.toHtml().count("<img") == 2, timeout=60_000)
+    quiz.accept()
+    assert [(one.activity, one.points) for one in dialog.slides] == [
+        ("test:practice?topics=commit&questions=2", 2)
+    ]
+
+
+@pytest.mark.slow
+def test_cancelling_a_new_test_removes_its_tick(dialog) -> None:
+    entry = dialog.choices.entries["test:practice"]
+    entry.setCheckState(0, Qt.CheckState.Checked)
+    dialog.findChild(QuizDialog).reject()
+    assert (dialog.slides, entry.checkState(0)) == ([], Qt.CheckState.Unchecked)
 
 
 @pytest.mark.slow
