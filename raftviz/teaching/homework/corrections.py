@@ -86,7 +86,8 @@ def _sentences(old: Assignment, new: Assignment) -> Iterator[str]:
         found = [words for one in change.questions for words in _question_sentences(one)]
         if not found and was.text_hash != item.text_hash:
             found = ["The wording or the order has changed. All answers keep their points."]
-        yield from (f"{name}: {words}" for words in found)
+        if found:
+            yield f"{name}: {' '.join(found)}"
     yield from (f"“{item.title}” is dropped, and gives no points." for item in dropped.values())
 
 
@@ -96,14 +97,20 @@ def _question_sentences(change: QuestionChange) -> Iterator[str]:
     right = "".join(one.text for one in change.new.choices if one.is_marked)
     if change.is_replaced:
         cause = "The question and its key have both changed"
-        cause = "The correct answer may not have been offered" if change.lacked_key else cause
+        if change.lacked_key:
+            cause = (
+                f"Students could not choose “{right}”" if right else "The question has a new answer"
+            )
         yield f"{cause}. For students who have answered, {_EMPTY}"
         return
     if change.has_other_key:
         key = f"The correct answer is now “{right}”" if right else "The key has changed"
         yield f"{key}. First answers are graded with this key."
     elif not is_same_text(change.old.text, change.new.text):
-        yield f"Answers to “{change.old.text}” count for the new wording."
+        yield (
+            f"Answers to “{change.old.text}” count for the new wording. If it is another question, "
+            "remove the item and write a new question."
+        )
     for at, choice in enumerate(change.old.choices):
         if at not in change.places:
             yield f"For students who chose “{choice.text}”, {_EMPTY}"

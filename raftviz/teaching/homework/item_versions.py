@@ -100,9 +100,9 @@ def is_same_text(old: str, new: str) -> bool:
 
 
 def _is_same_word(old: str, new: str) -> bool:
-    """Allow one wrong, missing or displaced letter. Numbers and short names, such as S1, must be equal."""
+    """Allow one wrong, missing or displaced letter. Numbers, names such as S1, and “not” must be equal."""
     longest = max(len(old), len(new))
-    if old == new or not 3 <= longest <= 40 or not (old + new).isalpha():
+    if old == new or not 3 <= longest <= 40 or "not" in (old, new) or not (old + new).isalpha():
         return old == new
     blocks = SequenceMatcher(None, old, new).get_matching_blocks()
     return longest - sum(block.size for block in blocks) <= 1

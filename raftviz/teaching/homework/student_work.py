@@ -73,7 +73,9 @@ def work_on(assignment: Assignment, file: GradedFile, item_id: str) -> ItemWork:
 
 def _former_answers(work: FormerWork) -> Iterator[AnsweredQuestion]:
     """Yield the questions as the student saw them, with the correct answers of the current version."""
-    change = work.change or (work.version and ItemChange.of(work.version, work.version))
+    change = work.change
+    if change is None and work.version:
+        change = ItemChange.of(work.version, work.version)
     if change is None:
         return
     given = dict(work.original.chosen)

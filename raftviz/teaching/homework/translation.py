@@ -1,5 +1,6 @@
 """Find the work in a student's file or progress that counts for the current version of an assignment."""
 
+import re
 from collections.abc import Iterable
 from functools import lru_cache
 
@@ -19,6 +20,7 @@ from raftviz.teaching.homework.item_versions import (
 from raftviz.teaching.homework.submission import Submission
 from raftviz.teaching.lessons.editions import edition_of, work_keys
 from raftviz.teaching.lessons.model import Question
+from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
 from raftviz.teaching.lessons.pointing import PointQuestion
 from raftviz.teaching.lessons.progress.evidence import Evidence, is_task_id, step_ids
 from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore, FirstTry
@@ -92,7 +94,7 @@ def former_work(assignment: Assignment, submission: Submission, item: Assignment
     current = version_of(assignment)
     new = next(one for one in current.items if one.id == item.id)
     former = _known(assignment, submission.fingerprint, submission.version) or _guessed(
-        current, submission
+        assignment, submission
     )
     if (old := former.earlier(new, current)) is None:
         return FormerWork(None)
@@ -111,27 +113,48 @@ def _known(assignment: Assignment, fingerprint: str, text: str) -> AssignmentVer
     return found or read_version(text)
 
 
-def _guessed(current: AssignmentVersion, submission: Submission) -> AssignmentVersion:
+def _guessed(assignment: Assignment, submission: Submission) -> AssignmentVersion:
     """Describe the version of a file from an earlier release, if the assignment was edited by hand.
 
     The file has only ids and editions. An equal edition means equal choices, keys and actions.
     """
+    current = version_of(assignment)
     named = AssignmentVersion("", tuple(ItemVersion(id_, frame="?") for id_ in submission.evidence))
     found = {new.id: old.id for new in current.items if (old := named.earlier(new, current))}
     has_other_work = bool(submission.evidence.keys() - found.values())
     items = []
-    for new in current.items:
+    for item, new in zip(assignment.items, current.items, strict=True):
         old_id = found.get(new.id, "")
         seen = submission.results.get(old_id)
         if (
             not old_id
         ):  # The other work can be for this item, under an id that came from its wording.
             items += [] if has_other_work and new.frame else [new]
-        elif not new.frame or (seen and seen.edition == new.edition):
-            items.append(_with_ids(attrs.evolve(new, id=old_id), submission.evidence[old_id]))
+        elif not new.frame:
+            items.append(new)
+        elif seen and (old := _with_other_marks(item, new).get(seen.edition)):
+            items.append(_with_ids(attrs.evolve(old, id=old_id), submission.evidence[old_id]))
         else:
             items.append(ItemVersion(old_id, frame=_UNKNOWN))
     return AssignmentVersion(submission.fingerprint, tuple(items))
+
+
+@lru_cache(maxsize=32)
+def _with_other_marks(item: AssignmentItem, new: ItemVersion) -> dict[str, ItemVersion]:
+    """Return this version and those in which one question marks another answer, by their editions."""
+    lesson, found = item.lesson_for("", 0), {new.edition: new}
+    lines = lesson.data.decode().splitlines()
+    for at, question in enumerate(one for step in lesson.steps for one in step.predictions):
+        for right in question.options if question.is_marked else ():
+            text, choices = [*lines], []
+            for one in question.options:
+                mark, condition = ("[x]", ALWAYS) if one is right else ("[ ]", ALWAYS.negated)
+                text[one.line - 1] = re.sub(r"\[[x ]\]", mark, text[one.line - 1], count=1)
+                choices.append(Choice(one.text, condition.text))
+            questions, edition = [*new.questions], edition_of("\n".join(text).encode())
+            questions[at] = attrs.evolve(questions[at], choices=tuple(choices))
+            found.setdefault(edition, attrs.evolve(new, edition=edition, questions=(*questions,)))
+    return found
 
 
 def _with_ids(item: ItemVersion, evidence: Evidence) -> ItemVersion:
@@ -139,7 +162,7 @@ def _with_ids(item: ItemVersion, evidence: Evidence) -> ItemVersion:
     own = {*(one.id for one in item.questions), *item.tasks}
     others = {id_ for attempt in evidence.attempts for id_ in attempt.ids} - own
     ids = {id_: old for old in sorted(others) for id_ in own if is_same_text(old, id_)}
-    if item.frame and sorted(ids.values()) != sorted(others):
+    if sorted(ids.values()) != sorted(others):
         return ItemVersion(item.id, frame=_UNKNOWN)
     questions = tuple(attrs.evolve(one, id=ids.get(one.id, one.id)) for one in item.questions)
     return attrs.evolve(item, questions=questions, tasks=tuple(ids.get(t, t) for t in item.tasks))

@@ -156,6 +156,7 @@ def test_a_dropped_item_does_not_affect_the_others():
         (WITHOUT_ID, ("servrs", "servers"), 2),
         (WITHOUT_ID, ("servrs", "of seven"), None),
         (LESSON, ("frist", "first"), 1),
+        (QUESTION, KEY, 0),
         (QUESTION, (THREE + FOUR, FOUR + THREE), None),
     ],
 )
