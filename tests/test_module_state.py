@@ -27,6 +27,7 @@ WITHOUT_RECORDINGS = (
         "live/",
         "tools/search/",
         "tools/experiments/",
+        "teaching/exams/",
         "teaching/write_raft/",
         "cli/live.py",
         "teaching/lessons/",

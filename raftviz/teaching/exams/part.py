@@ -71,7 +71,7 @@ class Given:
 
     ``log`` and ``entries`` are the terms of the server's entries and of those in the message. They are
     None if the decision does not need them. ``servers`` is the size of the cluster, or 0 for the same reason.
-    ``progress`` has the ``matchIndex`` of each follower.
+    ``votes`` has the servers that have voted for a candidate, and ``progress`` has the ``matchIndex`` of each follower.
     """
 
     decision: str
@@ -79,6 +79,7 @@ class Given:
     role: str
     servers: int
     state: Values
+    votes: tuple[str, ...]
     progress: Values
     log: tuple[int, ...] | None
     message: str
@@ -154,8 +155,7 @@ def _given(asked: str, decision: OpenDecision, servers: int) -> Given:
     state, progress = [("currentTerm", str(me.current_term))], []
     if asked in (d.VOTE, d.SAVE):
         state.append(("votedFor", name(me.voted_for) if me.voted_for else "null"))
-    if asked == d.LEAD and isinstance(role, Candidate):
-        state.append(("votes so far", f"{{{', '.join(map(name, sorted(role.granted)))}}}"))
+    voters = role.granted if asked == d.LEAD and isinstance(role, Candidate) else ()
     if asked == d.COMMIT:
         state.append(("commitIndex", str(me.commit_index)))
     if asked == d.COMMIT and isinstance(role, Leader):
@@ -172,6 +172,7 @@ def _given(asked: str, decision: OpenDecision, servers: int) -> Given:
         role_name(me),
         servers if asked == d.LEAD or progress else 0,
         (*state,),
+        (*map(name, sorted(voters)),),
         (*progress,),
         _terms(me) if has_log else None,
         kind,

@@ -21,7 +21,7 @@ def solve(given: Given) -> object:
     if given.decision == "step-down":
         return term <= current
     if given.decision == "lead":
-        votes = {*shown["votes so far"].strip("{}").split(", "), given.sender}
+        votes = {*given.votes, given.sender}
         return term == current and shown["voteGranted"] == "true" and 2 * len(votes) > given.servers
     if given.message == "RequestVote":
         is_free = term > current or (

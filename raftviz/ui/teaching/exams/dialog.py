@@ -159,6 +159,7 @@ class ExamDialog(Dialog):
     def _write(self, path: Path) -> None:
         assert self.exam is not None
         key, title, paper = exams.key_path(path), self.title.text(), self.paper.currentText()
+        file = path
         try:
             for file in (path, key):
                 OutputFile(file, OutputKind.PDF).check()

@@ -36,6 +36,7 @@ class Paper:
         """Paint a text in a box, and return the area that it covers."""
         painter, flags = self._painter, align.value | Qt.TextFlag.TextWordWrap.value
         self._font.setBold(bold)
+        needed = box
         for pixels in range(size, _SMALLEST - 1, -1):
             self._font.setPixelSize(pixels)
             painter.setFont(self._font)

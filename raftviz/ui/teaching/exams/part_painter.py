@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from PySide6.QtCore import QRectF
 
-from raftviz.core.sim.decisions import decision as d
 from raftviz.teaching.exams.part import ExamPart, Given, Values
 from raftviz.teaching.exams.question import MOST_ENTRIES
 from raftviz.ui.teaching.exams.paper import CENTER, RIGHT, TOP, Paper
@@ -40,12 +39,12 @@ def _paint_given(paper: Paper, left: float, y: float, given: Given) -> None:
     role = f"{given.role}, {given.servers} servers" if given.servers else given.role
     first = QRectF(left, y, _PICTURE, _TEXT_LINE)
     first.setLeft(paper.text(first, f"{given.server} ({role}):", 12, bold=True).right() + 6)
-    is_long = given.decision == d.LEAD
-    paper.text(first, _listed(given.state[:1] if is_long else given.state), 12)
+    paper.text(first, _listed(given.state), 12)
     y += _TEXT_LINE
-    second = f"matchIndex:  {_listed(given.progress)}" if given.progress else ""
-    if second := _listed(given.state[1:]) if is_long else second:
-        paper.text(QRectF(left, y, _PICTURE, _TEXT_LINE), second, 12)
+    if given.votes or given.progress:
+        votes = f"votes so far: {', '.join(given.votes)}"
+        text = votes if given.votes else f"matchIndex:  {_listed(given.progress)}"
+        paper.text(QRectF(left, y, _PICTURE, _TEXT_LINE), text, 12)
         y += _TEXT_LINE
     if given.log is not None:
         y += 15
