@@ -1,31 +1,26 @@
 """The sentences about events while a question is asked: they say what happened, but not why or what follows.
 
-Only the kinds of milestones in ``FACTS`` are told, so an added kind or reason cannot answer a question.
+Only a milestone that ``is_fact`` has its own words, so an added kind or reason cannot answer a question.
 """
 
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.milestone_text import MilestoneText
-from raftviz.core.session.milestones import Milestone, Topic
+from raftviz.core.session.milestones import Milestone
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host, Status
 from raftviz.raft.addresses import Naming
-
-FACTS = frozenset({
-    Topic.ACTION, Topic.CAMPAIGN, Topic.WIN, Topic.STEP_DOWN, Topic.REQUEST, Topic.RETRY, Topic.APPEND,
-    Topic.FIRST_COPY, Topic.MAJORITY, Topic.CATCH_UP, Topic.RESPONSE,
-})  # fmt: skip
 
 _STATUS_WORDS = {"crashed": "crashed", "stopped": "was shut down", "paused": "was paused"}
 
 
 def is_told(milestone: Milestone, moment: Moment) -> bool:
     """Return whether a list of events can contain a milestone at this moment."""
-    return milestone.kind in FACTS or not moment.secrecy.shows_only_facts
+    return milestone.is_fact or not moment.secrecy.shows_only_facts
 
 
 def fact_sentence(record: Record, milestone: Milestone | None, moment: Moment) -> str:
     """Return what happened in an event, without its reasons. ``milestone`` is that of this event."""
-    line = MilestoneText(milestone, moment).line if milestone and milestone.kind in FACTS else ""
+    line = MilestoneText(milestone, moment).line if milestone and milestone.is_fact else ""
     return line or status_change(record, moment.naming) or event_sentence(record, moment.naming)
 
 

@@ -215,7 +215,7 @@ def _confirmation(
 
 
 def _refusal(moment: Moment, flight: Flight) -> str:
-    decision = _decision(moment, flight)
+    decision = None if moment.secrecy.shows_only_facts else _decision(moment, flight)
     for because in decision.because if decision else ():
         if text := _REFUSALS.get(because.reason):
             values = {**because.values}

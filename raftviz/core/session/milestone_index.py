@@ -164,6 +164,9 @@ class Milestones:
         if moment.secrecy.viewpoint:
             return moment
         told, branch, count = self.told(moment.branch, moment.count), moment.branch, moment.count
+        if moment.secrecy.shows_only_facts:
+            facts = (one for one in reversed(self.told_between(branch, 0, count)) if one.is_fact)
+            return moment_after(moment, next((one.number + 1 for one in facts), count))
         # A presentation that stops at an event tells this event.
         if count and moment.time_us == branch.time_at(count) and self.is_stop(branch, count - 1):
             return moment

@@ -71,6 +71,11 @@ class Topic(Enum):
 
 _NO_STOPS = frozenset({Topic.VOTE, Topic.LOG_BEHIND, Topic.DETOUR, Topic.COPY, Topic.REPAIR})
 
+_FACTS = frozenset({
+    Topic.ACTION, Topic.CAMPAIGN, Topic.WIN, Topic.STEP_DOWN, Topic.REQUEST, Topic.RETRY, Topic.APPEND,
+    Topic.FIRST_COPY, Topic.MAJORITY, Topic.CATCH_UP, Topic.RESPONSE,
+})  # fmt: skip
+
 
 @frequent_value
 class Milestone:
@@ -96,6 +101,11 @@ class Milestone:
     def is_stop(self) -> bool:
         """Whether a presentation stops after this kind of event."""
         return self.kind not in _NO_STOPS
+
+    @property
+    def is_fact(self) -> bool:
+        """Whether this kind of event can be told while a question is asked."""
+        return self.kind in _FACTS
 
     @property
     def is_urgent(self) -> bool:

@@ -99,6 +99,7 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     state, ring = frame.state, cluster_picture(frame, (500, 400), 1.0)
     yield from (one for one in ring.islands if one.island.can_commit is not None)
     yield from (one for one in state.servers if one.is_broken)
+    yield from (one.way.look.says for one in ring.messages if one.way.look.says.startswith("no:"))
     table = logs_table(state, frame.subject)
     looks = [one.look for one in logs_pieces(table, grid_for(table, LogsRoom(600, 400, 13, 13)))]
     texts = [one.text for one in looks if isinstance(one, TextLook)]

@@ -95,7 +95,7 @@ class LessonRun:
         secrecy = secrecy_of(self.current, servers, session.spoilers.details)
         if (decision := self.shown_decision) is None:
             return secrecy
-        return attrs.evolve(secrecy, viewpoint=decision.viewpoint)
+        return attrs.evolve(secrecy.only_facts, viewpoint=decision.viewpoint)
 
     @property
     def shown_decision(self) -> OpenDecision | None:

@@ -285,12 +285,13 @@ class ClientsView(IndexedPage[Operations]):
         self._show_page(filled=bool(operations.all))
         self.chart.show_operations(operations, moment, is_new_history=self._is_new_history)
         self._is_new_history = False
-        self._judge(operations, moment.count)
+        self._judge(operations, moment)
         self._show_steps(self.chart.chosen)
 
-    def _judge(self, operations: Operations, count: int) -> None:
-        verdict, _ = operations.verdict_at(count)
-        self.verdict.setText(verdict_words(operations, count) if operations.all else "")
+    def _judge(self, operations: Operations, moment: Moment) -> None:
+        verdict, _ = operations.verdict_at(moment.count)
+        is_told = operations.all and not moment.secrecy.shows_only_facts
+        self.verdict.setText(verdict_words(operations, moment.count) if is_told else "")
         tone = "broken" if verdict is Verdict.BROKEN else "text"
         set_style_property(self.verdict, "tone", tone)
 

@@ -129,7 +129,7 @@ class CompareView(QWidget):
         return band
 
     def _details_below(self, actions: Mapping[str, QAction]) -> QWidget:
-        below = QWidget()
+        below = self._below = QWidget()
         column = column_layout(below, margins=0, spacing=0)
         row = row_layout(spacing=6)
         row.addWidget(self.tabs)
@@ -230,14 +230,15 @@ class CompareView(QWidget):
             text += " Press Space to continue both branches."
         self.divergence.setText(text)
         self.divergence.setVisible(bool(text) and not is_asking)
-        self._details.setVisible(not is_asking)
+        self._below.setVisible(not is_asking)
         self.differences.show_differences(groups, sides)
         servers = frozenset(
             part for rows in groups.values() for row in rows for part in row.parts if part > 0
         )
-        label = "" if is_asking else text_without_terms(divergence_label(comparison, sides), left)
+        label = text_without_terms(divergence_label(comparison, sides), left)
         for kind, pane in self.panes.items():
-            pane.show_differences(servers, beside.cursor(kind.other).moment, comparison, label)
+            other = beside.cursor(kind if is_asking else kind.other).moment
+            pane.show_differences(servers, other, comparison, label)
         if self._chosen is not None and self._explained != _version(beside):
             self.explain(self._chosen)
         self.chain.mark(passed - 1)

@@ -202,7 +202,7 @@ class ReasonBand(QFrame):
 
     def show_moment(self, moment: Moment, violations: list[Violation], caption: str = "") -> None:
         """Explain the last event before this moment, or show ``caption`` instead."""
-        self._has_caption, self._has_reason = bool(caption), not moment.secrecy.viewpoint
+        self._has_caption, self._has_reason = bool(caption), not moment.secrecy.shows_only_facts
         if caption:
             self._mark(is_violation=bool(violations))
             self._name_section("")

@@ -29,6 +29,6 @@ def still_frame(
 ) -> StageFrame:
     """Return the frame for a picture of a moment, in which all motions have ended."""
     broken = violation_labels(violations, named=not moment.secrecy.hides_terms)
-    if moment.secrecy.shows_only_facts or moment.secrecy.viewpoint:
+    if moment.secrecy.shows_only_facts:
         subject = subject_of(moment)
     return StageFrame(stage_state(moment, broken), moment.time_us, subject)

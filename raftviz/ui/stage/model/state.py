@@ -122,7 +122,7 @@ def stage_state(
     """
     if moment.secrecy.viewpoint:
         moment, preview = as_seen(moment), None
-    if moment.secrecy.shows_only_facts or moment.secrecy.viewpoint:
+    if moment.secrecy.shows_only_facts:
         broken = NOTHING_BROKEN
     whole, history, secrecy = moment.state, moment.history, moment.secrecy
     cluster = _shown_part(whole, secrecy.details)

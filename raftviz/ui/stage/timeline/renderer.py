@@ -370,7 +370,12 @@ class TimelineRenderer:
             if self._is_hidden(mark, moment):
                 continue
             box = Box(mark.x - 6, lanes.y(mark.lane) - 6, 12, 12)
-            yield ("event", mark.event), hit_test.mark_tip(self.index, mark), box, mark
+            yield (
+                ("event", mark.event),
+                _told(hit_test.mark_tip(self.index, mark), moment),
+                box,
+                mark,
+            )
         for flag in self.picture.flags.flags:
             for one in flag.marked:
                 alone = attrs.evolve(flag, marked=(one,))
@@ -395,9 +400,9 @@ class TimelineRenderer:
             case branches_and_bookmarks.SideTrack() as track:
                 words = branches_and_bookmarks.track_words(track.other)
             case Mark() as mark:
-                words = hit_test.mark_tip(self.index, mark)
+                words = _told(hit_test.mark_tip(self.index, mark), moment)
             case Band() as band:
-                words = hit_test.band_words(self.index, band)
+                words = _told(hit_test.band_words(self.index, band), moment)
             case Split() as split if self.scale.time_us(x - self.style.gutter) <= moment.known_us:
                 words = hit_test.split_words(self.index, split)
             case int(row):
@@ -410,3 +415,8 @@ class TimelineRenderer:
 
     def _pointer(self, x: float, y: float) -> hit_test.Pointer:
         return hit_test.Pointer(x - self.style.gutter, y, 5.0 * self.style.unit)
+
+
+def _told(tip: str, moment: Moment) -> str:
+    """Return a tooltip. While a question is asked, omit the reasons, which follow its first line."""
+    return tip.partition("\n")[0] if moment.secrecy.shows_only_facts else tip

@@ -106,7 +106,7 @@ class SentenceTracks:
 
     def _about(self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool) -> _Texts:
         secrecy, number = moment.secrecy, self._texts.number
-        last = None if secrecy.shows_only_facts or secrecy.viewpoint else moment.last
+        last = None if secrecy.shows_only_facts else moment.last
         if last is None or has_steps or violated:
             told = moment_headline(moment, violated)
         else:

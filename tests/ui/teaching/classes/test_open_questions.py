@@ -10,11 +10,12 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
-from raftviz.core.sim.secrecy import NO_SECRETS
+from raftviz.core.sim.secrecy import NO_SECRETS, Viewpoint
 from raftviz.core.sim.settings import Settings
 from tests.teaching.lessons.running.test_open_questions import WHO
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.classes.test_class import begin, press
+from tests.ui.teaching.share.pages import BRANCHES, session_of
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow
@@ -150,3 +151,20 @@ def test_a_withheld_highlight_returns_after_the_answer(qtbot: QtBot, tmp_path: P
         assert shown[-1] == {2}
         user.window.controller.travel(lambda: user.session.advance_to(500_000))
         assert shown[-1] == {1, 2}
+
+
+def test_the_panels_with_reasons_are_covered_until_the_answer(person: Person) -> None:
+    view = person.window.context.open_panel("why")
+    assert not view.isVisible()
+    reveal(person)
+    assert view.isVisible()
+
+
+def test_a_decision_closes_a_comparison(qtbot: QtBot) -> None:
+    with open_window(qtbot, session_of(BRANCHES)) as user:
+        controller = user.window.controller
+        user.window.context.actions["compare"].trigger()
+        assert controller.comparing.beside is not None
+        user.session.spoilers.viewpoint = Viewpoint(1, -1)
+        controller.refresh()
+        assert controller.comparing.beside is None

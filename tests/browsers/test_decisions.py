@@ -1,0 +1,26 @@
+"""Plays a page with a decision in real browsers."""
+
+from selenium.webdriver import Keys
+
+from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.model import DecisionQuestion
+from raftviz.teaching.lessons.sharing.shared_run import shared_step
+from tests.browsers.test_pages import browser, started  # noqa: F401 - fixtures
+from tests.ui.teaching.share.pages import write_page
+
+# ruff: noqa: F811 - the arguments of tests name the imported fixtures
+
+
+def test_a_deciding_reader_sees_neither_the_past_nor_the_network(qapp, shipped, browser, tmp_path):
+    lesson = read_file(find_lesson("replicating-a-command"))
+    at = next(at for at, step in enumerate(lesson.steps) if [*step.all(DecisionQuestion)])
+    browser.open(write_page(tmp_path / "page.html", shared_step(lesson, at)))
+    browser.press(Keys.END)
+    browser.wait_until(lambda: browser.texts(".question"))
+    asked = browser.time_ms, browser.text(".unseen li")
+    browser.press(Keys.ARROW_LEFT, Keys.HOME)
+    assert (browser.time_ms, browser.text(".unseen li")) == asked
+    assert not browser.texts(".chapters li")
+    assert not browser.find(".timeline").is_displayed()
+    browser.click(".question button")
+    browser.wait_until(browser.find(".timeline").is_displayed)
