@@ -7,7 +7,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
-from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.actions.types import Crash, Request
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.classes.test_class import PLAN, begin, dialog_of, one_screen, person, press
@@ -23,7 +23,9 @@ def test_the_default_slide_needs_no_majority(person: Person, *, has_leader: bool
     leader = person.elect() if has_leader else 0
     for server in [one for one in person.state.hosts if one != leader][:3]:
         person.window.controller.dispatch(Crash(server))
-    press(person, "request")
+    if has_leader:
+        person.window.controller.dispatch(Request("x=1"))
+        person.session.advance_to(person.session.time_us + 1_000_000)
     session, events = person.session, len(person.session.branch)
     press(person, "add-slide")
     dialog_of(person).submit()
