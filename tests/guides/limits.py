@@ -271,6 +271,10 @@ LIMITS = {
             "teaching.lessons.slides.class_plan.MAX_POINTS",
             "",
         ),
+        "maximum number of questions in a test": (
+            "teaching.lessons.final_test.numbers.MOST_QUESTIONS",
+            "",
+        ),
         "maximum number of objects in a `{point}`": ("teaching.lessons.pointing.MOST_TARGETS", ""),
         "maximum number of answers of a question": (
             "teaching.lessons.parsing.question_parser.MOST_ANSWERS",

@@ -118,17 +118,19 @@ class QuizDialog(Dialog):
         solved = yield from solving_lesson(lesson, len(lesson.steps))
         parts: list[str] = []
         for step in lesson.steps:
-            parts += _question_html(lesson, step, solved)
+            parts += _question_html(lesson, step, solved, self.devicePixelRatioF())
             yield
         self.preview.setHtml("".join(parts))
 
 
-def _question_html(lesson: Lesson, step: LessonStep, solved: SolvedLesson) -> Iterator[str]:
+def _question_html(
+    lesson: Lesson, step: LessonStep, solved: SolvedLesson, ratio: float
+) -> Iterator[str]:
     """Yield what a student sees of a question, with the correct answer and its reason."""
     line = step.predictions[0].line
     question, moment = solved.questions[line], solved.moments[line]
     facts = question.facts or [without_markup(one.text) for one in step.all(Prose)]
-    picture = picture_html(attrs.evolve(moment, secrecy=moment.secrecy.with_open_question))
+    picture = picture_html(attrs.evolve(moment, secrecy=moment.secrecy.with_open_question), ratio)
     yield f"<h3>{escape(step.title)}</h3><p>{picture}</p>"
     yield f"<p>{escape(' '.join(facts))} <b>{escape(question.question)}</b></p><ul>"
     for text in question.choices(lesson.settings.servers).values():

@@ -26,9 +26,12 @@ _PIXEL_RATIO = 2.5
 """This ratio results in more than 300 dots per inch on paper."""
 
 
-def picture_html(moment: Moment) -> str:
-    """Return an HTML image of the cluster and its logs in the light theme. The HTML contains the pixels."""
-    image, buffer = _image(moment), QBuffer()
+def picture_html(moment: Moment, screen_ratio: float = 0) -> str:
+    """Return an HTML image of the cluster and its logs in the light theme. The HTML contains the pixels.
+
+    For a widget, pass its device pixel ratio, because Qt scales the images in a text badly.
+    """
+    image, buffer = _image(moment, screen_ratio * PAGE_WIDTH / _WIDTH or _PIXEL_RATIO), QBuffer()
     buffer.open(QIODevice.OpenModeFlag.WriteOnly)
     image.save(buffer, "PNG")  # type: ignore[call-overload]
     source = f"data:image/png;base64,{b64encode(buffer.data().data()).decode()}"
@@ -36,13 +39,13 @@ def picture_html(moment: Moment) -> str:
     return f'<img src="{source}" {size} alt="{escape(summary(moment))}">'
 
 
-def _image(moment: Moment) -> QImage:
+def _image(moment: Moment, ratio: float) -> QImage:
     """Paint the stage. Omit the logs if all are empty."""
     areas = _areas(max(host.server.log.last_index for host in as_seen(moment).state.hosts.values()))
     logs = areas.logs
     size = QSize(_WIDTH, round(logs.y + logs.h))
-    image = QImage(size * _PIXEL_RATIO, QImage.Format.Format_RGB32)
-    image.setDevicePixelRatio(_PIXEL_RATIO)
+    image = QImage(size * ratio, QImage.Format.Format_RGB32)
+    image.setDevicePixelRatio(ratio)
     image.fill(LIGHT.surface)
     with QPainter(image) as painter:
         paint_stage(painter, still_frame(moment), areas, LIGHT)
