@@ -12,6 +12,7 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.exams import exam as exams
 from raftviz.teaching.exams.question import MOST_GROUPS
 from raftviz.teaching.rounds.topics import SUBJECTS
+from raftviz.ui.base.qt.default_program import open_in_default_program
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import CheckBox, push_button
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
@@ -49,6 +50,10 @@ class ExamDialog(Dialog):
         self.paper = ComboBox("Paper", ((one, one) for one in PAPERS), local_paper())
         self.group, self.key = ComboBox("Preview"), CheckBox("Show the key")
         self.preview, self.note = ExamPreview(self.replace), text_label()
+        self._saved = Path()
+        self._open = push_button(
+            "Open the sheets", self._open_sheets, tip="Open them to print them."
+        )
         self._save = push_button("Save…", self.ask_to_save)
         self._save.setProperty("primary", "true")
         self._arrange()
@@ -75,16 +80,17 @@ class ExamDialog(Dialog):
         pages.setAccessibleName("Pages")
         pages.setWidget(self.preview)
         shown = row_layout(None, field_label("Preview", self.group), self.group, self.key, None)
-        cancel = push_button("Cancel", self.reject)
+        close = push_button("Close", self.reject)
         column_layout(
             self,
             row_layout(None, field_label("Title", self.title), (self.title, 1)),
             (row_layout(None, choices, (column_layout(None, shown, (pages, 1)), 1)), 1),
-            row_layout(None, (self.note, 1), cancel, self._save),
+            row_layout(None, (self.note, 1), self._open, close, self._save),
             margins=18,
             spacing=10,
         )
-        cancel.setAutoDefault(False)
+        for button in (self._open, close):
+            button.setAutoDefault(False)
         self._save.setDefault(True)
         self.title.selectAll()
         self.title.setFocus()
@@ -135,6 +141,7 @@ class ExamDialog(Dialog):
         self._tell(f"Add questions to cover these topics: {omitted}." if omitted else _TWO_FILES)
 
     def _tell(self, text: str, tone: str = "muted") -> None:
+        self._open.hide()
         set_plain(self.note, text)
         self.note.setProperty("tone", tone)
         self.note.style().polish(self.note)
@@ -168,5 +175,10 @@ class ExamDialog(Dialog):
         except OSError as error:
             self._tell(f"{file} cannot be written: {error.strerror or error}.", "broken")
         else:
-            self.accept()
-            self._context.session.show_saved_file(path)
+            self._saved = path
+            self._tell(f"Saved {path.name} and {key.name} in {path.parent}.", "")
+            self._open.show()
+
+    def _open_sheets(self) -> None:
+        if not open_in_default_program(self._saved):
+            self._tell(f"No program on this computer can open {self._saved}.", "broken")
