@@ -308,19 +308,23 @@ def _save_picture(
     from raftviz.teaching.lessons.sharing.picture_pages import logs_only, shown_page
     from raftviz.ui.screenshot import go_to
     from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
+    from raftviz.ui.teaching.share.stop_painter import PAGE_SIZE, StopsExport
 
     if stops:
         title, pages = source.stop_pages()
-    else:
-        session = source.session()
-        if at_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
-            go_to(session, at_ms)
-        title, pages = session.title, [shown_page(session)]
-    if is_logs_only or (not stops and source.is_logs_only()):
-        pages = [*map(logs_only, pages)]
+        pages = [page.without_ring for page in pages] if is_logs_only else pages
+        run_with_progress(
+            "Writing", StopsExport(pages, out, THEMES[theme], title, size or PAGE_SIZE)
+        )
+        return f"{counted(len(pages), 'page')}, "
+    session = source.session()
+    if at_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
+        go_to(session, at_ms)
+    page = shown_page(session)
+    page = logs_only(page) if is_logs_only or source.is_logs_only() else page
     painter = PicturePainter(THEMES[theme], size or PICTURE_SIZE)
-    run_with_progress("Writing", PictureExport(pages, out, painter, title))
-    return f"{counted(len(pages), 'page')}, " if stops else ""
+    run_with_progress("Writing", PictureExport(page, out, painter, session.title))
+    return ""
 
 
 def _run(

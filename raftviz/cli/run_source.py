@@ -32,7 +32,7 @@ from raftviz.teaching.lessons.parsing.pictures import picture_files
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step
 from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
-from raftviz.teaching.lessons.slides.moments import is_logs_only
+from raftviz.teaching.lessons.slides.moments import picture_of
 from raftviz.teaching.lessons.slides.slides import (
     PreparedSlide,
     SharedSlides,
@@ -43,7 +43,7 @@ from raftviz.teaching.lessons.source import GeneratedLesson, LessonNotFoundError
 
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session
-    from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
+    from raftviz.teaching.lessons.slides.stop_pages import StopPage
 
 _Result = TypeVar("_Result")
 
@@ -187,11 +187,11 @@ class RunSource:
         if self.kind is not DocumentKind.CLASS_PLAN:
             return False
         slides = self._plan().slides
-        return is_logs_only(slides[self._chosen(len(slides))[0]].directives)
+        return picture_of(slides[self._chosen(len(slides))[0]].directives) != "stage"
 
-    def stop_pages(self) -> tuple[str, list["PicturePage"]]:
-        """Return the title of a class plan, and a page for each stop of the chosen slides."""
-        from raftviz.teaching.lessons.sharing.picture_pages import stop_pages  # noqa: PLC0415 - rarely needed
+    def stop_pages(self) -> tuple[str, list["StopPage"]]:
+        """Return the title of a class plan, and the pages of the chosen slides."""
+        from raftviz.teaching.lessons.slides.stop_pages import stop_pages  # noqa: PLC0415 - rarely needed
 
         if self.kind is not DocumentKind.CLASS_PLAN:
             raise UnreadableError(
@@ -200,9 +200,9 @@ class RunSource:
         plan, pages = self._plan(), []
         for at in self._chosen(len(plan.slides)):
             with _as_unreadable(Path(self.file)):
-                if (prepared := self._prepared(plan.slides[at])) is not None:
-                    pages += _result(stop_pages(prepared))
-        if not pages:
+                slide = plan.slides[at]
+                pages += _result(stop_pages(slide.title, self._prepared(slide)))
+        if not any(page.sides for page in pages):
             raise UnreadableError(f"{self.name}: only a slide with a cluster has stops to export")
         return plan.title, pages
 

@@ -169,6 +169,7 @@ class MainWindow(WindowParts):
         self.class_plans.opened.connect(lambda: list_slides(self.context))
         self.class_plans.changed.connect(self.update_actions)
         self.class_plans.slide_shown.connect(self.layouts.show_slide)
+        self.class_plans.opened.connect(self._show_stops)
         self.lessons.active.opened.connect(self.layouts.follow_lesson)
         self.lessons.active.closed.connect(self.layouts.leave_lesson)
         self.lessons.active.view.directed.connect(self._show_for_lesson)
@@ -181,6 +182,11 @@ class MainWindow(WindowParts):
         self.compare.opened.connect(self.mode_hint.hide)
         self.compare.opened.connect(self.layouts.enter_comparison)
         self.compare.closed.connect(self.layouts.leave_comparison)
+
+    def _show_stops(self) -> None:
+        from raftviz.ui.shell.stop_view import StopView  # noqa: PLC0415 - only a class plan needs it
+
+        StopView(self)
 
     def _open_rules(self, file: str) -> None:
         """Open a Python file with the user's rules. If necessary, first ask whether its code can run."""

@@ -25,6 +25,7 @@ from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
 from raftviz.teaching.lessons.parsing.markdown import references
 from raftviz.teaching.lessons.parsing.outline import FrontMatter, id_from
+from raftviz.teaching.lessons.slides.stop_choices import STOPS
 
 ENDING = ".plan.md"
 MAX_SIZE = 16_000_000
@@ -64,6 +65,8 @@ class Slide:
     """The points that the slide gives as homework. It is 0 if the slide is no homework."""
     activity: str = ""
     """Homework that is no lesson: ``test:personal``, or an exercise such as ``exercise:may_vote``."""
+    stops: Directive | None = None
+    """The teacher's choice of stops, and their sentences. ``stop_choices.py`` reads it."""
 
     @property
     def lesson_name(self) -> str:
@@ -73,7 +76,12 @@ class Slide:
     @property
     def content(self) -> tuple[str, ...]:
         """A value that is equal for slides that differ only in their minutes, titles and notes."""
-        return (self.lesson, *(f"{one.name} {one.whole_text}" for one in self.directives))
+        return (self.lesson, *(f"{one.name} {one.whole_text}" for one in self._all_directives))
+
+    @property
+    def _all_directives(self) -> tuple[Directive, ...]:
+        """The directives in the order of the file. The stops stand before a long run."""
+        return (*filter(None, [self.stops]), *self.directives)
 
     @property
     def links(self) -> list[str]:
@@ -92,7 +100,7 @@ class Slide:
             title = f"[{title.replace('[', '(').replace(']', ')')}]({target})"
         else:
             title = f"**{title.replace('*', '∗').replace('](', '] (')}**"
-        blocks = [directive_text(one.name, one.lines, one.rest) for one in self.directives]
+        blocks = [directive_text(one.name, one.lines, one.rest) for one in self._all_directives]
         lines = (
             f"  {line}".rstrip()
             for block in filter(None, (self.note.replace("```", "~~~").strip(), *blocks))
@@ -193,11 +201,13 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
         rest = whole if found.start() else whole[found.end() :].lstrip(",.:; ")
     blocks = [*_blocks(enumerate(lines[1:], line + 1))]
     note = "\n".join((rest, *(one for one in blocks if isinstance(one, str)))).strip()
-    directives = tuple(one for one in blocks if isinstance(one, Directive))
+    written = [one for one in blocks if isinstance(one, Directive)]
+    directives = tuple(one for one in written if one.name != STOPS)
+    stops = next((one for one in written if one.name == STOPS), None)
     source = "\n".join(lines).rstrip()
     minutes, points = int(match["minutes"] or 0), int(match["points"] or 0)
     lesson, target = link[2] if link else "", activity[2] if activity else ""
-    return Slide(minutes, title, note, lesson, directives, line, source, points, target)
+    return Slide(minutes, title, note, lesson, directives, line, source, points, target, stops)
 
 
 def _blocks(lines: Iterable[tuple[int, str]]) -> Iterator[str | Directive]:

@@ -16,6 +16,7 @@ import attrs
 from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_id
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword, whole_number
+from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.selection import Picked, PickedServer, has_servers_of
 from raftviz.core.session.session import Session
@@ -51,11 +52,15 @@ SETTINGS = (
     "show",
     "hide",
     "picture",
+    "ask",
 )
 RUNS = ("session", "recording")
 
 SPEEDS = {"steps": None, "auto": None, "slowly": Fraction(1, 50)}
 """The values of the setting ``play``, with their speeds. None is the automatic speed."""
+
+PICTURES = ("stage", "logs", "figure")
+"""The values of the setting ``picture``. A figure shows only the terms of the entries, like the paper."""
 
 LONGEST_US = 10 * US_PER_S
 """How long a slide waits for the condition ``until``. This much of a recording is stored after a moment."""
@@ -75,7 +80,8 @@ class ShownMoment:
     selected: Picked | None
     comparison: tuple[HistoryCursor | None, bool]
     """The values of ``Session.compared`` and ``Session.is_right``, which change when a comparison ends."""
-    is_logs_only: bool
+    picture: str
+    """One of ``PICTURES``."""
 
 
 def question_in(directives: Sequence[Directive]) -> Directive | None:
@@ -127,12 +133,12 @@ def reading_moment(
                 raise moment.error(f"“{text}” does not become true in this run", at)
             end = reached
         if asked := question_in(directives):
-            asking = asked
-            prediction = predicted(session, start, parse_slide_question(asking, servers))
-            if (
-                prediction.question.is_marked and not prediction.question.is_simulated
-            ):  # The class first watches the whole slide.
-                prediction = attrs.evolve(prediction, known=end)
+            asking, question = asked, parse_slide_question(asked, servers)
+            prediction = predicted(session, _asked_at(session, moment), question)
+            if question.is_marked and not question.is_simulated:
+                # The class first watches the whole slide.
+                known = max(end, prediction.asked, key=lambda one: (one.count, one.time_us))
+                prediction = attrs.evolve(prediction, known=known)
             end = max(end, prediction.known, key=lambda one: (one.count, one.time_us))
     except ShareError as error:
         raise asking.error(str(error)) from error
@@ -143,26 +149,50 @@ def reading_moment(
     selected = selected if has_servers_of(selected, session.history.start.hosts) else None
     panels = _panels(moment, *settings.get("panels", ("", 0)))
     comparison = session.compared, session.is_right
+    picture = picture_of([moment])
     return ShownMoment(
-        session,
-        end,
-        prediction,
-        keyword(play),
-        panels,
-        selected,
-        comparison,
-        is_logs_only([moment]),
+        session, end, prediction, keyword(play), panels, selected, comparison, picture
     )
 
 
-def is_logs_only(directives: Sequence[Directive]) -> bool:
-    """Return whether the exported pictures of a slide show the logs without the ring. Raises ScriptError."""
+def picture_of(directives: Sequence[Directive]) -> str:
+    """Return which of the ``PICTURES`` a slide shows. Raises ScriptError."""
     for moment in (one for one in directives if one.name == "moment"):
         text, at = moment.settings(SETTINGS).get("picture", ("stage", 0))
-        if keyword(text) not in ("stage", "logs"):
-            raise moment.error("“picture” must be stage or logs", at)
-        return keyword(text) == "logs"
-    return False
+        if keyword(text) not in PICTURES:
+            raise moment.error("“picture” must be stage, logs or figure", at)
+        return keyword(text)
+    return "stage"
+
+
+def later_bookmarks(session: Session) -> list[Bookmark]:
+    """Return the bookmarks from the cursor on: those of its branch, and then those of other continuations."""
+    here = Bookmark(session.branch, session.count, int(session.time_us), "")
+    found = [
+        one
+        for one in session.bookmarks
+        if here.is_on(one.branch) and (one.count, one.time_us) >= (here.count, here.time_us)
+    ]
+    branches = [one.branch for one in found]
+    return sorted(
+        found,
+        key=lambda one: (
+            -1 if one.is_on(here.branch) else branches.index(one.branch),
+            one.count,
+            one.time_us,
+        ),
+    )
+
+
+def _asked_at(session: Session, moment: Directive) -> Cursor:
+    """Return the position of the bookmark that the setting ``ask`` names, or else the cursor."""
+    name, at = moment.settings(SETTINGS).get("ask", ("", 0))
+    if not name:
+        return session.cursor
+    marks = {one.name: one for one in later_bookmarks(session) if one.is_on(session.branch)}
+    if name not in marks:
+        raise moment.unknown("bookmark", name, marks, at)
+    return Cursor(session.branch, marks[name].count, marks[name].time_us)
 
 
 def first_position(session: Session, until: Condition) -> Cursor | None:

@@ -1,8 +1,11 @@
 """Prepare the slides of a class plan: their runs, and the stops between which a teacher moves with two keys.
 
 A slide stops at its start, at each important event, at each question, at each answer and at its end.
+The teacher can choose other stops (``stop_choices.py``).
 """
 
+import re
+from collections import Counter
 from collections.abc import Generator, Iterable, Iterator, Sequence
 from fractions import Fraction
 from pathlib import Path
@@ -14,6 +17,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.units import instant_text
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import catalog, model
 from raftviz.teaching.lessons.pointing import without_answers
@@ -21,12 +25,26 @@ from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.running.step_progress import Answer
-from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step, sides_of
+from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress
+from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, shared_step, sides_of
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.embedded_files import embedded_lesson, homework_lesson
-from raftviz.teaching.lessons.slides.moments import SPEEDS, ShownMoment, reading_moment
+from raftviz.teaching.lessons.slides.moments import (
+    SPEEDS,
+    ShownMoment,
+    later_bookmarks,
+    reading_moment,
+)
+from raftviz.teaching.lessons.slides.stop_choices import (
+    StopChoices,
+    check_names,
+    read_choices,
+    stop_name,
+)
 from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText, errors_of
+
+_FIGURE_SPEED = Fraction(1, 5)
+"""A figure shows no messages, so the class need not wait for them."""
 
 
 class SlideError(ValueError):
@@ -43,6 +61,12 @@ class Stop:
     cursor: Cursor
     state: LessonState | None = None
     approach: LessonState | None = None
+    name: str = ""
+    """The name in the plan's file: a bookmark, a time, or the step of a lesson and a number."""
+    sentence: str = ""
+    """The teacher's sentence, or else the note of the bookmark. It replaces the sentence about the event."""
+    is_main: bool = True
+    """Whether the stop is at a bookmark, a question, an answer, or a new text of a lesson."""
 
 
 @attrs.define(eq=False)
@@ -50,7 +74,7 @@ class PreparedSlide:
     """The run of a slide, and its stops. A question about a moment is a lesson with one step and no text."""
 
     session: Session
-    stops: list[Stop]
+    choices: StopChoices
     run: LessonRun | None = None
     moment: ShownMoment | None = None
     text: LessonText | None = None
@@ -58,6 +82,30 @@ class PreparedSlide:
     steps: range = range(0)
     """The indexes of the lesson's steps that the slide shows."""
     _coming: Iterator[Sequence[Stop]] = attrs.field(factory=lambda: iter(()))
+    stops: list[Stop] = attrs.field(factory=list)
+    all_stops: list[Stop] = attrs.field(factory=list)
+    """The stops, and those that the teacher has removed."""
+
+    def add(self, stops: Iterable[Stop]) -> None:
+        """Append stops, with the teacher's choices."""
+        choices = self.choices
+        for stop in stops:
+            chosen = attrs.evolve(stop, sentence=choices.sentences.get(stop.name, stop.sentence))
+            self.all_stops.append(chosen)
+            if stop.name not in choices.removed and (stop.is_main or not choices.only_bookmarks):
+                self.stops.append(chosen)
+
+    @property
+    def current_stop(self) -> Stop | None:
+        """The stop at which the session is, or None."""
+        cursor, place = self.session.cursor, self.run.state.place if self.run else None
+        here = (one for one in self.stops if one.cursor == cursor)
+        return next((one for one in here if (one.state and one.state.place) == place), None)
+
+    @property
+    def picture(self) -> str:
+        """One of ``PICTURES``."""
+        return self.moment.picture if self.moment else "stage"
 
     @property
     def panels(self) -> tuple[str, ...]:
@@ -74,7 +122,8 @@ class PreparedSlide:
     @property
     def speed(self) -> Fraction | None:
         """The playback speed, or None for the automatic speed."""
-        return SPEEDS[self.moment.play] if self.moment else None
+        speed = SPEEDS[self.moment.play] if self.moment else None
+        return speed or (_FIGURE_SPEED if self.picture == "figure" else None)
 
     @property
     def is_outdated(self) -> bool:
@@ -90,14 +139,14 @@ class PreparedSlide:
         A lesson is simulated only when it is needed, so that a teacher can also do its tasks by hand.
         """
         while index >= len(self.stops) and self.text is not None:
-            self.restore(self.stops[-1])
+            self.restore(self.all_stops[-1])
             try:
                 more = next(self._coming, None)
             except ScriptError as error:
                 raise SlideError(f"the lesson has an error: {error}") from error
             if more is None:
                 break
-            self.stops += more
+            self.add(more)
         return 0 <= index < len(self.stops)
 
     def restore(self, stop: Stop) -> None:
@@ -127,17 +176,19 @@ class PreparedSlide:
             return [
                 shared_step(lesson, number, self.session.spoilers.level) for number in self.steps
             ]
-        start, end = self.stops[0].cursor, self.moment.end
+        start, end, prediction = self.all_stops[0].cursor, self.moment.end, self.moment.prediction
+        asking = [one.sentence for one in self.stops if one.state and one.state.is_asking]
         stretches = tuple(
             Stretch(side, start, end)
             if side is self.session
             else Stretch.of_times(side, start.time_us, side.simulate_until(end.time_us))
             for side in sides_of(self.session)
         )
-        questions = tuple(filter(None, [self.moment.prediction]))
+        questions = tuple(filter(None, [prediction]))
         secrecy = Secrecy(details=self.session.spoilers.details)
         secrecy = without_answers(secrecy, (one.question for one in questions))
-        return [SharedRun(title, stretches, questions, shows_notes=False, secrecy=secrecy)]
+        passages = (*filter(None, asking), *questions)
+        return [SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)]
 
 
 class SharedSlides:
@@ -167,16 +218,21 @@ def preparing(
 
     ``folder`` contains the class plan.
     """
+    if not slide.lesson and not slide.directives:
+        return None
     try:
         if slide.lesson:
-            return (yield from _lesson(slide, [*filter(None, [folder]), *lesson_folders]))
-        if slide.directives:
-            return _moment(slide.title, (yield from reading_moment(slide.directives, folder)))
+            prepared = yield from _lesson(slide, [*filter(None, [folder]), *lesson_folders])
+        else:
+            prepared = _moment(slide, (yield from reading_moment(slide.directives, folder)))
     except ScriptError as error:
         raise SlideError(str(error) if slide.source else error.message) from error
     except LessonNotFoundError as error:
         raise SlideError(str(error)) from error
-    return None
+    if not prepared.has_stop(0):
+        raise SlideError("all stops of the slide are removed; keep at least one")
+    prepared.restore(prepared.stops[0])
+    return prepared
 
 
 # Lessons
@@ -204,9 +260,27 @@ def _lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, None, Prep
         run.is_slide = True
         if steps.start:
             run.go(steps.start)
-    first = Stop(run.session.cursor, run.state)
-    coming = _lesson_stops(run, steps)
-    return PreparedSlide(run.session, [first], run, None, text, steps, coming)
+    ids = "|".join(re.escape(one.id) for one in lesson.steps)
+    check_names(slide.stops, [f"{one.id} 1" for one in lesson.steps], rf"(?:{ids}) \d+")
+    coming = _named(_lesson_stops(run, steps))
+    prepared = PreparedSlide(run.session, read_choices(slide.stops), run, None, text, steps, coming)
+    prepared.add(next(coming))
+    return prepared
+
+
+def _named(groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
+    """Number the stops in each step of a lesson, and find the main stops."""
+    counts, before = Counter[str](), None
+    for group in groups:
+        for at, stop in enumerate(group):
+            assert stop.state is not None
+            step = stop.state.steps[stop.state.number]
+            counts[step.step.id] += 1
+            now = step.step.id, step.block_index, stop.state.is_asking
+            is_main = now != before and step.hidden_answer is None
+            name, before = f"{step.step.id} {counts[step.step.id]}", now
+            group[at] = attrs.evolve(stop, name=name, is_main=is_main)
+        yield group
 
 
 def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:
@@ -216,7 +290,7 @@ def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:
         if number > steps.start:
             if not run.next():
                 run.begin(number)
-            yield [Stop(session.cursor, run.state)]
+        yield [Stop(session.cursor, run.state)]
         before = run.state
         passed = [Stop(session.cursor, before)]
         for _ in run.solving(run.current.step):
@@ -265,11 +339,45 @@ def _stops_of(session: Session, passed: Sequence[Stop]) -> list[Stop]:
 # Moments
 
 
-def _moment(title: str, moment: ShownMoment) -> PreparedSlide:
-    session, prediction = moment.session, moment.prediction
-    start, end, branch = session.cursor, moment.end, session.branch
+def _moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
+    session, prediction, choices = moment.session, moment.prediction, read_choices(slide.stops)
     for side in sides_of(session):
         side.spoilers = session.spoilers
+    marked = _bookmark_stops(session)
+    check_names(slide.stops, [one.name for one in marked], r"[\d.]+ms|start|question|answer")
+    if slide.stops and choices.only_bookmarks and not marked:
+        raise slide.stops.error("the run has no bookmark after the start of the slide")
+    stops = marked if choices.only_bookmarks else _event_stops(moment)
+    prepared = PreparedSlide(session, choices, None, moment)
+    if prediction is not None:
+        if choices.only_bookmarks and not prediction.question.is_simulated:
+            prediction = attrs.evolve(prediction, known=prediction.asked)
+        step = model.LessonStep("", 0, (prediction.question,), "")
+        lesson = model.Lesson(
+            "", slide.title, "", 0, 0, (), session.history.settings, True, (), (step,)
+        )  # noqa: FBT003
+        session.restore_cursor(prediction.asked)
+        prepared.run = LessonRun(lesson, session)
+        stops = _with_question(stops, prediction, prepared.run, choices)
+    prepared.add(stops)
+    return prepared
+
+
+def _bookmark_stops(session: Session) -> list[Stop]:
+    """Return a stop for each bookmark. Stops with the same name get a number."""
+    stops, counts = [], Counter[str]()
+    for mark in later_bookmarks(session):
+        counts[name := stop_name(mark.name)] += 1
+        branch = session.branch if mark.is_on(session.branch) else mark.branch
+        name = name if counts[name] == 1 else f"{name} {counts[name]}"
+        stops.append(Stop(Cursor(branch, mark.count, mark.time_us), name=name, sentence=mark.note))
+    return stops
+
+
+def _event_stops(moment: ShownMoment) -> list[Stop]:
+    """Return the stops at the start, at the important events, at the question, at its answer and at the end."""
+    session, prediction = moment.session, moment.prediction
+    start, end, branch = session.cursor, moment.end, session.branch
     positions = {end, prediction.known if prediction else end}
     for side in sides_of(session) if moment.play == "steps" else ():
         line = side.branch
@@ -283,23 +391,46 @@ def _moment(title: str, moment: ShownMoment) -> PreparedSlide:
     by_time = {
         one.time_us: one for one in sorted(positions, key=lambda one: (one.time_us, one.count))
     }
-    cursors = [one for one in by_time.values() if one != start or prediction]
-    if prediction is None:
-        return PreparedSlide(session, [*map(Stop, (start, *cursors))], None, moment)
-    step = model.LessonStep("", 0, (prediction.question,), "")
-    lesson = model.Lesson("", title, "", 0, 0, (), session.history.settings, True, (), (step,))  # noqa: FBT003
-    run, known = LessonRun(lesson, session), prediction.known
-    stops = [Stop(start, run.state)]
-    correct = CorrectAnswer(prediction.correct, int(known.time_us), known.count - start.count)
+    later = (one for one in by_time.values() if one != start)
+    return [
+        Stop(start, name="start"),
+        *(Stop(one, name=instant_text(int(one.time_us))) for one in later),
+    ]
+
+
+def _with_question(
+    stops: Sequence[Stop], prediction: Prediction, run: LessonRun, choices: StopChoices
+) -> list[Stop]:
+    """Return the stops with what the class sees of the question. Add missing stops for it and its answer."""
+    asked, known, asking = prediction.asked, prediction.known, run.state
+    silent = StepProgress(attrs.evolve(run.current.step, blocks=()), asked, asked)
+    before = attrs.evolve(asking, steps={0: silent})
+    correct = CorrectAnswer(prediction.correct, int(known.time_us), known.count - asked.count)
     run.current.answers[0] = Answer(
-        prediction.question, -1, correct, branch, known.count, by_lesson=True
+        prediction.question, -1, correct, asked.branch, known.count, by_lesson=True
     )
     waiting = run.state
     run.current.answers[0].is_revealed, run.current.block_index = True, 1
-    for cursor in cursors:
-        is_known = cursor.count >= known.count and cursor.time_us >= known.time_us
-        stops.append(
-            Stop(cursor, run.state if is_known else waiting, waiting if len(stops) == 1 else None)
+    revealed = run.state
+
+    def is_before(stop: Stop, position: Cursor) -> bool:
+        one = stop.cursor
+        return one.branch is position.branch and (one.count, one.time_us) < (
+            position.count,
+            position.time_us,
         )
-    run.restore(stops[0].state or waiting)
-    return PreparedSlide(session, stops, run, moment)
+
+    earlier = [attrs.evolve(one, state=before) for one in stops if is_before(one, asked)]
+    rest = [*stops[len(earlier) :]]
+    question = rest.pop(0) if rest and rest[0].cursor == asked else Stop(asked, name="question")
+    if all(is_before(one, known) or one.name in choices.removed for one in rest):
+        rest.append(Stop(known, name="answer"))
+    # Until the answer, the note of a bookmark could give it away.
+    later = [
+        attrs.evolve(one, state=waiting, sentence="")
+        if is_before(one, known)
+        else attrs.evolve(one, state=revealed)
+        for one in rest
+    ]
+    later[0] = attrs.evolve(later[0], approach=waiting)
+    return [*earlier, attrs.evolve(question, state=asking, sentence=""), *later]

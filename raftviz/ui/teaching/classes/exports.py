@@ -1,9 +1,11 @@
 """Saves a whole class plan as a handout, a web page, or a PDF of its stops."""
 
 from collections.abc import Callable, Generator
+from pathlib import Path
 
 import attrs
 
+from raftviz.files.scenario_files import file_name_for
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.slides import PreparedSlide, SharedSlides, SlideError
@@ -13,6 +15,8 @@ from raftviz.ui.teaching.classes.plans import ClassPlans
 
 # Imports inside functions make a class plan open faster.
 # ruff: noqa: PLC0415
+
+_KINDS = ("PDF (*.pdf)", "Only the logs, as PDF (*.pdf)")
 
 
 def _with_slides(
@@ -71,19 +75,26 @@ def ask_for_handout(context: AppContext, plans: ClassPlans) -> None:
 
 
 def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None) -> None:
-    """Ask for a file name. Save a PDF page for each stop of the slide in ``row``, or of all slides."""
-    from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, stop_pages
-    from raftviz.ui.teaching.share.saving import ask_to_save_pages
+    """Ask for a file name. Save the stops of the slide in ``row``, or of all slides, as pages of a PDF file."""
+    from raftviz.teaching.lessons.slides.stop_pages import StopPage, stop_pages
+    from raftviz.ui.teaching.share.saving import chosen_theme, run_export
+    from raftviz.ui.teaching.share.stop_painter import StopsExport
 
-    pages: list[PicturePage] = []
+    pages: list[StopPage] = []
 
-    def take(_: Slide, prepared: PreparedSlide | None) -> Generator[None, None, None]:
-        if prepared is not None:
-            pages.extend((yield from stop_pages(prepared)))
+    def take(slide: Slide, prepared: PreparedSlide | None) -> Generator[None, None, None]:
+        pages.extend((yield from stop_pages(slide.title, prepared)))
 
     def done(title: str) -> None:
-        if pages:
-            ask_to_save_pages(context, "Export stops", pages, title, (".pdf",))
+        def save(path: Path) -> None:
+            is_logs_only = dialog.selectedNameFilter() == _KINDS[1]
+            chosen = [page.without_ring for page in pages] if is_logs_only else pages
+            export = StopsExport(chosen, path, chosen_theme(context), title)
+            run_export(context, "PDF file", export, lambda: context.session.show_saved_file(path))
+
+        if any(page.sides for page in pages):
+            name = f"{file_name_for(title)}.pdf"
+            dialog = context.ask_for_new_file("Export stops", ";;".join(_KINDS), name, save)
         else:
             context.session.show_status("Only a slide with a cluster has stops to export.")
 

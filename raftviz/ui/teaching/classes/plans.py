@@ -177,8 +177,16 @@ class ClassPlans(QObject):
         except ScriptError as error:
             self._say(f"The class plan was not changed: {error.message}")
             return
-        self._take(plan, number)
+        old_slide = self.show.slide if self.show and self.show.is_visible else None
+        show = self._take(plan, number)
         self._save(plan.title, data)
+        # If only the stops of the displayed slide have changed, show them at once.
+        if (
+            old_slide
+            and not show.is_visible
+            and _without_stops(old_slide) == _without_stops(show.slide)
+        ):
+            show.open(number)
 
     def save_as(self, path: Path) -> None:
         """Save the plan to another file, and continue with this file. Copy the files that the plan needs."""
@@ -267,6 +275,10 @@ class ClassPlans(QObject):
 
     def _say(self, words: str) -> None:
         self._context.session.show_status(with_full_stop(words))
+
+
+def _without_stops(slide: "Slide") -> tuple[str, ...]:
+    return attrs.evolve(slide, stops=None).content
 
 
 def _reason(error: Exception) -> str:

@@ -24,6 +24,7 @@ from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.slide_dialog import SlideDialog, TitleDialog, edit_slide
 from raftviz.ui.teaching.classes.slide_show import PREVIEW, SlideShow
 from raftviz.ui.teaching.classes.step_preview import StepDialog
+from raftviz.ui.teaching.classes.stops_dialog import edit_stops
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 _WIDTH = 226
@@ -159,6 +160,7 @@ class SlideList(QToolBar):
         context, plans, show, menu = self._context, self._plans, self._show, QMenu(self)
         row = self.list.currentRow
         menu.addAction("Edit slide…", lambda: self._edit(row()))
+        menu.addAction("Edit stops…", lambda: edit_stops(context, plans, row()))
         up = menu.addAction("Move up", lambda: self.move_slide(row(), row() - 1))
         down = menu.addAction("Move down", lambda: self.move_slide(row(), row() + 1))
         remove = menu.addAction("Remove slide", lambda: self.remove_slide(row()))

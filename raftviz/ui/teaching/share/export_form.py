@@ -86,10 +86,9 @@ class PictureForm(ExportForm):
     def save(self) -> None:
         """Ask for a file name and a format, and save the picture."""
         self.confirmed.emit()
-        saving.ask_to_save_pages(
-            self.context, "Save picture", [self._page()], self.session.title,
-            (".png", ".svg", ".pdf"), self.theme.currentData(),
-        )  # fmt: skip
+        saving.ask_to_save_picture(
+            self.context, self._page(), self.session.title, self.theme.currentData()
+        )
 
     def copy(self) -> None:
         """Copy the picture."""

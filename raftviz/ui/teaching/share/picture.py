@@ -1,7 +1,7 @@
 """Paints the stage with its sentence, and writes it as SVG, PDF or PNG. SVG and PDF contain no pixels."""
 
 import re
-from collections.abc import Generator, Sequence
+from collections.abc import Generator
 from math import ceil
 from pathlib import Path
 
@@ -104,12 +104,9 @@ class PicturePainter:
 
 @attrs.define
 class PictureExport:
-    """Writes a picture in small steps. The suffix of ``path`` is the format; only a PDF has several pages.
+    """Writes a picture in small steps. The suffix of ``path`` is the format."""
 
-    All pages are cropped to the same area, so that nothing jumps from one page to the next.
-    """
-
-    pages: Sequence[PicturePage]
+    page: PicturePage
     path: Path
     painter: PicturePainter
     title: str = ""
@@ -117,38 +114,20 @@ class PictureExport:
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError. An existing file is replaced only at the end."""
-        areas: dict[int, QRect] = {}  # by the number of sides
-        for page in self.pages:
-            areas[len(page)] = areas.get(len(page), QRect()).united(self.painter.content(page))
-            self.progress += 0.5 / len(self.pages)
-            yield
-        buffer, first = QBuffer(), self.pages[0]
+        page, area, self.progress = self.page, self.painter.content(self.page), 0.5
+        yield
+        buffer, suffix = QBuffer(), self.path.suffix.lower()
         buffer.open(QIODevice.OpenModeFlag.WriteOnly)
-        suffix = self.path.suffix.lower()
         if suffix == ".pdf":
-            yield from self._printing(buffer, areas)
-        elif suffix == ".svg":
-            buffer.write(self._svg(first, areas[len(first)]))
-        else:
-            self.painter.image(first, areas[len(first)]).save(buffer, "PNG")  # type: ignore[call-overload]
-        write_atomically(self.path, bytes(buffer.data().data()))
-
-    def _printing(self, buffer: QBuffer, areas: dict[int, QRect]) -> Generator[None, None, None]:
-        writer = QPdfWriter(buffer)
-        writer.setTitle(self.title)
-        writer.setResolution(_DPI)
-        writer.setPageMargins(QMarginsF())
-        writer.setPageSize(_page_size(areas[len(self.pages[0])].size()))
-        with QPainter(writer) as painter:
-            for number, page in enumerate(self.pages):
-                area = areas[len(page)]
-                if number:
-                    writer.setPageSize(_page_size(area.size()))
-                    writer.newPage()
+            writer = pdf_writer(buffer, area.size(), self.title)
+            with QPainter(writer) as painter:
                 # The size of a page is rounded to whole points, so the background must be larger.
                 self.painter.paint(painter, page, area.adjusted(0, 0, 2, 2))
-                self.progress += 0.5 / len(self.pages)
-                yield
+        elif suffix == ".svg":
+            buffer.write(self._svg(page, area))
+        else:
+            self.painter.image(page, area).save(buffer, "PNG")  # type: ignore[call-overload]
+        write_atomically(self.path, bytes(buffer.data().data()))
 
     def _svg(self, page: PicturePage, area: QRect) -> bytes:
         buffer, generator = QBuffer(), QSvgGenerator()
@@ -171,6 +150,13 @@ def _with_fallback(font: re.Match[bytes]) -> bytes:
     return font[1] + b", ".join(filter(None, (font[2], generic)))
 
 
-def _page_size(size: QSize) -> QPageSize:
-    points = QSizeF(size) * (_POINTS_PER_INCH / _DPI)
-    return QPageSize(points, QPageSize.Unit.Point, "", QPageSize.SizeMatchPolicy.ExactMatch)
+def pdf_writer(buffer: QBuffer, size: QSize, title: str) -> QPdfWriter:
+    """Return a writer for pages without margins. ``size`` is in pixels of 1/96 inch."""
+    writer, points = QPdfWriter(buffer), QSizeF(size) * (_POINTS_PER_INCH / _DPI)
+    writer.setTitle(title)
+    writer.setResolution(_DPI)
+    writer.setPageMargins(QMarginsF())
+    writer.setPageSize(
+        QPageSize(points, QPageSize.Unit.Point, "", QPageSize.SizeMatchPolicy.ExactMatch)
+    )
+    return writer

@@ -8,7 +8,7 @@ from PySide6.QtGui import QGuiApplication, QImage
 
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.progress_bar import Work
-from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, logs_only, shown_page
+from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
 from raftviz.teaching.lessons.sharing.run_choices import omission_text
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, ShareError
 from raftviz.ui.base.files.controller import EXPORT_CANCELED, DocumentController, nothing
@@ -17,7 +17,7 @@ from raftviz.ui.base.theme.theme import LIGHT, THEMES, Theme
 from raftviz.ui.teaching.share.animation import SIZE, AnimationExport
 from raftviz.ui.teaching.share.picture import PictureExport, PicturePainter
 
-_LOGS_ONLY = "Only the logs, as"
+_SUFFIXES = (".png", ".svg", ".pdf")
 
 
 def chosen_theme(context: AppContext) -> Theme:
@@ -68,34 +68,20 @@ def copy_picture(context: AppContext, image: QImage | None = None) -> None:
     context.session.show_status("The picture was copied. Paste it on your slide.")
 
 
-def ask_to_save_pages(
-    context: AppContext,
-    caption: str,
-    pages: Sequence[PicturePage],
-    title: str,
-    suffixes: Sequence[str],
-    theme: Theme | None = None,
-) -> None:
-    """Ask for a file name with one of these suffixes, and save pictures. ``caption`` names the dialog.
-
-    Without a ``theme``, the user has not seen the options of *Export*. File types then offer the logs alone.
-    """
-    kinds = {f"{suffix[1:].upper()} (*{suffix})": suffix for suffix in suffixes}
-    if theme is None:
-        kinds |= {f"{_LOGS_ONLY} {kind}": suffix for kind, suffix in kinds.items()}
+def ask_to_save_picture(context: AppContext, page: PicturePage, title: str, theme: Theme) -> None:
+    """Ask for a file name, and save a picture."""
+    kinds = {f"{suffix[1:].upper()} (*{suffix})": suffix for suffix in _SUFFIXES}
 
     def save(path: Path) -> None:
-        if path.suffix.lower() not in suffixes:
+        if path.suffix.lower() not in _SUFFIXES:
             path = path.with_name(path.name + kinds[dialog.selectedNameFilter()])
             if path.exists():  # The dialog has not asked whether to replace this file.
                 context.session.show_status(f"{path} already exists. Choose another name.")
                 return
-        is_logs_only = dialog.selectedNameFilter().startswith(_LOGS_ONLY)
-        chosen = [*map(logs_only, pages)] if is_logs_only else pages
-        export = PictureExport(chosen, path, PicturePainter(theme or chosen_theme(context)), title)
+        export = PictureExport(page, path, PicturePainter(theme), title)
         run_export(context, "picture", export, lambda: context.session.show_saved_file(path))
 
-    dialog = context.ask_for_new_file(caption, ";;".join(kinds), f"raftviz{suffixes[0]}", save)
+    dialog = context.ask_for_new_file("Save picture", ";;".join(kinds), "raftviz.png", save)
     dialog.filterSelected.connect(lambda kind: dialog.setDefaultSuffix(kinds[kind][1:]))
 
 

@@ -1,0 +1,75 @@
+"""Read and write the directive ``{stops}``, with which a teacher chooses the stops of a slide.
+
+Each line names a stop, and gives it a sentence or removes it:
+
+    ```{stops} bookmarks
+    (a): S1 is the leader of term 2.
+    412.5ms: remove
+    ```
+"""
+
+import re
+from collections.abc import Collection, Mapping
+
+import attrs
+
+from raftviz.core.scenario.typed_text import keyword
+from raftviz.teaching.lessons.parsing.directive import Directive
+
+STOPS = "stops"
+_BOOKMARKS, _REMOVE = "bookmarks", "remove"
+
+
+@attrs.frozen
+class StopChoices:
+    """The teacher's sentences by the names of their stops, and the names of the removed stops."""
+
+    only_bookmarks: bool = False
+    sentences: Mapping[str, str] = attrs.field(factory=dict)
+    removed: frozenset[str] = frozenset()
+
+    @property
+    def directive(self) -> Directive | None:
+        """The directive for the file, or None if the slide has its usual stops."""
+        lines = [f"{name}: {' '.join(text.split())}" for name, text in self.sentences.items()]
+        lines += [f"{name}: {_REMOVE}" for name in sorted(self.removed)]
+        rest = _BOOKMARKS * self.only_bookmarks
+        return Directive(STOPS, rest, lines, 0) if lines or rest else None
+
+
+def stop_name(text: str) -> str:
+    """Return the name of the stop at a bookmark with this name."""
+    return " ".join(re.sub("[:`]", " ", text).split()).lstrip("- ") or "bookmark"
+
+
+def read_choices(directive: Directive | None) -> StopChoices:
+    """Read the directive ``{stops}``. Raises ScriptError."""
+    if directive is None:
+        return StopChoices()
+    if keyword(directive.rest) not in ("", _BOOKMARKS):
+        raise directive.error(f"after “{{{STOPS}}}”, write “{_BOOKMARKS}” or nothing")
+    lines = [(name, text) for name, text, _ in _lines(directive)]
+    removed = frozenset(name for name, text in lines if keyword(text) == _REMOVE)
+    sentences = {name: text for name, text in lines if keyword(text) != _REMOVE}
+    return StopChoices(bool(directive.rest.strip()), sentences, removed)
+
+
+def check_names(directive: Directive | None, names: Collection[str], others: str) -> None:
+    """Raise ScriptError if a line names a stop that is neither in ``names`` nor matches ``others``."""
+    for name, _, at in _lines(directive) if directive else ():
+        if directive and name not in names and not re.fullmatch(others, name):
+            raise directive.unknown("stop", name, names, at)
+
+
+def _lines(directive: Directive) -> list[tuple[str, str, int]]:
+    found = []
+    for at, line in enumerate(directive.lines):
+        name, _, text = map(str.strip, line.partition(":"))
+        if line.strip() and not (name and text):
+            message = (
+                f"expected a stop and its sentence, such as “(a): S1 leads.”, or “(a): {_REMOVE}”"
+            )
+            raise directive.error(message, at)
+        if name:
+            found.append((re.sub(r"(?<=\d) ms$", "ms", stop_name(name)), text, at))
+    return found
