@@ -356,6 +356,9 @@ def _moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
         lesson = model.Lesson(
             "", slide.title, "", 0, 0, (), session.history.settings, True, (), (step,)
         )  # noqa: FBT003
+        lesson = attrs.evolve(
+            lesson, has_cluster=any(one.name != "predict" for one in slide.directives)
+        )
         session.restore_cursor(prediction.asked)
         prepared.run = LessonRun(lesson, session)
         stops = _with_question(stops, prediction, prepared.run, choices)

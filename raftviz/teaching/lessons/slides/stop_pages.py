@@ -6,16 +6,17 @@ and a moment has no page for an event that changes neither a server nor the netw
 
 import re
 from collections.abc import Generator, Iterator, Sequence
+from itertools import chain
 from string import ascii_uppercase
 
 import attrs
 
-from raftviz.core.explain.subject import NO_SUBJECT
+from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.parsing.markdown import markdown, without_markup
-from raftviz.teaching.lessons.pointing import NONE, targets_of
+from raftviz.teaching.lessons.pointing import NONE, EntryTarget, MessageTarget, targets_of
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
@@ -38,6 +39,11 @@ class StopPage:
     because: str = ""
     columns: int = 0
     """The length of the longest log of the slide, so that a figure keeps its size from page to page."""
+
+    @property
+    def text(self) -> str:
+        """All texts except the title and the choices."""
+        return " ".join((*self.paragraphs, self.question, self.because))
 
     @property
     def without_ring(self) -> "StopPage":
@@ -66,7 +72,7 @@ def stop_pages(title: str, slide: PreparedSlide | None) -> Generator[None, None,
             continue
         look = _look(own[0].sides)
         is_told = stop.sentence or any(one.question or one.answer for one in own)
-        is_new = stop.is_main and own[0].paragraphs if slide.text else look != before
+        is_new = stop.is_main and own[0].text.strip() if slide.text else look != before
         if is_told or is_new:
             pages, before = [*pages, *own], look
     return pages
@@ -87,21 +93,21 @@ def pages_by_stop(
             session.history.hidden_variants |= hidden_variants(run.lesson, run.steps)
         if session.compared is not None:
             session.compared.seek(session.compared.simulate_until(session.time_us))
-        sides = shown_page(session)
+        sides = shown_page(session) if run is None or run.lesson.has_cluster else ()
         page = StopPage(title, sides, slide.picture, columns=columns)
         own: list[StopPage] = []
         is_kept = stop.name not in slide.choices.removed or slide.text is not None
         if run is not None and stop.is_main and is_kept:
             step, servers = run.current, len(session.history.start.hosts)
             if step.step.title not in ("", title):
-                page = attrs.evolve(page, title=f"{title}: {step.step.title}")
+                page = attrs.evolve(page, title=f"{title}  ·  {step.step.title}")
             own = [*_of_step(page, step, told.get(run.number, 0), servers)]
             told[run.number] = step.block_index
         if stop.sentence:
             first = own[0] if own else page
             own[:1] = [attrs.evolve(first, paragraphs=(stop.sentence,), sides=_unmarked(sides))]
-        events = () if len(sides) > 1 or (slide.text and stop.is_main) else (sides[0].sentence,)
-        found.append((stop, own or [attrs.evolve(page, paragraphs=events)]))
+        events = () if len(sides) != 1 or (slide.text and stop.is_main) else (sides[0].sentence,)
+        found.append((stop, [*map(_calm, own)] or [attrs.evolve(page, paragraphs=events)]))
         yield
     return found
 
@@ -109,6 +115,18 @@ def pages_by_stop(
 def _unmarked(sides: PicturePage) -> PicturePage:
     """Remove the highlight of the last event, because the page has no sentence about it."""
     return tuple(attrs.evolve(side, subject=NO_SUBJECT) for side in sides)
+
+
+def _calm(page: StopPage) -> StopPage:
+    """Remove the heartbeats from the picture, unless the texts or a decision are about them."""
+    if "heartbeat" in page.text.lower() or any(one.moment.secrecy.viewpoint for one in page.sides):
+        return page
+    sides = []
+    for side in page.sides:
+        secrecy = side.moment.secrecy
+        secrecy = attrs.evolve(secrecy, details=secrecy.details - {"heartbeats"})
+        sides.append(attrs.evolve(side, moment=attrs.evolve(side.moment, secrecy=secrecy)))
+    return attrs.evolve(page, sides=tuple(sides))
 
 
 def _look(sides: PicturePage) -> list[object]:
@@ -128,27 +146,54 @@ def _look(sides: PicturePage) -> list[object]:
 
 def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Iterator[StopPage]:
     """Yield the pages with the answers, texts, task and question that follow the first ``told`` blocks."""
-    texts = _paragraphs(step.step.blocks[told : step.block_index])
-    question, tasks = step.question, [*step.current_tasks.values()]
+    blocks, question = step.step.blocks[told : step.block_index], step.question
+    texts = _paragraphs(blocks)
     for at, answer in step.answers.items():
         if at >= told and answer.is_revealed and (value := answer.correct.value) is not None:
-            asked = answer.question
-            words = _choices(asked, servers).get(value) or answer_words(asked, value) or NONE
-            because = " ".join((without_markup(asked.because), *(() if question else texts)))
+            yield _answer_page(page, answer.question, value, servers, () if question else texts)
             texts = texts if question else ()
-            yield attrs.evolve(
-                page, question=_asked(asked), answer=without_markup(words), because=because.strip()
-            )
-    unmarked = attrs.evolve(page, sides=_unmarked(page.sides), paragraphs=texts)
+    page = attrs.evolve(page, sides=_unmarked(page.sides))
+    done = [one for one in blocks if isinstance(one, model.Task)]
     if question is not None:
         choices = tuple(map(without_markup, _choices(question, servers).values()))
-        facts = (*texts, *question.facts[-1:])
-        yield attrs.evolve(unmarked, paragraphs=facts, question=_asked(question), choices=choices)
-    elif not step.step.has_work and not step.step.all(model.LessonAction) and texts:
-        yield attrs.evolve(unmarked, sides=())
+        facts = texts or question.facts[-1:]
+        yield attrs.evolve(page, paragraphs=facts, question=_asked(question), choices=choices)
+    elif texts and done:
+        yield attrs.evolve(page, question=_task(done[-1:]), because=" ".join(texts))
+    elif texts and (step.step.has_work or step.step.all(model.LessonAction)):
+        yield attrs.evolve(page, paragraphs=texts, question=_task([*step.current_tasks.values()]))
     elif texts:
-        task = without_markup(on_paper(tasks[0].sentence, {})) if tasks else ""
-        yield attrs.evolve(unmarked, question=task)
+        yield attrs.evolve(page, paragraphs=texts, sides=())
+
+
+def _answer_page(
+    page: StopPage, question: model.Question, value: float, servers: int, texts: Sequence[str]
+) -> StopPage:
+    """Return the page with an answer. If the answer is a set of servers or entries, highlight them."""
+    words = _choices(question, servers).get(value) or answer_words(question, value) or NONE
+    right = [
+        one for at, one in targets_of(question, servers).items() if question.is_part_of(at, value)
+    ]
+    sides = page.sides
+    if right and sides and not question.is_simulated:
+        hosts = sides[0].moment.state.hosts
+        actors = tuple(one.server for one in right if not isinstance(one, MessageTarget))
+        entries = (
+            hosts[one.server].server.log.slice_with_compacted(one.index, one.index)
+            for one in right
+            if isinstance(one, EntryTarget)
+        )
+        subject = SentenceSubject(actors=actors, entries=tuple(chain(*entries)))
+        sides = (attrs.evolve(sides[0], subject=subject), *sides[1:])
+    because = " ".join((without_markup(question.because), *texts)).strip()
+    return attrs.evolve(
+        page, sides=sides, question=_asked(question), answer=without_markup(words), because=because
+    )
+
+
+def _task(tasks: Sequence[model.Task]) -> str:
+    text = without_markup(on_paper(tasks[0].sentence, {})) if tasks else ""
+    return text and f"Task: {text}"
 
 
 def _asked(question: model.Question) -> str:

@@ -24,7 +24,7 @@ from raftviz.ui.teaching.share.stop_texts import TextColumn
 
 _SIZE, _SMALL, _LINE = 18, 13, 22
 _NAMES, _PITCH, _TILE = 72, 40, 34
-_ROLE = 62
+_ROLE = 60
 """The width of the word after a row. All sizes are in pixels, before the figure is enlarged."""
 
 _MOST_COLUMNS = 16
@@ -34,22 +34,26 @@ def paint_figure_and_texts(
     painter: QPainter, area: QRectF, moment: Moment, columns: int, texts: TextColumn
 ) -> None:
     """Paint a figure with room for ``columns`` entries. The texts are beside it, or below it in a narrow area."""
+    columns = max(1, columns, *(one.server.log.last_index for one in moment.state.hosts.values()))
     (width, height), unit = _figure_size(moment, columns), area.height() / 600
     if area.width() < 1.4 * area.height():
         figure = area.adjusted(0, 0, 0, -0.24 * area.height())
         rest = area.adjusted(0, figure.height(), 0, 0)
     else:
-        wide = min(area.height() * width / height, 0.64 * area.width())
+        wide = min(area.height() * width / height, 0.62 * area.width())
         figure = QRectF(area.x(), area.y(), wide, area.height())
         rest = area.adjusted(wide + 24 * unit, 0, 0, 0)
     _paint_figure(painter, figure, moment, columns, texts.theme)
     texts.paint(painter, rest, round(38 * unit))
 
 
+def _column_width(columns: int) -> int:
+    return _PITCH if columns <= 8 else 30
+
+
 def _figure_size(moment: Moment, columns: int) -> tuple[int, int]:
     """Return the width and the height of a figure with room for this number of entries in each log."""
-    longest = max(columns, *(one.server.log.last_index for one in moment.state.hosts.values()))
-    width = _NAMES + _PITCH * min(max(longest, 1), _MOST_COLUMNS) + _ROLE
+    width = _NAMES + _column_width(columns) * min(columns, _MOST_COLUMNS) + _ROLE
     return width, 2 * _LINE + _PITCH * len(moment.state.hosts)
 
 
@@ -61,7 +65,7 @@ def _paint_figure(
     # The figure shows no messages and no network.
     rows = [replace(row, body=replace(row.body, expected=()), arrivals=()) for row in rows]
     table = attrs.evolve(table, rows=tuple(rows), groups=(), regrouping=None)
-    grid = _grid(table, width, height)
+    grid = _grid(table, columns, width, height)
     pieces = [*map(_blank_tile, logs_pieces(table, grid)), *_roles(table, grid)]
     zoom = min(area.width() / width, area.height() / height)
     painter.save()
@@ -75,12 +79,12 @@ def _paint_figure(
     painter.restore()
 
 
-def _grid(table: LogsTable, width: int, height: int) -> LogGrid:
-    count, rows = (width - _NAMES - _ROLE) // _PITCH, range(len(table.rows))
+def _grid(table: LogsTable, longest: int, width: int, height: int) -> LogGrid:
+    count, wide, rows = min(longest, _MOST_COLUMNS), _column_width(longest), range(len(table.rows))
     folded = table.last_index - count + 1 if table.last_index > count else 0
-    columns = [Column(1, folded, _NAMES, _PITCH, is_fold=True)] if folded else []
+    columns = [Column(1, folded, _NAMES, wide, is_fold=True)] if folded else []
     for index in range(folded + 1, folded + 1 + count - len(columns)):
-        columns.append(Column(index, index, _NAMES + _PITCH * len(columns), _PITCH))
+        columns.append(Column(index, index, _NAMES + wide * len(columns), wide))
     tops = tuple(_LINE + (_PITCH - _TILE) / 2 + _PITCH * at for at in rows)
     places = RowPlaces(tops, rows, _PITCH, _LINE, height - _LINE, _LINE, (), has_deleted_line=False)
     shape = RowShape(tuple(columns), _NAMES, _TILE, _SIZE, _SMALL)
@@ -88,20 +92,23 @@ def _grid(table: LogsTable, width: int, height: int) -> LogGrid:
 
 
 def _blank_tile(piece: Piece) -> Piece:
-    """Remove the small texts from a tile. The logs of crashed servers keep their colors, as in the paper."""
+    """Remove the small texts and the dashes from a tile. The logs of crashed servers keep their colors."""
     if isinstance(look := piece.look, TileLook):
-        return replace(piece, look=TileLook(look.term, has_term=False, is_dashed=look.is_dashed))
+        return replace(piece, look=TileLook(look.term, has_term=False, stripes=look.stripes))
     return piece
 
 
 def _write_term(painter: QPainter, box: QRectF, look: TileLook, theme: Theme) -> None:
-    size, color = _SIZE + 2 if look.term < 100 else _SMALL, theme.term(look.term).on_fill
+    size, color = _SIZE + 2 if look.term < 10 else _SMALL, theme.term(look.term).on_fill
     write_line(painter, box, str(look.term), QFont().family(), size, color, bold=True)
 
 
 def _roles(table: LogsTable, grid: LogGrid) -> Iterator[Piece]:
     """Yield the words that explain the signs beside the names, and the numbers above the columns."""
     yield Piece(TextLook("index", _SMALL, align=-1), Box(_NAMES - 45, 1, 45, _LINE))
+    if table.rows[-1].band_end < table.commit.index:  # Then the band has no room for its word.
+        box = Box(_NAMES, grid.places.bottom, grid.room.width - _NAMES, _LINE)
+        yield Piece(TextLook("on gray: committed", _SMALL, align=-1), box)
     for row, y in zip(table.rows, grid.places.tops, strict=True):
         if sign := row.head.sign:
             look = TextLook("leader" if sign == "crown" else sign, _SMALL, align=-1)

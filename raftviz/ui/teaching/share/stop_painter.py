@@ -3,20 +3,28 @@
 The title is at the top, the ring or the figure at the left, and the logs and the texts at the right.
 """
 
+import re
 from collections.abc import Generator, Sequence
 from pathlib import Path
 
 import attrs
 from PySide6.QtCore import QBuffer, QIODevice, QRectF, QSize
-from PySide6.QtGui import QColor, QPainter
+from PySide6.QtGui import QColor, QFont, QPainter
 
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.immutable import replace
 from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.teaching.lessons.slides.stop_pages import StopPage
+from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import StageLayout, stage_layout
+from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.model import LogsTable, logs_table
+from raftviz.ui.stage.logs.painter import paint_pieces
+from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.teaching.share.figure_painter import paint_figure_and_texts
 from raftviz.ui.teaching.share.picture import pdf_writer
@@ -26,8 +34,9 @@ PAGE_SIZE = (1280, 720)
 """The width and the height of a page, in pixels of 1/96 inch. All other sizes are for this page."""
 
 _MARGIN, _GAP, _TITLE = 44, 28, 62
-_RING_WIDTH, _RING_ZOOM, _LOGS_ZOOM = 560, 1.4, 1.5
-_NOWHERE = Box(0, 0, 0, 0)
+_RING_WIDTH = 560
+_LOGS_PX, _COLUMN, _LOGS_ZOOM = 14, 72, 2.2
+"""The text size and the width of a column of the logs, and how much they can be enlarged."""
 
 
 def paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) -> None:
@@ -43,7 +52,7 @@ def paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) -> 
         TextColumn([TextPart(page.title, "title")], theme),
         TextColumn(_parts(page), theme),
     )
-    if not page.sides and not page.paragraphs:
+    if not page.sides and not texts.parts:
         title.paint(painter, area.adjusted(80, 0, -80, 0), 52)
     else:
         title.paint(painter, QRectF(area.x(), area.y(), area.width(), _TITLE), 38)
@@ -72,21 +81,50 @@ def _parts(page: StopPage) -> list[TextPart]:
 
 def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: TextColumn) -> None:
     side, theme = page.sides[0], texts.theme
-    hosts = side.moment.state.hosts.values()
+    frame = still_frame(side.moment, side.violations, side.subject)
+    table = logs_table(frame.state, frame.subject)
+    rows = len(table.rows)
     if page.picture == "logs":
         left = QRectF(area.x(), area.y(), 0.6 * area.width(), area.height())
-        _paint_part(painter, left, side, theme, "logs")
+        _paint_logs(painter, left, table, theme)
     else:
         left = QRectF(area.x() - 20, area.y(), _RING_WIDTH + 20, area.height())
-        _paint_part(painter, left, side, theme, "ring")
+        zoom = 2.4 if rows == 1 else 1.55 if rows <= 3 else 1.25 if table.groups else 1.4
+        _paint_stage(painter, left, side, theme, zoom, has_logs=False)
     right = area.adjusted(left.right() - area.x() + _GAP, 0, 0, 0)
-    if page.picture == "stage" and any(one.server.log.last_index for one in hosts):
-        rows = len(hosts) if "other_servers" in side.moment.secrecy.details else 1
-        spare = right.height() - texts.height(right.width(), 26) - 8
-        high = min(max(spare, 80 + 31 * rows), 110 + 56 * rows, 0.66 * right.height())
-        _paint_part(painter, QRectF(right.x(), right.y(), right.width(), high), side, theme, "logs")
-        right.setTop(right.y() + high + 8)
-    texts.paint(painter, right, 30)
+    if page.picture == "stage" and (table.last_index or re.search(r"\blogs\b", page.text)):
+        spare, needed = right.height() - texts.height(right.width(), 27), _logs_height(table)
+        high = min(max(spare, 1.15 * needed), _LOGS_ZOOM * needed, 0.66 * right.height())
+        _paint_logs(painter, QRectF(right.x(), right.y(), right.width(), high), table, theme)
+        right.setTop(right.y() + high)
+    texts.paint(painter, right, 31)
+
+
+def _logs_height(table: LogsTable) -> float:
+    """Return the height in which each entry has one line, before the logs are enlarged."""
+    lines = len(table.rows) + 0.35 * len(table.groups[1:]) + bool(table.focus.deletion)
+    return 52 + 27 * lines + 22 * any(row.body.pointers for row in table.rows)
+
+
+def _paint_logs(painter: QPainter, area: QRectF, table: LogsTable, theme: Theme) -> None:
+    """Paint the logs as large as possible. The columns are wide enough for a term beside a command."""
+    height, width = _logs_height(table), 150 + _COLUMN * table.last_index
+    zoom = min(area.height() / height, max(area.width() / width, 1.2), _LOGS_ZOOM)
+    room = LogsRoom(area.width() // zoom, min(height, area.height() // zoom), _LOGS_PX, _LOGS_PX)
+    grid = grid_for(table, room)
+    shape = grid.shape
+    used = shape.right - shape.left
+    wider = min(max(1, (room.width - shape.left - 16) / (used or 1)), 1.4)
+    columns = (
+        one._replace(x=shape.left + (one.x - shape.left) * wider, w=one.w * wider)
+        for one in shape.columns
+    )
+    grid = replace(grid, shape=replace(shape, columns=tuple(columns)))
+    painter.save()
+    painter.translate(area.x(), area.center().y() - zoom * room.height / 2)
+    painter.scale(zoom, zoom)
+    paint_pieces(painter, logs_pieces(table, grid), Style.of(theme, QFont()), NoCache())
+    painter.restore()
 
 
 def _comparison(painter: QPainter, area: QRectF, page: StopPage, texts: TextColumn) -> None:
@@ -94,24 +132,26 @@ def _comparison(painter: QPainter, area: QRectF, page: StopPage, texts: TextColu
     wide, high = (area.width() - _GAP) / 2, 0.76 * area.height()
     for at, side in enumerate(page.sides):
         half = QRectF(area.x() + at * (wide + _GAP), area.y(), wide, high)
-        _paint_part(painter, half, side, texts.theme, "both" if page.picture == "stage" else "logs")
+        if page.picture == "stage":
+            _paint_stage(painter, half, side, texts.theme, 0.9, has_logs=True)
+        else:
+            _paint_logs(painter, half, logs_table(still_frame(side.moment).state), texts.theme)
         if not texts.parts:
             below = QRectF(half.x(), half.bottom(), wide, area.height() - high)
             TextColumn([TextPart(side.sentence)], texts.theme).paint(painter, below, 26)
     texts.paint(painter, area.adjusted(0, high, 0, 0), 26)
 
 
-def _paint_part(
-    painter: QPainter, area: QRectF, side: PictureSide, theme: Theme, part: str
+def _paint_stage(
+    painter: QPainter, area: QRectF, side: PictureSide, theme: Theme, zoom: float, *, has_logs: bool
 ) -> None:
-    zoom = {"ring": _RING_ZOOM, "logs": _LOGS_ZOOM, "both": 0.9}[part]
     box = Box(0, 0, area.width() // zoom, area.height() // zoom)
-    areas = {"ring": StageLayout(box, _NOWHERE), "logs": StageLayout(_NOWHERE, box)}
+    areas = stage_layout((box.w, box.h)) if has_logs else StageLayout(box, Box(0, 0, 0, 0))
     painter.save()
     painter.translate(area.topLeft())
     painter.scale(zoom, zoom)
     frame = still_frame(side.moment, side.violations, side.subject)
-    paint_stage(painter, frame, areas.get(part) or stage_layout((box.w, box.h)), theme)
+    paint_stage(painter, frame, areas, theme)
     painter.restore()
 
 

@@ -63,7 +63,7 @@ class TextColumn:
             box = QRectF(0, 0, width, needed.height() + 2 * dy)
             is_next_choice = at and part.kind == self.parts[at - 1].kind == "choice"
             if boxes:
-                box.moveTop(boxes[-1].bottom() + (0.3 if is_next_choice else 0.5) * size)
+                box.moveTop(boxes[-1].bottom() + (0.3 if is_next_choice else 0.6) * size)
             if part.kind == "choice" and are_short:
                 box.setWidth(needed.width() + 2 * dx + 2)
                 if is_next_choice and (x := boxes[-1].right() + 0.3 * size) + box.width() <= width:
