@@ -184,7 +184,7 @@ class MainWindow(WindowParts):
         self.compare.closed.connect(self.layouts.leave_comparison)
 
     def _show_stops(self) -> None:
-        from raftviz.ui.shell.stop_view import StopView  # noqa: PLC0415 - only a class plan needs it
+        from raftviz.ui.shell.stop_view import StopView
 
         StopView(self)
 

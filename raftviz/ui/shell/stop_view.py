@@ -27,7 +27,12 @@ class StopView(Overlay):
         self._plans = plans = window.context.get(ClassPlans)
         self._sentence, self._columns = "", 0
         controller = self._controller
-        self._signals = (controller.state_changed, controller.time_advanced, plans.slide_shown)
+        self._signals = (
+            controller.state_changed,
+            controller.time_advanced,
+            controller.playback_changed,
+            plans.slide_shown,
+        )
         for signal in self._signals:
             signal.connect(self._follow)
         assert plans.show is not None
@@ -50,7 +55,7 @@ class StopView(Overlay):
     def _follow(self) -> None:
         show, session = self._plans.show, self._controller.session
         shown = show.shown if show and show.shown and show.shown.session is session else None
-        stop = shown.current_stop if shown else None
+        stop = shown.current_stop if shown and not session.playback.playing else None
         self._say(stop.sentence if stop else "")
         # After an action of the teacher, the class must see its effects in the whole cluster.
         is_on_slide = shown and any(one.cursor.branch is session.branch for one in shown.stops)
@@ -60,7 +65,14 @@ class StopView(Overlay):
             self.update()
         else:
             self.hide()
-        if shown and shown.moment and shown.run and stop and self._plans.is_presenting:
+        if (
+            shown
+            and shown.moment
+            and shown.run
+            and stop
+            and shown.has_cluster
+            and self._plans.is_presenting
+        ):
             self._show_question(shown)
 
     def _show_question(self, shown: PreparedSlide) -> None:

@@ -9,10 +9,11 @@ from raftviz.files.startup_document import open_session
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.sharing.picture_pages import shown_page, stop_pages
+from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from raftviz.teaching.lessons.sharing.shared_run import shared_session, shared_step
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.slides import SlideError, preparing
+from raftviz.teaching.lessons.slides.stop_pages import stop_pages
 
 BASIC, NORMAL, FULL = LEVELS
 
@@ -106,7 +107,7 @@ def test_a_slide_changes_the_details_of_its_window_and_its_page():
 
 
 def test_the_pictures_of_a_slide_can_show_only_the_logs():
-    assert all(side.is_logs_only for (side,) in result(stop_pages(slide_with("picture: logs"))))
+    assert {one.picture for one in result(stop_pages("", slide_with("picture: logs")))} == {"logs"}
 
 
 @pytest.mark.parametrize("setting", ["show: disk", "picture: ring"])

@@ -73,6 +73,7 @@ class ShownMoment:
     """A run whose cursor is at the moment of a slide, and how to show this run."""
 
     session: Session
+    start: Cursor
     end: Cursor
     prediction: Prediction | None
     play: str
@@ -151,7 +152,7 @@ def reading_moment(
     comparison = session.compared, session.is_right
     picture = picture_of([moment])
     return ShownMoment(
-        session, end, prediction, keyword(play), panels, selected, comparison, picture
+        session, start, end, prediction, keyword(play), panels, selected, comparison, picture
     )
 
 

@@ -98,9 +98,17 @@ class PreparedSlide:
     @property
     def current_stop(self) -> Stop | None:
         """The stop at which the session is, or None."""
-        cursor, place = self.session.cursor, self.run.state.place if self.run else None
+        cursor, run = self.session.cursor, self.run
         here = (one for one in self.stops if one.cursor == cursor)
-        return next((one for one in here if (one.state and one.state.place) == place), None)
+        return next(
+            (one for one in here if not (run and one.state) or one.state.place == run.state.place),
+            None,
+        )
+
+    @property
+    def has_cluster(self) -> bool:
+        """Whether the slide shows a cluster, and not only a question."""
+        return self.run is None or self.run.lesson.has_cluster
 
     @property
     def picture(self) -> str:
@@ -176,7 +184,7 @@ class PreparedSlide:
             return [
                 shared_step(lesson, number, self.session.spoilers.level) for number in self.steps
             ]
-        start, end, prediction = self.all_stops[0].cursor, self.moment.end, self.moment.prediction
+        start, end, prediction = self.moment.start, self.moment.end, self.moment.prediction
         asking = [one.sentence for one in self.stops if one.state and one.state.is_asking]
         stretches = tuple(
             Stretch(side, start, end)
@@ -188,7 +196,8 @@ class PreparedSlide:
         secrecy = Secrecy(details=self.session.spoilers.details)
         secrecy = without_answers(secrecy, (one.question for one in questions))
         passages = (*filter(None, asking), *questions)
-        return [SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)]
+        shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)
+        return [attrs.evolve(shared, has_cluster=self.has_cluster)]
 
 
 class SharedSlides:
@@ -276,7 +285,7 @@ def _named(groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
             assert stop.state is not None
             step = stop.state.steps[stop.state.number]
             counts[step.step.id] += 1
-            now = step.step.id, step.block_index, stop.state.is_asking
+            now = step.step.id, step.block_index, stop.state.is_asking, stop.state.revealed
             is_main = now != before and step.hidden_answer is None
             name, before = f"{step.step.id} {counts[step.step.id]}", now
             group[at] = attrs.evolve(stop, name=name, is_main=is_main)
@@ -287,9 +296,8 @@ def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:
     """Solve the steps. Yield the new stops at each question, at each answer and at the end of each step."""
     session = run.session
     for number in steps:
-        if number > steps.start:
-            if not run.next():
-                run.begin(number)
+        if number > steps.start and not run.next():
+            run.begin(number)
         yield [Stop(session.cursor, run.state)]
         before = run.state
         passed = [Stop(session.cursor, before)]
@@ -298,7 +306,8 @@ def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:
             passed.append(Stop(session.cursor, now))
             if now.revealed > before.revealed or (now.is_asking and now.place != before.place):
                 is_answer = now.revealed > before.revealed
-                yield _stops_of(session, _until_answer(run, passed) if is_answer else passed)
+                stops = _stops_of(session, _until_answer(run, passed) if is_answer else passed)
+                yield [*stops, passed[-1]] if is_answer and now.is_asking else stops
                 session.restore_cursor(passed[-1].cursor)
                 passed, before = passed[-1:], now
         if passed[0].cursor != session.cursor or before.place != run.state.place:
@@ -306,13 +315,22 @@ def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:
 
 
 def _until_answer(run: LessonRun, passed: Sequence[Stop]) -> Sequence[Stop]:
-    """Move the last position, which shows an answer, back to the event that decides this answer."""
-    answers, end = run.current.answers, passed[-1]
-    stop = stop_position(run.session.history, answers[max(answers)])
-    # The next question is about the cluster at the last position.
-    if stop is None or stop.branch is not end.cursor.branch or run.current.question is not None:
-        return passed
-    return [*passed[:-1], attrs.evolve(end, cursor=stop)]
+    """Move the last position, which shows an answer, back to the event that decides this answer.
+
+    If another question follows, hide it there, so that it gets a stop of its own.
+    """
+    step, end = run.current, passed[-1]
+    at = max(step.answers)
+    stop = stop_position(run.session.history, step.answers[at])
+    if stop is not None and stop.branch.shared_with(end.cursor.branch) >= stop.count:
+        end = attrs.evolve(end, cursor=attrs.evolve(stop, branch=end.cursor.branch))
+    if step.question is not None:
+        state = run.state
+        shown = state.steps[run.number]
+        shown.step = attrs.evolve(step.step, blocks=step.step.blocks[: at + 1])
+        shown.block_index = at
+        end = attrs.evolve(end, state=state)
+    return [*passed[:-1], end]
 
 
 def _stops_of(session: Session, passed: Sequence[Stop]) -> list[Stop]:
@@ -353,11 +371,22 @@ def _moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
         if choices.only_bookmarks and not prediction.question.is_simulated:
             prediction = attrs.evolve(prediction, known=prediction.asked)
         step = model.LessonStep("", 0, (prediction.question,), "")
+        settings, has_cluster = (
+            session.history.settings,
+            any(one.name != "predict" for one in slide.directives),
+        )
         lesson = model.Lesson(
-            "", slide.title, "", 0, 0, (), session.history.settings, True, (), (step,)
-        )  # noqa: FBT003
-        lesson = attrs.evolve(
-            lesson, has_cluster=any(one.name != "predict" for one in slide.directives)
+            "",
+            slide.title,
+            "",
+            0,
+            0,
+            (),
+            settings,
+            seeded=True,
+            start=(),
+            steps=(step,),
+            has_cluster=has_cluster,
         )
         session.restore_cursor(prediction.asked)
         prepared.run = LessonRun(lesson, session)

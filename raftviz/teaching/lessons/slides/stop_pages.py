@@ -22,6 +22,11 @@ from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
 from raftviz.teaching.lessons.slides.slides import PreparedSlide, Stop
 
+_ABOUT_MESSAGES = re.compile(
+    r"message|request|respon|heartbeat|acknowledg|\b(?:asks?|sends?|sent)\b|cop(?:y|ies)|“ok”|→",
+    re.IGNORECASE,
+)
+
 
 @attrs.frozen
 class StopPage:
@@ -44,6 +49,13 @@ class StopPage:
     def text(self) -> str:
         """All texts except the title and the choices."""
         return " ".join((*self.paragraphs, self.question, self.because))
+
+    @property
+    def shows_messages(self) -> bool:
+        """Whether the page is about an event, a decision or a message. Otherwise, messages would only distract."""
+        side, words = self.sides[0], " ".join((self.text, *self.choices))
+        is_named = _ABOUT_MESSAGES.search(words) is not None
+        return is_named or side.subject.number >= 0 or side.moment.secrecy.viewpoint is not None
 
     @property
     def without_ring(self) -> "StopPage":
@@ -93,21 +105,23 @@ def pages_by_stop(
             session.history.hidden_variants |= hidden_variants(run.lesson, run.steps)
         if session.compared is not None:
             session.compared.seek(session.compared.simulate_until(session.time_us))
-        sides = shown_page(session) if run is None or run.lesson.has_cluster else ()
+        sides = shown_page(session) if slide.has_cluster else ()
         page = StopPage(title, sides, slide.picture, columns=columns)
         own: list[StopPage] = []
+        # If the first stop with an answer is removed, the next stop of a moment shows this answer.
         is_kept = stop.name not in slide.choices.removed or slide.text is not None
         if run is not None and stop.is_main and is_kept:
             step, servers = run.current, len(session.history.start.hosts)
             if step.step.title not in ("", title):
                 page = attrs.evolve(page, title=f"{title}  ·  {step.step.title}")
             own = [*_of_step(page, step, told.get(run.number, 0), servers)]
-            told[run.number] = step.block_index
+            answered = (at + 1 for at, one in step.answers.items() if one.is_revealed)
+            told[run.number] = max((step.block_index, *answered))
         if stop.sentence:
             first = own[0] if own else page
             own[:1] = [attrs.evolve(first, paragraphs=(stop.sentence,), sides=_unmarked(sides))]
         events = () if len(sides) != 1 or (slide.text and stop.is_main) else (sides[0].sentence,)
-        found.append((stop, [*map(_calm, own)] or [attrs.evolve(page, paragraphs=events)]))
+        found.append((stop, own or [attrs.evolve(page, paragraphs=events)]))
         yield
     return found
 
@@ -115,18 +129,6 @@ def pages_by_stop(
 def _unmarked(sides: PicturePage) -> PicturePage:
     """Remove the highlight of the last event, because the page has no sentence about it."""
     return tuple(attrs.evolve(side, subject=NO_SUBJECT) for side in sides)
-
-
-def _calm(page: StopPage) -> StopPage:
-    """Remove the heartbeats from the picture, unless the texts or a decision are about them."""
-    if "heartbeat" in page.text.lower() or any(one.moment.secrecy.viewpoint for one in page.sides):
-        return page
-    sides = []
-    for side in page.sides:
-        secrecy = side.moment.secrecy
-        secrecy = attrs.evolve(secrecy, details=secrecy.details - {"heartbeats"})
-        sides.append(attrs.evolve(side, moment=attrs.evolve(side.moment, secrecy=secrecy)))
-    return attrs.evolve(page, sides=tuple(sides))
 
 
 def _look(sides: PicturePage) -> list[object]:
@@ -159,7 +161,7 @@ def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Ite
         facts = texts or question.facts[-1:]
         yield attrs.evolve(page, paragraphs=facts, question=_asked(question), choices=choices)
     elif texts and done:
-        yield attrs.evolve(page, question=_task(done[-1:]), because=" ".join(texts))
+        yield attrs.evolve(page, question=_task(done[-1:]), because=" ".join(("Result:", *texts)))
     elif texts and (step.step.has_work or step.step.all(model.LessonAction)):
         yield attrs.evolve(page, paragraphs=texts, question=_task([*step.current_tasks.values()]))
     elif texts:
@@ -185,6 +187,10 @@ def _answer_page(
         )
         subject = SentenceSubject(actors=actors, entries=tuple(chain(*entries)))
         sides = (attrs.evolve(sides[0], subject=subject), *sides[1:])
+    elif sides and isinstance(question, model.DecisionQuestion) and question.decision:
+        actors = (question.decision.server.id,)
+        if sides[0].subject.actors != actors:
+            sides = (attrs.evolve(sides[0], subject=SentenceSubject(actors=actors)),)
     because = " ".join((without_markup(question.because), *texts)).strip()
     return attrs.evolve(
         page, sides=sides, question=_asked(question), answer=without_markup(words), because=because
@@ -193,6 +199,7 @@ def _answer_page(
 
 def _task(tasks: Sequence[model.Task]) -> str:
     text = without_markup(on_paper(tasks[0].sentence, {})) if tasks else ""
+    text = re.sub(r" with “[^”]*”\.$", ".", text)  # the name of a button
     return text and f"Task: {text}"
 
 

@@ -68,7 +68,11 @@ class SlideList(QToolBar):
             native_keys("Show the class   F11"), context.actions["present"].trigger
         )
         present.setProperty("primary", "true")
-        about = text_label("Drag a slide to move it. Double-click it to edit it.", tone="muted")
+        about = text_label(
+            native_keys("Page Down")
+            + " shows the next stop. Drag a slide to move it. Double-click it to edit it.",
+            tone="muted",
+        )
         page = QWidget()
         page.setFixedWidth(_WIDTH)
         buttons = row_layout(None, add, more, margins=0)

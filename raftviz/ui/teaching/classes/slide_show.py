@@ -10,8 +10,10 @@ from PySide6.QtGui import QPixmap
 from raftviz.core.session.undo import Cursor
 from raftviz.files.session_file import SessionFile
 from raftviz.teaching.lessons.running.step_progress import Poll
+from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.slides import PreparedSlide, SlideError, Stop, preparing
+from raftviz.teaching.lessons.slides.stop_pages import StopPage
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT
@@ -20,6 +22,7 @@ from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.share.animation import AnimationPicture
+from raftviz.ui.teaching.share.stop_painter import page_picture
 
 PREVIEW = QSize(640, 400)
 
@@ -193,7 +196,7 @@ class SlideShow(QObject):
             prepared = self._prepared.get(slide.content)
             has_cluster = prepared and (prepared.run is None or prepared.run.lesson.has_cluster)
             if prepared is not None and has_cluster and slide.content not in self.previews:
-                self.previews[slide.content] = _preview(prepared)
+                self.previews[slide.content] = _preview(slide.title, prepared)
                 if prepared.session.compared is not None:
                     self._context.get(CompareController).prepared_view()
             self.ticked.emit()
@@ -394,10 +397,13 @@ def _leads_to(start: Stop, end: Stop) -> bool:
     return is_same_step and is_ahead
 
 
-def _preview(prepared: PreparedSlide) -> QPixmap:
+def _preview(title: str, prepared: PreparedSlide) -> QPixmap:
     """Return a picture of the cluster at the start of a slide."""
     cursor = prepared.session.second_cursor()
     cursor.restore_cursor(prepared.stops[0].cursor)
+    if not prepared.has_cluster or prepared.picture == "figure":
+        sides = (PictureSide(cursor.moment, (), "", is_violation=False),) * prepared.has_cluster
+        return page_picture(StopPage(title, sides, "figure"), PREVIEW, LIGHT)
     picture = AnimationPicture((3 * PREVIEW.width() // 2, 3 * PREVIEW.height() // 2 + 70), LIGHT)
     picture.show_moment(cursor.moment, cursor.told_moment, cursor.violations)
     preview = picture.grab().scaledToWidth(

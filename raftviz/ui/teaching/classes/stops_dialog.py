@@ -5,7 +5,6 @@ from contextlib import suppress
 
 import attrs
 from PySide6.QtCore import QSize, Qt
-from PySide6.QtGui import QPainter, QPixmap
 from PySide6.QtWidgets import QDialogButtonBox, QLabel, QListWidget, QListWidgetItem, QPlainTextEdit
 
 from raftviz.system.input_errors import ScriptError
@@ -21,7 +20,7 @@ from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.share.saving import chosen_theme
-from raftviz.ui.teaching.share.stop_painter import paint_page
+from raftviz.ui.teaching.share.stop_painter import page_picture
 
 _PREVIEW = QSize(512, 288)
 
@@ -126,12 +125,9 @@ class StopsDialog(ScrollingDialog):
         stop, (page, *_) = self._listed[at]
         self._sentences[stop.name] = "" if text == " ".join(page.paragraphs) else text
         self.list.item(at).setText(self._row_text(at))
-        ratio = self.devicePixelRatioF()
-        picture = QPixmap(_PREVIEW * ratio)
-        picture.setDevicePixelRatio(ratio)
-        with QPainter(picture) as painter:
-            paint_page(painter, _PREVIEW, self._page(at), self._theme)
-        self._preview.setPixmap(picture)
+        self._preview.setPixmap(
+            page_picture(self._page(at), _PREVIEW, self._theme, self.devicePixelRatioF())
+        )
 
 
 def edit_stops(context: AppContext, plans: ClassPlans, number: int) -> None:

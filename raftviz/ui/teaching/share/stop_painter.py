@@ -4,28 +4,30 @@ The title is at the top, the ring or the figure at the left, and the logs and th
 """
 
 import re
-from collections.abc import Generator, Sequence
+from collections.abc import Generator, Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 
 import attrs
-from PySide6.QtCore import QBuffer, QIODevice, QRectF, QSize
-from PySide6.QtGui import QColor, QFont, QPainter
+from PySide6.QtCore import QBuffer, QIODevice, QPointF, QRectF, QSize
+from PySide6.QtGui import QColor, QFont, QPainter, QPixmap
 
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.immutable import replace
-from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.teaching.lessons.slides.stop_pages import StopPage
 from raftviz.ui.base.theme.chart_style import Style
-from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.drawing import paint_stage
-from raftviz.ui.stage.layout import StageLayout, stage_layout
+from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.model import LogsTable, logs_table
 from raftviz.ui.stage.logs.painter import paint_pieces
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.frame import still_frame
+from raftviz.ui.stage.ring.message_data import Tokens
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.shapes import paint_diagram
 from raftviz.ui.teaching.share.figure_painter import paint_figure_and_texts
 from raftviz.ui.teaching.share.picture import pdf_writer
 from raftviz.ui.teaching.share.stop_texts import TextColumn, TextPart
@@ -39,7 +41,7 @@ _LOGS_PX, _COLUMN, _LOGS_ZOOM = 14, 72, 2.2
 """The text size and the width of a column of the logs, and how much they can be enlarged."""
 
 
-def paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) -> None:
+def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) -> None:
     """Paint a page with this size."""
     zoom = min(size.width() / PAGE_SIZE[0], size.height() / PAGE_SIZE[1])
     whole = QRectF(0, 0, size.width() / zoom, size.height() / zoom)
@@ -84,19 +86,28 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
     frame = still_frame(side.moment, side.violations, side.subject)
     table = logs_table(frame.state, frame.subject)
     rows = len(table.rows)
+    if table.you:  # The logs that the deciding server does not know would only take room.
+        known = [row for row in table.rows if "log" not in row.body.unknown]
+        table = attrs.evolve(table, rows=tuple(known))
     if page.picture == "logs":
         left = QRectF(area.x(), area.y(), 0.6 * area.width(), area.height())
         _paint_logs(painter, left, table, theme)
     else:
         left = QRectF(area.x() - 20, area.y(), _RING_WIDTH + 20, area.height())
         zoom = 2.4 if rows == 1 else 1.55 if rows <= 3 else 1.25 if table.groups else 1.4
-        _paint_stage(painter, left, side, theme, zoom, has_logs=False)
+        ring = cluster_picture(frame, (left.width() // zoom, left.height() // zoom), 1.0)
+        if not page.shows_messages:
+            ring = replace(ring, lanes=(), passed=(), tokens=Tokens(), capsules=())
+        with _enlarged(painter, left.topLeft(), zoom):
+            paint_diagram(painter, ring, theme, QFont().family())
     right = area.adjusted(left.right() - area.x() + _GAP, 0, 0, 0)
-    if page.picture == "stage" and (table.last_index or re.search(r"\blogs\b", page.text)):
+    if page.picture == "stage" and (
+        table.last_index or rows == 1 or re.search(r"\blogs\b", page.text)
+    ):
         spare, needed = right.height() - texts.height(right.width(), 27), _logs_height(table)
         high = min(max(spare, 1.15 * needed), _LOGS_ZOOM * needed, 0.66 * right.height())
         _paint_logs(painter, QRectF(right.x(), right.y(), right.width(), high), table, theme)
-        right.setTop(right.y() + high)
+        right.setTop(right.y() + high + 10)
     texts.paint(painter, right, 31)
 
 
@@ -120,11 +131,8 @@ def _paint_logs(painter: QPainter, area: QRectF, table: LogsTable, theme: Theme)
         for one in shape.columns
     )
     grid = replace(grid, shape=replace(shape, columns=tuple(columns)))
-    painter.save()
-    painter.translate(area.x(), area.center().y() - zoom * room.height / 2)
-    painter.scale(zoom, zoom)
-    paint_pieces(painter, logs_pieces(table, grid), Style.of(theme, QFont()), NoCache())
-    painter.restore()
+    with _enlarged(painter, QPointF(area.x(), area.center().y() - zoom * room.height / 2), zoom):
+        paint_pieces(painter, logs_pieces(table, grid), Style.of(theme, QFont()), NoCache())
 
 
 def _comparison(painter: QPainter, area: QRectF, page: StopPage, texts: TextColumn) -> None:
@@ -132,27 +140,34 @@ def _comparison(painter: QPainter, area: QRectF, page: StopPage, texts: TextColu
     wide, high = (area.width() - _GAP) / 2, 0.76 * area.height()
     for at, side in enumerate(page.sides):
         half = QRectF(area.x() + at * (wide + _GAP), area.y(), wide, high)
+        frame = still_frame(side.moment, side.violations, side.subject)
         if page.picture == "stage":
-            _paint_stage(painter, half, side, texts.theme, 0.9, has_logs=True)
+            with _enlarged(painter, half.topLeft(), 0.9):
+                paint_stage(painter, frame, stage_layout((wide // 0.9, high // 0.9)), texts.theme)
         else:
-            _paint_logs(painter, half, logs_table(still_frame(side.moment).state), texts.theme)
+            _paint_logs(painter, half, logs_table(frame.state, frame.subject), texts.theme)
         if not texts.parts:
             below = QRectF(half.x(), half.bottom(), wide, area.height() - high)
             TextColumn([TextPart(side.sentence)], texts.theme).paint(painter, below, 26)
     texts.paint(painter, area.adjusted(0, high, 0, 0), 26)
 
 
-def _paint_stage(
-    painter: QPainter, area: QRectF, side: PictureSide, theme: Theme, zoom: float, *, has_logs: bool
-) -> None:
-    box = Box(0, 0, area.width() // zoom, area.height() // zoom)
-    areas = stage_layout((box.w, box.h)) if has_logs else StageLayout(box, Box(0, 0, 0, 0))
+@contextmanager
+def _enlarged(painter: QPainter, origin: QPointF, zoom: float) -> Iterator[None]:
     painter.save()
-    painter.translate(area.topLeft())
+    painter.translate(origin)
     painter.scale(zoom, zoom)
-    frame = still_frame(side.moment, side.violations, side.subject)
-    paint_stage(painter, frame, areas, theme)
+    yield
     painter.restore()
+
+
+def page_picture(page: StopPage, size: QSize, theme: Theme, ratio: float = 1.0) -> QPixmap:
+    """Return a page as a picture. ``ratio`` is the device pixel ratio."""
+    picture = QPixmap(size * ratio)
+    picture.setDevicePixelRatio(ratio)
+    with QPainter(picture) as painter:
+        _paint_page(painter, size, page, theme)
+    return picture
 
 
 @attrs.define
@@ -175,7 +190,7 @@ class StopsExport:
             for number, page in enumerate(self.pages):
                 if number:
                     writer.newPage()
-                paint_page(painter, size, page, self.theme)
+                _paint_page(painter, size, page, self.theme)
                 self.progress += 1 / len(self.pages)
                 yield
         write_atomically(self.path, bytes(buffer.data().data()))

@@ -4,7 +4,7 @@ from itertools import pairwise
 
 import pytest
 
-from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
+from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
 from raftviz.teaching.lessons.slides.slides import PreparedSlide, SlideError, preparing
 from tests.course import shipped_lessons
@@ -58,6 +58,7 @@ def test_a_lesson_stops_at_each_question_and_reaches_its_end(name: str) -> None:
     asked = {state.place[:2] for state in states if state.is_asking}
     assert len(asked) == sum(len(step.predictions) for step in slide.run.lesson.steps)
     assert all(first.place <= second.place for first, second in pairwise(states))
+    assert not any(now.is_asking and now.revealed > last.revealed for last, now in pairwise(states))
     slide.restore(slide.stops[-1])
     assert slide.run.is_finished
 
@@ -65,7 +66,7 @@ def test_a_lesson_stops_at_each_question_and_reaches_its_end(name: str) -> None:
 @pytest.mark.slow
 @pytest.mark.usefixtures("shipped")
 def test_each_single_step_of_the_included_plan_has_stops() -> None:
-    (plan,) = plans_in(shipped_folder())
+    plan = shipped_folder() / "class-of-45-minutes.plan.md"
     steps = (slide for slide in read_plan(plan.read_bytes()).slides if "#" in slide.lesson)
     assert all(len(prepared(slide).stops) > 1 for slide in steps)
 

@@ -128,15 +128,16 @@ def test_each_stop_is_a_page_of_the_same_size() -> None:
         for step in ("--step 1", "--step 3", "")
     )
     assert len(first) > len(last) == 1
-    assert len(whole) == len(first) + 1
+    assert len(whole) == len(first) + 2
     assert len(set(whole)) == 1
 
 
 def test_the_stop_at_a_question_asks_it_and_hides_conclusions() -> None:
-    _, ((asking,), *_, (answered,)) = RunSource.of(["a.plan.md"], step=1).stop_pages()
-    assert asking.sentence == "Who will lead?"
-    assert asking.moment.secrecy.hides_conclusions
-    assert not answered.moment.secrecy.hides_conclusions
+    _, (asking, *_, answered) = RunSource.of(["a.plan.md"], step=1).stop_pages()
+    assert (asking.title, asking.question, asking.answer) == ("An election", "Who will lead?", "")
+    assert answered.answer in asking.choices
+    assert asking.sides[0].moment.secrecy.hides_conclusions
+    assert not answered.sides[0].moment.secrecy.hides_conclusions
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,50 @@
+"""A teacher shows Figure 8, and edits its stops."""
+
+import pytest
+from PySide6.QtCore import Qt
+
+from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.ui.shell.stop_view import StopView
+from raftviz.ui.teaching.classes.slide_show import SlideShow
+from raftviz.ui.teaching.classes.stops_dialog import StopsDialog, edit_stops
+from tests.ui.teaching.classes import test_class
+from tests.ui.teaching.classes.test_class import press, to_next_stop
+from tests.ui.user import Person
+
+person, one_screen = test_class.person, test_class.one_screen
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def show(person: Person) -> SlideShow:
+    person.window.class_plans.open(str(shipped_folder() / "figure-8.plan.md"))
+    return person.window.class_plans.show
+
+
+@pytest.mark.usefixtures("one_screen")
+def test_the_class_sees_five_figures_and_the_question_only_around_the_vote(
+    person: Person, show: SlideShow
+) -> None:
+    press(person, "present")
+    view, seen = person.window.findChild(StopView), []
+    for stop in show.shown.stops:
+        assert view.isVisible()
+        assert view.accessibleDescription() == stop.sentence
+        seen.append(person.window.docks["lessons"].isVisible())
+        to_next_stop(person)
+    assert seen == [False, False, True, True, False]
+    person.window.layouts.presenter.back()
+    assert show.shown.current_stop.name == "(d)"
+
+
+def test_edited_stops_appear_at_once_and_can_be_undone(person: Person, show: SlideShow) -> None:
+    plans = person.window.class_plans
+    edit_stops(person.window.context, plans, 0)
+    dialog = person.window.findChild(StopsDialog)
+    dialog.list.item(0).setCheckState(Qt.CheckState.Unchecked)
+    dialog.list.setCurrentRow(1)
+    dialog.sentence.setPlainText("Mine.")
+    dialog.save.click()
+    assert (len(show.shown.stops), person.window.controller.caption) == (4, "Mine.")
+    plans.history.undo()
+    assert len(show.shown.stops) == 5
