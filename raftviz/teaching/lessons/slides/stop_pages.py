@@ -23,7 +23,7 @@ from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_pa
 from raftviz.teaching.lessons.slides.slides import PreparedSlide, Stop
 
 _ABOUT_MESSAGES = re.compile(
-    r"message|request|respon|heartbeat|acknowledg|\b(?:asks?|sends?|sent)\b|cop(?:y|ies)|“ok”|→",
+    r"message|request|respon|heartbeat|acknowledg|\b(?:asks?|sends?)\b|→",
     re.IGNORECASE,
 )
 

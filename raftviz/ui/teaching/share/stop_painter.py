@@ -36,7 +36,7 @@ PAGE_SIZE = (1280, 720)
 """The width and the height of a page, in pixels of 1/96 inch. All other sizes are for this page."""
 
 _MARGIN, _GAP, _TITLE = 44, 28, 62
-_RING_WIDTH = 560
+_RING_WIDTH, _ISLANDS_WIDTH = 580, 660
 _LOGS_PX, _COLUMN, _LOGS_ZOOM = 14, 72, 2.2
 """The text size and the width of a column of the logs, and how much they can be enlarged."""
 
@@ -89,21 +89,22 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
     if table.you:  # The logs that the deciding server does not know would only take room.
         known = [row for row in table.rows if "log" not in row.body.unknown]
         table = attrs.evolve(table, rows=tuple(known))
+    has_logs = table.last_index or rows == 1 or re.search(r"\blogs\b", page.text)
     if page.picture == "logs":
         left = QRectF(area.x(), area.y(), 0.6 * area.width(), area.height())
         _paint_logs(painter, left, table, theme)
     else:
-        left = QRectF(area.x() - 20, area.y(), _RING_WIDTH + 20, area.height())
-        zoom = 2.4 if rows == 1 else 1.55 if rows <= 3 else 1.25 if table.groups else 1.4
+        zoom = 2.4 if rows == 1 else 1.55 if rows <= 3 else 1.4
+        wide = _RING_WIDTH if has_logs or not table.groups else _ISLANDS_WIDTH
+        zoom *= wide / _ISLANDS_WIDTH if table.groups else 1
+        left = QRectF(area.x() - 20, area.y(), wide, area.height())
         ring = cluster_picture(frame, (left.width() // zoom, left.height() // zoom), 1.0)
         if not page.shows_messages:
             ring = replace(ring, lanes=(), passed=(), tokens=Tokens(), capsules=())
         with _enlarged(painter, left.topLeft(), zoom):
             paint_diagram(painter, ring, theme, QFont().family())
     right = area.adjusted(left.right() - area.x() + _GAP, 0, 0, 0)
-    if page.picture == "stage" and (
-        table.last_index or rows == 1 or re.search(r"\blogs\b", page.text)
-    ):
+    if page.picture == "stage" and has_logs:
         spare, needed = right.height() - texts.height(right.width(), 27), _logs_height(table)
         high = min(max(spare, 1.15 * needed), _LOGS_ZOOM * needed, 0.66 * right.height())
         _paint_logs(painter, QRectF(right.x(), right.y(), right.width(), high), table, theme)
