@@ -9,7 +9,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QHeaderView, QTableWidget, QTableWidgetItem
 
 from raftviz.system.text_rules import alphabetical
-from raftviz.teaching.homework.gradebook import Effort, Gradebook, GradeRow, QuestionSummary
+from raftviz.teaching.homework.gradebook import Cause, Effort, Gradebook, GradeRow, QuestionSummary
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.plain_text import as_sentence
 
@@ -152,11 +152,12 @@ class FactTable(_Table):
         self.setShowGrid(False)
         self.setAlternatingRowColors(True)
         self.horizontalHeader().hide()
+        self.verticalHeader().setMinimumSectionSize(2 * self.fontMetrics().height())
 
     def show_book(self, book: Gradebook) -> None:
         """Show the facts of these grades. Each begins with its student, or else with its file."""
         names, rows = {row.student_id: row.name for row in book.rows}, []
-        for one in book.problems:
+        for one in sorted(book.problems, key=lambda one: one.cause is Cause.MISSING):
             subject = names.get(one.student_id) or PurePosixPath(one.file).name
             sentence = ("" if one.is_graded else "Not graded. ") + as_sentence(one.sentence)
             cells = textwrap.fill(subject, _SUBJECT_LETTERS), sentence
@@ -211,8 +212,12 @@ def points_note(row: GradeRow, at: int) -> str:
     """Return what the teacher must know about a student's points for an item, or an empty text."""
     if change := row.changes[at]:
         computed = row.computed[at]
-        start = "You set these points" + ("" if computed is None else f" instead of {computed:g}")
-        return f"{start}: {change.remark}" if change.remark else f"{start}."
+        start = (
+            "You set the points"
+            if computed is None
+            else f"You changed the points from {computed:g}"
+        )
+        return f"{start} to {row.points[at]:g}." + (change.remark and f" Remark: {change.remark}")
     if not row.file:
         return ""
     if row.outdated[at]:

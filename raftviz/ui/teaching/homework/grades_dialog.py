@@ -77,9 +77,9 @@ class GradesDialog(Dialog):
         )
         self.roster = push_button("", self._ask_for_roster)
         choices = ((f"The {one} file counts", one.value) for one in FileChoice)
-        self.choice = ComboBox("Which file counts", choices, self.job.choice.value)
+        self.choice = ComboBox("Which file counts", choices)
         self.choice.setToolTip("Choose which file counts if a student has handed in several.")
-        self.choice.currentIndexChanged.connect(self._use_choice)
+        self.choice.activated.connect(self._use_choice)
         self.saving = push_button("", lambda: self._ask_for_file(self._form))
         self.saving.setProperty("primary", "true")
         self._others = QPushButton("Other formats")
@@ -116,6 +116,7 @@ class GradesDialog(Dialog):
         self.warning.setText(" ".join(filter(None, (job.roster_fault, *_warnings(book)))))
         self.warning.setHidden(not self.warning.text())
         self.message.setText("Click a student to see the work, and to change points.")
+        self.choice.setCurrentIndex(self.choice.findData(job.choice.value))
         self.roster.setText("Change roster…" if job.roster else "Add roster…")
         self.roster.setToolTip(
             job.roster_text or "Choose the list of your students from Moodle or Canvas, as CSV."
@@ -131,9 +132,16 @@ class GradesDialog(Dialog):
 
     def show_job(self, job: GradingJob) -> None:
         """Show the tables after the files, the assignment or the roster have changed."""
+        is_same = job is not self.job and job.assignment.id == self.job.assignment.id
+        totals = {row.student_id: row.final_total for row in self.book.rows}
         self.job = job
         self.show_tables()
         self.refresh()
+        if is_same:
+            count = sum(totals.get(row.student_id) != row.final_total for row in self.book.rows)
+            self.message.setText(
+                f"Graded again. The total has changed for {counted(count, 'student')}."
+            )
 
     # Choose the roster, and the files that count
 
@@ -147,10 +155,12 @@ class GradesDialog(Dialog):
     def use_roster(self, path: Path) -> None:
         """Match the files with the students in a roster, or say why the roster cannot be read."""
         self.job.use_roster(path)
+        self.job.remember()
         self.show_job(self.job)
 
     def _use_choice(self) -> None:
-        self.job.use_choice(FileChoice(self.choice.currentData()))
+        self.job.choice = FileChoice(self.choice.currentData())
+        self.job.remember()
         self.refresh()
 
     # Show one student
@@ -214,14 +224,17 @@ def _summary(book: Gradebook) -> str:
     rows = [row for row in book.rows if row.file]
     if not rows:
         return "No homework for this assignment was found."
-    words = f"{counted(len(rows), 'student')} handed in"
+    words = f"Graded: {counted(len(rows), 'student')}."
     if book.roster:
-        listed = sum(not row.is_unknown for row in rows)
-        words = f"{listed} of {counted(len(book.roster.students), 'student')} in {book.roster.name} handed in"
+        unknown, listed = sum(row.is_unknown for row in rows), len(book.roster.students)
+        words = (
+            f"Graded: {len(rows) - unknown} of {counted(listed, 'student')} in {book.roster.name}."
+        )
+        words += f" Not in the roster: {unknown}." if unknown else ""
     if any(row.final_total is None for row in rows):
-        return f"{words}."
+        return words
     average = sum(row.total for row in rows) / len(rows)
-    return f"{words}. The average is {round(average, 1):g} of {book.possible:g} points."
+    return f"{words} Average: {round(average, 1):g} of {book.possible:g} points."
 
 
 def _warnings(book: Gradebook) -> list[str]:
@@ -237,7 +250,7 @@ def _warnings(book: Gradebook) -> list[str]:
 def _import_notes(book: Gradebook, form: TableForm) -> str:
     omitted = left_out(book, form)
     empty = [
-        (row.name, "an item has no points yet" if row.file else "no file was handed in")
+        (row.name, "an item has no points yet" if row.file else "no file was graded")
         for row in book.rows
         if row.final_total is None and row.name not in dict(omitted)
     ]

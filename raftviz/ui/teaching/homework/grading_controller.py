@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 
+import attrs
 from PySide6.QtCore import QObject
 
 from raftviz.core.session.undo import Cursor
@@ -29,6 +30,8 @@ class GradingController(QObject):
         super().__init__(context.window)
         self._context, self._filing = context, context.get(DocumentController)
         self._replays = Replays()
+        self._roster: Path | None = None
+        """A roster that the teacher has dropped before the files."""
         self.dialog: GradesDialog | None = None
         """The grades. They are hidden while the window shows a student's run."""
         self.bar = RunBar(context, self.show_grades)
@@ -37,16 +40,17 @@ class GradingController(QObject):
     def open(self, names: Sequence[str]) -> None:
         """Ask what to grade, and suggest these files. If grades are open, a roster applies to them."""
         given = GivenFiles.of(names)
-        if self.dialog is not None and not (given.plan or given.work):
+        if self.dialog is not None and given.roster and not (given.plan or given.work):
             self.show_grades()
-            if given.roster:
-                self.dialog.use_roster(given.roster)
-        else:
-            self._context.open_dialog(GradingDialog(self._context, names, self.grade))
+            self.dialog.use_roster(given.roster)
+            return
+        self._roster = given.roster or self._roster
+        given = attrs.evolve(given, roster=self._roster)
+        self._context.open_dialog(GradingDialog(self._context, given, self.grade))
 
     def grade(self, job: GradingJob) -> None:
         """Grade the files with a progress dialog, and then show the grades."""
-        working = job.grading(self._replays)
+        self._roster, working = None, job.grading(self._replays)
 
         def cancel() -> None:
             working.close()  # The worker processes end after the few files that they already have.

@@ -31,7 +31,7 @@ class GradingDialog(ScrollingDialog):
     """
 
     def __init__(
-        self, context: AppContext, files: Sequence[str], grade: Callable[[GradingJob], object]
+        self, context: AppContext, given: GivenFiles, grade: Callable[[GradingJob], object]
     ) -> None:
         super().__init__("Grade homework", context.window, width=580)
         self._context, self._grade = context, grade
@@ -77,8 +77,9 @@ class GradingDialog(ScrollingDialog):
         )
         FileDrops(self, self.take_files)
         any(self.choose(Path(name)) for name in _known_plans(context))
-        self._show()
-        self.take_files(files)
+        self._take(given)
+        if self.start.isEnabled():
+            self.start.setFocus()
 
     def _ask(
         self,
@@ -111,7 +112,9 @@ class GradingDialog(ScrollingDialog):
 
     def take_files(self, names: Sequence[str]) -> None:
         """Use these files, folders and archives. An assignment and a roster can be among them."""
-        given = GivenFiles.of(names)
+        self._take(GivenFiles.of(names))
+
+    def _take(self, given: GivenFiles) -> None:
         self._files = given.work or self._files
         self._roster = given.roster or self._roster
         if given.plan:

@@ -55,14 +55,18 @@ class GradingJob:
         self.roster: Roster | None = None
         self.roster_fault = ""
         """Why the roster that the teacher chose last cannot be read, or an empty text."""
-        if roster := self._stored("roster"):
-            self.use_roster(Path(roster))
+        self._roster_path = self._stored("roster")
+        if self._roster_path:
+            self.use_roster(Path(self._roster_path))
 
     def _stored(self, key: str) -> str:
         return str(self._preferences.value(f"grading/{self.assignment.id}/{key}") or "")
 
-    def _store(self, key: str, value: object) -> None:
-        self._preferences.keep(f"grading/{self.assignment.id}/{key}", str(value))
+    def remember(self) -> None:
+        """Store the teacher's choices for the next time that this assignment is graded."""
+        files = "\n".join(str(one.absolute()) for one in self.files)
+        for key, text in (("files", files), ("roster", self._roster_path), ("choice", self.choice)):
+            self._preferences.keep(f"grading/{self.assignment.id}/{key}", str(text))
 
     @property
     def roster_text(self) -> str:
@@ -79,16 +83,11 @@ class GradingJob:
                 f"the roster {path and path.name} was not read: {error}"
             )
         else:
-            self._store("roster", path.absolute() if path else "")
-
-    def use_choice(self, choice: FileChoice) -> None:
-        """Choose which file counts if a student has several."""
-        self.choice = choice
-        self._store("choice", choice)
+            self._roster_path = str(path.absolute()) if path else ""
 
     def grading(self, replays: Replays) -> Generator[None, None, None]:
         """Read and grade the files in short steps. Raises GradingError or ScriptError."""
-        self._store("files", "\n".join(str(one.absolute()) for one in self.files))
+        self.remember()
         self._changes = read_changes(changes_path(self.path), self.assignment.id)
         self.results = ClassResults(self.assignment)
         steps = grade_files(

@@ -24,8 +24,6 @@ from raftviz.ui.teaching.homework.grade_tables import points_note
 from raftviz.ui.teaching.homework.grading_job import GradingJob
 from raftviz.ui.teaching.homework.points_dialog import PointsDialog
 
-_TOP = Qt.AlignmentFlag.AlignTop
-
 
 class ItemCard(QFrame):
     """Shows one item: its points, the teacher's change, and the student's work."""
@@ -51,7 +49,7 @@ class ItemCard(QFrame):
         self.playing: list[QPushButton] = []
         self._grid = QGridLayout()
         self._grid.setColumnStretch(1, 1)
-        self._grid.setVerticalSpacing(8)
+        self._grid.setVerticalSpacing(5)
         for row, part in enumerate(work.parts):
             self._add_part(row, part)
         column = column_layout(
@@ -79,7 +77,7 @@ class ItemCard(QFrame):
                 play.setProperty("small", "true")
                 play.setAccessibleDescription(title)
                 self.playing.append(play)
-                self._grid.addWidget(play, row, 2, _TOP)
+                self._grid.addWidget(play, row, 2, Qt.AlignmentFlag.AlignTop)
         else:
             is_good, title, detail = part.is_correct, part.question, _answer_text(part)
         mark = text_label(
@@ -87,8 +85,11 @@ class ItemCard(QFrame):
         )
         mark.setAccessibleName("correct" if is_good else "no points")
         texts = (title if title != self._item.title else "", detail)
-        self._grid.addWidget(mark, row, 0, _TOP)
-        self._grid.addWidget(_selectable(text_label("\n".join(filter(None, texts)))), row, 1, _TOP)
+        text = _selectable(text_label("\n".join(filter(None, texts))))
+        for column, label in enumerate((mark, text)):
+            label.setAlignment(Qt.AlignmentFlag.AlignTop)
+            label.setContentsMargins(0, 4, 0, 0)  # The first line is level with a button's text.
+            self._grid.addWidget(label, row, column)
 
     def show_points(self, row: GradeRow, at: int) -> None:
         """Show the points of the item, which has this index in the row."""
@@ -113,7 +114,7 @@ def _missing_text(part: AnsweredQuestion | TaskRun, otherwise: str) -> str:
 
 
 def _answer_text(part: AnsweredQuestion) -> str:
-    given = f"Answer: {part.given}" if part.given else _missing_text(part, "No answer.")
+    given = f"Student's answer: {part.given}" if part.given else _missing_text(part, "No answer.")
     return given if part.is_correct or not part.right else f"{given}\nCorrect answer: {part.right}"
 
 

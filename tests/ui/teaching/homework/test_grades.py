@@ -163,7 +163,7 @@ def test_a_run_plays_and_leads_back_without_progress(person: Person, grades_of) 
 
 def test_the_roster_and_the_choice_are_remembered(person: Person, wrong: GradesDialog) -> None:
     wrong.files_dropped.emit([str(wrong.job.path.with_name("roster.csv"))])
-    wrong.choice.setCurrentIndex(wrong.choice.findData(FileChoice.LAST.value))
+    QTest.keyClick(wrong.choice, Qt.Key.Key_Up)
     again = open_again(person)
     assert (again.grades.student_ids, again.job.choice) == (["1", "2"], FileChoice.LAST)
 
@@ -171,6 +171,8 @@ def test_the_roster_and_the_choice_are_remembered(person: Person, wrong: GradesD
 def test_a_roster_can_be_dropped_first(person: Person, wrong: GradesDialog, tmp_path: Path) -> None:
     wrong.reject()
     person.drop(tmp_path / "roster.csv")
+    shown(person, GradingDialog).reject()
+    person.drop(tmp_path / "class")
     dialog = start(person)
     dialog.facts.cellClicked.emit(0, 1)
     assert dialog.work.student_id == "2"

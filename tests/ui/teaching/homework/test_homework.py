@@ -15,7 +15,9 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.homework.grade_table import TableForm
+from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.ui.base.widgets import chunked_task
+from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
@@ -130,6 +132,24 @@ def test_homework_gets_from_the_assignment_to_the_table(
     grades.forms.actions()[[*TableForm].index(TableForm.MOODLE)].trigger()
     table = save_in(person, tmp_path).read_text(encoding="utf-8")
     assert [*csv.reader(table.splitlines())][1] == ["1815", "Zoë Ångström", "2"]
+
+
+@pytest.mark.slow
+def test_a_student_keeps_the_answers_in_a_corrected_assignment(
+    person: Person, tmp_path: Path
+) -> None:
+    answer(person, 0, "Three")
+    answer(person, 1, "Two")
+    shown(person, ItemList).reject()
+    editor, path = AssignmentDialog(person.window.context), tmp_path / "week.plan.md"
+    person.window.context.open_dialog(editor)
+    editor.load(path)
+    corrected = ASSIGNMENT.replace("[x] At", "[ ] At").replace("[ ] Two", "[x] Two")
+    editor.slides = [*read_plan(corrected.replace("term have?", "term have ?").encode()).slides]
+    editor.save(path)
+    person.answer("save")
+    person.drop(path)
+    assert points(person)[:2] == [2, 3]
 
 
 @pytest.mark.slow
