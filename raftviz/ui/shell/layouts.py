@@ -63,6 +63,13 @@ class Layouts:
         window.docks["timeline"].visibilityChanged.connect(
             lambda: QTimer.singleShot(0, window, self._fit_tab)
         )
+        window.context.get(LessonController).changed.connect(self._cover_stage)
+
+    def _cover_stage(self) -> None:
+        """Among all tools, the stage keeps its room beside a question without a run."""
+        run = self._window.context.get(LessonController).run
+        is_unrelated = run is not None and not run.lesson.has_cluster
+        self._window.cluster_dock.cover("This question has no run." if is_unrelated else "")
 
     @property
     def name(self) -> str:

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.teaching.lessons.answers import SolvedLesson, solving_lesson
 from raftviz.teaching.lessons.final_test.generator import prepare_questions
-from raftviz.teaching.lessons.final_test.links import link_of, read_selection
+from raftviz.teaching.lessons.final_test.links import link_of, numbers_of_link, read_selection
 from raftviz.teaching.lessons.final_test.numbers import MOST_QUESTIONS, TOPIC_NAMES, Selection
 from raftviz.teaching.lessons.model import Lesson, LessonStep, Prose
 from raftviz.teaching.lessons.parsing.markdown import without_markup
@@ -110,7 +110,8 @@ class QuizDialog(Dialog):
             "Preparing the questions …" if chosen.topics else "Tick at least one topic."
         )
         if chosen.topics:
-            self._background.begin(self._sampling(chosen.numbers[self._student]))
+            numbers = numbers_of_link(self._result().activity)
+            self._background.begin(self._sampling(numbers[self._student]))
 
     def _sampling(self, number: int) -> Generator[None, None, None]:
         yield from prepare_questions(number)

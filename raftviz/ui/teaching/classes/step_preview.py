@@ -22,7 +22,7 @@ class StepPreview(PageBrowser):
     def __init__(self, theme: Theme) -> None:
         super().__init__("Preview", margin=8)
         self._theme = theme
-        self.setPlaceholderText("Click a lesson or a step to read its text and its questions here.")
+        self.setPlaceholderText("Click a lesson or a step to read it here.")
 
     def show_steps(self, lesson: Lesson, steps: Sequence[LessonStep]) -> None:
         """Show these steps of a lesson."""

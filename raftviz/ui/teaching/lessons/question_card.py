@@ -59,7 +59,8 @@ def _title(question: Question, lessons: LessonController) -> str:
     item = lessons.homework_item
     if question.kind == "decide":
         return "Decide"
-    return "Question" if item and item.is_question else _TITLES[question.about_bug]
+    is_own = item.is_question if item else lessons.run and not lessons.run.lesson.has_cluster
+    return "Question" if is_own else _TITLES[question.about_bug]
 
 
 def _name_for_order(run: LessonRun, lessons: LessonController) -> str:
