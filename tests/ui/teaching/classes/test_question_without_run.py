@@ -1,0 +1,39 @@
+"""A teacher's question without a run is not shown beside an unrelated cluster."""
+
+from pathlib import Path
+
+import pytest
+
+from raftviz.system.generators import result_of
+from raftviz.teaching.lessons.slides.class_plan import read_plan
+from raftviz.teaching.lessons.slides.slides import preparing
+from raftviz.ui.teaching.lessons.handouts.handout import HandoutPart, write_class_handout
+from tests.ui.teaching.homework.test_homework import ASSIGNMENT, answer, open_item, person
+from tests.ui.teaching.share.pages import block_of, write_page
+
+__all__ = ["person"]
+
+
+@pytest.fixture
+def run(qapp):
+    slide = read_plan(ASSIGNMENT.encode()).slides[0]
+    return result_of(preparing(slide, None, [])).shared_runs(slide.title)[0]
+
+
+@pytest.mark.slow
+def test_homework_hides_the_stage_only_for_the_question(person) -> None:
+    answer(person, 0, "Three")
+    assert not person.window.cluster_dock.isVisible()
+    open_item(person, 2)
+    assert person.window.cluster_dock.isVisible()
+
+
+@pytest.mark.slow
+def test_a_page_has_no_cluster(run, tmp_path: Path) -> None:
+    (slide,) = block_of(write_page(tmp_path / "a.html", run), "data")["slides"]
+    assert not slide["hasCluster"]
+
+
+def test_a_handout_has_no_picture(run, tmp_path: Path) -> None:
+    write_class_handout("A", [HandoutPart("A", run)], tmp_path / "a.html", answers=True)
+    assert "<img" not in (tmp_path / "a.html").read_text("utf-8")
