@@ -14,7 +14,7 @@ from raftviz.ui.base.files.new_cluster_dialog import NewCluster
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.teaching.home.controller import STAYING
 from raftviz.ui.teaching.home.entrances import ENTRANCES
-from raftviz.ui.teaching.home.job_sheets import SCENARIOS
+from raftviz.ui.teaching.home.job_sheets import PLANS, SCENARIOS
 from raftviz.ui.teaching.home.tiles import Miniature
 from tests.teaching.lessons.sample_lessons import complete_steps
 from tests.ui.user import Person, SharedWindow
@@ -35,6 +35,13 @@ def test_the_page_names_only_existing_commands_and_all_scenarios() -> None:
     offered = {id_ for one in ENTRANCES.values() for ids in one.sections.values() for id_ in ids}
     assert offered | STAYING <= {command.id for command in COMMANDS}
     assert SCENARIOS.keys() == shipped_scenarios().keys()
+
+
+@pytest.mark.parametrize("name", PLANS)
+def test_a_tile_opens_a_shipped_class_plan(person: Person, name: str) -> None:
+    person.home("teach")[name].click()
+    assert person.window.class_plans.path.name == f"{name}.plan.md"
+    assert not person.window.home.is_shown
 
 
 def test_enter_continues_the_begun_lesson(person: Person) -> None:
