@@ -38,7 +38,8 @@ def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
     # To find a bug, students experiment and move freely in time.
     if asked is None or asked.about_bug:
         return attrs.evolve(secrecy, unmarked_servers=unmarked)
-    if progress.block_index not in progress.answers:
+    # A decision is asked only when the review of the previous one has ended, so the run decides about it.
+    if progress.block_index not in progress.answers and progress.open_decision is None:
         secrecy = secrecy.only_facts
     position = progress.position
     return attrs.evolve(

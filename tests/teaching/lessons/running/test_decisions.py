@@ -187,3 +187,10 @@ def test_a_round_has_the_same_decision_in_a_lesson_and_in_a_test(topic):
     drawn = draw_round(topic, 1, 5)
     for text in (round_lesson(drawn), lesson_text("Test", []) + round_step(drawn)):
         assert LessonRun(read_lesson(text, "round")).shown_decision.clause == drawn.decision.clause
+
+
+def test_the_review_of_a_decision_has_its_reasons_although_another_decision_follows():
+    run = answered(RAFTS[0])
+    assert run.reveals.rewind(run.current.answers[min(run.current.answers)])
+    assert run.current.open_decision is not None
+    assert not run.secrecy.shows_only_facts
