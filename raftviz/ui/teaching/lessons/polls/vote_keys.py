@@ -46,8 +46,14 @@ class VoteKeys(QObject):
     def _go_on(self) -> None:
         following = (self._fields.index(self._field) + 1) % len(self._fields)
         self._field = self._fields[following]
-        self._field.selectAll()
-        (self._field if following else self._done).setFocus(Qt.FocusReason.TabFocusReason)
+        if following:
+            self._begin_number()
+        else:
+            self._done.setFocus(Qt.FocusReason.TabFocusReason)
+
+    def _begin_number(self) -> None:
+        self._field.setFocus(Qt.FocusReason.TabFocusReason)
+        self._field.selectAll()  # In an inactive window, the focus selects nothing.
 
     @guarded(default=False)
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
@@ -66,8 +72,7 @@ class VoteKeys(QObject):
             return False
         if event.type() == QEvent.Type.KeyPress:
             if not is_typing:
-                field.setFocus(Qt.FocusReason.TabFocusReason)
-                field.selectAll()
+                self._begin_number()
             field.keyPressEvent(event)
         event.accept()
         return True
