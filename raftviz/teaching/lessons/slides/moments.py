@@ -138,8 +138,8 @@ def reading_moment(
             prediction = predicted(session, _asked_at(session, moment), question)
             if question.is_marked and not question.is_simulated:
                 # The class first watches the whole slide.
-                known = max(end, prediction.asked, key=lambda one: (one.count, one.time_us))
-                prediction = attrs.evolve(prediction, known=known)
+                last = max(end, prediction.asked, key=lambda one: (one.count, one.time_us))
+                prediction = attrs.evolve(prediction, known=last)
             end = max(end, prediction.known, key=lambda one: (one.count, one.time_us))
     except ShareError as error:
         raise asking.error(str(error)) from error

@@ -195,7 +195,7 @@ class PreparedSlide:
         questions = tuple(filter(None, [prediction]))
         secrecy = Secrecy(details=self.session.spoilers.details)
         secrecy = without_answers(secrecy, (one.question for one in questions))
-        passages = (*filter(None, asking), *questions)
+        passages: tuple[str | Prediction, ...] = (*filter(None, asking), *questions)
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)
         return [attrs.evolve(shared, has_cluster=self.has_cluster)]
 

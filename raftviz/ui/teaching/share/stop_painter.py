@@ -20,7 +20,7 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import stage_layout
-from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, RowShape, grid_for
 from raftviz.ui.stage.logs.model import LogsTable, logs_table
 from raftviz.ui.stage.logs.painter import paint_pieces
 from raftviz.ui.stage.logs.scene import logs_pieces
@@ -122,7 +122,8 @@ def _paint_logs(painter: QPainter, area: QRectF, table: LogsTable, theme: Theme)
     """Paint the logs as large as possible. The columns are wide enough for a term beside a command."""
     height, width = _logs_height(table), 150 + _COLUMN * table.last_index
     zoom = min(area.height() / height, max(area.width() / width, 1.2), _LOGS_ZOOM)
-    room = LogsRoom(area.width() // zoom, min(height, area.height() // zoom), _LOGS_PX, _LOGS_PX)
+    room = LogsRoom(area.width() // zoom, area.height() // zoom, _LOGS_PX, _LOGS_PX)
+    table = attrs.evolve(table, tallies=())  # The texts count the copies.
     grid = grid_for(table, room)
     shape = grid.shape
     used = shape.right - shape.left
@@ -131,8 +132,9 @@ def _paint_logs(painter: QPainter, area: QRectF, table: LogsTable, theme: Theme)
         one._replace(x=shape.left + (one.x - shape.left) * wider, w=one.w * wider)
         for one in shape.columns
     )
-    grid = replace(grid, shape=replace(shape, columns=tuple(columns)))
-    with _enlarged(painter, QPointF(area.x(), area.center().y() - zoom * room.height / 2), zoom):
+    wide = RowShape(tuple(columns), shape.left, shape.high, shape.size, shape.small)
+    grid = LogGrid(room, wide, grid.places, grid.names_x, grid.column_count)
+    with _enlarged(painter, area.topLeft(), zoom):
         paint_pieces(painter, logs_pieces(table, grid), Style.of(theme, QFont()), NoCache())
 
 
