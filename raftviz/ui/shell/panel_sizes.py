@@ -81,6 +81,8 @@ class PanelSizes:
 
         After the window was resized, Qt can have made the panels smaller to leave room for the stage.
         """
+        if self._window.cluster_dock.isHidden():  # A question without a cluster fills the window.
+            return
         card = self._window.cluster_dock.card
         spare = card.size() - card.minimumSize()
         for (of, place), (given, default) in self._given.items():

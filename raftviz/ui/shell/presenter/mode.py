@@ -13,7 +13,7 @@ from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import PROJECTOR, Theme
 from raftviz.ui.base.widgets.dock import GAP
 from raftviz.ui.base.widgets.overlay import Overlay
-from raftviz.ui.shell.docks import restore_state, save_state
+from raftviz.ui.shell.docks import resize_docks, restore_state, save_state, settle
 from raftviz.ui.shell.presenter.overlays import BlankScreen, SpeakerNotes, Spotlight, TitleCard
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
@@ -159,9 +159,9 @@ class PresenterMode(QObject):
         window, show = self._window, self._plans.show
         run = self._lessons.run
         teaches = run is not None
+        self._show_stage(shown=run is None or run.lesson.has_cluster)
         for panel, dock in window.docks.items():
             dock.setVisible(panel == "lessons" and teaches)
-        window.cluster_dock.setVisible(run is None or run.lesson.has_cluster)
         # A student who shows the homework on the whole screen still answers alone.
         polls = teaches and not self._lessons.hides_solutions
         self._lessons.audience.set_polling(polling=polls, enlarged=teaches)
@@ -179,6 +179,15 @@ class PresenterMode(QObject):
         if show is not self._shown_class:
             self._shown_class = show
             self.use_screens()
+
+    def _show_stage(self, *, shown: bool) -> None:
+        """Without the stage, the lesson fills the window. Afterwards, Qt would leave it this wide."""
+        window = self._window
+        if shown == window.cluster_dock.isHidden():
+            window.cluster_dock.setVisible(shown)
+            lesson = [window.docks["lessons"]]
+            resize_docks(window, lesson, [window.width() // 3], Qt.Orientation.Horizontal)
+            settle()
 
     # Two screens
 

@@ -11,6 +11,7 @@ from raftviz.core.sim.actions.types import Crash, Request
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.classes.test_class import PLAN, begin, dialog_of, one_screen, person, press
+from tests.ui.teaching.classes.test_editing_slides import question_dialog, write_question
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow
@@ -111,3 +112,14 @@ def test_after_a_vote_the_answer_comes_before_the_next_decision(
     assert run.shown_decision is None
     press(person, "present-next", "present-next")
     assert run.shown_decision is not None
+
+
+def test_after_a_question_without_a_cluster_the_stage_gets_its_room_back(person: Person) -> None:
+    write_question(question_dialog(person), ["A", "B"], 1)
+    window, widths = person.window, []
+    press(person, "present")
+    for number in (0, 1, 0):
+        window.class_plans.show.open(number)
+        QApplication.processEvents()
+        widths.append(window.docks["lessons"].width())
+    assert widths[0] == widths[2] < widths[1]
