@@ -4,9 +4,15 @@ import textwrap
 from collections.abc import Iterable, Sequence
 from pathlib import PurePosixPath
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QHeaderView, QTableWidget, QTableWidgetItem
+from PySide6.QtWidgets import (
+    QHeaderView,
+    QStyledItemDelegate,
+    QStyleOptionViewItem,
+    QTableWidget,
+    QTableWidgetItem,
+)
 
 from raftviz.system.text_rules import alphabetical
 from raftviz.teaching.homework.gradebook import Cause, Effort, Gradebook, GradeRow, QuestionSummary
@@ -28,6 +34,7 @@ _HEADING_LETTERS = range(14, 41)
 """The lengths of a line in the title of a column. The shortest with which the whole title fits is used."""
 _HEADING_LINES = 3
 _SUBJECT_LETTERS = 28
+_PADDING_PX = 6
 
 
 class _Item(QTableWidgetItem):
@@ -46,6 +53,18 @@ class _Item(QTableWidgetItem):
 Cell = str | float | _Item
 
 
+class _PaddedCells(QStyledItemDelegate):
+    """Measures a wrapped text without the padding. Otherwise, Qt can cut its last line."""
+
+    @guarded(default=QSize())
+    def sizeHint(
+        self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> QSize:
+        narrow = QStyleOptionViewItem(option)
+        narrow.rect = option.rect.adjusted(_PADDING_PX, 0, -_PADDING_PX, 0)
+        return super().sizeHint(narrow, index)
+
+
 class _Table(QTableWidget):
     """A table that cannot be edited. The texts of the columns in ``stretched`` are wrapped."""
 
@@ -60,11 +79,12 @@ class _Table(QTableWidget):
         self.setSelectionBehavior(QTableWidget.SelectionBehavior.SelectRows)
         self.setSelectionMode(QTableWidget.SelectionMode.SingleSelection)
         self.setVerticalScrollMode(QTableWidget.ScrollMode.ScrollPerPixel)
-        self.setStyleSheet("QTableView::item { padding: 3px 6px; }")
+        self.setStyleSheet(f"QTableView::item {{ padding: 3px {_PADDING_PX}px; }}")
         self.setTabKeyNavigation(False)
         self.setWordWrap(bool(stretched))
         self.verticalHeader().hide()
         if stretched:
+            self.setItemDelegate(_PaddedCells(self))
             self.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.ResizeToContents)
         header = self.horizontalHeader()
         header.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignBottom)
@@ -76,6 +96,10 @@ class _Table(QTableWidget):
     def student_ids(self) -> list[str]:
         """The id of the student in each row, or an empty text, in the displayed order."""
         return [self.model().index(row, 0).data(_STUDENT) for row in range(self.rowCount())]
+
+    def show_book(self, book: Gradebook) -> None:
+        """Show this table's part of the grades."""
+        raise NotImplementedError
 
     def _fill(self, headings: Sequence[str], rows: Iterable[tuple[str, Sequence[Cell]]]) -> None:
         """Replace the contents. Each row is a student's id and the cells."""
@@ -159,6 +183,7 @@ class FactTable(_Table):
         names, rows = {row.student_id: row.name for row in book.rows}, []
         for one in sorted(book.problems, key=lambda one: one.cause is Cause.MISSING):
             subject = names.get(one.student_id) or PurePosixPath(one.file).name
+            subject = subject or one.cause.capitalize()
             sentence = ("" if one.is_graded else "Not graded. ") + as_sentence(one.sentence)
             cells = textwrap.fill(subject, _SUBJECT_LETTERS), sentence
             rows.append((one.student_id, [_Item(text, tip=one.file) for text in cells]))

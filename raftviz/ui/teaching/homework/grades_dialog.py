@@ -115,7 +115,7 @@ class GradesDialog(Dialog):
         self._summary.setText(_summary(book))
         self.warning.setText(" ".join(filter(None, (job.roster_fault, *_warnings(book)))))
         self.warning.setHidden(not self.warning.text())
-        self.message.setText("Click a student to see the work, and to change points.")
+        self.message.setText("Click a student to see the work.")
         self.choice.setCurrentIndex(self.choice.findData(job.choice.value))
         self.roster.setText("Change roster…" if job.roster else "Add roster…")
         self.roster.setToolTip(

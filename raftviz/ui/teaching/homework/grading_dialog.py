@@ -88,7 +88,7 @@ class GradingDialog(ScrollingDialog):
         take: Take,
         mode: QFileDialog.FileMode = QFileDialog.FileMode.ExistingFile,
     ) -> None:
-        near = [*self._files, *filter(None, (self._roster, self.job and self.job.path))]
+        near = [*self._files, *filter(None, (self._roster, self.job.path if self.job else None))]
         folder = near[0].parent if near else self._context.get(DocumentController).folder
         ask_for_files(self._context, self, title, folder, kinds, take, mode)
 

@@ -24,6 +24,13 @@ from raftviz.ui.teaching.homework.grade_tables import points_note
 from raftviz.ui.teaching.homework.grading_job import GradingJob
 from raftviz.ui.teaching.homework.points_dialog import PointsDialog
 
+_MARKS = {
+    True: ("✓", "good", "correct"),
+    False: ("✗", "broken", "no points"),
+    None: ("–", "muted", "not graded"),
+}
+"""The symbol, its color and its name for screen readers, by whether a question or a task gives points."""
+
 
 class ItemCard(QFrame):
     """Shows one item: its points, the teacher's change, and the student's work."""
@@ -80,16 +87,19 @@ class ItemCard(QFrame):
                 self._grid.addWidget(play, row, 2, Qt.AlignmentFlag.AlignTop)
         else:
             is_good, title, detail = part.is_correct, part.question, _answer_text(part)
-        mark = text_label(
-            "✓" if is_good else "✗", tone="good" if is_good else "broken", wraps=False
+        symbol, tone, name = _MARKS[None if self._work.note and not is_good else is_good]
+        mark = text_label(symbol, tone=tone, wraps=False)
+        mark.setAccessibleName(name)
+        texts = (
+            ("" if title == self._item.title else title, "muted" if detail else ""),
+            (detail, ""),
         )
-        mark.setAccessibleName("correct" if is_good else "no points")
-        texts = (title if title != self._item.title else "", detail)
-        text = _selectable(text_label("\n".join(filter(None, texts))))
-        for column, label in enumerate((mark, text)):
-            label.setAlignment(Qt.AlignmentFlag.AlignTop)
-            label.setContentsMargins(0, 4, 0, 0)  # The first line is level with a button's text.
-            self._grid.addWidget(label, row, column)
+        labels = [_selectable(text_label(text, tone=tone)) for text, tone in texts if text]
+        # With this margin, the first line is level with the text of a button.
+        for column, widgets in enumerate(([mark], labels)):
+            cell = column_layout(None, *widgets, margins=(0, 4, 0, 0), spacing=2)
+            self._grid.addLayout(cell, row, column)
+        mark.setAlignment(Qt.AlignmentFlag.AlignTop)
 
     def show_points(self, row: GradeRow, at: int) -> None:
         """Show the points of the item, which has this index in the row."""

@@ -150,6 +150,7 @@ def test_a_corrected_key_changes_the_table(person: Person, wrong: GradesDialog) 
 
 
 def test_a_run_plays_and_leads_back_without_progress(person: Person, grades_of) -> None:
+    person.window.lessons.open("a-leader-falls")
     dialog = grades_of(("1", "Ada", work()), text=PLAN)
     open_first_student(dialog)
     dialog.work.cards[0].playing[0].click()
@@ -162,7 +163,7 @@ def test_a_run_plays_and_leads_back_without_progress(person: Person, grades_of) 
 
 
 def test_the_roster_and_the_choice_are_remembered(person: Person, wrong: GradesDialog) -> None:
-    wrong.files_dropped.emit([str(wrong.job.path.with_name("roster.csv"))])
+    Person(wrong, person.clock).drop(wrong.job.path.with_name("roster.csv"))
     QTest.keyClick(wrong.choice, Qt.Key.Key_Up)
     again = open_again(person)
     assert (again.grades.student_ids, again.job.choice) == (["1", "2"], FileChoice.LAST)
