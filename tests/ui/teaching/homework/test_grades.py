@@ -27,7 +27,7 @@ from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.points_dialog import PointsDialog
 from tests.teaching.homework.graded_class import HEAD, PLAN, assignment, hand_in, submission, work
 from tests.ui.teaching.homework.test_homework import cells, save_in, shown
-from tests.ui.user import Person, open_window
+from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
 
@@ -43,12 +43,12 @@ ROSTER = "First name,Last name,ID number\nAda,Lovelace,1\nBob,Kahn,2\n"
 
 
 @pytest.fixture
-def person(qtbot, monkeypatch: pytest.MonkeyPatch) -> Iterator[Person]:
+def person(shared_window: SharedWindow, monkeypatch: pytest.MonkeyPatch) -> Iterator[Person]:
     monkeypatch.setattr(grading_job, "grade_files", partial(grade_files, jobs=0))
-    with open_window(qtbot, Session.of_settings(Settings())) as one:
-        yield one
-        for dialog in one.window.findChildren(QDialog):
-            dialog.reject()
+    one = shared_window.open(Session.of_settings(Settings()))
+    yield one
+    for dialog in one.window.findChildren(QDialog):
+        dialog.reject()
 
 
 @pytest.fixture
