@@ -70,6 +70,7 @@ class Layouts:
         run = self._window.context.get(LessonController).run
         is_unrelated = run is not None and not run.lesson.has_cluster
         self._window.cluster_dock.cover("This question has no run." if is_unrelated else "")
+        self._window.why.setHidden(is_unrelated)
 
     @property
     def name(self) -> str:

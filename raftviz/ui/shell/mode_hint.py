@@ -103,6 +103,8 @@ class ModeHint(QLabel):
         """Use the free part of the toolbar, or the space below the stage. Cover the stage only if both are too small."""
         window = self._window
         stage = (window.pages if window.pages.isVisible() else window.cluster_dock).geometry()
+        if not window.pages.isVisible() and window.cluster_dock.isHidden():
+            stage = window.rect()
         below = QRect(0, stage.bottom(), stage.width(), window.height() - stage.bottom())
         for area in (window.transport.free_area(), below):
             if area.width() >= self.width() and area.height() >= self.height():

@@ -40,6 +40,7 @@ from raftviz.ui.teaching.lessons.step_navigation import StepButtons, StepIndicat
 
 _PROJECTOR_SCALE = 1.3
 """The size of a lesson's text on a projector, relative to the normal size."""
+_SCALE_WITHOUT_STAGE = 1.5 * _PROJECTOR_SCALE
 
 
 class LessonPanel(View):
@@ -415,7 +416,7 @@ class LessonPanel(View):
         widgets = self._widgets(run)
         column_layout(page, *widgets, None, margins=(0, 2, 8, 0), spacing=10)
         if self.lessons.audience.is_enlarged:
-            _enlarge(page)
+            _enlarge(page, _PROJECTOR_SCALE if run.lesson.has_cluster else _SCALE_WITHOUT_STAGE)
         self._page.show_page(page)
         if same_step:
             page.adjustSize()
@@ -532,12 +533,12 @@ class LessonPanel(View):
         return label
 
 
-def _enlarge(page: QWidget) -> None:
+def _enlarge(page: QWidget, scale: float) -> None:
     """Enlarge the text of a page so that a class can read it on a projector."""
     fonts = [(widget, widget.font()) for widget in page.findChildren(QWidget)]
     for widget, font in fonts:
         if font.pointSizeF() > 0:
-            font.setPointSizeF(font.pointSizeF() * _PROJECTOR_SCALE)
+            font.setPointSizeF(font.pointSizeF() * scale)
             widget.setFont(font)
     for mark in page.findChildren(QLabel, cards.MARK):
-        mark.setFixedSize(mark.size() * _PROJECTOR_SCALE)
+        mark.setFixedSize(mark.size() * scale)

@@ -7,11 +7,13 @@ import pytest
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.slides import preparing
+from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.handouts.handout import HandoutPart, write_class_handout
-from tests.ui.teaching.homework.test_homework import ASSIGNMENT, answer, open_item, person
+from tests.ui.teaching.classes.test_class import begin, one_screen
+from tests.ui.teaching.homework.test_homework import ASSIGNMENT, answer, open_item, person, shown
 from tests.ui.teaching.share.pages import block_of, write_page
 
-__all__ = ["person"]
+__all__ = ["one_screen", "person"]
 
 
 @pytest.fixture
@@ -37,3 +39,19 @@ def test_a_page_has_no_cluster(run, tmp_path: Path) -> None:
 def test_a_handout_has_no_picture(run, tmp_path: Path) -> None:
     write_class_handout("A", [HandoutPart("A", run)], tmp_path / "a.html", answers=True)
     assert "<img" not in (tmp_path / "a.html").read_text("utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("one_screen")
+def test_the_projector_shows_the_stage_again_on_the_next_slide(person, tmp_path: Path) -> None:
+    plan = ASSIGNMENT.replace("Week 3", "My class").replace(" points:", " min:")
+    (tmp_path / "class.plan.md").write_text(plan.partition("- 5 min")[0], "utf-8")
+    shown(person, ItemList).reject()
+    person.window.command_actions["close-homework"].trigger()
+    person.window.lessons.choose_folder(str(tmp_path))
+    show = begin(person)
+    person.window.command_actions["present"].trigger()
+    assert not person.window.stage.isVisible()
+    show.open(2)
+    assert person.window.stage.isVisible()
+    assert person.window.why.isVisible()

@@ -60,7 +60,8 @@ class PollForm(QWidget):
             grid.addWidget(hands, row, 2)
             self.hands.append(hands)
         self.setFocusProxy(self.hands[0])
-        self.done = option_button("Show what happens", submit)
+        text = "Show what happens" if run.lesson.has_cluster else "Show the answer"
+        self.done = option_button(text, submit)
         self.again = option_button("Vote again", lambda: lessons.audience.vote_again(run, store()))
         self.again.setToolTip(
             "Keep these numbers, and let the students vote a second time after a discussion."
