@@ -43,15 +43,21 @@ def test_a_handout_has_no_picture(run, tmp_path: Path) -> None:
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("one_screen")
-def test_the_projector_shows_the_stage_again_on_the_next_slide(person, tmp_path: Path) -> None:
-    plan = ASSIGNMENT.replace("Week 3", "My class").replace(" points:", " min:")
+def test_the_projector_shows_the_stage_again_on_the_next_slide(
+    person, tmp_path: Path, qtbot
+) -> None:
+    plan = (
+        ASSIGNMENT.replace("Week 3", "My class")
+        .replace("split-votes#two-and-two", "partitions")
+        .replace(" points:", " min:")
+    )
     (tmp_path / "class.plan.md").write_text(plan.partition("- 5 min")[0], "utf-8")
     shown(person, ItemList).reject()
-    person.window.command_actions["close-homework"].trigger()
     person.window.lessons.choose_folder(str(tmp_path))
     show = begin(person)
     person.window.command_actions["present"].trigger()
     assert not person.window.stage.isVisible()
     show.open(2)
+    qtbot.waitUntil(lambda: show.number == 2, timeout=60_000)
     assert person.window.stage.isVisible()
     assert person.window.why.isVisible()
