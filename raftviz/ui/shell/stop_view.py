@@ -1,4 +1,4 @@
-"""Shows what belongs to the current stop of a slide: the teacher's sentence, and a figure in place of the stage."""
+"""Shows the sentence of a slide's current stop, and a figure in place of the stage."""
 
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QColor, QPainter, QPaintEvent

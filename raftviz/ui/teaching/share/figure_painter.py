@@ -1,4 +1,4 @@
-"""Paints the logs like a figure of the Raft paper: as large as possible, and with only the term in each entry."""
+"""Paints large logs with only the term in each entry, like a figure of the Raft paper."""
 
 from collections.abc import Iterator
 
