@@ -102,7 +102,9 @@ def former_work(assignment: Assignment, submission: Submission, item: Assignment
     if evidence == Evidence():
         return FormerWork(old, evidence, evidence)
     change = ItemChange.of(old, new)
-    translated = change.evidence(evidence) if change and item.is_embedded else change and evidence
+    if change is None:
+        return FormerWork(old, evidence)
+    translated = change.evidence(evidence) if item.is_embedded else evidence
     return FormerWork(old, evidence, translated, change)
 
 

@@ -31,8 +31,8 @@ SCENARIOS = {
 """A title and a sentence for each scenario that comes with raftviz, the simplest first."""
 
 PLANS = {
-    "figure-8": ("Slides: Figure 8", "An entry on a majority is replaced. With a vote."),
-    "figure-7": ("Slides: Figure 7", "A new leader repairs six different logs."),
+    "figure-8": ("Slides: Figure 8", "Five pictures of logs, and a vote."),
+    "figure-7": ("Slides: Figure 7", "Seven different logs, and a vote."),
     "class-of-45-minutes": ("Slides: a class of 45 minutes", "Elections and log replication."),
 }
 """A title and a sentence for each class plan that comes with raftviz."""
