@@ -10,7 +10,7 @@ from pathlib import Path
 from raftviz.core.scenario.typed_text import list_item, plain
 from raftviz.system.input_copy import InputName
 from raftviz.system.packed_files import packing_of
-from raftviz.system.text_file import RTF, encoding_of
+from raftviz.system.text_file import RTF, encoding_of, read_start
 
 _HEAD = 1 << 16
 """The number of bytes at the beginning of a file that show what the file is."""
@@ -90,11 +90,9 @@ def several_files_fault(names: Sequence[InputName]) -> str:
 
 
 def _head_of(name: InputName | Path) -> bytes:
-    """Return the beginning of a regular file. Reading from a named pipe could take forever."""
+    """Return the beginning of a regular file."""
     with suppress(OSError, ValueError):  # the function that opens the file reports the error
-        if Path(name).is_file():
-            with Path(name).open("rb") as file:
-                return file.read(_HEAD)
+        return read_start(Path(name), _HEAD)
     return b""
 
 

@@ -7,6 +7,7 @@ UTF-8.
 import codecs
 import io
 import re
+import stat
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -26,6 +27,14 @@ _OTHER_CODE_PAGE = re.compile(r"[^\0-\x7f\s]{4}|[a-z][¹³¿£¥](?=[a-z])|[ðþ
 
 RTF = b"{\\rtf"
 """The beginning of files that TextEdit and WordPad save as formatted text."""
+
+
+def read_start(path: Path, size: int) -> bytes:
+    """Return at most ``size`` bytes of a file. Raises OSError, also for a named pipe, which could block forever."""
+    if not stat.S_ISREG(path.stat().st_mode):
+        raise OSError("this is not a regular file")
+    with path.open("rb") as file:
+        return file.read(size)
 
 
 def encoding_of(start: bytes) -> str:

@@ -12,7 +12,7 @@ import msgspec
 
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.text_file import MAX_SIZE, decode_text
+from raftviz.system.text_file import MAX_SIZE, decode_text, read_start
 from raftviz.teaching.homework.gradebook import GradeRow, PointChange
 from raftviz.teaching.homework.roster import id_key
 
@@ -38,10 +38,7 @@ def changes_path(assignment: Path) -> Path:
 def read_changes(path: Path, assignment_id: str) -> tuple[PointChange, ...]:
     """Return the changes. If the file does not exist, there are none. Raises ScriptError."""
     try:
-        if path.stat() and not path.is_file():  # Reading a named pipe could take forever.
-            raise ScriptError("this is not a regular file")
-        with path.open("rb") as file:
-            content = _parse(file.read(MAX_SIZE + 1))
+        content = _parse(read_start(path, MAX_SIZE + 1))
     except FileNotFoundError:
         return ()
     except OSError as error:

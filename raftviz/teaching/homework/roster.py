@@ -15,7 +15,7 @@ from pathlib import Path
 import attrs
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.text_file import MAX_SIZE, decode_text, encoding_of
+from raftviz.system.text_file import MAX_SIZE, decode_text, encoding_of, read_start
 from raftviz.system.text_rules import for_display, normal_id, words_in
 
 
@@ -156,10 +156,7 @@ def id_key(student_id: str) -> str:
 
 def _start_of(path: Path, size: int) -> bytes:
     try:
-        if path.stat() and not path.is_file():  # Reading a named pipe could take forever.
-            raise ScriptError("this is not a regular file")
-        with path.open("rb") as file:
-            return file.read(size)
+        return read_start(path, size)
     except OSError as error:
         raise ScriptError(f"the file cannot be read: {error.strerror or error}") from error
 

@@ -63,7 +63,9 @@ def _paint_figure(
     table, (width, height) = logs_table(still_frame(moment).state), _figure_size(moment, columns)
     rows = sorted(table.rows, key=lambda row: row.server)
     # The figure shows no messages and no network.
-    rows = [replace(row, body=replace(row.body, expected=()), arrivals=()) for row in rows]
+    rows = [
+        attrs.evolve(row, body=attrs.evolve(row.body, expected=()), arrivals=()) for row in rows
+    ]
     table = attrs.evolve(table, rows=tuple(rows), groups=(), regrouping=None)
     grid = _grid(table, columns, width, height)
     pieces = [*map(_blank_tile, logs_pieces(table, grid)), *_roles(table, grid)]
