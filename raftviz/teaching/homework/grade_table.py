@@ -39,7 +39,7 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
             "The ids are as the students typed them. Add a roster to check them before the import."
         )
     if form is TableForm.MOODLE:
-        return f"In Moodle, choose Grades › Import › CSV file, and map from and to “{_moodle_column(book)[0]}”."
+        return f"In Moodle, import this CSV file into the gradebook, and map from and to “{_moodle_column(book)[0]}”."
     return f"Canvas puts the points into the assignment “{book.title}”, or asks which assignment you mean."
 
 

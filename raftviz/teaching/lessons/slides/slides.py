@@ -455,7 +455,9 @@ def _with_question(
     earlier = [attrs.evolve(one, state=before) for one in stops if is_before(one, asked)]
     rest = [*stops[len(earlier) :]]
     question = rest.pop(0) if rest and rest[0].cursor == asked else Stop(asked, name="question")
-    if all(is_before(one, known) or one.name in choices.removed for one in rest):
+    if known == asked and not choices.only_bookmarks:  # Show the answer in the question's picture.
+        rest.insert(0, Stop(known, name="answer"))
+    elif all(is_before(one, known) or one.name in choices.removed for one in rest):
         rest.append(Stop(known, name="answer"))
     # Until the answer, the note of a bookmark could give it away.
     later = [

@@ -12,7 +12,7 @@ def _create_exam(context: AppContext) -> None:
 
 COMMANDS: tuple[Command, ...] = (
     Command(
-        "exam", "Create an exam…", "Lessons", ("Ctrl+Alt+X",),
+        "exam", "Create an exam…", "Lessons", (),
         "Choose topics, and save sheets to print for several groups, with a separate key.",
         _create_exam,
     ),

@@ -1,4 +1,4 @@
-"""The rows at the top of the window that lead back to the list of the homework, or to the grades."""
+"""The rows at the top of the window that lead back to the homework or to the grades."""
 
 from collections.abc import Callable
 

@@ -140,12 +140,11 @@ def test_a_page_asks_each_decision_with_its_answers():
     assert all(one.correct in one.question.choices(3) for one in asked)
 
 
-def test_a_slide_stops_once_at_each_decision(tmp_path):
+def test_a_slide_stops_at_each_decision_and_at_its_answer(tmp_path):
     (tmp_path / "own.md").write_text(REPAIR_HEAD + REPAIR, encoding="utf-8")
     slide = result_of(preparing(Slide(1, "", lesson="own"), tmp_path, ()))
-    assert slide.has_stop(3)
-    assert not slide.has_stop(4)
-    assert [stop.state.is_asking for stop in slide.stops] == [True, True, True, False]
+    assert not slide.has_stop(6)
+    assert [stop.state.is_asking for stop in slide.stops] == [True, False] * 3
 
 
 @pytest.mark.parametrize(
