@@ -10,6 +10,7 @@ from raftviz.raft import messages
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Candidate, Leader, Server, role_name
 from raftviz.system.immutable import value
+from raftviz.teaching.exams.reasons import RULES, applied_rule
 
 Values = tuple[tuple[str, str], ...]
 """Pairs of a name and a value, such as ``("currentTerm", "4")``."""
@@ -23,46 +24,6 @@ _PROMPTS = {
     d.COMMIT: "commitIndex of {me} afterwards:",
     d.DELETE: "Log afterwards:",
 }
-
-_STALE = "A server rejects a request whose term is lower than its currentTerm (§5.1)."
-_ONE_VOTE = "A server votes for at most one candidate in a term (§5.2)."
-_MAJORITY = "A candidate needs the votes of a majority of all servers in its term (§5.2)."
-_UP_TO_DATE = "The candidate's log must be at least as up-to-date as the voter's log (§5.4.1)."
-_HIGHER = "A leader steps down if a message has a higher term than its own (§5.1)."
-_MATCH = "The log must have an entry at prevLogIndex with the term prevLogTerm (§5.3)."
-_COPIES = "A leader commits an entry of its own term once a majority stores it (§5.3)."
-_FOLLOW = "commitIndex advances to the minimum of leaderCommit and the index of the last new entry (Figure 2)."
-_SAVE = (
-    "Changes of currentTerm, votedFor and the log must be on disk before the response (Figure 2)."
-)
-
-RULES = {
-    d.STALE_CANDIDATE: _STALE,
-    d.STALE_LEADER: _STALE,
-    d.STALE_VOTE: "A vote counts only in the term in which it was granted (§5.1, §5.2).",
-    d.ALREADY_VOTED: _ONE_VOTE,
-    d.SAME_CANDIDATE: "A server can grant its vote again to the candidate in votedFor (Figure 2).",
-    d.LOG_OUTDATED: _UP_TO_DATE,
-    d.LOG_UP_TO_DATE: "A server has one vote in each new term, for a log that is at least as up-to-date (§5.2, §5.4.1).",
-    d.ENOUGH_VOTES: _MAJORITY,
-    d.TOO_FEW_VOTES: _MAJORITY,
-    d.HIGHER_TERM: _HIGHER,
-    d.NO_HIGHER_TERM: _HIGHER,
-    d.ENTRY_MISSING: _MATCH,
-    d.ENTRY_DIFFERS: _MATCH,
-    d.LOGS_MATCH: _MATCH,
-    d.CONFLICT: "A follower deletes a conflicting entry and all that follow it, and appends the new entries (§5.3).",
-    d.NO_CONFLICT: "A follower deletes entries only at a conflict, and appends those that it lacks (§5.3).",
-    d.LEADER_COMMIT: _FOLLOW,
-    d.LAST_CHECKED: _FOLLOW,
-    d.ENOUGH_COPIES: _COPIES,
-    d.TOO_FEW_COPIES: _COPIES,
-    d.EARLIER_TERM: "A majority alone does not commit an entry of an earlier term (§5.4.2, Figure 8).",
-    d.OWN_TERM_ON_TOP: "Committing an entry of the current term commits all entries before it (§5.4.2).",
-    d.UNSAVED: _SAVE,
-    d.ALL_SAVED: _SAVE,
-}
-"""For each reason of Raft, the rule that a student's answer must name."""
 
 
 @value
@@ -118,32 +79,10 @@ def part_of(asked: str, decision: OpenDecision, after: Server, servers: int) -> 
         answer = after.commit_index
     else:
         answer = decision.right == (d.NO if asked == d.STEP_DOWN else d.YES)
-    given, reason = _given(asked, decision, servers), _reason(asked, decision, after)
-    return ExamPart(given, answer, RULES[decision.case], f"{reason[0].upper()}{reason[1:]}.")
-
-
-def _reason(asked: str, decision: OpenDecision, after: Server) -> str:
-    before, me = decision.server, name(after.id)
-    is_longer = after.log.last_index > before.log.last_index
+    reason = applied_rule(decision, after, servers)
     if asked != decision.name:
-        unchanged = "log" if asked == d.DELETE else "commitIndex"
-        return f"{decision.reason(as_you=False)}. So {me} rejected the request, and its {unchanged} did not change"
-    if decision.case is d.NO_CONFLICT and is_longer:
-        return f"the request followed the last entry of {me}, at index {before.log.last_index}. So {me} appended the new entry"
-    if decision.case is d.NO_CONFLICT:
-        return f"{me} already had the entry of the request, with the same term. So {me} kept the entries after it"
-    return _saving_reason(decision, after) if asked == d.SAVE else decision.reason(as_you=False)
-
-
-def _saving_reason(decision: OpenDecision, after: Server) -> str:
-    me, term, vote = name(after.id), after.current_term, name(after.voted_for)
-    is_vote = isinstance(decision.flight.message, messages.RequestVoteRequest)
-    if decision.case is d.ALL_SAVED:
-        why = f"had already voted for {vote}" if is_vote else "received no entry that it lacked"
-        return f"the term stayed {term}, and {me} {why}. So no persistent state changed"
-    if is_vote:
-        return f"{me} granted its vote. So currentTerm became {term}, and votedFor became {vote}"
-    return f"{me} accepted the request, and appended entry {after.log.last_index} to its log"
+        reason += " So the request is rejected, and the log stays."
+    return ExamPart(_given(asked, decision, servers), answer, RULES[decision.case], reason)
 
 
 def _terms(server: Server) -> tuple[int, ...]:

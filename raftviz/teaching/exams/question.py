@@ -1,8 +1,8 @@
 """Draw one question of an exam for all groups, from the recipes of the rounds.
 
-A question has three parts. In one or two of them the server acts, and in the others it holds back. So there are
-six patterns, and each group gets another one. Two groups that get neither the same nor the opposite pattern agree
-in a part with the probability 1/2: a neighbor's answer says nothing. This holds for up to three groups.
+A question has three parts, which are different cases. In one or two of them the server acts, and in the others it
+holds back. All groups get the same cases and sizes of the cluster, so they are equally hard. The order and the
+numbers differ.
 """
 
 from collections.abc import Generator
@@ -16,7 +16,7 @@ from raftviz.raft.algorithm import receive
 from raftviz.system.immutable import value
 from raftviz.teaching.exams.part import ExamPart, part_of
 from raftviz.teaching.rounds.situation import Situation, UnfitError
-from raftviz.teaching.rounds.topics import TOPICS, Recipe
+from raftviz.teaching.rounds.topics import TOPICS, Recipe, Topic
 
 PARTS, PART_POINTS = 3, 3
 QUESTION_POINTS = PARTS * PART_POINTS
@@ -73,8 +73,7 @@ FORMS = {
     "follower-commit": QuestionForm(
         "Committing at a follower",
         "Give the server's commitIndex after the request. If there are no entries, the last new entry is the one at prevLogIndex.",
-        "consistency",
-        d.COMMIT,
+        asked=d.COMMIT,
     ),
     "leader-commit": QuestionForm("Advancing the commit index", _COMMIT, "figure-8"),
     "saving": QuestionForm(
@@ -116,24 +115,17 @@ def drawing_question(topic: str, seed: str, groups: int) -> Generator[None, None
     Equal arguments give equal questions. Further groups do not change the parts of the first groups.
     """
     chance, form = Random(f"{topic} {seed}"), FORMS[topic]
-    own, related = TOPICS[topic], TOPICS[form.related or topic]
-    recipes = {
-        True: _two_recipes(chance, own.acts, related.acts),
-        False: _two_recipes(chance, own.holds_back, related.holds_back),
-    }
+    recipes = _three_recipes(chance, TOPICS[topic], TOPICS[form.related or topic])
+    sizes = [chance.choice(recipe.sizes) for recipe in recipes]
     drawn: list[tuple[ExamPart, ...]] = []
     seen: set[object] = set()
-    for pattern in _patterns(chance)[:groups]:
-        unused = {
-            acts: chance.sample(two[: pattern.count(acts)], pattern.count(acts))
-            for acts, two in recipes.items()
-        }
-        chosen = [unused[acts].pop() for acts in pattern]
+    for group, order in enumerate(_orders(chance)[:groups]):
+        taken = [_answers([*other]) for other in drawn[group - group % PARTS :]]
         parts: list[ExamPart] = []
-        while not parts or _answers(parts) in [_answers([*other]) for other in drawn]:
+        while not parts or _answers(parts) in taken:
             parts = []
-            for recipe in chosen:
-                parts.append(_draw_part(chance, recipe, form, seen))
+            for at in order:
+                parts.append(_draw_part(chance, recipes[at], sizes[at], form, seen))
                 yield
         drawn.append((*parts,))
     return ExamQuestion(form, (*drawn,))
@@ -143,39 +135,36 @@ def _answers(parts: list[ExamPart]) -> list[object]:
     return [part.answer for part in parts]
 
 
-def _patterns(chance: Random) -> list[tuple[bool, ...]]:
-    """Return for each group in which parts the server acts. Opposite patterns are three groups apart."""
-    first = []
-    for odd_part in chance.sample(range(PARTS), PARTS):
-        acts = chance.random() < 1 / 2
-        first.append(tuple(acts == (part == odd_part) for part in range(PARTS)))
-    opposite = [tuple(not acts for acts in pattern) for pattern in first]
-    return first + chance.sample(opposite, PARTS)
+def _orders(chance: Random) -> list[tuple[int, ...]]:
+    """Return the order of the recipes for each group. The first recipe has the same place only three groups apart."""
+    shifts = chance.sample(range(PARTS), PARTS)
+    return [order[at:] + order[:at] for order in ((0, 1, 2), (0, 2, 1)) for at in shifts]
 
 
-def _two_recipes(
-    chance: Random, own: tuple[Recipe, ...], related: tuple[Recipe, ...]
-) -> list[Recipe]:
-    """Return the recipe that every group gets, and one for a second part that is as different as possible."""
-    first = chance.choice(own)
-    second = (
-        [one for one in own if one.case is not first.case]
-        or [one for one in related if one.case is not first.case]
-        or [one for one in own if _function(one) is not _function(first)]
-        or [one for one in own if one is not first]
-        or own
-    )
-    return [first, chance.choice(second)]
+def _three_recipes(chance: Random, own: Topic, related: Topic) -> list[Recipe]:
+    """Return recipes that are as different as possible. The first has the outcome that occurs only once."""
+    two = [chance.choice(own.acts), chance.choice(own.holds_back)]
+
+    def likeness(recipe: Recipe) -> tuple[bool, int, int]:
+        shared = [(recipe.case is one.case) + (_function(recipe) is _function(one)) for one in two]
+        return recipe in two, max(shared), sum(shared)
+
+    acts = own.acts + related.acts
+    others = acts + own.holds_back + related.holds_back
+    third = min(chance.sample(others, len(others)), key=likeness)
+    return [*(reversed(two) if third in acts else two), third]
 
 
 def _function(recipe: Recipe) -> object:
     return getattr(recipe.prepare, "func", recipe.prepare)
 
 
-def _draw_part(chance: Random, recipe: Recipe, form: QuestionForm, seen: set[object]) -> ExamPart:
+def _draw_part(
+    chance: Random, recipe: Recipe, servers: int, form: QuestionForm, seen: set[object]
+) -> ExamPart:
     """Return a part whose numbers are not in ``seen``, and add them."""
     for attempt in count():
-        situation = _LongSituation(chance, chance.choice(recipe.sizes))
+        situation = _LongSituation(chance, servers)
         try:
             part = _prepared(situation, recipe, form)
         except UnfitError:

@@ -1,14 +1,15 @@
-"""The key of an exam is Raft's answer to what the sheet shows, and neighbors cannot use each other's answers."""
+"""The key of an exam is Raft's answer to what the sheet shows, and groups get the same cases in other orders."""
 
-from collections import Counter
+import re
 from random import Random
 
 import pytest
 
 from raftviz.core.sim.decisions.decision import CASES
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
-from raftviz.teaching.exams.part import RULES, Given
-from raftviz.teaching.exams.question import FORMS, MOST_GROUPS, _patterns
+from raftviz.teaching.exams.part import Given
+from raftviz.teaching.exams.question import FORMS, MOST_GROUPS, _orders
+from raftviz.teaching.exams.reasons import RULES
 from raftviz.teaching.rounds.topics import SUBJECTS, TOPICS, topics_of
 
 
@@ -59,26 +60,22 @@ def test_the_sheet_determines_the_key_which_differs_between_groups(topic: str) -
     (question,) = draw_exam(ExamChoices((topic,), 1, 4, seed=1)).questions
     keys = [tuple(part.answer for part in parts) for parts in question.parts]
     assert keys == [tuple(solve(part.given) for part in parts) for parts in question.parts]
-    assert len({*keys}) == 4
+    assert len({*keys[:3]}) == 3
+    assert len({(*sorted(part.rule for part in parts),) for parts in question.parts}) == 1
 
 
-def test_each_group_has_its_own_pattern_with_both_outcomes() -> None:
-    patterns = _patterns(Random(1))
-    assert len({*patterns}) == MOST_GROUPS
-    assert all({*pattern} == {True, False} for pattern in patterns)
+@pytest.mark.slow
+@pytest.mark.parametrize("topic", ["consistency", "conflicts", "follower-commit"])
+def test_the_parts_of_a_question_are_different_cases(topic: str) -> None:
+    (question,) = draw_exam(ExamChoices((topic,), 1, 1, seed=2)).questions
+    cases = {
+        (re.sub(r"\d", "", part.reason), part.given.entries == ()) for part in question.parts[0]
+    }
+    assert len(cases) == 3
 
 
-def test_the_answer_of_a_neighbor_is_right_half_of_the_time() -> None:
-    drawn = [_patterns(Random(seed)) for seed in range(1000)]
-    agreed = Counter(
-        (group, part)
-        for patterns in drawn
-        for group in range(3)
-        for part in range(3)
-        if patterns[group][part] == patterns[(group + 1) % 3][part]
-    )
-    assert len(agreed) == 9
-    assert all(440 < count < 560 for count in agreed.values())
+def test_each_group_has_its_own_order() -> None:
+    assert len({*_orders(Random(1))}) == MOST_GROUPS
 
 
 def test_the_topics_take_turns() -> None:

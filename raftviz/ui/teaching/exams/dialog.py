@@ -50,6 +50,9 @@ class ExamDialog(Dialog):
         self.paper = ComboBox("Paper", ((one, one) for one in PAPERS), local_paper())
         self.group, self.key = ComboBox("Preview"), CheckBox("Show the key")
         self.preview, self.note = ExamPreview(self.replace), text_label()
+        self.undo = push_button(
+            "Undo replace", self._undo, tip="Bring back the question that you replaced last."
+        )
         self._saved = Path()
         self._open = push_button(
             "Open the sheets", self._open_sheets, tip="Open them to print them."
@@ -79,7 +82,9 @@ class ExamDialog(Dialog):
         pages.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
         pages.setAccessibleName("Pages")
         pages.setWidget(self.preview)
-        shown = row_layout(None, field_label("Preview", self.group), self.group, self.key, None)
+        shown = row_layout(
+            None, field_label("Preview", self.group), self.group, self.key, None, self.undo
+        )
         close = push_button("Close", self.reject)
         column_layout(
             self,
@@ -89,7 +94,7 @@ class ExamDialog(Dialog):
             margins=18,
             spacing=10,
         )
-        for button in (self._open, close):
+        for button in (self._open, close, self.undo):
             button.setAutoDefault(False)
         self._save.setDefault(True)
         self.title.selectAll()
@@ -98,6 +103,11 @@ class ExamDialog(Dialog):
     def replace(self, number: int) -> None:
         """Replace the question with this number in all groups."""
         self._replaced.append(number)
+        self._draw()
+
+    def _undo(self) -> None:
+        while self._replaced and self._replaced.pop() > self.questions.value():
+            pass
         self._draw()
 
     def _start_again(self) -> None:
@@ -117,6 +127,7 @@ class ExamDialog(Dialog):
         self.questions.setMaximum(exams.most_questions(topics))
         count, groups = self.questions.value(), self.groups.value()
         replaced = tuple(number for number in self._replaced if number <= count)
+        self.undo.setEnabled(bool(replaced))
         choices = exams.ExamChoices(topics, count, groups, self.seed.value(), replaced)
 
         def drawing() -> Generator[None, None, None]:

@@ -26,7 +26,7 @@ class ExamPreview(QWidget):
         self.sheet: ExamSheet | None = None
         self.setAccessibleName("Preview of the exam")
         self.buttons = []
-        tip = "Draw another question for all groups. The other questions stay."
+        tip = "Draw another question on this topic for all groups. It can be about another rule."
         for number in range(1, MOST_QUESTIONS + 1):
             button = small_button(f"replace-{number}", "Replace", partial(replace, number), tip)
             button.setAccessibleName(f"Replace question {number}")

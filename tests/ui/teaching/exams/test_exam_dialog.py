@@ -25,12 +25,15 @@ def dialog(person: Person, qtbot) -> ExamDialog:
 
 
 @pytest.mark.slow
-def test_the_button_replaces_only_its_question(dialog: ExamDialog, qtbot) -> None:
+def test_the_button_replaces_only_its_question_until_undone(dialog: ExamDialog, qtbot) -> None:
     before = dialog.preview.sheet.exam.questions
     dialog.preview.buttons[1].click()
     qtbot.waitUntil(lambda: dialog.exam is not None, timeout=60_000)
     after = dialog.preview.sheet.exam.questions
     assert [old == new for old, new in zip(before, after, strict=True)] == [True, False, True]
+    dialog.undo.click()
+    qtbot.waitUntil(lambda: dialog.exam is not None, timeout=60_000)
+    assert dialog.preview.sheet.exam.questions == before
 
 
 @pytest.mark.slow

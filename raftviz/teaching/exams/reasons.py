@@ -1,0 +1,171 @@
+"""The sentences of an exam's key: the rule behind a decision, and the comparisons that apply it."""
+
+from raftviz.core.sim.decisions import decision as d
+from raftviz.core.sim.decisions.decision import OpenDecision
+from raftviz.raft import messages
+from raftviz.raft.addresses import STANDARD_NAMING, name
+from raftviz.raft.rules import first_conflict
+from raftviz.raft.server import Candidate, Server
+
+_STALE = "A server rejects a request whose term is lower than its currentTerm (§5.1)."
+_MAJORITY = "A candidate wins once a majority of all servers has voted for it in its term (§5.2)."
+_UP_TO_DATE = "at least as up-to-date as its own: the last terms decide, then the lengths (§5.4.1)."
+_HIGHER = "A leader steps down if, and only if, a message has a higher term than its own (§5.1)."
+_MATCH = "A server rejects the request if it has no entry at prevLogIndex with the term prevLogTerm (§5.3)."
+_FOLLOW = (
+    "If leaderCommit > commitIndex, commitIndex becomes min(leaderCommit, index of the last new entry). "
+    "Otherwise it stays (Figure 2)."
+)
+_COPIES = (
+    "A leader commits an entry of its own term once a majority stores it, and no earlier (§5.3)."
+)
+_SAVE = "A server must write before it responds only if currentTerm, votedFor or its log changes (Figure 2)."
+
+RULES = {
+    d.STALE_CANDIDATE: _STALE,
+    d.STALE_LEADER: _STALE,
+    d.STALE_VOTE: "A vote counts only in the term in which it was granted (§5.1, §5.2).",
+    d.ALREADY_VOTED: "A server votes for at most one candidate in a term (§5.2).",
+    d.SAME_CANDIDATE: "A server votes again for the candidate in votedFor, if that log is at least as up-to-date (Figure 2).",
+    d.LOG_OUTDATED: f"A server votes only for a log that is {_UP_TO_DATE}",
+    d.LOG_UP_TO_DATE: f"A server gives its one vote of a term to a log {_UP_TO_DATE}",
+    d.ENOUGH_VOTES: _MAJORITY,
+    d.TOO_FEW_VOTES: _MAJORITY,
+    d.HIGHER_TERM: _HIGHER,
+    d.NO_HIGHER_TERM: _HIGHER,
+    d.ENTRY_MISSING: _MATCH,
+    d.ENTRY_DIFFERS: _MATCH,
+    d.LOGS_MATCH: "A server accepts if term ≥ currentTerm, and its entry at prevLogIndex has the term prevLogTerm (§5.1, §5.3).",
+    d.CONFLICT: "A follower deletes a conflicting entry and all that follow it, and appends the new entries (§5.3).",
+    d.NO_CONFLICT: "A follower deletes entries only at a conflict, and appends those that it lacks (§5.3).",
+    d.LEADER_COMMIT: _FOLLOW,
+    d.LAST_CHECKED: _FOLLOW,
+    d.ENOUGH_COPIES: _COPIES,
+    d.TOO_FEW_COPIES: _COPIES,
+    d.EARLIER_TERM: "A majority alone does not commit an entry of an earlier term (§5.4.2, Figure 8).",
+    d.OWN_TERM_ON_TOP: "A majority commits an entry of the leader's term, and with it all entries before it (§5.4.2).",
+    d.UNSAVED: "Changes of currentTerm, votedFor and the log must be on disk before the response (Figure 2).",
+    d.ALL_SAVED: _SAVE,
+}
+"""For each reason of Raft, the rule that a student's answer must name."""
+
+
+def applied_rule(decision: OpenDecision, after: Server, servers: int) -> str:
+    """Return the comparisons that decide. ``after`` is the server after it has handled the message."""
+    me, message = decision.server, decision.flight.message
+    if isinstance(message, messages.AppendEntriesResponse) and decision.name == d.COMMIT:
+        return _copies(me, after, servers)
+    terms = _compared("term", getattr(message, "term", 0), "currentTerm", me.current_term)
+    if decision.name == d.STEP_DOWN:
+        result = "steps down" if decision.case is d.HIGHER_TERM else "remains the leader"
+        return f"{terms}, so {name(me.id)} {result}."
+    if decision.case.topic == "terms":
+        return f"{terms}, so the message is out of date."
+    if isinstance(message, messages.RequestVoteResponse):
+        return f"{terms}. {_votes(me, decision.flight.source, servers)}"
+    if decision.name == d.SAVE:
+        return f"{terms}. {_changes(me, after)}"
+    return _request(decision, terms)
+
+
+def _request(decision: OpenDecision, terms: str) -> str:
+    me, request = decision.server, decision.flight.message
+    if isinstance(request, messages.RequestVoteRequest):
+        return f"{terms}, {_vote(decision, request)}"
+    assert isinstance(request, messages.AppendEntriesRequest)
+    if decision.name == d.COMMIT:
+        return _follower_commit(me, request)
+    if decision.name == d.DELETE:
+        return _new_entries(me, request)
+    return f"{terms}, {_previous_entry(me, request)}"
+
+
+def _votes(me: Server, voter: int, servers: int) -> str:
+    assert isinstance(me.role, Candidate)
+    again = f" The vote of {name(voter)} counts only once." * (voter in me.role.granted)
+    return f"The votes are from {_counted({*me.role.granted, voter}, servers)}.{again}"
+
+
+def _sign(left: int, right: int) -> str:
+    return "<" if left < right else ">" if left > right else "="
+
+
+def _compared(first: str, left: int, second: str, right: int) -> str:
+    return f"{first} {left} {_sign(left, right)} {second} {right}"
+
+
+def _counted(group: set[int], servers: int) -> str:
+    size, needed = len(group), servers // 2 + 1
+    sign = "<" if size < needed else "≥"
+    return f"{STANDARD_NAMING.names(sorted(group))}: {size} {sign} {needed} (the majority of {servers} servers)"
+
+
+def _vote(decision: OpenDecision, request: messages.RequestVoteRequest) -> str:
+    me, log = decision.server, decision.server.log
+    if decision.case is d.ALREADY_VOTED:
+        return f"and votedFor is {name(me.voted_for)}, not {name(request.candidate_id)}."
+    logs = _compared("lastLogTerm", request.last_log_term, "the voter's last term", log.last_term)
+    if request.last_log_term == log.last_term:
+        lengths = _compared(
+            "lastLogIndex", request.last_log_index, "its last index", log.last_index
+        )
+        logs += f", and {lengths}"
+    if decision.case is d.SAME_CANDIDATE:
+        return f"and votedFor is the candidate. {logs}."
+    return f"and {name(me.id)} has not voted in term {request.term}. {logs}."
+
+
+def _previous_entry(me: Server, request: messages.AppendEntriesRequest) -> str:
+    index, wanted = request.prev_log_index, request.prev_log_term
+    if index > me.log.last_index:
+        return f"but prevLogIndex {index} > {me.log.last_index}, the last index of {name(me.id)}."
+    term = me.log.term_at(index)
+    word, sign = ("and", "=") if term == wanted else ("but", "≠")
+    return f"{word} entry {index} has term {term} {sign} prevLogTerm {wanted}."
+
+
+def _new_entries(me: Server, request: messages.AppendEntriesRequest) -> str:
+    first, log = request.prev_log_index + 1, me.log
+    start = f"Entry {first - 1} matches prevLogTerm {request.prev_log_term}."
+    if at := first_conflict(log, request.entries):
+        terms = f"term {log.term_at(at)} ≠ {request.entries[at - first].term}"
+        return f"{start} Entry {at} has {terms}, so the log is replaced from index {at} on."
+    if first > log.last_index:
+        return f"{start} The log ends there, so the new entry is appended at index {first}."
+    return (
+        f"{start} Entry {first} has term {log.term_at(first)}, as in the request, so the log stays."
+    )
+
+
+def _follower_commit(me: Server, request: messages.AppendEntriesRequest) -> str:
+    told, last = request.leader_commit, request.last_new_index
+    start = _compared("leaderCommit", told, "commitIndex", me.commit_index)
+    if told <= me.commit_index:
+        return f"{start}, so commitIndex stays {me.commit_index}."
+    index = f"{request.prev_log_index} + {len(request.entries)} = {last}"
+    return f"{start}. The last new entry has index {index}, and min({told}, {last}) = {min(told, last)}."
+
+
+def _copies(me: Server, after: Server, servers: int) -> str:
+    matches = {**after.as_leader.match_index, me.id: me.log.last_index}
+    stored = sorted(matches.get(one, 0) for one in range(1, servers + 1))[servers // 2]
+    index = max(stored, me.commit_index + 1)
+    holders = _counted({one for one, match in matches.items() if match >= index}, servers)
+    if index > stored:
+        return f"Entry {index} is only on {holders}. So commitIndex stays {me.commit_index}."
+    terms = _compared("Its term", me.log.term_at(index) or 0, "currentTerm", me.current_term)
+    result = "stays" if after.commit_index == me.commit_index else "becomes"
+    text = f"Entry {index} is on {holders}, and no later entry is on a majority. {terms}, so commitIndex {result} {after.commit_index}"
+    first = me.commit_index + 1
+    if first < after.commit_index and (term := me.log.term_at(first)) != me.current_term:
+        text += f", which includes entry {first} of term {term}"
+    return f"{text}."
+
+
+def _changes(me: Server, after: Server) -> str:
+    server, vote = name(me.id), name(after.voted_for)
+    if after.log.last_index > me.log.last_index:
+        return f"{server} accepts the request, and its log gains entry {after.log.last_index}."
+    if (after.current_term, after.voted_for) != (me.current_term, me.voted_for):
+        return f"{server} grants its vote, so it must save currentTerm = {after.current_term} and votedFor = {vote}."
+    return f"votedFor stays {vote if after.voted_for else 'null'}, and the log gains no entry. So nothing must be saved."
