@@ -35,12 +35,18 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
     if form is TableForm.SPREADSHEET:
         return ""
     if book.roster is None:
-        return (
+        hint = (
             "The ids are as the students typed them. Add a roster to check them before the import."
         )
-    if form is TableForm.MOODLE:
-        return f"In Moodle, import this CSV file into the gradebook, and map from and to “{_moodle_column(book)[0]}”."
-    return f"Canvas puts the points into the assignment “{book.title}”, or asks which assignment you mean."
+    elif form is TableForm.MOODLE:
+        hint = f"In Moodle, import this CSV file into the gradebook, and map from and to “{_moodle_column(book)[0]}”."
+    else:
+        hint = f"Canvas puts the points into the assignment “{book.title}”, or asks which assignment you mean."
+    if form is TableForm.CANVAS:
+        hint += f" Canvas does not scale points, so set the assignment's possible points to {book.possible:g}."
+    if any(change and change.remark for row in book.rows for change in row.changes):
+        hint += " Your remarks are not in this table. The table for a spreadsheet has them."
+    return hint
 
 
 def _rows(book: Gradebook, form: TableForm) -> Iterator[list[Cell]]:

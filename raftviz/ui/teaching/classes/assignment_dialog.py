@@ -2,6 +2,7 @@
 
 import secrets
 from collections.abc import Callable, Generator
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
@@ -24,6 +25,7 @@ from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.corrections import Correction, correction_of
 from raftviz.teaching.homework.own_question import WrittenQuestion, question_lesson, question_of
 from raftviz.teaching.homework.packing import packed
+from raftviz.teaching.lessons.final_test.links import read_selection
 from raftviz.teaching.lessons.slides.class_plan import (
     ENDING,
     MAX_POINTS,
@@ -51,6 +53,15 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 
 _KINDS = f"Assignments and class plans (*{ENDING})"
 _NEW = ClassPlan("Homework", ())
+
+
+def _listed_title(slide: Slide) -> str:
+    if _is_test(slide):
+        with suppress(ValueError):
+            return (
+                f"{slide.title} ({counted(read_selection(slide.activity).questions, 'question')})"
+            )
+    return slide.title
 
 
 def _is_test(slide: Slide) -> bool:
@@ -141,7 +152,7 @@ class AssignmentDialog(Dialog):
     def _show_slides(self, current: int) -> None:
         self.list.clear()
         for number, slide in enumerate(self.slides):
-            entry = QTreeWidgetItem(self.list, [slide.title])
+            entry = QTreeWidgetItem(self.list, [_listed_title(slide)])
             if slide.points or target_of(slide) or question_of(slide):
                 points = SpinBox(0, MAX_POINTS, slide.points, "With 0 points, this is no homework.")
                 points.setAccessibleName(f"Points for {slide.title}")
@@ -339,12 +350,18 @@ class AssignmentDialog(Dialog):
         except OSError as error:
             self._report(error)
             return
+        is_known = (
+            read_assignment(data).id == self._opened.assignment_id and self._opened.has_points
+        )
+        advice = (
+            "Grading uses it from now on. Students who are still working can open it, and keep their work."
+            if is_known
+            else "Give this one file to your students."
+        )
         self.path = path.absolute()
         self._context.preferences.add_recent(str(path))
         self.accept()
-        self._context.session.show_status(
-            f"The assignment was saved in {path}. Give this one file to your students."
-        )
+        self._context.session.show_status(f"The assignment was saved in {path}. {advice}")
         self.saved.emit(path)
 
     def _report(self, error: Exception) -> None:

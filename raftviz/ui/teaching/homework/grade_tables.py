@@ -136,6 +136,8 @@ class StudentTable(_Table):
 
     def __init__(self) -> None:
         super().__init__("Students")
+        self.earlier: dict[str, float | None] = {}
+        """The students' totals before the teacher graded again."""
         self.viewport().setCursor(Qt.CursorShape.PointingHandCursor)
 
     def show_book(self, book: Gradebook) -> None:
@@ -144,7 +146,7 @@ class StudentTable(_Table):
         self.setSortingEnabled(False)
         self._fill(
             ("Student id", "Name", _heading("Total", book.possible), *items),
-            ((row.student_id, _student_row(row)) for row in book.rows),
+            ((row.student_id, _student_row(row, self.earlier)) for row in book.rows),
         )
         for at, column in enumerate(book.columns, FIRST_ITEM):
             if header := self.horizontalHeaderItem(at):
@@ -211,8 +213,12 @@ def _heading(title: str, possible: float) -> str:
     return "\n".join((*lines, f"of {possible:g}"))
 
 
-def _student_row(row: GradeRow) -> tuple[Cell, ...]:
-    total: Cell = ("" if row.file else "no file") if row.final_total is None else row.total
+def _student_row(row: GradeRow, earlier: dict[str, float | None]) -> tuple[Cell, ...]:
+    points, before = row.final_total, earlier.get(row.student_id)
+    text = ("" if row.file else "no file") if points is None else f"{points:g}"
+    notes = ["late"] * row.is_late + ([] if before in (None, points) else [f"was {before:g}"])
+    text += f" ({', '.join(notes)})" if notes else ""
+    total = _Item(text.strip(), -1 if points is None else points)
     return (
         row.student_id,
         row.name,

@@ -31,6 +31,7 @@ from raftviz.ui.teaching.homework.grade_tables import (
 from raftviz.ui.teaching.homework.grading_job import ROSTER_KINDS, GradingJob
 from raftviz.ui.teaching.homework.work_page import WorkPage
 
+_MOST_NAMES = 3
 _READERS = {
     TableForm.SPREADSHEET: "a spreadsheet",
     TableForm.MOODLE: "Moodle",
@@ -134,14 +135,11 @@ class GradesDialog(Dialog):
         """Show the tables after the files, the assignment or the roster have changed."""
         is_same = job is not self.job and job.assignment.id == self.job.assignment.id
         totals = {row.student_id: row.final_total for row in self.book.rows}
-        self.job = job
+        self.job, self.grades.earlier = job, totals if is_same else {}
         self.show_tables()
         self.refresh()
         if is_same:
-            count = sum(totals.get(row.student_id) != row.final_total for row in self.book.rows)
-            self.message.setText(
-                f"Graded again. The total has changed for {counted(count, 'student')}."
-            )
+            self.message.setText(f"Graded again. {_changed_totals(self.book, totals)}")
 
     # Choose the roster, and the files that count
 
@@ -235,6 +233,24 @@ def _summary(book: Gradebook) -> str:
         return words
     average = sum(row.total for row in rows) / len(rows)
     return f"{words} Average: {round(average, 1):g} of {book.possible:g} points."
+
+
+def _changed_totals(book: Gradebook, earlier: dict[str, float | None]) -> str:
+    names: dict[str, list[str]] = {"Lower": [], "Higher": [], "Empty": [], "New": []}
+    for row in book.rows:
+        old, new = earlier.get(row.student_id), row.final_total
+        if old is not None and new is not None and old != new:
+            names["Lower" if new < old else "Higher"].append(row.name)
+        elif old != new:
+            names["Empty" if new is None else "New"].append(row.name)
+    sentences = (
+        with_full_stop(
+            f"{kind} total: {'; '.join(who) if len(who) <= _MOST_NAMES else counted(len(who), 'student')}"
+        )
+        for kind, who in names.items()
+        if who
+    )
+    return " ".join(sentences) or "No total has changed."
 
 
 def _warnings(book: Gradebook) -> list[str]:

@@ -146,7 +146,7 @@ def test_a_corrected_key_changes_the_table(person: Person, wrong: GradesDialog) 
     path.write_text(QUESTION.replace("[x]", "[ ]").replace("[ ] <", "[x] <"), encoding="utf-8")
     editor.accept()
     editor.saved.emit(path)
-    assert totals(wrong) == ["2"]
+    assert totals(wrong) == ["2 (was 0)"]
 
 
 def test_a_run_plays_and_leads_back_without_progress(person: Person, grades_of) -> None:
