@@ -7,6 +7,7 @@ the index of one object, or else a sum of powers of two: the first object counts
 import re
 from collections.abc import Iterable
 from itertools import groupby
+from string import ascii_uppercase
 from typing import Literal
 
 import attrs
@@ -212,3 +213,14 @@ def targets_of(question: Question, servers: int) -> dict[float, Target]:
         return {float(1 << at if is_sum else at): one for at, one in enumerate(question.targets)}
     numbers = range(1, servers + 1) if question.kind == "point" else ()
     return {float(server): ServerTarget(server) for server in numbers}
+
+
+def lettered_choices(question: Question, servers: int) -> dict[float, str]:
+    """Return the answers for a class, by their values. They have letters, unless they name objects in the picture."""
+    choices = question.choices(servers)
+    if targets_of(question, servers) or len(choices) > len(ascii_uppercase):
+        return choices
+    return {
+        value: f"{letter})  {choices[value]}"
+        for letter, value in zip(ascii_uppercase, choices, strict=False)
+    }

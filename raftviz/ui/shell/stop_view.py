@@ -26,6 +26,7 @@ class StopView(Overlay):
         self._window, self._controller = window, window.context.session
         self._plans = plans = window.context.get(ClassPlans)
         self._sentence, self._columns = "", 0
+        self._labels: tuple[str, ...] = ()
         controller = self._controller
         self._signals = (
             controller.state_changed,
@@ -60,7 +61,7 @@ class StopView(Overlay):
         # After an action of the teacher, the class must see its effects in the whole cluster.
         is_on_slide = shown and any(one.cursor.branch is session.branch for one in shown.stops)
         if shown and is_on_slide and shown.picture == "figure":
-            self._columns = longest_log(shown)
+            self._columns, self._labels = longest_log(shown), shown.labels
             self.cover()
             self.update()
         else:
@@ -95,4 +96,4 @@ class StopView(Overlay):
         with QPainter(self) as painter:
             painter.fillRect(self.rect(), QColor(theme.surface))
             texts = TextColumn([TextPart(self._sentence)], theme)
-            paint_figure_and_texts(painter, area, moment, self._columns, texts)
+            paint_figure_and_texts(painter, area, moment, self._columns, self._labels, texts)

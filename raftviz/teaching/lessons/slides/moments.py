@@ -52,6 +52,7 @@ SETTINGS = (
     "show",
     "hide",
     "picture",
+    "labels",
     "ask",
 )
 RUNS = ("session", "recording")
@@ -83,6 +84,8 @@ class ShownMoment:
     """The values of ``Session.compared`` and ``Session.is_right``, which change when a comparison ends."""
     picture: str
     """One of ``PICTURES``."""
+    labels: tuple[str, ...]
+    """The words before the rows of a figure."""
 
 
 def question_in(directives: Sequence[Directive]) -> Directive | None:
@@ -150,9 +153,10 @@ def reading_moment(
     selected = selected if has_servers_of(selected, session.history.start.hosts) else None
     panels = _panels(moment, *settings.get("panels", ("", 0)))
     comparison = session.compared, session.is_right
-    picture = picture_of([moment])
+    labels = tuple(map(str.strip, settings.get("labels", ("", 0))[0].split(",")))
+    looks = picture_of([moment]), labels if any(labels) else ()
     return ShownMoment(
-        session, start, end, prediction, keyword(play), panels, selected, comparison, picture
+        session, start, end, prediction, keyword(play), panels, selected, comparison, *looks
     )
 
 

@@ -116,6 +116,11 @@ class PreparedSlide:
         return self.moment.picture if self.moment else "stage"
 
     @property
+    def labels(self) -> tuple[str, ...]:
+        """The words before the rows of a figure."""
+        return self.moment.labels if self.moment else ()
+
+    @property
     def panels(self) -> tuple[str, ...]:
         """The ids of the panels that belong to a moment."""
         return self.moment.panels if self.moment else ()

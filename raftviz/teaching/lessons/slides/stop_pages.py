@@ -1,31 +1,41 @@
 """Choose the pages with which a slide is exported: their pictures, texts, questions and answers.
 
-A page must be understood without the playback between two stops. So a lesson has pages only for its own texts,
-and a moment has no page for an event that changes neither a server nor the network.
+A page must be understood without the playback between two stops. So a lesson has pages only for its
+questions and for steps without a task. A moment has no page for an event that changes neither a server nor the
+network. A stop with the teacher's own sentence always has a page.
 """
 
 import re
 from collections.abc import Generator, Iterator, Sequence
 from itertools import chain
-from string import ascii_uppercase
 
 import attrs
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.server import Leader
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.parsing.markdown import markdown, without_markup
-from raftviz.teaching.lessons.pointing import NONE, EntryTarget, MessageTarget, targets_of
+from raftviz.teaching.lessons.pointing import (
+    NONE,
+    EntryTarget,
+    MessageTarget,
+    lettered_choices,
+    targets_of,
+)
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
 from raftviz.teaching.lessons.slides.slides import PreparedSlide, Stop
 
 _ABOUT_MESSAGES = re.compile(
-    r"message|request|respon|heartbeat|acknowledg|\b(?:asks?|sends?)\b|→",
+    r"message|request|respon|heartbeat|acknowledg|\b(?:asks?|sends?|vote for)\b|→",
     re.IGNORECASE,
 )
+_ABOUT_LOGS = re.compile(r"\b(?:entry|entries|tiles?|logs?|committed)\b")
+_ABOUT_TIMERS = re.compile(r"\btime(?:r|out)")
 
 
 @attrs.frozen
@@ -38,12 +48,14 @@ class StopPage:
     """One of ``PICTURES``."""
     paragraphs: tuple[str, ...] = ()
     question: str = ""
-    """A question, or a task of a lesson."""
     choices: tuple[str, ...] = ()
     answer: str = ""
     because: str = ""
     columns: int = 0
     """The length of the longest log of the slide, so that a figure keeps its size from page to page."""
+    labels: tuple[str, ...] = ()
+    """The words before the rows of a figure."""
+    shows_logs: bool = True
 
     @property
     def text(self) -> str:
@@ -52,10 +64,16 @@ class StopPage:
 
     @property
     def shows_messages(self) -> bool:
-        """Whether the page is about an event, a decision or a message. Otherwise, messages would only distract."""
-        side, words = self.sides[0], " ".join((self.text, *self.choices))
-        is_named = _ABOUT_MESSAGES.search(words) is not None
-        return is_named or side.subject.number >= 0 or side.moment.secrecy.viewpoint is not None
+        """Whether the page is about a message. Otherwise, messages would only distract."""
+        side = self.sides[0]
+        is_event = side.subject.number >= 0 and not self.question
+        is_named = _ABOUT_MESSAGES.search(" ".join((self.text, *self.choices))) is not None
+        return is_named or is_event or side.moment.secrecy.viewpoint is not None
+
+    @property
+    def shows_timers(self) -> bool:
+        """Whether the page is about timers."""
+        return _ABOUT_TIMERS.search(self.text) is not None
 
     @property
     def without_ring(self) -> "StopPage":
@@ -78,16 +96,17 @@ def stop_pages(title: str, slide: PreparedSlide | None) -> Generator[None, None,
     if slide is None:
         return [StopPage(title)]
     pages: list[StopPage] = []
+    last: list[StopPage] = []
     before = None
     for stop, own in (yield from pages_by_stop(title, slide)):
         if all(stop is not one for one in slide.stops):
             continue
-        look = _look(own[0].sides)
+        look, last = _look(own[0].sides), own
         is_told = stop.sentence or any(one.question or one.answer for one in own)
         is_new = stop.is_main and own[0].text.strip() if slide.text else look != before
         if is_told or is_new:
             pages, before = [*pages, *own], look
-    return pages
+    return pages or last
 
 
 def pages_by_stop(
@@ -106,7 +125,7 @@ def pages_by_stop(
         if session.compared is not None:
             session.compared.seek(session.compared.simulate_until(session.time_us))
         sides = shown_page(session) if slide.has_cluster else ()
-        page = StopPage(title, sides, slide.picture, columns=columns)
+        page = StopPage(title, sides, slide.picture, columns=columns, labels=slide.labels)
         own: list[StopPage] = []
         # If the first stop with an answer is removed, the next stop of a moment shows this answer.
         is_kept = stop.name not in slide.choices.removed or slide.text is not None
@@ -120,10 +139,24 @@ def pages_by_stop(
         if stop.sentence:
             first = own[0] if own else page
             own[:1] = [attrs.evolve(first, paragraphs=(stop.sentence,), sides=_unmarked(sides))]
+        if slide.text:
+            own = [*map(_with_fitting_picture, own)]
         events = () if len(sides) != 1 or (slide.text and stop.is_main) else (sides[0].sentence,)
         found.append((stop, own or [attrs.evolve(page, paragraphs=events)]))
         yield
     return found
+
+
+def _with_fitting_picture(page: StopPage) -> StopPage:
+    """Remove the ring or the logs from a lesson's page if it is not about them. A decision needs both."""
+    if len(page.sides) != 1 or page.sides[0].moment.secrecy.viewpoint:
+        return page
+    logs = [one.server.log for one in page.sides[0].moment.state.hosts.values()]
+    if any(log.last_index for log in logs) and _ABOUT_LOGS.search(page.question or page.text):
+        return page.without_ring
+    differ = any(log != logs[0] for log in logs)
+    are_needed = differ and (not page.answer or re.search(r"\blog|last (?:term|entry)", page.text))
+    return attrs.evolve(page, shows_logs=bool(are_needed) or "=" in page.text)
 
 
 def _unmarked(sides: PicturePage) -> PicturePage:
@@ -147,7 +180,7 @@ def _look(sides: PicturePage) -> list[object]:
 
 
 def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Iterator[StopPage]:
-    """Yield the pages with the answers, texts, task and question that follow the first ``told`` blocks."""
+    """Yield the pages with the answers, texts and question that follow the first ``told`` blocks."""
     blocks, question = step.step.blocks[told : step.block_index], step.question
     texts = _paragraphs(blocks)
     for at, answer in step.answers.items():
@@ -155,29 +188,39 @@ def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Ite
             yield _answer_page(page, answer.question, value, servers, () if question else texts)
             texts = texts if question else ()
     page = attrs.evolve(page, sides=_unmarked(page.sides))
-    done = [one for one in blocks if isinstance(one, model.Task)]
     if question is not None:
-        choices = tuple(map(without_markup, _choices(question, servers).values()))
+        choices = tuple(map(without_markup, lettered_choices(question, servers).values()))
         facts = texts or question.facts[-1:]
+        if _ABOUT_TIMERS.search(question.because):
+            facts = (*facts, *_timers(page.sides))
         yield attrs.evolve(page, paragraphs=facts, question=_asked(question), choices=choices)
-    elif texts and done:
-        yield attrs.evolve(page, question=_task(done[-1:]), because=" ".join(("Result:", *texts)))
-    elif texts and (step.step.has_work or step.step.all(model.LessonAction)):
-        yield attrs.evolve(page, paragraphs=texts, question=_task([*step.current_tasks.values()]))
-    elif texts:
-        yield attrs.evolve(page, paragraphs=texts, sides=())
+    elif texts and not step.step.all(model.Task):
+        has_run = step.step.has_work or step.step.all(model.LessonAction)
+        yield attrs.evolve(page, paragraphs=texts, sides=page.sides if has_run else ())
+
+
+def _timers(sides: PicturePage) -> Iterator[str]:
+    """Yield the election timers as numbers, because nobody can compare their arcs from afar."""
+    for moment in (one.moment for one in sides if not one.moment.secrecy.viewpoint):
+        left = [
+            f"{moment.naming.name(one.id)} in {(one.timer_us - moment.time_us) / 1000:.0f}\xa0ms"
+            for one in moment.state.hosts.values()
+            if one.is_up and one.timer_us < NEVER and not isinstance(one.server.role, Leader)
+        ]
+        if left and "timers" in moment.secrecy.details:
+            yield f"The timers will run out: {', '.join(left)}."
 
 
 def _answer_page(
     page: StopPage, question: model.Question, value: float, servers: int, texts: Sequence[str]
 ) -> StopPage:
     """Return the page with an answer. If the answer is a set of servers or entries, highlight them."""
-    words = _choices(question, servers).get(value) or answer_words(question, value) or NONE
+    words = lettered_choices(question, servers).get(value) or answer_words(question, value) or NONE
     right = [
         one for at, one in targets_of(question, servers).items() if question.is_part_of(at, value)
     ]
-    sides = page.sides
-    if right and sides and not question.is_simulated:
+    sides, because = page.sides, without_markup(question.because)
+    if right and sides:
         hosts = sides[0].moment.state.hosts
         actors = tuple(one.server for one in right if not isinstance(one, MessageTarget))
         entries = (
@@ -185,37 +228,30 @@ def _answer_page(
             for one in right
             if isinstance(one, EntryTarget)
         )
-        subject = SentenceSubject(actors=actors, entries=tuple(chain(*entries)))
+        if not question.is_simulated:
+            subject = SentenceSubject(actors=actors, entries=tuple(chain(*entries)))
+        elif any(isinstance(one, (EntryTarget, MessageTarget)) for one in right):
+            subject = sides[0].subject
+        else:
+            subject = attrs.evolve(sides[0].subject, actors=actors)
         sides = (attrs.evolve(sides[0], subject=subject), *sides[1:])
     elif sides and isinstance(question, model.DecisionQuestion) and question.decision:
         actors = (question.decision.server.id,)
         if sides[0].subject.actors != actors:
             sides = (attrs.evolve(sides[0], subject=SentenceSubject(actors=actors)),)
-    because = " ".join((without_markup(question.because), *texts)).strip()
+        # The answer already says what Raft would do.
+        you = f"You are {sides[0].moment.naming.name(actors[0])}."
+        because = re.sub(
+            r"^Raft would .*?, because (.)", lambda found: f"{you} {found[1].upper()}", because
+        )
+    because = " ".join((because, *texts)).strip()
     return attrs.evolve(
         page, sides=sides, question=_asked(question), answer=without_markup(words), because=because
     )
 
 
-def _task(tasks: Sequence[model.Task]) -> str:
-    text = without_markup(on_paper(tasks[0].sentence, {})) if tasks else ""
-    text = re.sub(r" with “[^”]*”\.$", ".", text)  # the name of a button
-    return text and f"Task: {text}"
-
-
 def _asked(question: model.Question) -> str:
     return re.sub(r"\bClick\b", "Choose", without_markup(question.question))
-
-
-def _choices(question: model.Question, servers: int) -> dict[float, str]:
-    """Return the answers by their values. They have letters, unless they name objects in the picture."""
-    choices = question.choices(servers)
-    if targets_of(question, servers) or len(choices) > len(ascii_uppercase):
-        return choices
-    return {
-        value: f"{letter})  {choices[value]}"
-        for letter, value in zip(ascii_uppercase, choices, strict=False)
-    }
 
 
 def _paragraphs(blocks: Sequence[model.Block]) -> tuple[str, ...]:

@@ -51,6 +51,7 @@ class AppContext:
     """The modes that the user can leave with the Esc key, such as a comparison of two branches."""
     before_showing_panel: list[Callable[[], None]] = attrs.field(factory=list, init=False)
     """Functions that remove what covers the panels, such as the home page."""
+    _saved: list[Path] = attrs.field(factory=list, init=False)
     _registered: dict[type, object] = attrs.field(factory=dict, init=False)
 
     def open_dialog(self, dialog: QDialog) -> None:
@@ -71,10 +72,12 @@ class AppContext:
         parent: QWidget | None = None,
     ) -> QFileDialog:
         """Ask for the name of a new file, and call ``save`` with its path. ``name`` is a suggestion."""
-        dialog = QFileDialog(parent or self.window, title, str(Path.cwd()), kinds)
+        folder = self._saved[-1].parent if self._saved else Path.cwd()
+        dialog = QFileDialog(parent or self.window, title, str(folder), kinds)
         dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
         dialog.setDefaultSuffix(Path(name).suffix.removeprefix("."))
         dialog.selectFile(name)
+        dialog.fileSelected.connect(lambda chosen: self._saved.append(Path(chosen)))
         dialog.fileSelected.connect(lambda chosen: save(Path(chosen)))
         self.open_dialog(dialog)
         return dialog

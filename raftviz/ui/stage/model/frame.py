@@ -29,6 +29,8 @@ def still_frame(
 ) -> StageFrame:
     """Return the frame for a picture of a moment, in which all motions have ended."""
     broken = violation_labels(violations, named=not moment.secrecy.hides_terms)
+    if not moment.secrecy.hides_terms:  # A picture has no banner that says so.
+        broken = {server: f"{name} violated" for server, name in broken.items()}
     if moment.secrecy.shows_only_facts:
         subject = subject_of(moment)
     return StageFrame(stage_state(moment, broken), moment.time_us, subject)

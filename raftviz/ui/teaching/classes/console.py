@@ -8,6 +8,7 @@ from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.model import Notes
 from raftviz.teaching.lessons.parsing.markdown import without_markup
+from raftviz.teaching.lessons.pointing import lettered_choices
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
@@ -199,7 +200,9 @@ class Console(QWidget):
         run = self._lessons.run
         question = run.current.question if run and self._show.is_visible else None
         asked = (question, run.progress.poll.first) if run and question else None
-        answers = question.choices(run.lesson.settings.servers) if run and question else {}
+        answers = (
+            lettered_choices(question, run.lesson.settings.servers) if run and question else {}
+        )
         self._poll_card.setVisible(bool(answers))
         if asked == self._asked:
             return

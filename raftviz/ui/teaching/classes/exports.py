@@ -94,7 +94,7 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
 
         if any(page.sides for page in pages):
             name = f"{file_name_for(title)}.pdf"
-            dialog = context.ask_for_new_file("Export stops", ";;".join(_KINDS), name, save)
+            dialog = context.ask_for_new_file("Export PDF pages", ";;".join(_KINDS), name, save)
         else:
             context.session.show_status("Only a slide with a cluster has stops to export.")
 

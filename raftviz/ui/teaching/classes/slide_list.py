@@ -173,8 +173,10 @@ class SlideList(QToolBar):
         menu.addSeparator()
         menu.addAction("Save as handout…", lambda: ask_for_handout(context, plans))
         menu.addAction("Share as page…", lambda: ask_for_class_page(context, plans))
-        menu.addAction("Export stops of this slide…", lambda: ask_for_stops(context, plans, row()))
-        menu.addAction("Export stops of all slides…", lambda: ask_for_stops(context, plans))
+        menu.addAction(
+            "Export this slide as PDF pages…", lambda: ask_for_stops(context, plans, row())
+        )
+        menu.addAction("Export all slides as PDF pages…", lambda: ask_for_stops(context, plans))
         menu.addSeparator()
         menu.addAction("Rename class…", lambda: context.open_dialog(TitleDialog(context, plans)))
         menu.addAction("Save as…", self._save_as)

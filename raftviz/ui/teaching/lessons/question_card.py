@@ -8,7 +8,7 @@ from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.homework.assignment import OWN_LESSON
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.model import Question
-from raftviz.teaching.lessons.pointing import PointQuestion, targets_of
+from raftviz.teaching.lessons.pointing import PointQuestion, lettered_choices, targets_of
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
@@ -102,6 +102,8 @@ class PredictCard(QuestionCard):
         of_class = lessons.audience.polling if answer is None else answer.poll is not None
         student = "" if of_class else _name_for_order(run, lessons)
         answers = question.choices(run.lesson.settings.servers, student) or _numbers(answer)
+        if run.is_slide and question.about_bug != "code":
+            answers = lettered_choices(question, run.lesson.settings.servers) or answers
         self._answers = answers
         if answer is not None and answer.poll is not None:
             truth = answer.correct.value if _is_judged(answer) else None

@@ -1,6 +1,6 @@
 """Paints large logs with only the term in each entry, like a figure of the Raft paper."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 import attrs
 from PySide6.QtCore import QRectF
@@ -24,6 +24,7 @@ from raftviz.ui.teaching.share.stop_texts import TextColumn
 
 _SIZE, _SMALL, _LINE = 18, 13, 22
 _NAMES, _PITCH, _TILE = 72, 40, 34
+_LABEL = 28
 _ROLE = 60
 """The width of the word after a row. All sizes are in pixels, before the figure is enlarged."""
 
@@ -31,11 +32,17 @@ _MOST_COLUMNS = 16
 
 
 def paint_figure_and_texts(
-    painter: QPainter, area: QRectF, moment: Moment, columns: int, texts: TextColumn
+    painter: QPainter,
+    area: QRectF,
+    moment: Moment,
+    columns: int,
+    labels: Sequence[str],
+    texts: TextColumn,
 ) -> None:
     """Paint a figure with room for ``columns`` entries. The texts are beside it, or below it in a narrow area."""
     columns = max(1, columns, *(one.server.log.last_index for one in moment.state.hosts.values()))
     (width, height), unit = _figure_size(moment, columns), area.height() / 600
+    width += _LABEL * bool(labels)
     if area.width() < 1.4 * area.height():
         figure = area.adjusted(0, 0, 0, -0.24 * area.height())
         rest = area.adjusted(0, figure.height(), 0, 0)
@@ -43,7 +50,7 @@ def paint_figure_and_texts(
         wide = min(area.height() * width / height, 0.62 * area.width())
         figure = QRectF(area.x(), area.y(), wide, area.height())
         rest = area.adjusted(wide + 24 * unit, 0, 0, 0)
-    _paint_figure(painter, figure, moment, columns, texts.theme)
+    _paint_figure(painter, figure, moment, columns, labels, texts.theme)
     texts.paint(painter, rest, round(38 * unit))
 
 
@@ -58,7 +65,12 @@ def _figure_size(moment: Moment, columns: int) -> tuple[int, int]:
 
 
 def _paint_figure(
-    painter: QPainter, area: QRectF, moment: Moment, columns: int, theme: Theme
+    painter: QPainter,
+    area: QRectF,
+    moment: Moment,
+    columns: int,
+    labels: Sequence[str],
+    theme: Theme,
 ) -> None:
     table, (width, height) = logs_table(still_frame(moment).state), _figure_size(moment, columns)
     rows = sorted(table.rows, key=lambda row: row.server)
@@ -69,11 +81,16 @@ def _paint_figure(
     table = attrs.evolve(table, rows=tuple(rows), groups=(), regrouping=None)
     grid = _grid(table, columns, width, height)
     pieces = [*map(_blank_tile, logs_pieces(table, grid)), *_roles(table, grid)]
-    zoom = min(area.width() / width, area.height() / height)
+    pieces += [
+        Piece(TextLook(label, _SIZE - 2, align=-1), Box(-_LABEL, y, _LABEL + 4, _TILE))
+        for label, y in zip(labels, grid.places.tops, strict=False)
+    ]
+    margin = _LABEL * bool(labels)
+    zoom = min(area.width() / (width + margin), area.height() / height)
     painter.save()
     painter.translate(area.center())
     painter.scale(zoom, zoom)
-    painter.translate(-width / 2, -height / 2)
+    painter.translate((margin - width) / 2, -height / 2)
     paint_pieces(painter, pieces, Style.of(theme, QFont()), NoCache())
     for piece in pieces:
         if isinstance(look := piece.look, TileLook):
@@ -94,9 +111,9 @@ def _grid(table: LogsTable, longest: int, width: int, height: int) -> LogGrid:
 
 
 def _blank_tile(piece: Piece) -> Piece:
-    """Remove the small texts and the dashes from a tile. The logs of crashed servers keep their colors."""
+    """Remove the small texts, stripes and dashes from a tile. The logs of crashed servers keep their colors."""
     if isinstance(look := piece.look, TileLook):
-        return replace(piece, look=TileLook(look.term, has_term=False, stripes=look.stripes))
+        return replace(piece, look=TileLook(look.term, has_term=False))
     return piece
 
 

@@ -24,8 +24,9 @@ from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, RowShape, grid_for
 from raftviz.ui.stage.logs.model import LogsTable, logs_table
 from raftviz.ui.stage.logs.painter import paint_pieces
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.model.frame import still_frame
+from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.ring.message_data import Tokens
+from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.shapes import paint_diagram
 from raftviz.ui.teaching.share.figure_painter import paint_figure_and_texts
@@ -37,7 +38,7 @@ PAGE_SIZE = (1280, 720)
 
 _MARGIN, _GAP, _TITLE = 44, 28, 62
 _RING_WIDTH, _ISLANDS_WIDTH = 580, 660
-_LOGS_PX, _COLUMN, _LOGS_ZOOM = 14, 72, 2.2
+_LOGS_PX, _COLUMN, _LOGS_ZOOM = 14, 72, 2.6
 """The text size and the width of a column of the logs, and how much they can be enlarged."""
 
 
@@ -64,7 +65,9 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
         elif len(page.sides) > 1:
             _comparison(painter, body, page, texts)
         elif page.picture == "figure":
-            paint_figure_and_texts(painter, body, page.sides[0].moment, page.columns, texts)
+            paint_figure_and_texts(
+                painter, body, page.sides[0].moment, page.columns, page.labels, texts
+            )
         else:
             _stage_and_texts(painter, body, page, texts)
     painter.restore()
@@ -89,27 +92,73 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
     if table.you:  # The logs that the deciding server does not know would only take room.
         known = [row for row in table.rows if "log" not in row.body.unknown]
         table = attrs.evolve(table, rows=tuple(known))
-    has_logs = table.last_index or rows == 1 or re.search(r"\blogs\b", page.text)
+    has_logs = page.shows_logs and (table.last_index or re.search(r"\blogs\b", page.text))
     if page.picture == "logs":
-        left = QRectF(area.x(), area.y(), 0.6 * area.width(), area.height())
-        _paint_logs(painter, left, table, theme)
+        left = QRectF(area.x(), area.y(), 0, area.height())
+        left.setWidth(min(340 + 110 * table.last_index, 0.6 * area.width()))
+        key = TextColumn([TextPart(_key(table))], theme)
+        _paint_logs(painter, left.adjusted(0, 0, 0, -64), table, theme)
+        key.paint(painter, left.adjusted(0, left.height() - 64, 0, 0), 21)
     else:
         zoom = 2.4 if rows == 1 else 1.55 if rows <= 3 else 1.4
         wide = _RING_WIDTH if has_logs or not table.groups else _ISLANDS_WIDTH
         zoom *= wide / _ISLANDS_WIDTH if table.groups else 1
         left = QRectF(area.x() - 20, area.y(), wide, area.height())
-        ring = cluster_picture(frame, (left.width() // zoom, left.height() // zoom), 1.0)
-        if not page.shows_messages:
-            ring = replace(ring, lanes=(), passed=(), tokens=Tokens(), capsules=())
+        ring = _ring(page, frame, (left.width() // zoom, left.height() // zoom))
         with _enlarged(painter, left.topLeft(), zoom):
             paint_diagram(painter, ring, theme, QFont().family())
+        if table.you:
+            below = QRectF(area.x(), area.bottom() - 10, wide, 30)
+            TextColumn([TextPart("?: unknown to you")], theme).paint(painter, below, 21)
     right = area.adjusted(left.right() - area.x() + _GAP, 0, 0, 0)
     if page.picture == "stage" and has_logs:
         spare, needed = right.height() - texts.height(right.width(), 27), _logs_height(table)
         high = min(max(spare, 1.15 * needed), _LOGS_ZOOM * needed, 0.66 * right.height())
         _paint_logs(painter, QRectF(right.x(), right.y(), right.width(), high), table, theme)
         right.setTop(right.y() + high + 10)
-    texts.paint(painter, right, 31)
+    texts.paint(painter, right, 33)
+
+
+def _ring(page: StopPage, frame: StageFrame, size: tuple[float, float]) -> ClusterPicture:
+    """Return the ring with only the messages, timers, clients and conclusions that the page is about."""
+    state = frame.state
+    islands = tuple(attrs.evolve(one, can_commit=None) for one in state.islands)
+    ring = cluster_picture(attrs.evolve(frame, state=attrs.evolve(state, islands=islands)), size)
+    is_open = state.moment.secrecy.viewpoint or frame.subject.number < 0
+    capsules = tuple(
+        one
+        for one in ring.capsules
+        if page.shows_messages and (is_open or one.way.event == frame.subject.number)
+    )
+    own = [one.way.look.lane for one in capsules]
+    lanes = [at for at, one in enumerate(ring.lanes) if one.has_words and one.lane in own]
+    has_clients = "client" in page.text or any(
+        min(one.way.look.source, one.way.look.target) <= 0 for one in capsules
+    )
+    timeless = tuple(attrs.evolve(one, timer=None) for one in ring.servers)
+    return replace(
+        ring,
+        servers=ring.servers if page.shows_timers else timeless,
+        clients=ring.clients if has_clients else (),
+        lanes=tuple(ring.lanes[at] for at in lanes),
+        passed=tuple(ring.passed[at] for at in lanes),
+        tokens=Tokens(),
+        capsules=capsules,
+    )
+
+
+def _key(table: LogsTable) -> str:
+    """Return the words that explain logs without a ring."""
+    signs = {row.head.sign for row in table.rows}
+    parts = {
+        "t1: term 1": "terms" in table.details,
+        "crown: leader": "crown" in signs,
+        "pale: crashed": "crashed" in signs,
+        "dashed box: not committed": "commits" in table.details
+        and any(row.body.log.last_index > row.body.committed for row in table.rows),
+        "dashed line: partition": bool(table.groups),
+    }
+    return "     ".join(text.replace(" ", "\xa0") for text, is_used in parts.items() if is_used)
 
 
 def _logs_height(table: LogsTable) -> float:
@@ -120,10 +169,14 @@ def _logs_height(table: LogsTable) -> float:
 
 def _paint_logs(painter: QPainter, area: QRectF, table: LogsTable, theme: Theme) -> None:
     """Paint the logs as large as possible. The columns are wide enough for a term beside a command."""
-    height, width = _logs_height(table), 150 + _COLUMN * table.last_index
+    height, width = _logs_height(table), 90 + _COLUMN * table.last_index
     zoom = min(area.height() / height, max(area.width() / width, 1.2), _LOGS_ZOOM)
     room = LogsRoom(area.width() // zoom, area.height() // zoom, _LOGS_PX, _LOGS_PX)
-    table = attrs.evolve(table, tallies=())  # The texts count the copies.
+    rows = (
+        attrs.evolve(row, body=attrs.evolve(row.body, expected=(), names_terms=True), arrivals=())
+        for row in table.rows
+    )
+    table = attrs.evolve(table, rows=tuple(rows), tallies=())  # The texts count the copies.
     grid = grid_for(table, room)
     shape = grid.shape
     used = shape.right - shape.left

@@ -1,5 +1,6 @@
 """Arranges the texts of a page in a column, in the largest size that fits."""
 
+import re
 from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
@@ -24,8 +25,9 @@ class TextPart(NamedTuple):
 
     @property
     def shown(self) -> str:
-        """The text with its sign."""
-        return f"✓  {self.text}" if self.kind == "answer" else self.text
+        """The text with its sign. No line begins with the number of a term or an entry."""
+        text = re.sub(r"\b(term|entry|index) (?=\d)", "\\1\xa0", self.text)
+        return f"✓  {text}" if self.kind == "answer" else text
 
     def font(self, size: int) -> QFont:
         """Return the font for a text size in pixels."""
