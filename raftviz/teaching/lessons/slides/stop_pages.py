@@ -138,7 +138,8 @@ def pages_by_stop(
             told[run.number] = max((step.block_index, *answered))
         if stop.sentence:
             first = own[0] if own else page
-            own[:1] = [attrs.evolve(first, paragraphs=(stop.sentence,), sides=_unmarked(sides))]
+            shown = first.sides if first.answer and slide.text else _unmarked(sides)
+            own[:1] = [attrs.evolve(first, paragraphs=(stop.sentence,), sides=shown)]
         if slide.text:
             own = [*map(_with_fitting_picture, own)]
         events = () if len(sides) != 1 or (slide.text and stop.is_main) else (sides[0].sentence,)

@@ -100,10 +100,7 @@ class PredictCard(QuestionCard):
         self.poll: PollForm | None = None
         self.result: PollResult | None = None
         of_class = lessons.audience.polling if answer is None else answer.poll is not None
-        student = "" if of_class else _name_for_order(run, lessons)
-        answers = question.choices(run.lesson.settings.servers, student) or _numbers(answer)
-        if run.is_slide and question.about_bug != "code":
-            answers = lettered_choices(question, run.lesson.settings.servers) or answers
+        answers = _choices(question, run, lessons, of_class=of_class) or _numbers(answer)
         self._answers = answers
         if answer is not None and answer.poll is not None:
             truth = answer.correct.value if _is_judged(answer) else None
@@ -281,6 +278,16 @@ class PredictCard(QuestionCard):
 def _is_judged(answer: Answer) -> bool:
     """Return whether the card marks answers as right or wrong."""
     return answer.is_revealed and answer.departure is None
+
+
+def _choices(
+    question: Question, run: LessonRun, lessons: LessonController, *, of_class: bool
+) -> dict[float, str]:
+    """Return the answers by their values. On a slide, they have the same letters as on its exported page."""
+    servers = run.lesson.settings.servers
+    if run.is_slide and question.about_bug != "code":
+        return lettered_choices(question, servers)
+    return question.choices(servers, "" if of_class else _name_for_order(run, lessons))
 
 
 def _numbers(answer: Answer | None) -> dict[float, str]:

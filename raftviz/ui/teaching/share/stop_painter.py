@@ -91,6 +91,8 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
     rows = len(table.rows)
     if table.you:  # The logs that the deciding server does not know would only take room.
         known = [row for row in table.rows if "log" not in row.body.unknown]
+        if not re.search("index|commit", page.text):
+            known = [attrs.evolve(row, body=attrs.evolve(row.body, pointers=())) for row in known]
         table = attrs.evolve(table, rows=tuple(known))
     has_logs = page.shows_logs and (table.last_index or re.search(r"\blogs\b", page.text))
     if page.picture == "logs":
@@ -151,7 +153,7 @@ def _key(table: LogsTable) -> str:
     """Return the words that explain logs without a ring."""
     signs = {row.head.sign for row in table.rows}
     parts = {
-        "t1: term 1": "terms" in table.details,
+        "t: term": "terms" in table.details,
         "crown: leader": "crown" in signs,
         "pale: crashed": "crashed" in signs,
         "dashed box: not committed": "commits" in table.details
