@@ -8,6 +8,7 @@ from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.session_file import SessionFile
+from raftviz.resources import lesson_path
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from tests.tools.log_files.sample_logs import IDS, write_etcd_logs
@@ -38,7 +39,7 @@ def test_each_kind_of_document_opens_after_each_other_kind(shared_window, qtbot,
         "page": ([clone / "assets/lost-entry.html"], standard),
         "lesson": ([clone / "lessons/03-a-leader-falls.md"], standard),
         "final test": (["final-test-1.md"], standard),
-        "plan": ([clone / "lessons/class-of-45-minutes.plan.md"], standard),
+        "plan": ([lesson_path("class-of-45-minutes.plan.md")], standard),
     }
     order, first = in_every_order([*documents]), {}
     assert set(pairwise(order)) == set(product(documents, repeat=2))
