@@ -17,6 +17,7 @@ from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.teaching.lessons.source import LessonText
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.ui.base.session.picture_question import PictureButton, PictureQuestion
+from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from tests.teaching.rounds.campaign import session_of
@@ -78,6 +79,12 @@ def test_a_leader_knows_of_its_followers_only_what_they_have_confirmed() -> None
     del known[flight.target]
     hosts = as_seen(session.moment).state.hosts
     assert {server: hosts[server].server.log.last_index for server in known} == known
+
+
+def test_no_copy_looks_more_committed_than_the_deciding_server_knows() -> None:
+    session, decision = deciding("leader-commit")
+    rows = logs_table(still_frame(session.moment).state).rows
+    assert {row.body.committed for row in rows} == {decision.server.commit_index}
 
 
 @pytest.mark.parametrize("topic", ["up-to-date", "follower-commit"])

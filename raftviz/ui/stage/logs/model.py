@@ -225,7 +225,9 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
             pointers = (
                 (("match_index", log.last_index),) if has_indexes and has_confirmed(host) else ()
             )
-            body = RowBody(log, pointers=pointers, unknown=host.unknown, names_terms=True)
+            body = RowBody(
+                log, me.commit_index, pointers=pointers, unknown=host.unknown, names_terms=True
+            )
         rows.append(LogRow(server, _head(state, host), body))
     # If the logs are long, the columns around the end of each known part stay visible.
     logs = _logs(tuple(rows))

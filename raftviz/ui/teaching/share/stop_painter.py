@@ -111,7 +111,8 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
             paint_diagram(painter, ring, theme, QFont().family())
         if table.you:
             below = QRectF(area.x(), area.bottom() - 10, wide, 30)
-            TextColumn([TextPart("?: unknown to you")], theme).paint(painter, below, 21)
+            key_text = "?: unknown to you" + "     dashed: not committed for you" * bool(has_logs)
+            TextColumn([TextPart(key_text)], theme).paint(painter, below, 19)
     right = area.adjusted(left.right() - area.x() + _GAP, 0, 0, 0)
     if page.picture == "stage" and has_logs:
         spare, needed = right.height() - texts.height(right.width(), 27), _logs_height(table)
