@@ -201,7 +201,7 @@ def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Ite
 
 
 def _timers(sides: PicturePage) -> Iterator[str]:
-    """Yield the election timers as numbers, because nobody can compare their arcs from afar."""
+    """Yield the election timers as numbers, because a class cannot compare their arcs from afar."""
     for moment in (one.moment for one in sides if not one.moment.secrecy.viewpoint):
         left = [
             f"{moment.naming.name(one.id)} in {(one.timer_us - moment.time_us) / 1000:.0f}\xa0ms"
