@@ -138,7 +138,7 @@ class GradeRow:
     outdated: tuple[bool, ...] = ()
     """For each column, whether the item's meaning has changed since the student worked on it."""
     item_ids: tuple[str, ...] = ()
-    """The ids of the columns. A change can have a former id of its item."""
+    """The current id of each item. A ``PointChange`` can still have the id from before a correction."""
     has_unchecked_code: bool = False
     is_late: bool = False
     is_unknown: bool = False

@@ -220,7 +220,7 @@ class ItemChange:
                     yield change, move.value
 
     def regraded(self, old: Evidence) -> Iterator[tuple[str, bool | None]]:
-        """Yield the id of each answered question with another key, and the result of ``was_right``."""
+        """Yield each answered question whose correct answer has changed: its id, and ``was_right``."""
         given = {
             one.old.id: one.was_right(value) for one, value in self.first_answers(old.attempts)
         }

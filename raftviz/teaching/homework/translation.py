@@ -109,7 +109,7 @@ def former_work(assignment: Assignment, submission: Submission, item: Assignment
 
 
 def _known(assignment: Assignment, fingerprint: str, text: str) -> AssignmentVersion | None:
-    """Prefer what the assignment remembers, because it includes what the teacher has called a rewording."""
+    """Return the version from the assignment, or else from ``text``. Only the first knows rewordings."""
     versions = (version_of(assignment), *assignment.former_versions)
     found = next((one for one in versions if one.fingerprint == fingerprint), None)
     return found or read_version(text)
