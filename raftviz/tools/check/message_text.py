@@ -3,19 +3,24 @@
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
+    InstallSnapshotRequest,
     RequestVoteRequest,
     RequestVoteResponse,
     message_name,
 )
 from raftviz.raft.phrases import entries_text
-from raftviz.tools.check.transcript import Event, EventKind, RaftMessage
+from raftviz.tools.check.transcript import AnyMessage, Event, EventKind, OtherMessage
 
 _MOST_ENTRIES = 4
 
 
-def message_text(message: RaftMessage) -> str:
+def message_text(message: AnyMessage) -> str:
     """Return a message with its values: “RequestVote, term 5, last entry 1 of term 4”."""
-    if isinstance(message, RequestVoteRequest):
+    if isinstance(message, OtherMessage):
+        return ", ".join(filter(None, (message.name, message.values)))
+    if isinstance(message, InstallSnapshotRequest):
+        values = f"up to entry {message.last_included_index} of term {message.last_included_term}"
+    elif isinstance(message, RequestVoteRequest):
         values = f"last entry {message.last_log_index} of term {message.last_log_term}"
     elif isinstance(message, AppendEntriesRequest):
         entries = [f"{one.text} of term {one.term}" for one in message.entries[:_MOST_ENTRIES]]
@@ -44,8 +49,10 @@ def decision_text(event: Event) -> str:
     if isinstance(response, RequestVoteResponse):
         did = "voted for" if response.vote_granted else "refused its vote to"
         return f"{server} {did} {sender} in term {request.term}."
-    assert isinstance(request, AppendEntriesRequest)
-    assert isinstance(response, AppendEntriesResponse)
+    if not (
+        isinstance(request, AppendEntriesRequest) and isinstance(response, AppendEntriesResponse)
+    ):
+        return ""
     entries = entries_text(request.prev_log_index + 1, request.last_new_index)
     did = "accepted" if response.success else "rejected"
     what = entries if request.entries else "a heartbeat"
@@ -55,9 +62,12 @@ def decision_text(event: Event) -> str:
 def action_text(event: Event) -> str:
     """Return what a server did in an event without messages, such as “applied x=1”, or an empty text."""
     command = event.command.text if event.command else "no value"
-    return {
+    place = f" at index {event.index}" if event.index else ""
+    return event.text or {
         EventKind.WRITE: f"received the command {command} from a client",
-        EventKind.APPLY: f"applied {command}",
+        EventKind.APPLY: f"applied {command}{place}",
+        EventKind.SNAPSHOT: f"received a snapshot up to entry {event.index} from its service",
+        EventKind.APPLY_SNAPSHOT: f"applied a snapshot up to entry {event.index}",
         EventKind.READ: f"answered a read request with {command}",
         EventKind.RESTART: "crashed and restarted",
     }.get(event.kind, "")

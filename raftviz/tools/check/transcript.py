@@ -4,10 +4,11 @@ from enum import StrEnum
 
 import attrs
 
-from raftviz.raft.log import Command
+from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
+    InstallSnapshotRequest,
     RequestVoteRequest,
     RequestVoteResponse,
 )
@@ -21,13 +22,26 @@ MOST_UNSEEN = 10
 """The number of entries, such as no-ops, that a leader may have appended without sending them."""
 
 
+@attrs.frozen
+class OtherMessage:
+    """A message that raftviz passes on without understanding it, with the program's name and values."""
+
+    name: str
+    values: str = ""
+    term: int = -1
+    """The term in the message, or -1 if it is unknown."""
+
+
+AnyMessage = RaftMessage | InstallSnapshotRequest | OtherMessage
+
+
 @attrs.frozen(eq=False)
 class SentMessage:
     """A message with its sender and receiver. Equal messages that were sent twice are two objects."""
 
     sender: int
     receiver: int
-    message: RaftMessage
+    message: AnyMessage
 
 
 class EventKind(StrEnum):
@@ -42,16 +56,22 @@ class EventKind(StrEnum):
     WRITE = "write"
     """A client gave ``Event.command`` to the server."""
     APPLY = "apply"
-    """The tested server applied ``Event.command``, or confirmed it to the client."""
+    """The program applied ``Event.command`` at ``Event.index``, or confirmed it to the client."""
+    SNAPSHOT = "snapshot"
+    """The service gave the program a snapshot up to ``Event.index``."""
+    APPLY_SNAPSHOT = "apply snapshot"
+    """The program gave the service a snapshot up to ``Event.index``."""
+    CALL = "call"
+    """The service called the program. ``Event.text`` says what the program did: “returned … from Start”."""
     READ = "read"
-    """The tested server answered a read request with the value that ``Event.command`` wrote."""
+    """The program answered a read request with the value that ``Event.command`` wrote."""
     RESTART = "restart"
-    """The tested server crashed and restarted."""
+    """The program crashed and restarted."""
 
 
 @attrs.frozen
 class Event:
-    """An event of one server. ``state`` is its state afterwards, and is None for the tested server."""
+    """An event of one server. ``state`` is its state afterwards, and is None for the program."""
 
     kind: EventKind
     server: int
@@ -60,14 +80,28 @@ class Event:
     sends: tuple[SentMessage, ...] = ()
     state: Server | None = None
     command: Command | None = None
+    index: int = 0
+    """The index of an entry or of the end of a snapshot, or 0 if it is unknown."""
+    text: str = ""
 
 
 @attrs.frozen
 class Transcript:
-    """The events in their order. If the program has made a mistake, the last event shows it."""
+    """The events in their order. If the program has made a mistake, the last event proves it."""
 
     size: int
     tested: int
+    """The server that runs the program. Among copies, it is the one that made the mistake."""
     first_term: int
     """The term in which the other servers begin, as followers with empty logs."""
     events: tuple[Event, ...]
+    begin: int = 0
+    """The position of the first event of the situation. The earlier events only prepare it."""
+    probe: int | None = None
+    """The position from which the events only find out the state of the tested server."""
+    guilty: int | None = None
+    """The position of the event in which the mistake happened. None means the last before the probe."""
+    lost: tuple[Entry, ...] = ()
+    """The entries that the tested server must have, and no longer has after the guilty event."""
+    has_copies: bool = False
+    """Whether all servers run the program."""
