@@ -8,6 +8,8 @@ from pathlib import Path
 
 import attrs
 
+from raftviz.tools.check.all_cases import all_cases, case_of
+from raftviz.tools.check.case import Case
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.learning import DialectError, learn
 from raftviz.tools.check.dialect.mapping_file import mapping_text
@@ -16,7 +18,7 @@ from raftviz.tools.check.judgement import Judgement, is_failure
 from raftviz.tools.check.maelstrom import maelstrom_program
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
 from raftviz.tools.check.report import Problem, Progress, Report, Verdict
-from raftviz.tools.check.situations.catalog import Situation, all_situations, situation_named
+from raftviz.tools.check.situations.catalog import Situation, situation_named
 from raftviz.tools.check.situations.outcome import Outcome, Result
 from raftviz.tools.check.situations.runner import run_situation
 from raftviz.tools.check.situations.steps import Need, Part
@@ -49,10 +51,12 @@ def check(
     cancelled: threading.Event | None = None,
     *,
     folder: Path | None = None,
+    longer_s: float = 0,
 ) -> Report:
     """Check a Go lab in a folder, or a command that runs in ``folder``. Raises CheckCancelledError.
 
-    ``mapping`` is the TOML text with which the user corrects the names of the fields.
+    ``mapping`` is the TOML text with which the user corrects the names of the fields. ``longer_s`` is
+    the additional time for random conversations.
     """
     cancelled = cancelled or threading.Event()
     opened: AbstractContextManager[Program]
@@ -63,7 +67,7 @@ def check(
         else:
             opened = maelstrom_program(target, folder, cancelled)
         with opened as program:
-            return check_program(program, mapping, on_progress, cancelled)
+            return check_program(program, mapping, on_progress, cancelled, longer_s=longer_s)
     except ProgramError as error:
         return _refusal(error)
 
@@ -73,6 +77,8 @@ def check_program(
     mapping: str = "",
     on_progress: Callable[[Progress], None] = lambda _: None,
     cancelled: threading.Event | None = None,
+    *,
+    longer_s: float = 0,
 ) -> Report:
     """Check a program that is ready to run. Setting ``cancelled`` must end its groups."""
     on_progress(Progress("Learning the messages of the program"))
@@ -80,7 +86,7 @@ def check_program(
         dialect = learn(program, mapping)
     except ProgramError as error:
         return _refusal(error, *program.remarks())
-    return judge(program, dialect, on_progress, cancelled)
+    return judge(program, dialect, on_progress, cancelled, longer_s=longer_s)
 
 
 def judge(
@@ -88,17 +94,20 @@ def judge(
     dialect: Dialect,
     on_progress: Callable[[Progress], None] = lambda _: None,
     cancelled: threading.Event | None = None,
+    *,
+    longer_s: float = 0,
 ) -> Report:
     """Put a program whose dialect is known into each situation."""
     has: dict[Need, bool] = dict.fromkeys(program.abilities, True)
     has |= {Part.HEARTBEATS: dialect.has_heartbeats, Part.ENTRIES: dialect.has_entries}
     lacking = [need for need in _MISSING if not has.get(need)]
-    possible = [one for one in all_situations() if one.needs.isdisjoint(lacking)]
+    cases = all_cases(program, longer_s)
+    possible = [one for one in cases if one.needs.isdisjoint(lacking)]
     outcomes = _run_all(possible, program, dialect, on_progress, cancelled or threading.Event())
     traits = frozenset(trait for runs in outcomes.values() for run in runs for trait in run.traits)
     judgement = Judgement(program.abilities, traits)
     judgement.add_all(outcomes)
-    for situation in all_situations():
+    for situation in cases:
         if missing := [need for need in lacking if need in situation.needs]:
             failure = dialect.failure if isinstance(missing[0], Part) else None
             judgement.omit(situation, str(failure or _MISSING[missing[0]]))
@@ -153,15 +162,15 @@ def _follower_timeouts_s(program: Program, dialect: Dialect, pace: Pace) -> list
 
 
 def _run_all(
-    situations: Sequence[Situation],
+    situations: Sequence[Case],
     program: Program,
     dialect: Dialect,
     on_progress: Callable[[Progress], None],
     cancelled: threading.Event,
-) -> dict[Situation, list[Outcome]]:
+) -> dict[Case, list[Outcome]]:
     pace = pace_of(program, dialect)
     # The situations that wait longest begin first.
-    order = sorted(situations, key=lambda one: -sum(step.waits for step in one.steps))
+    order = sorted(situations, key=lambda one: -one.waits)
     with ThreadPoolExecutor(program.parallel) as pool:
         futures = {one: pool.submit(run_until_sure, one, program, dialect, pace) for one in order}
         try:
@@ -176,15 +185,16 @@ def _run_all(
 
 
 def run_until_sure(
-    situation: Situation, program: Program, dialect: Dialect, pace: Pace
+    situation: Case | Situation, program: Program, dialect: Dialect, pace: Pace
 ) -> list[Outcome]:
     """Run a situation until the server passes it at once, or fails it twice.
 
     In real time, each further run waits longer, because the computer may be busy.
     """
+    case = situation if isinstance(situation, Case) else case_of(situation)
     outcomes: list[Outcome] = []
     for _ in range(_RUNS):
-        outcome = run_situation(situation, program, dialect, pace)
+        outcome = case.run(program, dialect, pace)
         outcomes.append(outcome)
         failures = sum(map(is_failure, outcomes))
         is_hopeless = outcome.error is not None and outcome.error.trouble is not Trouble.CRASH

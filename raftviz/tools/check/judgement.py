@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 
 import attrs
 
+from raftviz.tools.check.case import Case
 from raftviz.tools.check.program import Ability, ProgramError, Trouble
 from raftviz.tools.check.report import Finding, Omission, Problem, Report, Severity, Verdict
-from raftviz.tools.check.situations.catalog import Situation
 from raftviz.tools.check.situations.outcome import Outcome, Result, Trait
 
 _STOPS_A_VERDICT = (Trouble.CRASH, Trouble.HANG, Trouble.FLOOD, Trouble.NOT_UNDERSTOOD)
@@ -34,7 +34,7 @@ class Judgement:
     _omitted: dict[str, list[str]] = attrs.field(factory=dict, init=False)
     _unjudged: int = attrs.field(default=0, init=False)
 
-    def omit(self, situation: Situation, reason: str) -> None:
+    def omit(self, situation: Case, reason: str) -> None:
         """Note that a situation was not judged."""
         self._omitted.setdefault(reason, []).append(situation.id)
 
@@ -42,7 +42,7 @@ class Judgement:
         """Note a trouble, once."""
         self._problems.setdefault(str(error), Problem(error.trouble, str(error), error.lines))
 
-    def add_all(self, outcomes: Mapping[Situation, Sequence[Outcome]]) -> None:
+    def add_all(self, outcomes: Mapping[Case, Sequence[Outcome]]) -> None:
         """Judge the situations by the outcomes of their runs."""
         failed = {one.id for one, runs in outcomes.items() if sum(map(is_failure, runs)) > 1}
         for situation, runs in outcomes.items():
@@ -62,7 +62,7 @@ class Judgement:
                 self._unjudged += 1
                 self.omit(situation, last.sentence)
 
-    def _add_finding(self, situation: Situation, outcome: Outcome) -> None:
+    def _add_finding(self, situation: Case, outcome: Outcome) -> None:
         """One mistake often shows in several situations.
 
         So a rule has at most one fault and one note, and a crash with the same message is named once.
@@ -75,7 +75,7 @@ class Judgement:
         )
         self._findings[key] = min(self._findings.get(key, finding), finding, key=_rank)
 
-    def _finding(self, situation: Situation, outcome: Outcome) -> Finding:
+    def _finding(self, situation: Case, outcome: Outcome) -> Finding:
         severity, sentence, variant = situation.severity, outcome.sentence, situation.variant
         lines: tuple[str, ...] = ()
         trait = situation.harmless_without

@@ -24,6 +24,15 @@ class Severity(StrEnum):
     NOTE = "note"
 
 
+class LabPart(StrEnum):
+    """A part of the lab, in the order in which students write them."""
+
+    ELECTIONS = "elections"
+    LOG = "log"
+    PERSISTENCE = "persistence"
+    SNAPSHOTS = "snapshots"
+
+
 @attrs.frozen
 class Finding:
     """A rule that the program broke each time in a situation."""

@@ -7,6 +7,7 @@ import pytest
 
 from raftviz.raft.messages import RequestVoteRequest
 from raftviz.tools.check import check
+from raftviz.tools.check.all_cases import case_of
 from raftviz.tools.check.dialect.dialect import MessagePart
 from raftviz.tools.check.dialect.learning import learn
 from raftviz.tools.check.judgement import Judgement
@@ -31,7 +32,7 @@ def troubled(trouble, **changes):
 
 def report_with(runs, abilities=(), traits=(), others=PASSED):
     judgement = Judgement(frozenset(abilities), frozenset(traits))
-    judgement.add_all({one: runs.get(one.id, [others]) for one in all_situations()})
+    judgement.add_all({case_of(one): runs.get(one.id, [others]) for one in all_situations()})
     return judgement.report("")
 
 
@@ -127,13 +128,11 @@ def test_too_few_reached_situations_give_no_verdict():
         ([troubled(Trouble.HANG)], True, 1),
     ],
 )
-def test_a_situation_is_repeated_only_while_the_result_is_in_doubt(
-    monkeypatch, outcomes, is_exact, count
-):
+def test_a_situation_is_repeated_only_while_the_result_is_in_doubt(outcomes, is_exact, count):
     following = chain(outcomes, repeat(outcomes[-1]))
-    monkeypatch.setattr(check, "run_situation", lambda *_: next(following))
+    case = attrs.evolve(case_of(situation_named("gap")), run=lambda *_: next(following))
     pace = Pace(1, 2, 6, is_exact)
-    assert len(check.run_until_sure(situation_named("gap"), None, None, pace)) == count
+    assert len(check.run_until_sure(case, None, None, pace)) == count
 
 
 @pytest.mark.slow

@@ -1,0 +1,39 @@
+"""The list of everything that a check tries."""
+
+from functools import partial
+
+from raftviz.tools.check.case import Case, part_of
+from raftviz.tools.check.program import Ability, Program
+from raftviz.tools.check.report import LabPart
+from raftviz.tools.check.situations.catalog import Situation, all_situations
+from raftviz.tools.check.situations.runner import run_situation
+
+
+def all_cases(program: Program, longer_s: float = 0) -> list[Case]:  # noqa: ARG001
+    """Return the cases for this kind of program, in the order of the report.
+
+    ``longer_s`` is the additional time for random conversations.
+    """
+    return [
+        *map(case_of, all_situations()),
+    ]
+
+
+def case_of(situation: Situation) -> Case:
+    """Return the case for a situation of the catalog."""
+    restarts = Ability.RESTART in situation.needs
+    return Case(
+        situation.id,
+        situation.title,
+        situation.rule,
+        situation.severity,
+        LabPart.PERSISTENCE if restarts else part_of(situation.rule),
+        partial(run_situation, situation),
+        situation.needs,
+        sum(step.waits for step in situation.steps),
+        situation.relies_on,
+        situation.variant,
+        situation.remark,
+        situation.harmless_without,
+        situation.harmless_with,
+    )

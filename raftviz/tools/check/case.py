@@ -1,0 +1,51 @@
+"""What a check needs to know about a situation of any kind, to run it and to judge it."""
+
+from collections.abc import Callable, Sequence
+
+import attrs
+
+from raftviz.tools.check.dialect.dialect import Dialect
+from raftviz.tools.check.program import Ability, Program
+from raftviz.tools.check.report import LabPart, Severity
+from raftviz.tools.check.situations.outcome import Outcome, Trait
+from raftviz.tools.check.situations.steps import Need
+from raftviz.tools.check.situations.trial import Pace
+
+Run = Callable[[Program, Dialect, Pace], Outcome]
+"""Runs a situation once, in any thread. It raises only CheckCancelledError."""
+
+_ELECTION_RULES = frozenset(
+    {"start-election", "win", "count-votes", "late-vote", "step-down", "voted-for", "vote-once"}
+    | {"follow-leader", "refuse-old-leader", "refuse-old-candidate", "hear-leader", "heartbeat"}
+    | {"grant-vote", "up-to-date"}
+)
+
+
+@attrs.frozen(eq=False)
+class Case:
+    """A situation, and what it means if the program fails it twice."""
+
+    id: str
+    title: str
+    rule: str
+    """The id of the rule in the rule book."""
+    severity: Severity
+    part: LabPart
+    run: Run
+    needs: frozenset[Need] = frozenset()
+    waits: float = 0
+    """Roughly how many election timeouts a run takes. The longest cases begin first."""
+    relies_on: Sequence[str] = ()
+    """If the program fails one of these cases, a failure here can have that cause, and says nothing."""
+    variant: str = ""
+    remark: str = ""
+    """Why the mistake is harmless, if it is only a note."""
+    harmless_without: Trait | None = None
+    harmless_with: Ability | None = None
+
+
+def part_of(rule: str) -> LabPart:
+    """Return the part of the lab that a rule of Figure 2 belongs to."""
+    if rule == "persist-first":
+        return LabPart.PERSISTENCE
+    return LabPart.ELECTIONS if rule in _ELECTION_RULES else LabPart.LOG
