@@ -77,7 +77,8 @@ def copy_lab(repository, year=2023):
     edit(raft, r"\*Persister", "*tester.Persister")
     edit(raft, r"\) \*Raft \{", ') interface{} {\ntester.Annotate("S", "starts", "")')
     edit(package / "troubles.go", '"time"', '"time"\n"6.5840/raftapi"')
-    for file in (raft, package / "troubles.go"):
+    edit(package / "snapshot.go", "package raft", 'package raft\nimport "6.5840/raftapi"')
+    for file in (raft, package / "troubles.go", package / "snapshot.go"):
         edit(file, "ApplyMsg", "raftapi.ApplyMsg")
     (src / "tester1" / "annotation.go").write_text(_ANNOTATIONS, "utf-8")
     if year > 2025:

@@ -4,4 +4,8 @@ type ApplyMsg struct {
 	Command      interface{}
 	CommandIndex int
 	CommandValid bool
+
+	Snapshot                    []byte
+	SnapshotIndex, SnapshotTerm int
+	SnapshotValid               bool
 }

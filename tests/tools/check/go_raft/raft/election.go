@@ -15,7 +15,7 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 	rf.misbehaveInHandler()
 	rf.seeTerm(args.Term)
 	reply.Term = rf.term
-	lastTerm := rf.log[rf.lastIndex()].Term
+	lastTerm := rf.entry(rf.lastIndex()).Term
 	isUpToDate := args.LastLogTerm > lastTerm || args.LastLogTerm == lastTerm && args.LastLogIndex >= rf.lastIndex()
 	if on("longer-log-wins") {
 		isUpToDate = args.LastLogIndex >= rf.lastIndex()
@@ -35,7 +35,7 @@ func (rf *Raft) campaign() {
 	}
 	rf.persist()
 	rf.resetTimer()
-	args := RequestVoteArgs{rf.term, rf.me, rf.lastIndex(), rf.log[rf.lastIndex()].Term}
+	args := RequestVoteArgs{rf.term, rf.me, rf.lastIndex(), rf.entry(rf.lastIndex()).Term}
 	for peer := range rf.peers {
 		if peer != rf.me || on("call-self") {
 			go rf.requestVote(peer, args)
@@ -68,7 +68,7 @@ func (rf *Raft) countVote(args RequestVoteArgs, reply RequestVoteReply) {
 		rf.role, rf.deadline = leader, time.Now()
 		rf.nextIndex, rf.matchIndex = make([]int, len(rf.peers)), make([]int, len(rf.peers))
 		for i := range rf.peers {
-			rf.nextIndex[i] = len(rf.log)
+			rf.nextIndex[i] = rf.lastIndex() + 1
 		}
 		if on("no-op") {
 			rf.log = append(rf.log, Entry{rf.term, NoOp{rf.me}})

@@ -33,8 +33,8 @@ type Entry struct {
 type NoOp struct{ Leader int }
 
 type savedState struct {
-	Term, VotedFor int
-	Log            []Entry
+	Term, VotedFor, Base int
+	Log                  []Entry
 }
 
 type Raft struct {
@@ -46,9 +46,11 @@ type Raft struct {
 	isKilled  bool
 
 	term, votedFor        int
-	log                   []Entry // The entry at index 0 is a placeholder.
+	log                   []Entry // It begins with the snapshot's last entry, or a placeholder.
+	base                  int     // the index of log[0]
+	snapshot              []byte
 	role, votes           int
-	commitIndex           int
+	commitIndex, applied  int
 	nextIndex, matchIndex []int
 	deadline              time.Time
 }
@@ -60,6 +62,7 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 	var saved savedState
 	if labgob.NewDecoder(bytes.NewReader(persister.ReadRaftState())).Decode(&saved) == nil {
 		rf.term, rf.votedFor, rf.log = saved.Term, saved.VotedFor, saved.Log
+		rf.restoreSnapshot(saved.Base)
 	}
 	rf.resetTimer()
 	rf.misbehaveAtStart(applyCh)
@@ -67,7 +70,8 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 		go rf.sleepUntilDeadlines()
 	}
 	if !on("unfinished") {
-		go rf.run(applyCh)
+		go rf.run()
+		go rf.apply(applyCh)
 	}
 	return rf
 }
@@ -78,6 +82,12 @@ func (rf *Raft) Kill() {
 	if !on("locked-after-kill") {
 		rf.mu.Unlock()
 	}
+}
+
+func (rf *Raft) GetState() (int, bool) {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	return rf.term, rf.role == leader
 }
 
 func (rf *Raft) Start(command interface{}) (int, int, bool) {
@@ -94,8 +104,8 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 	return rf.lastIndex(), rf.term, true
 }
 
-func (rf *Raft) run(applyCh chan ApplyMsg) {
-	for applied := 0; ; time.Sleep(10 * time.Millisecond) {
+func (rf *Raft) run() {
+	for ; ; time.Sleep(10 * time.Millisecond) {
 		rf.mu.Lock()
 		if rf.isKilled {
 			rf.mu.Unlock()
@@ -111,21 +121,45 @@ func (rf *Raft) run(applyCh chan ApplyMsg) {
 				rf.campaign()
 			}
 		}
-		for ; applied < rf.commitIndex && applied < rf.lastIndex(); applied++ {
-			applyCh <- ApplyMsg{Command: rf.log[applied+1].Command, CommandIndex: applied + 1, CommandValid: true}
-		}
 		rf.mu.Unlock()
 	}
 }
 
-func (rf *Raft) lastIndex() int { return len(rf.log) - 1 }
+func (rf *Raft) apply(applyCh chan ApplyMsg) {
+	for ; ; time.Sleep(10 * time.Millisecond) {
+		rf.mu.Lock()
+		for !rf.isKilled && rf.applied < rf.commitIndex && rf.applied < rf.lastIndex() {
+			message := rf.nextMessage()
+			rf.mu.Unlock()
+			applyCh <- message
+			rf.mu.Lock()
+		}
+		isKilled := rf.isKilled
+		rf.mu.Unlock()
+		if isKilled {
+			return
+		}
+	}
+}
+
+func (rf *Raft) nextMessage() ApplyMsg {
+	if rf.applied < rf.base {
+		return rf.snapshotMessage()
+	}
+	rf.applied++
+	return ApplyMsg{Command: rf.entry(rf.applied).Command, CommandIndex: rf.applied, CommandValid: true}
+}
+
+func (rf *Raft) entry(index int) Entry { return rf.log[index-rf.base] }
+
+func (rf *Raft) lastIndex() int { return rf.base + len(rf.log) - 1 }
 
 func (rf *Raft) resetTimer() {
 	rf.deadline = time.Now().Add(time.Duration(300+rf.random.Intn(300)) * time.Millisecond)
 }
 
 func (rf *Raft) persist() {
-	saved := savedState{rf.term, rf.votedFor, rf.log}
+	saved := savedState{rf.term, rf.votedFor, rf.base, rf.log}
 	if on("vote-not-saved") {
 		saved.VotedFor = noVote
 	}
@@ -135,9 +169,9 @@ func (rf *Raft) persist() {
 	var encoded bytes.Buffer
 	labgob.NewEncoder(&encoded).Encode(saved)
 	if on("save-after-responding") {
-		go rf.persister.Save(encoded.Bytes(), nil)
+		go rf.persister.Save(encoded.Bytes(), rf.snapshot)
 	} else if !on("nothing-saved") {
-		rf.persister.Save(encoded.Bytes(), nil)
+		rf.persister.Save(encoded.Bytes(), rf.snapshot)
 	}
 }
 

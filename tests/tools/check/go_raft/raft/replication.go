@@ -28,22 +28,23 @@ func (rf *Raft) AppendEntries(args AppendEntriesArgs, reply *AppendEntriesReply)
 	if on("heartbeat-clears-vote") {
 		rf.votedFor = noVote
 	}
+	args = rf.afterSnapshot(args)
 	if on("heartbeat-unchecked") && len(args.Entries) == 0 {
 		reply.Success = true
 	} else if args.PrevLogIndex > rf.lastIndex() {
-		reply.RetryIndex = len(rf.log)
+		reply.RetryIndex = rf.lastIndex() + 1
 		return
-	} else if rf.log[args.PrevLogIndex].Term != args.PrevLogTerm && !on("previous-term-unchecked") {
+	} else if rf.entry(args.PrevLogIndex).Term != args.PrevLogTerm && !on("previous-term-unchecked") {
 		reply.RetryIndex = args.PrevLogIndex
 		return
 	}
 	if on("always-truncate") {
-		rf.log = rf.log[:args.PrevLogIndex+1]
+		rf.log = rf.log[:args.PrevLogIndex+1-rf.base]
 	}
 	for i, entry := range args.Entries {
 		index := args.PrevLogIndex + 1 + i
-		if index > rf.lastIndex() || rf.log[index].Term != entry.Term && !on("keep-conflicts") {
-			rf.log = append(rf.log[:index], entry)
+		if index > rf.lastIndex() || rf.entry(index).Term != entry.Term && !on("keep-conflicts") {
+			rf.log = append(rf.log[:index-rf.base], entry)
 		}
 	}
 	rf.persist()
@@ -60,9 +61,11 @@ func (rf *Raft) AppendEntries(args AppendEntriesArgs, reply *AppendEntriesReply)
 func (rf *Raft) replicate() {
 	rf.deadline = time.Now().Add(50 * time.Millisecond)
 	for peer, next := range rf.nextIndex {
-		if peer != rf.me {
-			entries := append([]Entry{}, rf.log[next:]...)
-			go rf.sendEntries(peer, AppendEntriesArgs{rf.term, rf.me, next - 1, rf.log[next-1].Term, rf.commitIndex, entries})
+		if peer != rf.me && next <= rf.base {
+			go rf.sendSnapshot(peer, rf.snapshotArgs())
+		} else if peer != rf.me {
+			entries := append([]Entry{}, rf.log[next-rf.base:]...)
+			go rf.sendEntries(peer, AppendEntriesArgs{rf.term, rf.me, next - 1, rf.entry(next - 1).Term, rf.commitIndex, entries})
 		}
 	}
 }
@@ -105,7 +108,7 @@ func (rf *Raft) sendEntries(peer int, args AppendEntriesArgs) {
 			}
 		}
 		hasMajority := copies > len(rf.peers)/2 || on("commit-with-minority") && copies > 1
-		if hasMajority && (rf.log[index].Term == rf.term || on("commit-old-terms")) {
+		if hasMajority && (rf.entry(index).Term == rf.term || on("commit-old-terms")) {
 			rf.commitIndex = index
 		}
 	}
