@@ -7,12 +7,13 @@ from functools import cache
 import attrs
 
 from raftviz.resources import asset_path
+from raftviz.tools.check.lab_part import LabPart
 from raftviz.tools.check.program import Ability
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.actions import ACTIONS
 from raftviz.tools.check.situations.expectations import EXPECTATIONS
 from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError, Trait
-from raftviz.tools.check.situations.steps import Need, Step, StepForm
+from raftviz.tools.check.situations.steps import Need, Part, Step, StepForm
 from raftviz.tools.check.situations.timer_expectations import TIMER_EXPECTATIONS
 from raftviz.tools.check.situations.trial import Trial
 
@@ -85,6 +86,13 @@ class Situation:
     def needs(self) -> frozenset[Need]:
         """What raftviz and the program must be able to do."""
         return frozenset[Need]().union(*(step.needs for step in self.steps))
+
+    @property
+    def part(self) -> LabPart:
+        """The latest part of the lab that the steps need."""
+        if Ability.RESTART in self.needs:
+            return LabPart.PERSISTENCE
+        return LabPart.LOG if Part.ENTRIES in self.needs else LabPart.ELECTIONS
 
 
 @cache
