@@ -5,6 +5,7 @@ from enum import StrEnum
 import attrs
 
 from raftviz.tools.check.program import ProgramError
+from raftviz.tools.check.report import Severity
 from raftviz.tools.check.transcript import Transcript
 
 
@@ -54,3 +55,9 @@ class Outcome:
     has_begun: bool = True
     """Whether the run got past the opening that all situations share."""
     traits: frozenset[Trait] = frozenset()
+    rule: str = ""
+    """The rule that the server broke, if it is not the rule of the situation."""
+    severity: Severity | None = None
+    """The severity, if it is not that of the situation."""
+    lines: tuple[str, ...] = ()
+    """More evidence, such as the lines of the program that wait for each other."""
