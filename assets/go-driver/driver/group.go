@@ -50,6 +50,9 @@ type group struct {
 	outputs []output
 	calls   map[int]*call
 	lastID  int
+
+	habits       map[int]habits
+	serviceCalls []*serviceCall
 }
 
 // Run serves raftviz until the process ends. It needs the lab's function Make, and a nil *Raft.
@@ -76,7 +79,7 @@ func Run(t *testing.T, makeRaft, raft any) {
 
 func (g *group) serve(batches <-chan []command) {
 	g.began, g.hasOutput = time.Now(), make(chan struct{}, 1)
-	g.servers, g.calls = map[int]*server{}, map[int]*call{}
+	g.servers, g.calls, g.habits = map[int]*server{}, map[int]*call{}, map[int]habits{}
 	for batch := range batches {
 		fields := map[string]any{}
 		for _, next := range batch {
@@ -111,6 +114,9 @@ func (g *group) execute(c command, fields map[string]any) {
 		data, hasSaved := target.kill()
 		g.settle()
 		labSync.IgnoreExistingMutexes()
+		g.guard.Lock()
+		g.outputs = append(g.outputs, output{Sender: c.Server, Service: "restarted", Body: facts{"index": len(decodeSnapshot(data.snapshot))}})
+		g.guard.Unlock()
 		g.servers[c.Server], fields["has_saved"] = g.start(c.Server, data), hasSaved
 	case "request":
 		if target != nil {
@@ -128,8 +134,19 @@ func (g *group) execute(c command, fields map[string]any) {
 		}
 	case "write":
 		if target != nil {
-			go target.call("Start", reflect.ValueOf(c.Value))
+			go target.write(false, c.Value)
 		}
+	case "serve":
+		g.setHabits(c.Server, c.Habits)
+	case "snapshot":
+		g.guard.Lock()
+		go target.takeSnapshot(false, target.values[:min(c.Value, len(target.values))])
+		g.guard.Unlock()
+	case "get_state":
+		go target.getState(false)
+	case "saved":
+		data := target.saved()
+		fields["saved"] = facts{"state_size": len(data.state), "size": len(data.snapshot), "values": decodeSnapshot(data.snapshot)}
 	case "wait":
 		fields["outputs"] = g.wait(c.Duration)
 	}

@@ -37,6 +37,7 @@ type command struct {
 	ID       int
 	Value    int
 	Duration time.Duration
+	Habits   habits
 }
 
 type output struct {
@@ -46,7 +47,7 @@ type output struct {
 	Body     any    `json:"body"`
 	ID       int    `json:"id,omitempty"`
 	ReplyTo  int    `json:"reply_to,omitempty"`
-	Applied  int    `json:"applied,omitempty"`
+	Service  string `json:"service,omitempty"`
 }
 
 var (

@@ -5,6 +5,7 @@
 package driver
 
 import (
+	"bytes"
 	"fmt"
 	"reflect"
 	"strings"
@@ -25,6 +26,7 @@ type server struct {
 	raft     reflect.Value
 	atOutput savedData
 	isKilled bool
+	values   []int // the state of the service
 }
 
 func (g *group) start(number int, data savedData) *server {
@@ -36,11 +38,7 @@ func (g *group) start(number int, data savedData) *server {
 	s := &server{group: g, number: number, since: time.Now(), atOutput: data, isReady: make(chan struct{})}
 	s.persister = reflect.New(kind.In(2).Elem())
 	if len(data.state)+len(data.snapshot) > 0 {
-		save := s.persister.MethodByName("Save")
-		if !save.IsValid() {
-			save = s.persister.MethodByName("SaveStateAndSnapshot")
-		}
-		save.Call([]reflect.Value{reflect.ValueOf(data.state), reflect.ValueOf(data.snapshot)})
+		s.restore(data)
 	}
 	ends := make([]*labrpc.ClientEnd, g.size)
 	for i := range ends {
@@ -49,7 +47,7 @@ func (g *group) start(number int, data savedData) *server {
 		})
 	}
 	applied := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, kind.In(3).Elem()), 0)
-	go s.drain(applied)
+	go s.read(applied, decodeSnapshot(data.snapshot))
 	go func() {
 		me := reflect.ValueOf(number - 1).Convert(kind.In(1))
 		raft := g.make.Call([]reflect.Value{reflect.ValueOf(ends), me, s.persister, applied})[0]
@@ -64,12 +62,25 @@ func (g *group) start(number int, data savedData) *server {
 	return s
 }
 
+func (s *server) restore(data savedData) {
+	values := []reflect.Value{reflect.ValueOf(data.state), reflect.ValueOf(data.snapshot)}
+	for _, name := range []string{"Save", "SaveStateAndSnapshot"} {
+		if save := s.persister.MethodByName(name); save.IsValid() {
+			save.Call(values)
+			return
+		}
+	}
+	s.persister.MethodByName("SaveRaftState").Call(values[:1])
+	s.persister.MethodByName("SaveSnapshot").Call(values[1:])
+}
+
 // call calls a method of the server, if it exists.
-func (s *server) call(name string, values ...reflect.Value) {
+func (s *server) call(name string, values ...reflect.Value) []reflect.Value {
 	<-s.isReady
 	if method := s.raft.MethodByName(name); method.IsValid() {
-		method.Call(values)
+		return method.Call(values)
 	}
+	return nil
 }
 
 // handler returns the method for a name such as "Raft.RequestVote".
@@ -119,23 +130,14 @@ func (s *server) send(receiver int, encoded []byte, c *call) {
 	}
 }
 
-func (s *server) drain(applied reflect.Value) {
-	for {
-		message, ok := applied.Recv()
-		if !ok {
-			return
-		}
-		if message = reflect.Indirect(message); message.FieldByName("CommandValid").Bool() {
-			if value, ok := message.FieldByName("Command").Interface().(int); ok && value != 0 {
-				s.emit(output{Applied: value}, nil)
-			}
-		}
-	}
-}
-
 func (s *server) saved() savedData {
 	read := func(name string) []byte { return s.persister.MethodByName(name).Call(nil)[0].Bytes() }
-	return savedData{read("ReadRaftState"), read("ReadSnapshot")}
+	for { // The server can save between the two calls.
+		data := savedData{read("ReadRaftState"), read("ReadSnapshot")}
+		if len(data.snapshot) == 0 || bytes.Equal(data.state, read("ReadRaftState")) {
+			return data
+		}
+	}
 }
 
 // emit passes an output to raftviz, and returns whether the server lives. A request comes with its call.
@@ -154,7 +156,7 @@ func (s *server) emit(out output, c *call) bool {
 	out.Sender, s.atOutput = s.number, data
 	g.outputs = append(g.outputs, out)
 	if len(g.outputs) > mostOutputs || len(g.calls) > mostCalls {
-		if out.Applied != 0 {
+		if out.Service != "" {
 			fail("flood", "applies commands without a pause")
 		}
 		fail("flood", "sends requests without a pause")

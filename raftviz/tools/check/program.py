@@ -35,6 +35,8 @@ class Ability(StrEnum):
     """Clients can read a value."""
     DUPLICATE = "duplicate"
     """A response can arrive twice."""
+    SERVICE = "service"
+    """raftviz plays the service above each server. The groups are ``LabGroup`` objects."""
     EXACT_TIME = "exact-time"
     """The time is virtual, so a busy computer does not delay the program."""
 
@@ -61,6 +63,8 @@ class Applied:
 
     server: int
     command: Command
+    index: int | None = attrs.field(default=None, eq=False)
+    """The index of the entry, if the program reports it."""
 
 
 @attrs.frozen
@@ -93,9 +97,18 @@ class Trouble(StrEnum):
 class ProgramError(Exception):
     """A program cannot continue. The message is one sentence, and ``lines`` are the program's last lines."""
 
-    def __init__(self, trouble: Trouble, sentence: str, lines: Sequence[str] = ()) -> None:
+    def __init__(
+        self,
+        trouble: Trouble,
+        sentence: str,
+        lines: Sequence[str] = (),
+        *,
+        is_diagnosed: bool = False,
+    ) -> None:
         super().__init__(sentence)
         self.trouble, self.lines = trouble, tuple(lines)
+        self.is_diagnosed = is_diagnosed
+        """Whether a hang is certain, and the sentence names the program's lines."""
 
 
 class CheckCancelledError(Exception):

@@ -14,6 +14,13 @@ import attrs
 from raftviz.raft.log import Command
 from raftviz.tools.check.child_process import ChildProcess, LineQueue
 from raftviz.tools.check.go_lab import stacks
+from raftviz.tools.check.go_lab.service import (
+    EVENT_TYPES,
+    EntryApplied,
+    Saved,
+    Service,
+    ServiceEvent,
+)
 from raftviz.tools.check.program import (
     Applied,
     Envelope,
@@ -40,7 +47,7 @@ class StoppedTimeError(ProgramError):
     """A lab stops the virtual time. It may work in real time."""
 
     def __init__(self, hang: ProgramError) -> None:
-        super().__init__(hang.trouble, str(hang), hang.lines)
+        super().__init__(hang.trouble, str(hang), hang.lines, is_diagnosed=hang.is_diagnosed)
 
 
 @attrs.frozen
@@ -76,14 +83,18 @@ class LabGroup:
         self._error: ProgramError | None = None
         self._virtual_s, self._began_s = 0.0, time.monotonic()
         self._lines = LineQueue(lab.cancelled)
-        environment = os.environ | {
-            "GODEBUG": "asynctimerchan=0",  # synctest needs the timers of Go 1.23.
-            "GOGC": "300",
-            "GOMAXPROCS": "1" if lab.is_virtual else "2",
-            "GOTRACEBACK": "single",
-            "RAFTVIZ_SERVERS": str(size),
-            "RAFTVIZ_TIME": "virtual" if lab.is_virtual else "real",
-        }
+        environment = (
+            os.environ
+            | {
+                "GODEBUG": "asynctimerchan=0",  # synctest needs the timers of Go 1.23.
+                "GOGC": "300",
+                "GOMAXPROCS": "1" if lab.is_virtual else "2",
+                "GORACE": "log_path=race",  # A build with -race writes its reports to the group's folder.
+                "GOTRACEBACK": "single",
+                "RAFTVIZ_SERVERS": str(size),
+                "RAFTVIZ_TIME": "virtual" if lab.is_virtual else "real",
+            }
+        )
         try:
             self._child = ChildProcess([str(lab.file)], self._lines, folder, environment)
         except OSError as error:
@@ -127,8 +138,8 @@ class LabGroup:
         return id_
 
     def lose(self, request: Envelope) -> None:
-        """Let a call return false after some milliseconds."""
-        self._commands.append({"do": "lose", "id": request.id})
+        """Let the call of a request, or of a response, return false after some milliseconds."""
+        self._commands.append({"do": "lose", "id": request.reply_to or request.id})
 
     def write(self, server: int, command: Command) -> None:
         """Call ``Start``."""
@@ -141,13 +152,32 @@ class LabGroup:
     def wait(self, seconds: float) -> list[Output]:
         """Return the outputs as soon as there is one. After ``seconds``, return none."""
         end_s = self.time_s + seconds
-        while True:
-            left_ns = max(0, round((end_s - self.time_s) * 1e9))
-            self._commands.append({"do": "wait", "duration": left_ns})
-            printed = self._exchange()["outputs"] or []
-            outputs = [output for fields in printed if (output := _output(fields))]
-            if outputs or not printed:
+        while seen := self.observe(end_s - self.time_s):
+            if outputs := [output for one in seen if (output := _plain(one))]:
                 return outputs
+        return []
+
+    def observe(self, seconds: float) -> list[Envelope | ServiceEvent]:
+        """Like ``wait``, but return all that the services see."""
+        self._commands.append({"do": "wait", "duration": max(0, round(seconds * 1e9))})
+        return [*map(_output, self._exchange()["outputs"] or [])]
+
+    def serve(self, server: int, service: Service) -> None:
+        """Change the service of a server, also for its restarts. It then reports the results of calls."""
+        self._commands.append({"do": "serve", "server": server, "habits": service.habits()})
+
+    def get_state(self, server: int) -> None:
+        """Call ``GetState``. ``observe`` returns the result, if ``serve`` was called."""
+        self._commands.append({"do": "get_state", "server": server})
+
+    def snapshot(self, server: int, index: int) -> None:
+        """Call ``Snapshot`` beside the reader, for an index that the service has received."""
+        self._commands.append({"do": "snapshot", "server": server, "value": index})
+
+    def saved(self, server: int) -> Saved:
+        """Return what the server's persister contains now."""
+        self._commands.append({"do": "saved", "server": server})
+        return Saved(**self._exchange()["saved"])
 
     def last_lines(self) -> list[str]:
         """Return the last lines that the lab has printed."""
@@ -221,10 +251,15 @@ class LabGroup:
             raise StoppedTimeError(stacks.busy_error(loops, self.last_lines()))
 
 
-def _output(fields: dict[str, Any]) -> Output | None:
-    if "applied" in fields:
-        command = command_of(fields["applied"])
-        return None if command is None else Applied(fields["sender"], command)
+def _plain(output: Envelope | ServiceEvent) -> Output | None:
+    if isinstance(output, EntryApplied) and (command := command_of(output.value)):
+        return Applied(output.server, command, output.index)
+    return output if isinstance(output, Envelope) else None
+
+
+def _output(fields: dict[str, Any]) -> Envelope | ServiceEvent:
+    if "service" in fields:
+        return EVENT_TYPES[fields["service"]](fields["sender"], **fields["body"])
     if not isinstance(fields["body"], dict):
         sentence = f"The message {fields['type']} is not a struct."
         raise ProgramError(Trouble.NOT_UNDERSTOOD, sentence)

@@ -30,7 +30,7 @@ class LabProgram:
 
     def __init__(self, lab: LabExecutable) -> None:
         exact_time = [Ability.EXACT_TIME] if lab.is_virtual else []
-        self.abilities = frozenset({Ability.RESTART, Ability.APPLY, *exact_time})
+        self.abilities = frozenset({Ability.RESTART, Ability.APPLY, Ability.SERVICE, *exact_time})
         self.parallel = 2 if lab.is_virtual else 4
         self._lab = lab
         self._groups: set[LabGroup] = set()

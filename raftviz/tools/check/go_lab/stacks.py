@@ -94,13 +94,23 @@ def hang_error(cause: str, goroutines: Sequence[Goroutine], lines: Sequence[str]
         f"{one.place}: a goroutine waits ({'mutex' if one.is_locking else one.state.removesuffix(' (durable)')})"
         for one in own
     }
-    return ProgramError(Trouble.HANG, sentence, [*lines[-SHOWN_LINES // 2 :], *sorted(waits)])
+    return ProgramError(
+        Trouble.HANG,
+        sentence,
+        [*lines[-SHOWN_LINES // 2 :], *sorted(waits)],
+        is_diagnosed=".go:" in cause,
+    )
 
 
 def busy_error(goroutines: Sequence[Goroutine], lines: Sequence[str]) -> ProgramError:
     """Describe a loop that uses the processor and never waits."""
     at = _at(goroutines)
-    return ProgramError(Trouble.HANG, f"The program hangs: a loop{at} runs without a pause.", lines)
+    return ProgramError(
+        Trouble.HANG,
+        f"The program hangs: a loop{at} runs without a pause.",
+        lines,
+        is_diagnosed=bool(at),
+    )
 
 
 def _at(goroutines: Sequence[Goroutine]) -> str:

@@ -1,0 +1,110 @@
+"""Watch what arrives on ``applyCh`` of all servers: each committed entry, once and in order."""
+
+from collections import defaultdict
+
+from raftviz.tools.check.go_lab.service import (
+    EntryApplied,
+    Restarted,
+    ServiceEvent,
+    SnapshotApplied,
+    Started,
+)
+from raftviz.tools.check.program import command_of
+from raftviz.tools.check.situations.outcome import MistakeError
+
+
+class ServerMistakeError(MistakeError):
+    """A mistake of one server in a cluster. The sentence is complete."""
+
+    def __init__(self, server: int, sentence: str) -> None:
+        super().__init__(sentence)
+        self.server = server
+
+
+class ApplyError(ServerMistakeError):
+    """The service has received something wrong, which violates safety in any situation."""
+
+
+def value_text(value: int) -> str:
+    """Return the command for which a value stands."""
+    command = command_of(value)
+    return command.text if command else "no command"
+
+
+class ApplyWatcher:
+    """Follows the services. ``see`` raises ApplyError."""
+
+    def __init__(self) -> None:
+        self.last: defaultdict[int, int] = defaultdict(int)
+        """The index up to which each service has the entries."""
+        self.values: dict[int, int] = {}
+        """The value that was applied at each index."""
+        self.started: dict[int, Started] = {}
+        """The latest result of ``Start`` for each value. Only one leader may get a value."""
+        self._first: dict[int, int] = {}
+        self._repeatable: defaultdict[int, int] = defaultdict(int)
+
+    def has(self, server: int, value: int) -> bool:
+        """Return whether a service has received a value, as an entry or in a snapshot."""
+        return any(at <= self.last[server] and one == value for at, one in self.values.items())
+
+    def see(self, event: ServiceEvent) -> None:
+        """Note an event."""
+        match event:
+            case EntryApplied():
+                self._see_entry(event)
+            case SnapshotApplied():
+                self._see_snapshot(event)
+            case Restarted():
+                self.last[event.server], self._repeatable[event.server] = event.index, 0
+            case Started():
+                self.started[event.value] = event
+
+    def _see_entry(self, entry: EntryApplied) -> None:
+        server, index, last = entry.server, entry.index, self.last[entry.server]
+        if (index == 0 and not entry.value) or 0 < index <= self._repeatable[server]:
+            return
+        sent = f"S{server} sent entry {index} ({value_text(entry.value)}) on applyCh"
+        if index > last + 1:
+            raise ApplyError(server, f"{sent}, but the service had not received entry {last + 1}.")
+        if index < 1:
+            raise ApplyError(server, f"{sent}, but the first index of a log is 1.")
+        if index <= last:
+            raise ApplyError(server, f"{sent}, but the service already had entry {last}.")
+        known = self.values.setdefault(index, entry.value)
+        first = self._first.setdefault(index, server)
+        if known != entry.value:
+            raise ApplyError(
+                server, f"{sent}, but S{first} had applied {value_text(known)} at this index."
+            )
+        self.last[server] = index
+        started = self.started.get(entry.value)
+        if started and not started.is_leader:
+            raise ApplyError(
+                started.server,
+                f"{sent}, but Start of S{started.server} had returned false for this command.",
+            )
+        if started and started.index != index:
+            raise ApplyError(
+                server,
+                f"{sent}, but Start of S{started.server} had returned the index {started.index} "
+                "for this command.",
+            )
+
+    def _see_snapshot(self, snapshot: SnapshotApplied) -> None:
+        server, index, last = snapshot.server, snapshot.index, self.last[snapshot.server]
+        if not (index or snapshot.size or last):
+            return
+        sent = f"S{server} sent a snapshot with the index {index} on applyCh"
+        if not snapshot.values:
+            content = "not what the service had passed to Snapshot" if snapshot.size else "empty"
+            raise ApplyError(server, f"{sent}, but its data is {content}.")
+        if len(snapshot.values) != index:
+            raise ApplyError(server, f"{sent}, but its data ends at entry {len(snapshot.values)}.")
+        if index < last:
+            raise ApplyError(server, f"{sent}, but the service already had entry {last}.")
+        self.last[server] = index
+        if (
+            snapshot.was_asked
+        ):  # In these years, the service ignores entries that a snapshot covers.
+            self._repeatable[server] = index

@@ -1,0 +1,232 @@
+"""A cluster of copies of a Go lab, whose messages raftviz delivers, holds and drops."""
+
+from collections import deque
+from collections.abc import Callable, Collection
+from contextlib import closing
+from enum import Enum, auto
+
+from raftviz.tools.check.cluster.apply_watcher import ApplyWatcher, ServerMistakeError
+from raftviz.tools.check.cluster.cluster_transcript import ClusterEvent, transcript_of
+from raftviz.tools.check.dialect.dialect import Dialect
+from raftviz.tools.check.go_lab.group import LabGroup
+from raftviz.tools.check.go_lab.service import (
+    EntryApplied,
+    Service,
+    ServiceEvent,
+    Started,
+    StateReturned,
+)
+from raftviz.tools.check.program import FIRST_VALUE, Envelope, Program, ProgramError, command_of
+from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
+from raftviz.tools.check.transcript import EventKind
+
+PATIENCE_S = 10.0
+"""The course's tests wait this long for an agreement."""
+
+_LATENCY_S = 0.001
+_POLL_S = 0.1
+_MOST_EVENTS = 20_000
+
+
+class Fate(Enum):
+    """What happens to a message."""
+
+    DELIVER = auto()
+    DROP = auto()
+    """The call returns false."""
+    HOLD = auto()
+    """The message waits in ``LabCluster.held``."""
+
+
+class LabCluster:
+    """Each method that lets time pass can raise ApplyError, NotReachedError and ProgramError."""
+
+    def __init__(self, group: LabGroup, dialect: Dialect, size: int) -> None:
+        self.group, self.dialect = group, dialect
+        self.servers = tuple(range(1, size + 1))
+        self.route: Callable[[Envelope], Fate] = lambda _: Fate.DELIVER
+        """Decides about each request and each response between connected servers."""
+        self.isolated: set[int] = set()
+        """These servers reach only each other."""
+        self.held: list[Envelope] = []
+        self.sent: list[Envelope] = []
+        self.seen: list[ServiceEvent] = []
+        self.applied = ApplyWatcher()
+        self.events: list[ClusterEvent] = []
+        self._flying: deque[tuple[float, Envelope]] = deque()
+        self._value = FIRST_VALUE
+
+    @property
+    def connected(self) -> list[int]:
+        """The servers that are not isolated."""
+        return [one for one in self.servers if one not in self.isolated]
+
+    def serve(self, service: Service, *servers: int) -> None:
+        """Change the service of these servers, or of all."""
+        for server in servers or self.servers:
+            self.group.serve(server, service)
+
+    def restart(self, server: int) -> None:
+        """Crash a server after its latest output, and start it. Raises NotReachedError without saved data."""
+        self._record(EventKind.RESTART, server)
+        if not self.group.restart(server):
+            raise NotReachedError("saves no state yet")
+        self._observe(0)
+
+    # Messages
+
+    def deliver(self, envelope: Envelope) -> None:
+        """Deliver a message now. The course's network delivers no message twice."""
+        self.held = [one for one in self.held if one is not envelope]
+        self._record(EventKind.DELIVER, envelope.receiver, envelope)
+        self.group.send(envelope)
+
+    def drop(self, envelope: Envelope) -> None:
+        """Lose a request or a response, so that its call returns false."""
+        self.held = [one for one in self.held if one is not envelope]
+        self._record(EventKind.LOSE, envelope.receiver, envelope)
+        self.group.lose(envelope)
+
+    def heal(self) -> None:
+        """Connect all servers, and deliver all further messages. The held messages stay."""
+        self.isolated, self.route = set(), lambda _: Fate.DELIVER
+
+    def run(self, seconds: float, until: Callable[[], object] = bool) -> bool:
+        """Pass on messages for this time, and return whether ``until`` became true before."""
+        end_s = self.group.time_s + seconds
+        while not until():
+            now_s = self.group.time_s
+            if end_s - now_s < 1e-6:
+                return False
+            while self._flying and self._flying[0][0] < now_s + 1e-6:
+                self.deliver(self._flying.popleft()[1])
+            self._observe(min(end_s, self._flying[0][0] if self._flying else end_s) - now_s)
+        return True
+
+    def _observe(self, seconds: float) -> None:
+        for output in self.group.observe(seconds):
+            if isinstance(output, Envelope):
+                self._send(output)
+                continue
+            self.seen.append(output)
+            if isinstance(output, EntryApplied) and command_of(output.value):
+                self._record(EventKind.APPLY, output.server, value=output.value)
+            self.applied.see(output)
+        if len(self.events) > _MOST_EVENTS:
+            raise NotReachedError(f"sent more than {_MOST_EVENTS // 2:,} messages")
+
+    def _send(self, envelope: Envelope) -> None:
+        self.sent.append(envelope)
+        self._record(EventKind.TIMEOUT, envelope.sender, envelope)
+        is_cut = (envelope.sender in self.isolated) != (envelope.receiver in self.isolated)
+        fate = Fate.DROP if is_cut else self.route(envelope)
+        if fate is Fate.DELIVER:
+            self._flying.append((self.group.time_s + _LATENCY_S, envelope))
+        elif fate is Fate.HOLD:
+            self.held.append(envelope)
+        else:
+            self.drop(envelope)
+
+    def _record(
+        self, kind: EventKind, server: int, envelope: Envelope | None = None, value: int = 0
+    ) -> None:
+        event = ClusterEvent(kind, server, self.group.time_s, envelope, command_of(value))
+        self.events.append(event)
+
+    # Calls of the service
+
+    def new_value(self) -> int:
+        """Return the value of a command that no server has received."""
+        self._value += 1
+        return self._value
+
+    def write(self, server: int) -> int:
+        """Call ``Start`` with a new value, and return the value. No time passes."""
+        value = self.new_value()
+        command = command_of(value)
+        assert command is not None
+        self._record(EventKind.WRITE, server, value=value)
+        self.group.write(server, command)
+        return value
+
+    def start(self, server: int) -> Started:
+        """Call ``Start`` with a new value, and return the result."""
+        value = self.write(server)
+        if not self.run(PATIENCE_S, lambda: value in self.applied.started):
+            raise NotReachedError("did not return from Start")
+        return self.applied.started[value]
+
+    def state(self, server: int) -> StateReturned:
+        """Call ``GetState``, and return the result."""
+        count = len(self.seen)
+
+        def results() -> list[StateReturned]:
+            states = [one for one in self.seen[count:] if isinstance(one, StateReturned)]
+            return [one for one in states if one.server == server]
+
+        self.group.get_state(server)
+        if not self.run(PATIENCE_S, results):
+            raise NotReachedError("did not return from GetState")
+        return results()[-1]
+
+    def leader(self, among: Collection[int] = ()) -> int:
+        """Wait until one of these servers, or of the connected ones, leads their highest term."""
+        end_s = self.group.time_s + PATIENCE_S
+        while self.group.time_s < end_s:
+            states = [self.state(one) for one in among or self.connected]
+            term = max(one.term for one in states)
+            if len(leaders := [one for one in states if one.is_leader and one.term == term]) == 1:
+                return leaders[0].server
+            self.run(_POLL_S)
+        raise NotReachedError("elected no leader among its copies")
+
+    def agree(self, count: int = 1, among: Collection[int] = ()) -> bool:
+        """Write commands, and return whether these servers, or the connected ones, apply the last one.
+
+        Like the course's tests, try again with new commands, because the leader can change.
+        """
+        servers, values = among or self.connected, list[int]()
+        end_s = self.group.time_s + PATIENCE_S
+
+        def is_applied() -> bool:
+            return any(all(self.applied.has(one, value) for one in servers) for value in values)
+
+        while self.group.time_s < end_s:
+            leader = self.leader(servers)
+            values.append([self.start(leader) for _ in range(count)][-1].value)
+            if self.run(PATIENCE_S / 5, is_applied):
+                return True
+        return False
+
+    def commit(self, count: int = 1, among: Collection[int] = ()) -> None:
+        """Like ``agree``, on the way to a situation."""
+        if not self.agree(count, among):
+            raise NotReachedError("did not commit a command among its copies")
+
+
+def run_cluster_script(
+    script: Callable[[LabCluster], None], program: Program, dialect: Dialect, size: int = 3
+) -> tuple[Outcome, ServerMistakeError | None]:
+    """Start a cluster, and run a script. Return the outcome, and the mistake that the script has raised.
+
+    The program needs ``Ability.SERVICE``. Raises CheckCancelledError.
+    """
+    result, sentence, error, mistake = Result.PASSED, "", None, None
+    with closing(program.open(size)) as group:
+        assert isinstance(group, LabGroup)
+        cluster = LabCluster(group, dialect, size)
+        try:
+            cluster.serve(Service())
+            for server in cluster.servers:
+                group.start(server)
+            script(cluster)
+        except ServerMistakeError as raised:
+            result, sentence, mistake = Result.FAILED, raised.sentence, raised
+        except NotReachedError as obstacle:
+            result, sentence = Result.NOT_REACHED, f"The server {obstacle}."
+        except ProgramError as trouble:
+            result, error = Result.TROUBLE, trouble
+    tested = mistake.server if mistake else cluster.events[-1].server if cluster.events else 1
+    events = [] if result is Result.PASSED else cluster.events
+    transcript = transcript_of(events, dialect, size, tested)
+    return Outcome(result, transcript, sentence, error), mistake
