@@ -60,7 +60,12 @@ def error_of(group):
 
 @pytest.mark.slow
 def test_a_lab_has_exact_time_and_restarts(program):
-    assert program.abilities == {Ability.RESTART, Ability.APPLY, Ability.EXACT_TIME}
+    assert program.abilities == {
+        Ability.RESTART,
+        Ability.APPLY,
+        Ability.SERVICE,
+        Ability.EXACT_TIME,
+    }
 
 
 @pytest.mark.parametrize(

@@ -14,11 +14,11 @@ from raftviz.tools.check.situations.outcome import MistakeError
 
 
 class ServerMistakeError(MistakeError):
-    """A mistake of one server in a cluster. The sentence is complete."""
+    """A mistake of one server in a cluster. Without a rule, it breaks the rule of the situation."""
 
-    def __init__(self, server: int, sentence: str) -> None:
+    def __init__(self, server: int, sentence: str, rule: str = "") -> None:
         super().__init__(sentence)
-        self.server = server
+        self.server, self.rule = server, rule
 
 
 class ApplyError(ServerMistakeError):

@@ -5,24 +5,26 @@ from collections.abc import Callable, Collection
 from contextlib import closing
 from enum import Enum, auto
 
-from raftviz.tools.check.cluster.apply_watcher import ApplyWatcher, ServerMistakeError
-from raftviz.tools.check.cluster.cluster_transcript import ClusterEvent, transcript_of
+from raftviz.tools.check.cluster.apply_watcher import ApplyError, ApplyWatcher, ServerMistakeError
+from raftviz.tools.check.cluster.cluster_transcript import MessageEvent, events_of, service_event
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.go_lab.group import LabGroup
 from raftviz.tools.check.go_lab.service import (
-    EntryApplied,
     Service,
     ServiceEvent,
     Started,
     StateReturned,
 )
 from raftviz.tools.check.program import FIRST_VALUE, Envelope, Program, ProgramError, command_of
+from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
-from raftviz.tools.check.transcript import EventKind
+from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.transcript import Event, EventKind, Transcript
 
 PATIENCE_S = 10.0
 """The course's tests wait this long for an agreement."""
 
+_SIZE = 3
 _LATENCY_S = 0.001
 _POLL_S = 0.1
 _MOST_EVENTS = 20_000
@@ -52,7 +54,8 @@ class LabCluster:
         self.sent: list[Envelope] = []
         self.seen: list[ServiceEvent] = []
         self.applied = ApplyWatcher()
-        self.events: list[ClusterEvent] = []
+        self.events: list[Event | MessageEvent] = []
+        self._begin = 0
         self._flying: deque[tuple[float, Envelope]] = deque()
         self._value = FIRST_VALUE
 
@@ -68,7 +71,7 @@ class LabCluster:
 
     def restart(self, server: int) -> None:
         """Crash a server after its latest output, and start it. Raises NotReachedError without saved data."""
-        self._record(EventKind.RESTART, server)
+        self.events.append(Event(EventKind.RESTART, server, self.group.time_s))
         if not self.group.restart(server):
             raise NotReachedError("saves no state yet")
         self._observe(0)
@@ -78,13 +81,13 @@ class LabCluster:
     def deliver(self, envelope: Envelope) -> None:
         """Deliver a message now. The course's network delivers no message twice."""
         self.held = [one for one in self.held if one is not envelope]
-        self._record(EventKind.DELIVER, envelope.receiver, envelope)
+        self.events.append(MessageEvent(EventKind.DELIVER, self.group.time_s, envelope))
         self.group.send(envelope)
 
     def drop(self, envelope: Envelope) -> None:
         """Lose a request or a response, so that its call returns false."""
         self.held = [one for one in self.held if one is not envelope]
-        self._record(EventKind.LOSE, envelope.receiver, envelope)
+        self.events.append(MessageEvent(EventKind.LOSE, self.group.time_s, envelope))
         self.group.lose(envelope)
 
     def heal(self) -> None:
@@ -109,15 +112,15 @@ class LabCluster:
                 self._send(output)
                 continue
             self.seen.append(output)
-            if isinstance(output, EntryApplied) and command_of(output.value):
-                self._record(EventKind.APPLY, output.server, value=output.value)
+            if event := service_event(output, self.group.time_s):
+                self.events.append(event)
             self.applied.see(output)
         if len(self.events) > _MOST_EVENTS:
             raise NotReachedError(f"sent more than {_MOST_EVENTS // 2:,} messages")
 
     def _send(self, envelope: Envelope) -> None:
         self.sent.append(envelope)
-        self._record(EventKind.TIMEOUT, envelope.sender, envelope)
+        self.events.append(MessageEvent(EventKind.TIMEOUT, self.group.time_s, envelope))
         is_cut = (envelope.sender in self.isolated) != (envelope.receiver in self.isolated)
         fate = Fate.DROP if is_cut else self.route(envelope)
         if fate is Fate.DELIVER:
@@ -127,11 +130,16 @@ class LabCluster:
         else:
             self.drop(envelope)
 
-    def _record(
-        self, kind: EventKind, server: int, envelope: Envelope | None = None, value: int = 0
-    ) -> None:
-        event = ClusterEvent(kind, server, self.group.time_s, envelope, command_of(value))
-        self.events.append(event)
+    # The transcript
+
+    def begin(self) -> None:
+        """Note that the events so far only prepare the situation."""
+        self._begin = len(self.events)
+
+    def transcript(self, tested: int) -> Transcript:
+        """Return the run so far. ``tested`` is the server that has made the mistake."""
+        events, begin = (events_of(self.events[:end], self.dialect) for end in (None, self._begin))
+        return Transcript(len(self.servers), tested, 0, events, len(begin), has_copies=True)
 
     # Calls of the service
 
@@ -145,7 +153,7 @@ class LabCluster:
         value = self.new_value()
         command = command_of(value)
         assert command is not None
-        self._record(EventKind.WRITE, server, value=value)
+        self.events.append(Event(EventKind.WRITE, server, self.group.time_s, command=command))
         self.group.write(server, command)
         return value
 
@@ -204,29 +212,31 @@ class LabCluster:
             raise NotReachedError("did not commit a command among its copies")
 
 
-def run_cluster_script(
-    script: Callable[[LabCluster], None], program: Program, dialect: Dialect, size: int = 3
-) -> tuple[Outcome, ServerMistakeError | None]:
-    """Start a cluster, and run a script. Return the outcome, and the mistake that the script has raised.
+def run_script(
+    script: Callable[[LabCluster], None], program: Program, dialect: Dialect, _pace: Pace
+) -> Outcome:
+    """Start three copies, and run a script, which can raise ServerMistakeError.
 
     The program needs ``Ability.SERVICE``. Raises CheckCancelledError.
     """
-    result, sentence, error, mistake = Result.PASSED, "", None, None
-    with closing(program.open(size)) as group:
+    with closing(program.open(_SIZE)) as group:
         assert isinstance(group, LabGroup)
-        cluster = LabCluster(group, dialect, size)
+        cluster = LabCluster(group, dialect, _SIZE)
+        nothing = cluster.transcript(1)
         try:
             cluster.serve(Service())
             for server in cluster.servers:
                 group.start(server)
             script(cluster)
-        except ServerMistakeError as raised:
-            result, sentence, mistake = Result.FAILED, raised.sentence, raised
+        except ServerMistakeError as mistake:
+            severity = Severity.SAFETY if isinstance(mistake, ApplyError) else None
+            transcript = cluster.transcript(mistake.server)
+            return Outcome(
+                Result.FAILED, transcript, mistake.sentence, rule=mistake.rule, severity=severity
+            )
         except NotReachedError as obstacle:
-            result, sentence = Result.NOT_REACHED, f"The server {obstacle}."
-        except ProgramError as trouble:
-            result, error = Result.TROUBLE, trouble
-    tested = mistake.server if mistake else cluster.events[-1].server if cluster.events else 1
-    events = [] if result is Result.PASSED else cluster.events
-    transcript = transcript_of(events, dialect, size, tested)
-    return Outcome(result, transcript, sentence, error), mistake
+            return Outcome(Result.NOT_REACHED, nothing, f"The server {obstacle}.")
+        except ProgramError as error:
+            server = cluster.seen[-1].server if cluster.seen else 1
+            return Outcome(Result.TROUBLE, cluster.transcript(server), error=error)
+    return Outcome(Result.PASSED, nothing)
