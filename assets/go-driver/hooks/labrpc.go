@@ -4,7 +4,7 @@ package labrpc
 
 // RaftvizEnd returns an end that passes each call to receive. The call returns after finish.
 func RaftvizEnd(name string, receive func(method string, args []byte, finish func(bool, []byte))) *ClientEnd {
-	end := &ClientEnd{endname: name, ch: make(chan reqMsg), done: make(chan struct{})}
+	end := &ClientEnd{endname: name, ch: make(chan reqMsg)}
 	go func() {
 		for request := range end.ch {
 			replies := request.replyCh

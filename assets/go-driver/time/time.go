@@ -18,13 +18,14 @@ func Since(t Time) Duration { return Now().Sub(t) }
 func Until(t Time) Duration { return t.Sub(Now()) }
 
 type (
-	Duration = time.Duration
-	Location = time.Location
-	Month    = time.Month
-	Ticker   = time.Ticker
-	Time     = time.Time
-	Timer    = time.Timer
-	Weekday  = time.Weekday
+	Duration   = time.Duration
+	Location   = time.Location
+	Month      = time.Month
+	ParseError = time.ParseError
+	Ticker     = time.Ticker
+	Time       = time.Time
+	Timer      = time.Timer
+	Weekday    = time.Weekday
 )
 
 const (
@@ -35,33 +36,65 @@ const (
 	Minute      = time.Minute
 	Hour        = time.Hour
 
+	January   = time.January
+	February  = time.February
+	March     = time.March
+	April     = time.April
+	May       = time.May
+	June      = time.June
+	July      = time.July
+	August    = time.August
+	September = time.September
+	October   = time.October
+	November  = time.November
+	December  = time.December
+
+	Sunday    = time.Sunday
+	Monday    = time.Monday
+	Tuesday   = time.Tuesday
+	Wednesday = time.Wednesday
+	Thursday  = time.Thursday
+	Friday    = time.Friday
+	Saturday  = time.Saturday
+
+	ANSIC       = time.ANSIC
 	DateOnly    = time.DateOnly
 	DateTime    = time.DateTime
+	Kitchen     = time.Kitchen
+	Layout      = time.Layout
+	RFC1123     = time.RFC1123
+	RFC1123Z    = time.RFC1123Z
 	RFC3339     = time.RFC3339
 	RFC3339Nano = time.RFC3339Nano
+	RFC822      = time.RFC822
+	RFC822Z     = time.RFC822Z
+	RFC850      = time.RFC850
+	RubyDate    = time.RubyDate
 	Stamp       = time.Stamp
 	StampMicro  = time.StampMicro
 	StampMilli  = time.StampMilli
 	StampNano   = time.StampNano
 	TimeOnly    = time.TimeOnly
+	UnixDate    = time.UnixDate
 )
 
-// If a lab uses a name that is missing here, raftviz compiles it with the standard package.
 var (
-	After         = time.After
-	AfterFunc     = time.AfterFunc
-	Date          = time.Date
-	FixedZone     = time.FixedZone
-	LoadLocation  = time.LoadLocation
-	Local         = time.Local
-	NewTicker     = time.NewTicker
-	NewTimer      = time.NewTimer
-	Parse         = time.Parse
-	ParseDuration = time.ParseDuration
-	Sleep         = time.Sleep
-	Tick          = time.Tick
-	UTC           = time.UTC
-	Unix          = time.Unix
-	UnixMicro     = time.UnixMicro
-	UnixMilli     = time.UnixMilli
+	After                  = time.After
+	AfterFunc              = time.AfterFunc
+	Date                   = time.Date
+	FixedZone              = time.FixedZone
+	LoadLocation           = time.LoadLocation
+	LoadLocationFromTZData = time.LoadLocationFromTZData
+	Local                  = time.Local
+	NewTicker              = time.NewTicker
+	NewTimer               = time.NewTimer
+	Parse                  = time.Parse
+	ParseDuration          = time.ParseDuration
+	ParseInLocation        = time.ParseInLocation
+	Sleep                  = time.Sleep
+	Tick                   = time.Tick
+	UTC                    = time.UTC
+	Unix                   = time.Unix
+	UnixMicro              = time.UnixMicro
+	UnixMilli              = time.UnixMilli
 )

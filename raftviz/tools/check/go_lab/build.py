@@ -3,12 +3,21 @@
 import json
 import re
 import threading
+from functools import partial
 from pathlib import Path
 
 import attrs
 
 from raftviz.resources import asset_path
-from raftviz.tools.check.go_lab.layout import LabLayout, go_files, package_name, read_source
+from raftviz.tools.check.go_lab.build_failure import MISSING_MODULE, failure_reason
+from raftviz.tools.check.go_lab.imports import with_imports
+from raftviz.tools.check.go_lab.layout import (
+    LabLayout,
+    go_files,
+    package_name,
+    read_source,
+    used_sources,
+)
 from raftviz.tools.check.go_lab.toolchain import find_go, run_go
 from raftviz.tools.check.program import ProgramError, Trouble
 
@@ -19,14 +28,10 @@ _TESTER_FILES = frozenset({"config.go", "proxy.go", "server.go", "test.go"})
 _REPLACED = ("sync", "time")
 """The standard packages for which the driver has its own."""
 
-_IMPORT = r'(?m)^([ \t]*(?:import[ \t(]+)?(?:\w+[ \t]+)?)"{}"'
-_DECLARATION = re.compile(r"^(?=(?:func|type|var|const)\b)", re.MULTILINE)
 _MODULE_SETTING = re.compile(r"^(?:module|go)[ \t].*", re.MULTILINE)
 _FILE_WITH_ERROR = re.compile(r"^(?:\.[/\\])?([\w.-]+\.go):\d+")
-_MISSING_MODULE = re.compile(
-    r"module lookup disabled|missing go\.sum entry|no required module|cannot find module"
-)
-_MODULE_NAME = re.compile(r"\b[a-z][\w-]*(?:\.[a-z][\w-]*)+/[\w./-]*\w")
+_USES_REPLACEMENT = re.compile(r"raftviz/(?:sync|time)\b|undefined: (?:sync|time)\.")
+_NO_RACE_DETECTOR = re.compile(r"C compiler|runtime/cgo|-race (?:is not supported|requires)")
 _SHOWN_LINES = 20
 
 
@@ -37,58 +42,79 @@ class _Recipe:
     uses_requirements: bool = False
     hides_tester: bool = False
     replaced: tuple[str, ...] = _REPLACED
+    replaces_everywhere: bool = False
+    """Whether the lab's other packages get the replacements too, because they share a mutex with it."""
 
 
-def build(layout: LabLayout, scratch: Path, cancelled: threading.Event) -> Path:
-    """Return the executable, which is in ``scratch``. Raises ProgramError and CheckCancelledError."""
-    go, executable = find_go(cancelled), scratch / "lab.exe"
-    recipe: _Recipe | None = _Recipe()
-    lines: list[str] = []
-    while recipe:
-        options = [
-            _overlay_option(layout, recipe, scratch),
-            *_module_options(layout, recipe, scratch),
-        ]
-        command = [go, "test", "-c", "-vet=off", "-ldflags=-s -w", f"-o={executable}", *options]
-        has_succeeded, lines = run_go(command, layout.package, cancelled)
+def build(
+    layout: LabLayout, scratch: Path, cancelled: threading.Event, *, detects_races: bool = False
+) -> Path:
+    """Return the executable, which is in ``scratch``. Raises ProgramError and CheckCancelledError.
+
+    With the race detector, the lab must run in real time. It keeps the standard packages, because the
+    replacements synchronize all goroutines, which hides races.
+    """
+    executable = scratch / ("lab-race.exe" if detects_races else "lab.exe")
+    command = [find_go(cancelled), "test", "-c", "-vet=off", "-ldflags=-s -w", f"-o={executable}"]
+    if detects_races:
+        command.append("-race")
+
+    def attempt(recipe: _Recipe) -> tuple[bool, list[str]]:
+        overlay = _overlay_option(layout, recipe, scratch)
+        options = _module_options(layout, recipe, scratch)
+        return run_go([*command, overlay, *options], layout.package, cancelled)
+
+    recipe = _Recipe(replaced=() if detects_races else _REPLACED)
+    while True:
+        has_succeeded, lines = attempt(recipe)
         if has_succeeded:
             return executable
-        recipe = _next_recipe(recipe, lines)
-    raise _build_error(lines)
+        if (following := _next_recipe(recipe, lines)) == recipe:
+            break
+        recipe = following
+    lines = [line for line in lines if not line.startswith(("FAIL", "go: downloading"))]
+    if detects_races and any(map(_NO_RACE_DETECTOR.search, lines)):
+        trouble = Trouble.MISSING
+        sentence = "Go's race detector needs a 64-bit computer and a C compiler, such as gcc."
+    elif recipe.replaces_everywhere and attempt(attrs.evolve(recipe, replaced=()))[0]:
+        trouble = Trouble.BUILD
+        sentence = (
+            "The program compiles, but not with the packages time and sync that raftviz needs for "
+            "virtual time. To check it, avoid the names or types in these lines."
+        )
+    else:
+        trouble, sentence = Trouble.BUILD, failure_reason(layout, lines)
+    shown = [line for line in lines if not line.startswith("#")]
+    raise ProgramError(trouble, sentence, shown[:_SHOWN_LINES])
 
 
-def _next_recipe(recipe: _Recipe, lines: list[str]) -> _Recipe | None:
-    if any(map(_MISSING_MODULE.search, lines)):
-        return None if recipe.uses_requirements else attrs.evolve(recipe, uses_requirements=True)
+def _next_recipe(recipe: _Recipe, lines: list[str]) -> _Recipe:
+    """Return the same recipe if no other can help."""
+    if any(map(MISSING_MODULE.search, lines)):
+        return attrs.evolve(recipe, uses_requirements=True)
     files = {found[1] for found in map(_FILE_WITH_ERROR.match, lines) if found}
     if files and files <= _TESTER_FILES and not recipe.hides_tester:
         return attrs.evolve(recipe, hides_tester=True)
-    kept = tuple(name for name in recipe.replaced if not any(name in line for line in lines))
-    return None if kept == recipe.replaced else attrs.evolve(recipe, replaced=kept)
+    if any(map(_USES_REPLACEMENT.search, lines)):
+        return attrs.evolve(recipe, replaces_everywhere=True)
+    return recipe
 
 
-def _build_error(lines: list[str]) -> ProgramError:
-    lines = [line for line in lines if not line.startswith(("#", "FAIL", "go: downloading"))]
-    sentence = "The program does not compile."
-    for line in lines:
-        if _MISSING_MODULE.search(line) and (module := _MODULE_NAME.search(line)):
-            sentence = (
-                f"The program needs {module[0]}, which raftviz does not download: "
-                'run "go mod tidy" in the folder of go.mod.'
-            )
-            break
-    return ProgramError(Trouble.BUILD, sentence, lines[:_SHOWN_LINES])
+def _module_text(layout: LabLayout) -> str:
+    if layout.module is None:
+        return f"module {layout.root_import}\ngo {layout.go_version}\n"
+    return read_source(layout.module / "go.mod")
 
 
 def _module_options(layout: LabLayout, recipe: _Recipe, scratch: Path) -> list[str]:
     """Write a copy of ``go.mod``. It keeps the version of Go, which decides what loop variables mean."""
-    if recipe.uses_requirements and (layout.module / "vendor").is_dir():
+    if recipe.uses_requirements and layout.module and (layout.module / "vendor").is_dir():
         return ["-mod=vendor"]
-    text = read_source(layout.module / "go.mod")
+    text = _module_text(layout)
     if not recipe.uses_requirements:
         # Go would look for all required modules, even if only later labs import them.
         text = "\n".join(_MODULE_SETTING.findall(text))
-    elif (sums := layout.module / "go.sum").is_file():
+    elif layout.module and (sums := layout.module / "go.sum").is_file():
         (scratch / "go.sum").write_text(read_source(sums), "utf-8")
     if not re.search(rf"{re.escape(_PORCUPINE)}.*=>", text):
         stand_in = json.dumps(str(asset_path("go-driver", "porcupine")), ensure_ascii=False)
@@ -106,19 +132,37 @@ def _overlay_option(layout: LabLayout, recipe: _Recipe, scratch: Path) -> str:
         if text is not None:
             replacement.parent.mkdir(exist_ok=True)
             # The comment makes the compiler's errors name the original file.
-            replacement.write_text(f"//line {file}:1:1\n{text}", "utf-8")
+            comment = f"//line {file}:1:1\n" if file.suffix == ".go" else ""
+            replacement.write_text(comment + text, "utf-8")
         replacements[str(file)] = "" if text is None else str(replacement)
     (scratch / "overlay.json").write_text(json.dumps({"Replace": replacements}), "utf-8")
     return f"-overlay={scratch / 'overlay.json'}"
 
 
-def _with_own_imports(source: str, layout: LabLayout, recipe: _Recipe) -> str:
-    """Change only the text before the first declaration, because later texts can look like imports."""
-    head, *rest = _DECLARATION.split(source, 1)
-    for name in recipe.replaced:
-        own = rf'\1"{layout.root_import}/raftviz/{name}"'
-        head = re.sub(_IMPORT.format(name), own, head)
-    return "".join([head, *rest])
+def _import_path(layout: LabLayout, recipe: _Recipe, importer: Path, path: str) -> str:
+    """Return the path that an import has in the module which raftviz compiles."""
+    if path in recipe.replaced and (importer == layout.package or recipe.replaces_everywhere):
+        return f"{layout.root_import}/raftviz/{path}"
+    if folder := layout.folder_of(path, importer):
+        return f"{layout.root_import}/{folder.relative_to(layout.root).as_posix()}"
+    return path
+
+
+def _changed_files(layout: LabLayout, recipe: _Recipe) -> dict[Path, str | None]:
+    """Return the lab's files that get other imports, or are hidden."""
+    files: dict[Path, str | None] = dict.fromkeys(layout.package.glob("*_test.go"))
+    for file, source in used_sources(layout):
+        changed = with_imports(source, partial(_import_path, layout, recipe, file.parent))
+        if file.parent == layout.package and (
+            package_name(source) not in {layout.package_name, ""}
+            or (recipe.hides_tester and file.name in _TESTER_FILES)
+        ):
+            files[file] = None
+        elif changed != source:
+            files[file] = changed
+        if file.parent != layout.module and (inner := file.with_name("go.mod")).is_file():
+            files[inner] = None
+    return files
 
 
 def _overlay(layout: LabLayout, recipe: _Recipe) -> dict[Path, str | None]:
@@ -128,17 +172,11 @@ def _overlay(layout: LabLayout, recipe: _Recipe) -> dict[Path, str | None]:
     def own(file: Path) -> str:
         return read_source(file).replace('"6.5840/', f'"{layout.root_import}/')
 
-    files: dict[Path, str | None] = {}
-    for file in go_files(layout.package):
-        source = read_source(file)
-        if (
-            file.name.endswith("_test.go")
-            or package_name(source) not in {layout.package_name, ""}
-            or (recipe.hides_tester and file.name in _TESTER_FILES)
-        ):
-            files[file] = None
-        elif (changed := _with_own_imports(source, layout, recipe)) != source:
-            files[file] = changed
+    files = _changed_files(layout, recipe)
+    if layout.module is None:
+        files[layout.root / "go.mod"] = _module_text(layout)
+    if not go_files(layout.root / "labgob"):
+        files[layout.root / "labgob" / "raftviz.go"] = own(driver / "hooks" / "labgob.go")
     for package in ("driver", *_REPLACED):
         for file in go_files(driver / package):
             files[layout.root / "raftviz" / package / file.name] = own(file)
@@ -148,6 +186,7 @@ def _overlay(layout: LabLayout, recipe: _Recipe) -> dict[Path, str | None]:
         "\npackage raft\n", f"\npackage {layout.package_name}\n"
     )
     if (annotator := layout.root / "tester1" / "annotator.go").is_file():
-        files[annotator] = read_source(annotator).replace("rpcc.RPCMarshall(", "raftvizDiscard(")
+        source = files.get(annotator) or read_source(annotator)
+        files[annotator] = source.replace("rpcc.RPCMarshall(", "raftvizDiscard(")
         files[annotator.with_name("raftviz.go")] = own(driver / "hooks" / "tester.go")
     return files

@@ -1,16 +1,26 @@
 """Find the parts of a Go lab."""
 
+import os
 import re
+from collections.abc import Iterator
 from pathlib import Path
 
 import attrs
 
+from raftviz.tools.check.go_lab.imports import imports_of
 from raftviz.tools.check.program import ProgramError, Trouble
 
-_PLACES = (".", "raft1", "raft", "src/raft1", "src/raft", "*/src/raft1", "*/src/raft")
+_PARENTS = ("", "src/", "*/src/", "*/", "*/*/src/")
+_PLACES = (".", *(parent + name for parent in _PARENTS for name in ("raft1", "raft")))
 _MAKE = re.compile(r"^func Make\(", re.MULTILINE)
-_LABRPC = re.compile(r'"([^"\s]+)/labrpc"')
 _PACKAGE = re.compile(r"^package (\w+)", re.MULTILINE)
+_GO_VERSION = re.compile(r"^go[ \t]+(\S+)", re.MULTILINE)
+_MODULE = re.compile(r'^module[ \t]+"?([^\s"]+)', re.MULTILINE)
+_OWN_MODULE = "lab"
+_OTHER_PROGRAMS = (
+    "To check a program for Maelstrom, in any language, write “--” and the command that starts it: "
+    "raftviz check -- COMMAND"
+)
 
 
 @attrs.frozen
@@ -19,12 +29,29 @@ class LabLayout:
 
     package: Path
     package_name: str
-    module: Path
-    """The folder with ``go.mod``."""
+    module: Path | None
+    """The folder with ``go.mod``, or None if no such file fits the lab's imports."""
+    go_version: str
+    """The version of the language, which decides what loop variables mean."""
     root: Path
     """The folder that contains ``labrpc``."""
     root_import: str
     """The import path of ``root``, such as ``6.5840``."""
+
+    @property
+    def has_short_imports(self) -> bool:
+        """Whether the lab imports ``labrpc`` or ``../labrpc``, as Go allows only without modules."""
+        return self.module is None and self.root_import == _OWN_MODULE
+
+    def folder_of(self, path: str, importer: Path) -> Path | None:
+        """Return the lab's folder that a package imports with a path, or None if it is not the lab's."""
+        if path.startswith("."):
+            folder = Path(os.path.normpath(importer / path))
+        elif self.has_short_imports or path.startswith(f"{self.root_import}/"):
+            folder = self.root / path.removeprefix(f"{self.root_import}/")
+        else:
+            return None
+        return folder if folder.is_relative_to(self.root) and go_files(folder) else None
 
 
 def read_source(file: Path) -> str:
@@ -49,16 +76,25 @@ def package_name(source: str) -> str:
 def find_layout(folder: Path) -> LabLayout:
     """Return the lab in a repository, in its folder ``src``, or in its package. Raises ProgramError."""
     if not folder.is_dir():
-        raise ProgramError(Trouble.MISSING, f"{folder} is not a folder.")
+        state = "is not a folder" if folder.exists() else "does not exist"
+        raise ProgramError(
+            Trouble.MISSING, f"{folder} {state}. Name the folder of a Go lab. {_OTHER_PROGRAMS}"
+        )
     base = folder.resolve()
     for place in _PLACES:
-        for package in [base] if place == "." else sorted(base.glob(place)):
-            for source in map(read_source, _sources(package)):
-                if _MAKE.search(source) and (labrpc := _LABRPC.search(source)):
-                    return _layout(package, package_name(source), labrpc[1])
+        packages = [base] if place == "." else sorted(base.glob(place))
+        labs = [(package, name) for package in packages if (name := _name_with_make(package))]
+        if len(labs) > 1:
+            names = ", ".join(str(folder / package.relative_to(base)) for package, _ in labs)
+            raise ProgramError(
+                Trouble.MISSING, f"{folder} contains several labs. Name one of them: {names}"
+            )
+        if labs:
+            return _layout(*labs[0])
     raise ProgramError(
         Trouble.MISSING,
-        f"{folder} contains no Go lab: neither src/raft nor src/raft1 has the function Make.",
+        f"raftviz found no Go lab in {folder}. If you have one, name the folder whose Go files "
+        f"declare the function Make. {_OTHER_PROGRAMS}",
     )
 
 
@@ -74,12 +110,49 @@ def _sources(package: Path) -> list[Path]:
     return [file for file in go_files(package) if not file.name.endswith("_test.go")]
 
 
-def _layout(package: Path, name: str, root_import: str) -> LabLayout:
-    module = next((one for one in package.parents if (one / "go.mod").is_file()), None)
-    root = next((one for one in package.parents if (one / "labrpc").is_dir()), None)
-    if module is None or root is None:
-        missing = "go.mod" if module is None else "labrpc"
+def used_sources(layout: LabLayout) -> Iterator[tuple[Path, str]]:
+    """Yield the files and texts of the package, and of the lab's packages that it or the driver needs."""
+    folders = [layout.package, layout.root / "labrpc", layout.root / "labgob"]
+    for folder in folders:
+        for file in _sources(folder):
+            source = read_source(file)
+            yield file, source
+            for path in imports_of(source):
+                if (imported := layout.folder_of(path, folder)) and imported not in folders:
+                    folders.append(imported)
+
+
+def _name_with_make(package: Path) -> str:
+    sources = map(read_source, _sources(package))
+    return next((package_name(source) for source in sources if _MAKE.search(source)), "")
+
+
+def _layout(package: Path, name: str) -> LabLayout:
+    paths = (path for file in _sources(package) for path in imports_of(read_source(file)))
+    labrpc = next((path for path in paths if path.rpartition("/")[2] == "labrpc"), None)
+    if labrpc is None:
         raise ProgramError(
-            Trouble.MISSING, f"The lab is incomplete: {package.parent} has no {missing}."
+            Trouble.MISSING,
+            f"{package} does not import labrpc, through which raftviz connects to a Go lab. "
+            + _OTHER_PROGRAMS,
         )
-    return LabLayout(package, name, module, root, root_import)
+    folders = [package, *package.parents]
+    root = next((one for one in folders if (one / "labrpc").is_dir()), None)
+    if root is None:
+        raise ProgramError(
+            Trouble.MISSING,
+            f"The lab imports labrpc, but {package.parent} has no such folder. "
+            "Copy it there from the code of your course.",
+        )
+    settings = {one: read_source(one / "go.mod") for one in folders if (one / "go.mod").is_file()}
+    version = _GO_VERSION.search(next(iter(settings.values()), ""))
+    if labrpc == "labrpc" or labrpc.startswith("."):
+        # Without modules, Go compiles the language of 1.21.
+        return LabLayout(package, name, None, version[1] if version else "1.21", root, _OWN_MODULE)
+    modules = (
+        folder
+        for folder, text in settings.items()
+        if (declared := _MODULE.search(text)) and labrpc.startswith(f"{declared[1]}/")
+    )
+    module, root_import = next(modules, None), labrpc.removesuffix("/labrpc")
+    return LabLayout(package, name, module, version[1] if version else "1.25", root, root_import)

@@ -17,7 +17,6 @@ _USUAL_FOLDERS = ("/usr/local/go/bin", "/opt/homebrew/bin", "/usr/local/bin")
 """An app that starts from the desktop does not get the PATH of the user's terminal."""
 
 _SETTINGS = {
-    "CGO_ENABLED": "0",
     "GO111MODULE": "on",
     "GOFLAGS": "-buildvcs=false",  # Go would replace an empty value by the user's stored setting.
     "GONOPROXY": "none",
@@ -40,7 +39,10 @@ def find_go(cancelled: threading.Event) -> str:
     if found is None:
         raise ProgramError(Trouble.MISSING, f"{need}, but {go} reports no version.", lines)
     if (int(found[1]), int(found[2])) < OLDEST_GO:
-        raise ProgramError(Trouble.MISSING, f"{need}, but {go} is Go {found[1]}.{found[2]}.")
+        raise ProgramError(
+            Trouble.MISSING,
+            f"{need}, but {go} is Go {found[1]}.{found[2]}. Install a later version.",
+        )
     return go
 
 
@@ -51,6 +53,7 @@ def run_go(
     kept = {
         name: value for name, value in os.environ.items() if name not in {"GOOS", "GOARCH", "PWD"}
     }
+    kept["CGO_ENABLED"] = "1" if "-race" in command else "0"
     queue, lines = LineQueue(cancelled), []
     try:
         child = ChildProcess(command, queue, folder, kept | _SETTINGS)
