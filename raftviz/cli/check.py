@@ -12,6 +12,8 @@ import click
 from raftviz.cli import option_types, output
 from raftviz.cli.exit_codes import BAD_INPUT
 from raftviz.cli.runs import FAILED
+from raftviz.core.scenario import typed_text
+from raftviz.core.sim.units import US_PER_S
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.atomic_write import write_atomically
@@ -36,6 +38,14 @@ _PROGRAM = "raftviz.check.program"
 
 class _WrongInputError(Exception):
     """The words of the command are wrong. The message says how to correct them."""
+
+
+class _Seconds(option_types.FloatRange):
+    """A time in seconds. Another unit can follow the number."""
+
+    def read(self, text: str) -> float | None:
+        time_us = typed_text.duration_us(text, "s")
+        return None if time_us is None else time_us / US_PER_S
 
 
 class _CheckCommand(click.Command):
@@ -64,6 +74,15 @@ class _CheckCommand(click.Command):
     help="In this folder, save a recording of each finding.",
 )
 @click.option(
+    "--longer",
+    "longer_s",
+    metavar="DURATION",
+    type=_Seconds(0, 86_400),
+    default=0,
+    show_default=False,
+    help="Spend this much more time on random conversations, such as 60s or 5min.",
+)
+@click.option(
     "--mapping",
     "mapping_file",
     type=option_types.FILE,
@@ -80,6 +99,7 @@ def check(
     folder: Path | None,
     mapping_file: Path | None,
     *,
+    longer_s: float,
     json_wanted: bool,
     show_mapping: bool,
 ) -> None:
@@ -105,11 +125,11 @@ def check(
     except (_WrongInputError, ProgramError) as error:
         _refuse(str(error), json_wanted=json_wanted)
     with _progress() as show:
-        report = check_target(target, mapping, show)
+        report = check_target(target, mapping, show, longer_s=longer_s)
     saved: dict[str, Path] = {}
     try:
         if folder is not None:
-            for finding in report.findings:
+            for finding in filter(_can_be_watched, report.findings):
                 saved[finding.situation] = _save(finding, folder)
     finally:  # If a file cannot be written, the report is not lost.
         if json_wanted:
@@ -176,6 +196,10 @@ def _progress() -> Iterator[Callable[["Progress"], None]]:
         yield show
 
 
+def _can_be_watched(finding: "Finding") -> bool:
+    return bool(finding.transcript.events)
+
+
 def _save(finding: "Finding", folder: Path) -> Path:
     from raftviz.tools.check.recording import recording_of
 
@@ -206,7 +230,8 @@ def _consequence(variant: str) -> Iterator[str]:
 
 
 def _print_text(report: "Report", saved: Mapping[str, Path], *, show_mapping: bool) -> None:
-    from raftviz.tools.check.report_text import plain_lines, report_text
+    from raftviz.teaching.rounds.topics import TOPICS
+    from raftviz.tools.check.report_text import plain_lines, practice_topic, report_text
 
     def hints(finding: "Finding") -> Iterator[str]:
         if path := saved.get(finding.situation):
@@ -214,9 +239,11 @@ def _print_text(report: "Report", saved: Mapping[str, Path], *, show_mapping: bo
             yield f"To export a page: {terminal_command('export', path, path.with_suffix('.html'))}"
         if finding.variant:
             yield from _consequence(finding.variant)
+        if topic := practice_topic(finding):
+            yield f"To practice the rule, open raftviz: Home › Practice › {TOPICS[topic].title}"
 
     parts = [report_text(report, hints)]
-    if report.findings and not saved:
+    if any(map(_can_be_watched, report.findings)) and not saved:
         parts.append("To watch each finding, add “--save FOLDER” directly after “check”.")
     if report.mapping and show_mapping:
         parts.append(

@@ -11,6 +11,7 @@ import pytest
 
 from raftviz.files.trace_files import open_recording
 from raftviz.raft.variants import VARIANTS
+from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.check.program import Trouble
 from raftviz.tools.check.report import Problem, Progress, Report, Verdict
 from tests.cli.test_run import raftviz
@@ -25,8 +26,10 @@ class FakeCheck:
 
     report: Report = attrs.Factory(lambda: Report(Verdict.CLEAN, mapping=MAPPING))
     arguments: tuple = ()
+    options: dict = attrs.Factory(dict)
 
-    def __call__(self, target, mapping, on_progress):
+    def __call__(self, target, mapping, on_progress, **options):
+        self.options = options
         on_progress(Progress("Trying", 1, 2))
         self.arguments = target, mapping
         return self.report
@@ -82,6 +85,7 @@ def test_two_hyphens_begin_a_command(fake, words, target):
         ("lab/raft.go", "check lab"),
         ("lab --mapping nothing.toml", "nothing.toml"),
         ("lab --save raft.py", "raft.py"),
+        ("lab --longer soon", "--longer"),
     ],
 )
 def test_wrong_words_get_advice_and_run_nothing(fake, words, advice):
@@ -106,6 +110,22 @@ def test_json_has_the_promised_keys(fake):
     [finding] = json.loads(raftviz("check", "lab", "--json").stdout)["findings"]
     assert (finding["rule"], finding["severity"]) == ("vote-once", "safety")
     assert finding["sentence"] == finding_in("vote-twice").sentence
+
+
+def test_json_has_a_verdict_for_each_part(fake):
+    parts = json.loads(raftviz("check", "lab", "--json").stdout)["parts"]
+    assert parts == dict.fromkeys(["elections", "log", "persistence", "snapshots"], "not_checked")
+
+
+@pytest.mark.parametrize(("text", "seconds"), [("90", 90), ("1.5s", 1.5), ("2min", 120)])
+def test_longer_takes_a_duration(fake, text, seconds):
+    raftviz("check", "lab", "--longer", text)
+    assert fake.options["longer_s"] == seconds
+
+
+def test_a_finding_names_its_topic_of_practice(fake):
+    fake.report = faults("vote-twice")
+    assert TOPICS["one-vote"].title in raftviz("check", "lab").stdout
 
 
 def test_only_save_writes_files(fake):

@@ -7,7 +7,7 @@ import pytest
 from raftviz.tools.check.dialect.dialect import Meaning, MessagePart
 from raftviz.tools.check.dialect.mapping_file import read_mapping
 from raftviz.tools.check.program import Trouble
-from raftviz.tools.check.report import Report, Severity, Verdict
+from raftviz.tools.check.report import LabPart, PartState, Report, Severity, Verdict
 from raftviz.tools.check.report_text import report_json
 from tests.guides.tables import GUIDES
 from tests.tools.check.findings import finding_in
@@ -15,7 +15,9 @@ from tests.tools.check.findings import finding_in
 GUIDE = (GUIDES / "check-your-raft.md").read_text("utf-8")
 
 
-@pytest.mark.parametrize("words", [Meaning, MessagePart, Trouble, Severity, Verdict])
+@pytest.mark.parametrize(
+    "words", [Meaning, MessagePart, Trouble, Severity, Verdict, LabPart, PartState]
+)
 def test_each_word_is_explained(words):
     assert [word for word in words if f"`{word}`" not in GUIDE] == []
 

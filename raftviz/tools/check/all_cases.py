@@ -2,8 +2,8 @@
 
 from functools import partial
 
-from raftviz.tools.check.case import Case, part_of
-from raftviz.tools.check.program import Ability, Program
+from raftviz.tools.check.case import Case
+from raftviz.tools.check.program import Program
 from raftviz.tools.check.report import LabPart
 from raftviz.tools.check.situations.catalog import Situation, all_situations
 from raftviz.tools.check.situations.runner import run_situation
@@ -21,13 +21,12 @@ def all_cases(program: Program, longer_s: float = 0) -> list[Case]:  # noqa: ARG
 
 def case_of(situation: Situation) -> Case:
     """Return the case for a situation of the catalog."""
-    restarts = Ability.RESTART in situation.needs
     return Case(
         situation.id,
         situation.title,
         situation.rule,
         situation.severity,
-        LabPart.PERSISTENCE if restarts else part_of(situation.rule),
+        LabPart(situation.part),
         partial(run_situation, situation),
         situation.needs,
         sum(step.waits for step in situation.steps),

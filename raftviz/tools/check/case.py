@@ -14,12 +14,6 @@ from raftviz.tools.check.situations.trial import Pace
 Run = Callable[[Program, Dialect, Pace], Outcome]
 """Runs a situation once, in any thread. It raises only CheckCancelledError."""
 
-_ELECTION_RULES = frozenset(
-    {"start-election", "win", "count-votes", "late-vote", "step-down", "voted-for", "vote-once"}
-    | {"follow-leader", "refuse-old-leader", "refuse-old-candidate", "hear-leader", "heartbeat"}
-    | {"grant-vote", "up-to-date"}
-)
-
 
 @attrs.frozen(eq=False)
 class Case:
@@ -42,10 +36,3 @@ class Case:
     """Why the mistake is harmless, if it is only a note."""
     harmless_without: Trait | None = None
     harmless_with: Ability | None = None
-
-
-def part_of(rule: str) -> LabPart:
-    """Return the part of the lab that a rule of Figure 2 belongs to."""
-    if rule == "persist-first":
-        return LabPart.PERSISTENCE
-    return LabPart.ELECTIONS if rule in _ELECTION_RULES else LabPart.LOG

@@ -107,13 +107,16 @@ def judge(
     traits = frozenset(trait for runs in outcomes.values() for run in runs for trait in run.traits)
     judgement = Judgement(program.abilities, traits)
     judgement.add_all(outcomes)
-    for situation in cases:
-        if missing := [need for need in lacking if need in situation.needs]:
-            failure = dialect.failure if isinstance(missing[0], Part) else None
-            judgement.omit(situation, str(failure or _MISSING[missing[0]]))
+    failure = None
     if lacking and isinstance(lacking[0], Part):
-        unfinished = ProgramError(Trouble.UNFINISHED, _MISSING[lacking[0]])
-        judgement.add_problem(dialect.failure or unfinished)
+        failure = dialect.failure or ProgramError(Trouble.UNFINISHED, _MISSING[lacking[0]])
+        judgement.add_problem(failure)
+    for case in cases:
+        missing = [need for need in lacking if need in case.needs]
+        if abilities := [need for need in missing if isinstance(need, Ability)]:
+            judgement.omit(case, _MISSING[abilities[0]])
+        elif missing and failure:
+            judgement.omit_after(case, failure)
     for remark in program.remarks():
         judgement.add_problem(remark)
     return judgement.report(mapping_text(dialect))

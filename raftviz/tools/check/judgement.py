@@ -1,18 +1,29 @@
 """Turn the outcomes of all situations into a report. If raftviz is in doubt, it reports no finding."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 
 import attrs
 
 from raftviz.tools.check.case import Case
+from raftviz.tools.check.parts import Evidence, state_of
 from raftviz.tools.check.program import Ability, ProgramError, Trouble
-from raftviz.tools.check.report import Finding, Omission, Problem, Report, Severity, Verdict
+from raftviz.tools.check.report import (
+    Finding,
+    LabPart,
+    Omission,
+    PartState,
+    Problem,
+    Report,
+    Severity,
+    Verdict,
+)
 from raftviz.tools.check.situations.outcome import Outcome, Result, Trait
 
 _STOPS_A_VERDICT = (Trouble.CRASH, Trouble.HANG, Trouble.FLOOD, Trouble.NOT_UNDERSTOOD)
 
 _NOT_REPEATED = "The server made a mistake once, but not again."
-_BLOCKED = "These situations need a rule that the program breaks. Check again when it is fixed."
+BLOCKED = "These situations need a rule that the program breaks. Check again when it is fixed."
 _TOO_FEW = "The server got into too few situations for a verdict."
 
 
@@ -24,94 +35,129 @@ def is_failure(outcome: Outcome) -> bool:
 
 @attrs.define
 class Judgement:
-    """Collects the situations in the order of the catalog."""
+    """Collects the cases in the order of the report."""
 
     abilities: frozenset[Ability]
     traits: frozenset[Trait]
-    _findings: dict[object, Finding] = attrs.field(factory=dict, init=False)
+    _findings: dict[object, tuple[Finding, LabPart]] = attrs.field(factory=dict, init=False)
     _problems: dict[str, Problem] = attrs.field(factory=dict, init=False)
     _passed: list[str] = attrs.field(factory=list, init=False)
     _omitted: dict[str, list[str]] = attrs.field(factory=dict, init=False)
+    _faulted: list[Case] = attrs.field(factory=list, init=False)
     _unjudged: int = attrs.field(default=0, init=False)
+    _evidence: dict[LabPart, Counter[Evidence]] = attrs.field(
+        factory=lambda: {part: Counter() for part in LabPart}, init=False
+    )
 
-    def omit(self, situation: Case, reason: str) -> None:
-        """Note that a situation was not judged."""
-        self._omitted.setdefault(reason, []).append(situation.id)
+    @property
+    def has_faults(self) -> bool:
+        """Whether a finding so far is worse than a note."""
+        return any(one.severity is not Severity.NOTE for one, _ in self._findings.values())
+
+    def omit(self, case: Case, reason: str, evidence: Evidence | None = None) -> None:
+        """Note that a case was not judged. Without ``evidence``, that says nothing about its part."""
+        self._omitted.setdefault(reason, []).append(case.id)
+        if evidence is not None:
+            self._evidence[case.part][evidence] += 1
+
+    def omit_after(self, case: Case, error: ProgramError) -> None:
+        """Note that a trouble kept a case from being judged."""
+        evidence = Evidence.SUSPECT if error.trouble in _STOPS_A_VERDICT else Evidence.UNJUDGED
+        if error.trouble is Trouble.UNFINISHED:
+            evidence = Evidence.UNFINISHED
+        self.omit(case, str(error), evidence)
 
     def add_problem(self, error: ProgramError) -> None:
         """Note a trouble, once."""
         self._problems.setdefault(str(error), Problem(error.trouble, str(error), error.lines))
 
     def add_all(self, outcomes: Mapping[Case, Sequence[Outcome]]) -> None:
-        """Judge the situations by the outcomes of their runs."""
+        """Judge the cases by the outcomes of their runs."""
         failed = {one.id for one, runs in outcomes.items() if sum(map(is_failure, runs)) > 1}
-        for situation, runs in outcomes.items():
+        faults = {one.id for one in outcomes if one.severity is not Severity.NOTE} & failed
+        for case, runs in outcomes.items():
             last = runs[-1]
-            if situation.id in failed and failed.isdisjoint(situation.relies_on):
-                self._add_finding(situation, next(filter(is_failure, runs)))
-            elif situation.id in failed:
-                self.omit(situation, _BLOCKED)
+            if case.id in failed and failed.isdisjoint(case.relies_on):
+                self.add_mistake(case, next(filter(is_failure, runs)))
+            elif case.id in failed:
+                is_due_to_note = faults.isdisjoint(case.relies_on)
+                self.omit(case, BLOCKED, Evidence.UNJUDGED if is_due_to_note else Evidence.SUSPECT)
             elif last.error is not None:
                 self.add_problem(last.error)
-                self.omit(situation, str(last.error))
+                self.omit_after(case, last.error)
             elif any(map(is_failure, runs)):
-                self.omit(situation, _NOT_REPEATED)
+                self.omit(case, _NOT_REPEATED, Evidence.UNJUDGED)
             elif last.result is Result.PASSED:
-                self._passed.append(situation.id)
+                self._passed.append(case.id)
+                self._evidence[case.part][Evidence.PASSED] += 1
             else:
                 self._unjudged += 1
-                self.omit(situation, last.sentence)
+                self.omit(case, last.sentence, Evidence.UNJUDGED)
 
-    def _add_finding(self, situation: Case, outcome: Outcome) -> None:
-        """One mistake often shows in several situations.
+    def add_mistake(self, case: Case, outcome: Outcome) -> None:
+        """Note a mistake that has repeated. One mistake often shows in several cases.
 
-        So a rule has at most one fault and one note, and a crash with the same message is named once.
+        So a rule has at most one fault and one note, and a crash or a hang is named once. Snapshots have
+        their own code, so their mistakes are counted separately.
         """
-        finding = self._finding(situation, outcome)
-        key = (
-            str(outcome.error)
-            if outcome.error
-            else (finding.rule, finding.severity is Severity.NOTE)
-        )
-        self._findings[key] = min(self._findings.get(key, finding), finding, key=_rank)
+        finding = self._finding(case, outcome)
+        is_note = finding.severity is Severity.NOTE
+        key = str(outcome.error or "") or (finding.rule, is_note, case.part is LabPart.SNAPSHOTS)
+        if key not in self._findings or _rank(finding) < _rank(self._findings[key][0]):
+            self._findings[key] = finding, case.part
+        if is_note:
+            self._evidence[case.part][Evidence.PASSED] += 1
+        else:
+            self._faulted.append(case)
 
-    def _finding(self, situation: Case, outcome: Outcome) -> Finding:
-        severity, sentence, variant = situation.severity, outcome.sentence, situation.variant
-        lines: tuple[str, ...] = ()
-        trait = situation.harmless_without
-        if outcome.error is not None:
-            title = situation.title[0].lower() + situation.title[1:]
-            sentence = f"{str(outcome.error).removesuffix('.')} (in or on the way to this situation: {title})."
-            lines, variant = outcome.error.lines, ""
-            severity = Severity.LIVENESS if severity is Severity.SAFETY else severity
-        if situation.harmless_with in self.abilities or (trait and trait not in self.traits):
+    def _finding(self, case: Case, outcome: Outcome) -> Finding:
+        severity, sentence, lines = case.severity, outcome.sentence, outcome.lines
+        trait, rule = case.harmless_without, outcome.rule or case.rule
+        if case.harmless_with in self.abilities or (trait and trait not in self.traits):
             severity = Severity.NOTE
+        severity = outcome.severity or severity
+        if outcome.error is not None:
+            sentence, lines = str(outcome.error), outcome.error.lines
+            severity = Severity.LIVENESS if severity is Severity.SAFETY else severity
         return Finding(
-            situation.rule,
+            rule,
             severity,
             sentence,
-            situation.id,
-            situation.title,
+            case.id,
+            case.title,
             outcome.transcript,
-            variant,
-            situation.remark if severity is Severity.NOTE else "",
+            case.variant if rule == case.rule and outcome.error is None else "",
+            case.remark if severity is Severity.NOTE else "",
             lines,
+            is_stop=outcome.error is not None,
         )
 
     def report(self, mapping: str) -> Report:
-        """Return the report."""
-        findings = tuple(sorted(self._findings.values(), key=_rank))
+        """End the judgement, and return the report."""
+        findings = tuple(sorted((one for one, _ in self._findings.values()), key=_rank))
         problems = [*self._problems.values()]
         verdict = Verdict.CLEAN
-        if any(finding.severity is not Severity.NOTE for finding in findings):
+        if self.has_faults:
             verdict = Verdict.FAULTS
         elif any(problem.trouble in _STOPS_A_VERDICT for problem in problems):
             verdict = Verdict.NOT_UNDERSTOOD
         elif len(self._passed) <= 2 * self._unjudged:
             verdict = Verdict.NOT_UNDERSTOOD
             problems.append(Problem(Trouble.NOT_UNDERSTOOD, _TOO_FEW))
+        faulty = {
+            part for one, part in self._findings.values() if one.severity is not Severity.NOTE
+        }
+        for case in self._faulted:
+            if case.part not in faulty:  # A finding in another part stands for this failure.
+                self.omit(case, BLOCKED, Evidence.SUSPECT)
         omissions = tuple(Omission(reason, tuple(ids)) for reason, ids in self._omitted.items())
-        return Report(verdict, findings, tuple(problems), tuple(self._passed), omissions, mapping)
+        parts = {
+            part: PartState.FAULTY if part in faulty else state_of(evidence)
+            for part, evidence in self._evidence.items()
+        }
+        return Report(
+            verdict, findings, tuple(problems), tuple(self._passed), omissions, mapping, parts
+        )
 
 
 def _rank(finding: Finding) -> int:

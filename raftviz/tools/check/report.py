@@ -1,5 +1,6 @@
 """The result of a check."""
 
+from collections.abc import Mapping
 from enum import StrEnum
 
 import attrs
@@ -33,6 +34,15 @@ class LabPart(StrEnum):
     SNAPSHOTS = "snapshots"
 
 
+class PartState(StrEnum):
+    """The verdict for a part of the lab."""
+
+    PASSED = "passed"
+    FAULTY = "faulty"
+    NOT_BEGUN = "not_begun"
+    NOT_CHECKED = "not_checked"
+
+
 @attrs.frozen
 class Finding:
     """A rule that the program broke each time in a situation."""
@@ -52,7 +62,9 @@ class Finding:
     remark: str = ""
     """For a note, why the deviation is usually harmless."""
     lines: tuple[str, ...] = ()
-    """If the program crashed, its last lines."""
+    """More evidence, such as the last lines after a crash, or the lines that wait for each other."""
+    is_stop: bool = False
+    """Whether the program crashed or hung. Then ``rule`` is only the rule of the situation."""
 
 
 @attrs.frozen
@@ -85,6 +97,9 @@ class Report:
     omissions: tuple[Omission, ...] = ()
     mapping: str = ""
     """The TOML text of what raftviz has learned or guessed about the messages, or an empty text."""
+    parts: Mapping[LabPart, PartState] = attrs.field(
+        factory=lambda: dict.fromkeys(LabPart, PartState.NOT_CHECKED), hash=False
+    )
 
 
 @attrs.frozen

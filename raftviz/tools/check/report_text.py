@@ -1,6 +1,7 @@
 """The report of a check as plain text and as JSON. It names the broken rules, but never the fix."""
 
 import re
+import textwrap
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
@@ -14,7 +15,15 @@ from raftviz.tools.check.child_process import COLOR
 from raftviz.tools.check.excerpt import excerpt_of
 from raftviz.tools.check.message_text import action_text, message_text
 from raftviz.tools.check.program import Trouble
-from raftviz.tools.check.report import Finding, Omission, Problem, Report, Severity, Verdict
+from raftviz.tools.check.report import (
+    Finding,
+    Omission,
+    PartState,
+    Problem,
+    Report,
+    Severity,
+    Verdict,
+)
 from raftviz.tools.check.transcript import Event
 
 LEGEND = (
@@ -23,13 +32,31 @@ LEGEND = (
 )
 """How to read a finding."""
 
-LIMITS = (
-    "Snapshots and the extensions of Raft are not checked. "
-    "A result without faults proves nothing about races between threads."
-)
+LIMITS = "A result without faults is no proof, so also run the tests of your course."
 """What no check covers."""
 
 _MOST_MESSAGES = 8
+
+_WIDTH = 100
+
+PRACTICE_TOPICS = {
+    rule: topic
+    for topic, rules in {
+        "terms": ("refuse-old-candidate", "refuse-old-leader", "ignore-stale"),
+        "one-vote": ("vote-once", "voted-for"),
+        "majority": ("win", "count-votes"),
+        "step-down": ("step-down",),
+        "consistency": ("entries-match",),
+        "conflicts": ("replace-entries", "store-entries", "keep-committed"),
+        "leader-commit": ("commit", "count-copies"),
+        "follower-commit": ("follower-commits",),
+        "up-to-date": ("up-to-date",),
+        "figure-8": ("own-term-only",),
+        "saving": ("persist-first",),
+    }.items()
+    for rule in rules
+}
+"""For each rule that has rounds in *Practice*, the id of their topic."""
 
 
 def plain(text: str) -> str:
@@ -55,6 +82,31 @@ def summary(report: Report) -> str:
     if report.passed:
         result += f" The program passed {counted(len(report.passed), 'situation')}."
     return result
+
+
+def was_judged(report: Report) -> bool:
+    """Return whether raftviz has judged any situation."""
+    return bool(report.passed or report.findings)
+
+
+def state_text(state: PartState) -> str:
+    """Return the verdict for a part of the lab, such as “not begun”."""
+    return state.replace("_", " ")
+
+
+def shown_problems(report: Report) -> list[Problem]:
+    """Return the problems, without an unfinished part that the omissions already explain."""
+    reasons = {omission.reason for omission in report.omissions}
+    return [
+        one
+        for one in report.problems
+        if one.trouble is not Trouble.UNFINISHED or one.sentence not in reasons
+    ]
+
+
+def practice_topic(finding: Finding) -> str:
+    """Return the id of the topic in *Practice* for the broken rule, or an empty text."""
+    return "" if finding.is_stop else PRACTICE_TOPICS.get(finding.rule, "")
 
 
 def needs_mapping(report: Report) -> bool:
@@ -115,20 +167,21 @@ def _rows(event: Event) -> Iterator[_Row]:
         yield _Row([sent.sender], [sent.receiver], message_text(sent.message))
 
 
-def omission_text(omission: Omission) -> str:
-    """Return how many situations were not judged, and why."""
-    return f"{counted(len(omission.situations), 'situation')}: {plain(omission.reason)}"
+def _omission_text(omission: Omission) -> str:
+    """Return why situations were not judged, and their ids below."""
+    names = textwrap.wrap(", ".join(omission.situations), _WIDTH, break_on_hyphens=False)
+    return "\n".join(_block(plain(omission.reason), names))
 
 
 def finding_text(finding: Finding) -> str:
     """Return a finding with its rule and its proof, in several lines."""
     lines = [
         f"{finding.severity.capitalize()}: {plain(finding.sentence)}",
-        f"  Rule ({rule_section(finding)}): {rule_text(finding)}",
+        *([] if finding.is_stop else [f"  Rule ({rule_section(finding)}): {rule_text(finding)}"]),
         *([f"  Why this is only a note: {finding.remark}"] if finding.remark else []),
         f"  Situation: {finding.title}.",
         *_block("The last messages (long repetitions are shortened):", last_messages(finding)),
-        *_block("The program's last lines:", plain_lines(finding.lines)),
+        *_block("Details:", plain_lines(finding.lines)),
     ]
     return "\n".join(lines)
 
@@ -147,17 +200,21 @@ def report_text(report: Report, hints: Callable[[Finding], Iterable[str]] = lamb
     """Return the whole report. ``hints`` returns further lines for a finding."""
     parts = [LEGEND] if report.findings else []
     parts += ("\n  ".join([finding_text(one), *hints(one)]) for one in report.findings)
-    parts += map(problem_text, report.problems)
+    parts += map(problem_text, shown_problems(report))
     if report.omissions:
-        parts.append("\n  ".join(["Not judged:", *map(omission_text, report.omissions)]))
-    was_judged = report.passed or report.findings
-    return "\n\n".join([*parts, f"{summary(report)}\n{LIMITS}" if was_judged else summary(report)])
+        parts.append("\n".join(["Not judged:", *map(_omission_text, report.omissions)]))
+    end = [summary(report)]
+    if was_judged(report):
+        end += (f"  {part.title():<13}{state_text(one)}" for part, one in report.parts.items())
+        end += [LIMITS] if report.verdict is Verdict.CLEAN else []
+    return "\n\n".join([*parts, "\n".join(end)])
 
 
 def report_json(report: Report) -> dict[str, Any]:
     """Return the whole report as JSON data."""
     return {
         "verdict": report.verdict.value,
+        "parts": {part.value: state.value for part, state in report.parts.items()},
         "findings": [_finding_json(finding) for finding in report.findings],
         "problems": [
             {

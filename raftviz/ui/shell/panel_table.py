@@ -175,9 +175,15 @@ def _lesson(context: AppContext) -> View:
 
 
 def _write_raft(context: AppContext) -> View:
+    from raftviz.ui.teaching.home.controller import HomeController
     from raftviz.ui.teaching.write_raft.panel import LabView
 
-    return LabView(context)
+    def practice(topic: str) -> None:
+        context.get(HomeController).practice.start(topic)
+
+    view = LabView(context)
+    view.practice_wanted.connect(practice)
+    return view
 
 
 def _decisions(context: AppContext) -> View:

@@ -12,7 +12,7 @@ from raftviz.tools.check.dialect.dialect import MessagePart
 from raftviz.tools.check.dialect.learning import learn
 from raftviz.tools.check.judgement import Judgement
 from raftviz.tools.check.program import Ability, ProgramError, Trouble
-from raftviz.tools.check.report import Severity, Verdict
+from raftviz.tools.check.report import LabPart, PartState, Severity, Verdict
 from raftviz.tools.check.situations.catalog import all_situations, situation_named
 from raftviz.tools.check.situations.outcome import Outcome, Result, Trait
 from raftviz.tools.check.situations.trial import Pace
@@ -109,6 +109,40 @@ def test_a_trouble_that_breaks_no_rule_prevents_a_clean_verdict(runs):
 def test_a_trouble_hides_no_fault():
     report = report_with({"gap": [troubled(Trouble.HANG)], "conflict": [FAILED, FAILED]})
     assert (report.verdict, len(report.problems)) == (Verdict.FAULTS, 1)
+
+
+def test_only_the_part_with_the_fault_is_faulty():
+    assert [*report_with({"gap": [FAILED, FAILED]}).parts.values()] == [
+        PartState.PASSED,
+        PartState.FAULTY,
+        PartState.PASSED,
+        PartState.NOT_CHECKED,
+    ]
+
+
+def test_a_part_with_a_note_has_passed():
+    assert report_with({"vote-again": [FAILED] * 2}).parts[LabPart.ELECTIONS] is PartState.PASSED
+
+
+@pytest.mark.parametrize(
+    ("outcome", "state"),
+    [(troubled(Trouble.UNFINISHED), PartState.NOT_BEGUN), (NOT_REACHED, PartState.NOT_CHECKED)],
+)
+def test_a_part_without_judged_situations_has_not_passed(outcome, state):
+    restarts = {one.id: [outcome] for one in all_situations() if Ability.RESTART in one.needs}
+    assert report_with(restarts).parts[LabPart.PERSISTENCE] is state
+
+
+def test_a_crash_that_another_part_explains_leaves_its_part_unchecked():
+    report = report_with(dict.fromkeys(["gap", "vote-survives"], [troubled(Trouble.CRASH)] * 2))
+    assert report.parts[LabPart.PERSISTENCE] is PartState.NOT_CHECKED
+    assert omitted(report) == {"vote-survives"}
+
+
+def test_an_outcome_can_name_its_own_rule_and_severity():
+    loss = attrs.evolve(FAILED, rule="keep-committed", severity=Severity.SAFETY)
+    [finding] = report_with({"vote-again": [loss, loss]}).findings
+    assert (finding.rule, finding.severity) == (loss.rule, loss.severity)
 
 
 def test_too_few_reached_situations_give_no_verdict():

@@ -6,11 +6,12 @@ import attrs
 import pytest
 
 from raftviz.core.reference.rulebook import RULES
+from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.check.program import Trouble
 from raftviz.tools.check.report import Omission, Problem, Report, Severity, Verdict
 from raftviz.tools.check.report_text import (
     LEGEND,
-    LIMITS,
+    PRACTICE_TOPICS,
     finding_text,
     last_messages,
     report_json,
@@ -28,7 +29,6 @@ def test_a_finding_has_its_sentence_its_rule_and_its_messages():
         rule.section,
         *last_messages(finding),
         LEGEND,
-        LIMITS,
     ):
         assert part in text
 
@@ -56,12 +56,16 @@ def test_a_note_has_its_remark():
     assert finding.remark in finding_text(finding)
 
 
-def test_omissions_are_counted_and_not_listed():
+def test_omissions_are_named():
     ids = tuple(f"situation-{number}" for number in range(17))
     text = report_text(Report(Verdict.CLEAN, omissions=(Omission("A reason.", ids),)))
-    assert "17" in text
     assert "A reason." in text
-    assert ids[0] not in text
+    assert all(id_ in text for id_ in ids)
+
+
+def test_each_topic_of_practice_belongs_to_rules_of_the_rule_book():
+    assert set(PRACTICE_TOPICS) <= set(RULES)
+    assert set(PRACTICE_TOPICS.values()) == set(TOPICS)
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 from html import escape
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QSize, Qt
+from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.session.session import Session
@@ -78,6 +78,9 @@ _START = (
 
 class LabView(View):
     """Shows the student's file and the results of its rules."""
+
+    practice_wanted = Signal(str)
+    """Emitted with the id of a topic to practice."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
@@ -192,7 +195,7 @@ class LabView(View):
         if checks is not None and self.check_page is None:
             from raftviz.ui.tools.check.page import CheckPage  # noqa: PLC0415 - slow to import
 
-            self.check_page = CheckPage(checks, self.rule_wanted.emit)
+            self.check_page = CheckPage(checks, self.rule_wanted.emit, self.practice_wanted.emit)
             self.check_page.set_theme(self._theme)
             self._pages.addWidget(self.check_page)
         if self.check_page is not None:

@@ -1,13 +1,22 @@
-"""The parts of a report in the panel: its findings and its problems."""
+"""The parts of a report in the panel: its verdicts, its findings and its problems."""
 
 from collections.abc import Callable, Sequence
 
 from PySide6.QtGui import Qt
-from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy, QWidget
+from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QSizePolicy, QWidget
 
-from raftviz.tools.check.report import Finding, Problem, Severity
-from raftviz.tools.check.report_text import plain, plain_lines, rule_section, rule_text
+from raftviz.system.plurals import counted
+from raftviz.tools.check.report import Finding, LabPart, PartState, Problem, Report, Severity
+from raftviz.tools.check.report_text import (
+    plain,
+    plain_lines,
+    practice_topic,
+    rule_section,
+    rule_text,
+    state_text,
+)
 from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import link_button, small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
@@ -21,6 +30,8 @@ _SEVERITY_TIPS = {
     Severity.LIVENESS: "With this mistake, a cluster can stop making progress.",
     Severity.NOTE: "This deviation from the paper is usually harmless.",
 }
+
+_STATE_TONES = {PartState.PASSED: "good", PartState.FAULTY: "broken"}
 
 
 def paragraph(text: str = "", tone: str = "") -> QLabel:
@@ -43,6 +54,50 @@ def _last_lines(lines: Sequence[str]) -> list[QWidget]:
     return [page]
 
 
+class PartTable(QWidget):
+    """Shows the verdict for each part of the lab."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.states = {part: paragraph() for part in LabPart}
+        grid = QGridLayout(self)
+        grid.setContentsMargins(0, 2, 0, 4)
+        grid.setHorizontalSpacing(16)
+        grid.setVerticalSpacing(2)
+        grid.setColumnStretch(1, 1)
+        for row, (part, label) in enumerate(self.states.items()):
+            grid.addWidget(QLabel(part.title()), row, 0)
+            grid.addWidget(label, row, 1)
+
+    def show_report(self, report: Report) -> None:
+        """Show the verdicts of a report."""
+        for part, state in report.parts.items():
+            self.states[part].setText(state_text(state))
+            set_style_property(self.states[part], "tone", _STATE_TONES.get(state, "muted"))
+
+
+class OmissionList(QWidget):
+    """Counts the situations that were not judged, and names them after a click."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.button = link_button("", self._turn, tip="Show or hide these situations.")
+        self.button.setObjectName("show-omissions")
+        self.names = paragraph(tone="muted")
+        column_layout(self, FlowRow(self.button), self.names, margins=0, spacing=4)
+        self.names.hide()
+
+    def show_report(self, report: Report) -> None:
+        """Show the omissions of a report."""
+        count = sum(len(one.situations) for one in report.omissions)
+        self.button.setText(f"{counted(count, 'situation')} not judged")
+        texts = (f"{plain(one.reason)}\n{', '.join(one.situations)}" for one in report.omissions)
+        self.names.setText("\n\n".join(texts))
+
+    def _turn(self) -> None:
+        self.names.setVisible(self.names.isHidden())
+
+
 class _Card(QFrame):
     def _fill(self, *parts: QWidget) -> None:
         self.setProperty("card", "true")
@@ -58,10 +113,14 @@ class ProblemCard(_Card):
 
 
 class FindingCard(_Card):
-    """Shows a finding with its rule. ``show_rule`` opens a rule in the rule book."""
+    """Shows a finding with its rule. ``show_rule`` opens the rule book, and ``practice`` begins a topic."""
 
     def __init__(
-        self, finding: Finding, checks: CheckController, show_rule: Callable[[str], object]
+        self,
+        finding: Finding,
+        checks: CheckController,
+        show_rule: Callable[[str], object],
+        practice: Callable[[str], object],
     ) -> None:
         super().__init__()
         self.finding, self._checks = finding, checks
@@ -85,15 +144,20 @@ class FindingCard(_Card):
             "Show the rule", lambda: show_rule(finding.rule), tip="Open the rule book."
         )
         book.setObjectName("show-rule")
+        topic = practice_topic(finding)
+        rounds = link_button(
+            "Practice the rule", lambda: practice(topic), tip="Play short rounds about this rule."
+        )
+        rounds.setObjectName("practice-rule")
+        rule = paragraph(f"Rule ({rule_section(finding)}): {rule_text(finding)}", "muted")
         self.effect = paragraph()
         self._fill(
             title,
             paragraph(f"{plain(finding.sentence)} {finding.remark}".strip()),
             *_last_lines(finding.lines),
-            FlowRow(watch, self._cause),
+            *([FlowRow(watch, self._cause)] if finding.transcript.events else []),
             self.effect,
-            paragraph(f"Rule ({rule_section(finding)}): {rule_text(finding)}", "muted"),
-            FlowRow(book),
+            *([] if finding.is_stop else [rule, FlowRow(book, *([rounds] if topic else []))]),
         )
         self.refresh()
 

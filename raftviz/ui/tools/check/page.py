@@ -5,7 +5,14 @@ from collections.abc import Callable
 from PySide6.QtWidgets import QWidget
 
 from raftviz.tools.check.report import Report, Verdict
-from raftviz.tools.check.report_text import LEGEND, LIMITS, needs_mapping, omission_text, summary
+from raftviz.tools.check.report_text import (
+    LEGEND,
+    LIMITS,
+    needs_mapping,
+    shown_problems,
+    summary,
+    was_judged,
+)
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.background_job import ThinProgressBar
@@ -13,7 +20,13 @@ from raftviz.ui.base.widgets.buttons import link_button, small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import ElidedLabel
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.tools.check.cards import FindingCard, ProblemCard, paragraph
+from raftviz.ui.tools.check.cards import (
+    FindingCard,
+    OmissionList,
+    PartTable,
+    ProblemCard,
+    paragraph,
+)
 from raftviz.ui.tools.check.controller import CheckController
 
 _MAPPING = (
@@ -23,11 +36,16 @@ _MAPPING = (
 
 
 class CheckPage(QWidget):
-    """Replaces the exercises while raftviz checks a program. ``show_rule`` opens the rule book."""
+    """Replaces the exercises while raftviz checks a program. See ``FindingCard`` for the functions."""
 
-    def __init__(self, checks: CheckController, show_rule: Callable[[str], object]) -> None:
+    def __init__(
+        self,
+        checks: CheckController,
+        show_rule: Callable[[str], object],
+        practice: Callable[[str], object],
+    ) -> None:
         super().__init__()
-        self._checks, self._show_rule = checks, show_rule
+        self._checks, self._show_rule, self._practice = checks, show_rule, practice
         self._shown: Report | None = None
         self.cards: list[FindingCard | ProblemCard] = []
         self.name = ElidedLabel()
@@ -42,6 +60,7 @@ class CheckPage(QWidget):
         self.status, self.verdict = paragraph(tone="muted"), paragraph(tone="strong")
         self.mapping_note, self.scope = paragraph(), paragraph(tone="muted")
         self.legend = paragraph(tone="muted")
+        self.parts, self.omissions = PartTable(), OmissionList()
         self.mapping_button = small_button("edit-mapping", "", checks.edit_mapping, "")
         self._mapping = QWidget()
         column_layout(self._mapping, self.mapping_note, FlowRow(self.mapping_button), margins=0)
@@ -53,9 +72,11 @@ class CheckPage(QWidget):
             self.bar,
             self.status,
             self.verdict,
+            self.parts,
             self.legend,
             self._cards,
             self._mapping,
+            self.omissions,
             self.scope,
             None,
             margins=(14, 10, 14, 8),
@@ -87,6 +108,8 @@ class CheckPage(QWidget):
             self._show_report(report)
         for label in (self.verdict, self.legend, self.scope):
             label.setVisible(report is not None and bool(label.text()))
+        self.parts.setVisible(report is not None and was_judged(report))
+        self.omissions.setVisible(report is not None and bool(report.omissions))
         for card in self.cards:
             if isinstance(card, FindingCard):
                 card.refresh()
@@ -121,13 +144,16 @@ class CheckPage(QWidget):
         self.legend.setText(LEGEND if report.findings else "")
         tone = "good" if report.verdict is Verdict.CLEAN else "strong"
         set_style_property(self.verdict, "tone", tone)
-        self.cards += [FindingCard(one, self._checks, self._show_rule) for one in report.findings]
-        self.cards += map(ProblemCard, report.problems)
+        self.cards += [
+            FindingCard(one, self._checks, self._show_rule, self._practice)
+            for one in report.findings
+        ]
+        self.cards += map(ProblemCard, shown_problems(report))
         for card in self.cards:
             self._cards.addWidget(card)
-        omitted = [f"Not judged in {omission_text(one)}" for one in report.omissions]
-        was_judged = report.passed or report.findings
-        self.scope.setText("\n".join([*omitted, LIMITS]) if was_judged else "")
+        self.parts.show_report(report)
+        self.omissions.show_report(report)
+        self.scope.setText(LIMITS if report.verdict is Verdict.CLEAN else "")
 
     def _turn(self) -> None:
         runs = self._checks.runs

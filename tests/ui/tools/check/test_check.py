@@ -181,6 +181,13 @@ def test_a_finding_has_its_sentence_its_rule_and_its_section(student: Student) -
 
 
 @pytest.mark.slow
+def test_a_finding_leads_to_the_rounds_for_its_rule(student: Student, qtbot: QtBot) -> None:
+    student.check(faults())
+    click(student.person, "practice-rule")
+    practice = student.person.window.home.practice
+    qtbot.waitUntil(lambda: practice.text is not None, timeout=PATIENCE_MS)
+
+
 def test_watch_plays_the_recording_beside_the_findings(student: Student) -> None:
     student.check(faults())
     before = student.person.session
