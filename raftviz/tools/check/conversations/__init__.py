@@ -1,0 +1,1 @@
+"""Random conversations between the tested server and a simulated cluster with faults."""

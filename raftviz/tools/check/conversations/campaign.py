@@ -1,0 +1,185 @@
+"""Run random conversations until one fails twice, and shrink that one."""
+
+import time
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+from functools import partial
+
+import attrs
+
+from raftviz.tools.check.case import Case
+from raftviz.tools.check.conversations.conversation import Conversation
+from raftviz.tools.check.conversations.moves import SIZE, Move, moves_of
+from raftviz.tools.check.conversations.safety_rules import ViolationError
+from raftviz.tools.check.dialect.dialect import Dialect
+from raftviz.tools.check.dialect.translator import Translator
+from raftviz.tools.check.judgement import is_failure
+from raftviz.tools.check.program import Program, ProgramError, Trouble
+from raftviz.tools.check.report import LabPart, Progress, Severity
+from raftviz.tools.check.situations.catalog import parse_step
+from raftviz.tools.check.situations.other_servers import FIRST_TERM
+from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
+from raftviz.tools.check.situations.steps import Part
+from raftviz.tools.check.situations.trial import TESTED, Pace, Trial
+from raftviz.tools.check.transcript import EventKind, Transcript
+
+_OPENING = ("elect S2 with S1 S4", "write x=1 to S2", "S2 replicates to S1 S4 S5 X")
+
+SEEDS = 60
+"""The number of conversations in virtual time. It is fixed, so that a slow computer finds the same."""
+
+_SHRINKING_RUNS = 100
+_SLOW_SHRINKING_RUNS = 8
+
+
+@attrs.frozen
+class Run:
+    """A conversation with the moves that were played."""
+
+    moves: Sequence[Move]
+    outcome: Outcome
+
+    def fails_like(self, other: "Run") -> bool:
+        """Return whether both runs break the same rule, or end with the same error."""
+        one, another = self.outcome, other.outcome
+        return (one.rule, str(one.error)) == (another.rule, str(another.error))
+
+
+Player = Callable[[Sequence[Move]], Run]
+
+CONVERSATIONS = Case(
+    "random-conversations",
+    "A random conversation with lost and late messages, elections and restarts",
+    "log",
+    Severity.SAFETY,
+    LabPart.LOG,
+    lambda program, dialect, pace: run_conversation(program, dialect, pace, moves_of(0)).outcome,
+    frozenset(Part),
+)
+"""A failed outcome names the rule that the server broke."""
+
+
+def converse(
+    program: Program,
+    dialect: Dialect,
+    pace: Pace,
+    longer_s: float = 0.0,
+    on_progress: Callable[[Progress], None] = lambda _: None,
+) -> dict[Case, list[Outcome]]:
+    """Return the outcomes of the first failure that repeats, or else of one conversation.
+
+    In real time, a conversation is so slow that only ``longer_s`` gives it time. Without any conversation,
+    the result is empty. Raises CheckCancelledError.
+    """
+    if not (dialect.has_heartbeats and dialect.has_entries):
+        return {}
+    play = partial(run_conversation, program, dialect, pace)
+    outcomes: list[Outcome] = []
+    for run in _runs(program, dialect, pace, longer_s, on_progress):
+        if not is_failure(run.outcome):
+            if not outcomes or run.outcome.result is Result.PASSED:
+                outcomes = [run.outcome]
+        elif again := _repetition(play, run):
+            error = run.outcome.error
+            is_slow = not pace.is_exact or (error is not None and error.trouble is Trouble.HANG)
+            on_progress(Progress("Shortening a conversation that failed"))
+            short = _shrunk(play, run, _SLOW_SHRINKING_RUNS if is_slow else _SHRINKING_RUNS)
+            shown = short if _repetition(play, short) else run
+            return {CONVERSATIONS: [shown.outcome, again.outcome]}
+    return {CONVERSATIONS: outcomes} if outcomes else {}
+
+
+def _runs(
+    program: Program,
+    dialect: Dialect,
+    pace: Pace,
+    longer_s: float,
+    on_progress: Callable[[Progress], None],
+) -> Iterator[Run]:
+    """Yield the conversations in the order of their seeds."""
+    fixed, seed, end_s = SEEDS if pace.is_exact else 0, 0, float("inf")
+    with ThreadPoolExecutor(program.parallel) as pool:
+        while True:
+            if seed >= fixed:
+                end_s = min(end_s, time.monotonic() + longer_s)
+            if (left_s := end_s - time.monotonic()) <= 0:
+                return
+            done = (seed, fixed) if seed < fixed else (int(longer_s - left_s), int(longer_s))
+            on_progress(Progress("Trying random conversations", *done))
+            play = partial(run_conversation, program, dialect, pace, end_s=end_s)
+            yield from pool.map(play, map(moves_of, range(seed, seed + program.parallel)))
+            seed += program.parallel
+
+
+def _repetition(play: Player, run: Run) -> Run | None:
+    runs = (play(run.moves) for _ in range(2))
+    return next(filter(run.fails_like, runs), None)
+
+
+def _shrunk(play: Player, run: Run, most_runs: int) -> Run:
+    """Leave out ever smaller groups of moves, as long as the conversation still fails."""
+    length = max(1, len(run.moves) // 2)
+    while length:
+        end = len(run.moves)
+        while end > 0 and most_runs:
+            start, most_runs = max(0, end - length), most_runs - 1
+            shorter = play([*run.moves[:start], *run.moves[end:]])
+            if shorter.fails_like(run):
+                run = shorter
+            end = min(start, len(run.moves))
+        length //= 2
+    return run
+
+
+def run_conversation(
+    program: Program,
+    dialect: Dialect,
+    pace: Pace,
+    moves: Sequence[Move],
+    end_s: float = float("inf"),
+) -> Run:
+    """Play the moves with a new copy of the program, but none after the monotonic time ``end_s``."""
+    played: list[Move] = []
+    begin, error, obstacle = 0, None, ""
+    with closing(program.open(SIZE)) as group:
+        trial = Trial(group, Translator(program, dialect, SIZE), SIZE, pace)
+        conversation = Conversation(trial, program.abilities)
+        try:
+            group.start(TESTED)
+            for line in _OPENING:
+                parse_step(line).perform(trial)
+            begin = len(trial.events)
+            for move in moves:
+                if time.monotonic() < end_s:
+                    played.append(move)
+                    conversation.play(move)
+            conversation.probe()
+        except ViolationError as violation:
+            return _failure(played, trial, begin, conversation.rules.read_count, violation)
+        except NotReachedError as reason:
+            obstacle = f"The server {reason}."
+        except ProgramError as trouble:
+            error = trouble
+    transcript = Transcript(SIZE, TESTED, FIRST_TERM, tuple(trial.events), begin=begin)
+    if is_failure(stop := Outcome(Result.TROUBLE, transcript, error=error)) and begin:
+        return Run(played, stop)
+    if error is not None or not begin:
+        return Run(played, Outcome(Result.NOT_REACHED, transcript, obstacle or str(error)))
+    return Run(played, Outcome(Result.PASSED, transcript))
+
+
+def _failure(
+    moves: Sequence[Move], trial: Trial, begin: int, count: int, violation: ViolationError
+) -> Run:
+    """A vote request only proves that entries are lost. The server lost them in an earlier event."""
+    events = tuple(trial.events[:count])
+    transcript = Transcript(SIZE, TESTED, FIRST_TERM, events, begin=min(begin, count - 1))
+    if violation.lost:
+        guilty = max(
+            at
+            for at, event in enumerate(events)
+            if event.server == TESTED and event.kind in (EventKind.DELIVER, EventKind.RESTART)
+        )
+        transcript = attrs.evolve(transcript, probe=count - 1, guilty=guilty, lost=violation.lost)
+    return Run(moves, Outcome(Result.FAILED, transcript, str(violation), rule=violation.rule))
